@@ -13,6 +13,7 @@ from pathlib import Path
 
 import pytest
 from django.core.management import CommandError
+from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 from pytest_django import Settings
 
@@ -183,4 +184,12 @@ def test_data_of_a_trial_version_is_refused_with_what_to_do(monkeypatch: pytest.
     refuse_data_of_a_trial_version()
     monkeypatch.setattr(MigrationRecorder, "applied_migrations", lambda _self: {("archive", "0002_kit"): None})
     with pytest.raises(CommandError, match="DATA_DIR=folder"):
+        refuse_data_of_a_trial_version()
+
+
+@pytest.mark.django_db
+def test_a_trial_version_is_known_by_its_columns_too() -> None:
+    with connection.cursor() as cursor:
+        cursor.execute("ALTER TABLE cases_step DROP COLUMN due_on")
+    with pytest.raises(CommandError, match="trial version"):
         refuse_data_of_a_trial_version()

@@ -12,12 +12,13 @@ from typing import Any
 from django.apps import apps
 from django.conf import settings
 from django.core.management import BaseCommand, CommandError, call_command, get_commands
-from django.db import connection, connections
+from django.db import OperationalError, ProgrammingError, connection, connections
 from django.db.migrations.loader import MigrationLoader
 
 from config.background import EMBEDDED
 from config.programs import Web, beat, is_used, only_program, worker
 from config.supervisor import CannotKeepAlive, Process, Supervisor
+from config.transfer import tables
 from evaluation.core.addresses import OPEN_TO_PHONES
 from evaluation.roster.models import Congress
 from evaluation.roster.setting_up import set_up_path
@@ -139,14 +140,24 @@ def _may_hold_made_up_people() -> bool:
 
 
 def refuse_data_of_a_trial_version() -> None:
-    """Raise CommandError for tables of a time before the first release, whose migrations no longer exist."""
+    """Raise CommandError for tables of a time before the first release, whose migrations were written anew."""
     loader = MigrationLoader(connection)
     ours = {one.label for one in apps.get_app_configs() if one.name.startswith(("evaluation.", "voting", "workflows"))}
-    if any(app in ours for app, _name in set(loader.applied_migrations) - set(loader.disk_migrations)):
+    applied, known = set(loader.applied_migrations), set(loader.disk_migrations)
+    if any(app in ours for app, _name in applied - known) or (known <= applied and _lacks_columns()):
         raise CommandError(
             f"The data in {settings.DATA_DIR} is of a trial version before 0.1.0 and cannot be used any more. It was "
             "left as it is. Start with another folder: make run DATA_DIR=folder"
         )
+
+
+def _lacks_columns() -> bool:
+    try:
+        for model in tables():
+            list(model._base_manager.order_by().values_list()[:1])  # noqa: SLF001 - Django documents it
+    except (OperationalError, ProgrammingError):
+        return True
+    return False
 
 
 def refuse_taken_port(web: Web) -> None:

@@ -1,16 +1,16 @@
-"""One search over everything that the reader may see: people, suggestions, activities, pages and help."""
+"""One search over everything that the reader may see: people, cases, opinions, activities, pages and help."""
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from functools import reduce
 from operator import or_
 from typing import Any
-from urllib.parse import urlencode
 
 from django.db.models import Q, QuerySet
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.functional import Promise
+from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
 from config.ui.dates import friendly
@@ -18,11 +18,14 @@ from config.ui.guides import grouped_guides
 from config.ui.navigation import menu_of
 from evaluation.cases.models import CaseText
 from evaluation.core.search import matching
-from evaluation.core.tables import by_name
+from evaluation.core.tables import LONGEST, by_name
 from evaluation.core.wording import join_words
 from evaluation.duty.queries import activities_visible_to
 from evaluation.library.models import TextWords
 from evaluation.library.queries import texts_visible_to
+from evaluation.opinion.models import Opinion
+from evaluation.opinion.queries import visible_to as opinions_visible_to
+from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import latest_term, listed_mandates
 from evaluation.station.queries import concerns_visible_to, words_for
@@ -56,6 +59,12 @@ def _deputy(row: Mandate) -> Hit:
     return Hit(row.deputy.distinct_name, reverse("deputy", args=[row.deputy_id]), join_words(where))
 
 
+def _opinion(row: Opinion) -> Hit:
+    """It has no page of its own."""
+    listed = reverse("list_opinions", query={"q": row.text[:LONGEST]})
+    return Hit(Truncator(row.text).chars(60), listed, row.assessment.mandate.deputy.distinct_name)
+
+
 def _titled(page: str, about: Callable[[Any], str] = lambda _row: "") -> Callable[[Any], Hit]:
     return lambda row: Hit(row.title, reverse(page, args=[row.code]), about(row))
 
@@ -81,6 +90,18 @@ KINDS: tuple[tuple[Promise, str, Rows, Callable[[Any], Hit]], ...] = (
         "concerns",
         lambda by, typed: concerns_visible_to(by).filter(matching(CaseText, typed, *words_for(by))),
         _titled("concern", _state),
+    ),
+    (
+        _("Opinions collected"),
+        "list_opinions",
+        lambda by, typed: opinions_visible_to(by).filter(text__icontains=typed).order_by("-pk"),
+        _opinion,
+    ),
+    (
+        _("Rectification"),
+        "list_items",
+        lambda by, typed: items_visible_to(by).filter(problem__icontains=typed).order_by("-pk"),
+        _titled("item", _state),
     ),
     (
         _("Activities"),
@@ -110,7 +131,7 @@ def find(request: HttpRequest, by: Membership | None, typed: str) -> Iterator[Gr
     for label, name, rows, hit in KINDS:
         if by and reverse(name) in open_to:
             found = [hit(row) for row in rows(by, typed)[: MOST + 1]]
-            yield from _group(label, found, f"{reverse(name)}?{urlencode({'q': typed})}")
+            yield from _group(label, found, reverse(name, query={"q": typed}))
     guides = [guide for _label, group in grouped_guides() for guide in group]
     told = (Hit(one.title, reverse("guide", args=[one.name])) for one in guides if holds(one.title + one.text))
     yield from _group(_("Help"), told)

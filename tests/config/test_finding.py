@@ -10,7 +10,7 @@ from django.test import Client
 from config.ui.finding import MOST
 from evaluation.roster.models import Deputy, Membership
 from evaluation.suggestion.actions import confine, submit
-from tests.factories import hand_over, make_activity, make_department, make_suggestion
+from tests.factories import hand_over, make_activity, make_assessment, make_department, make_plan, make_suggestion
 from tests.people import People, make_deputy
 
 SignedIn = Callable[[Membership], Client]
@@ -54,6 +54,20 @@ def test_nobody_finds_what_they_cannot_open(people: People, signed_in: SignedIn)
     assert found["秘密"] == {"deputy", "insider", "roads"}
     assert {"other_deputy", "presidium"} < found["路灯"]
     assert not found["路灯"] & {"collector", "teller", "stranger", "strange_deputy", "superior", "other_roads"}
+
+
+def test_opinions_and_problems_are_found_by_those_who_see_them(people: People, signed_in: SignedIn) -> None:
+    about = make_assessment(make_plan(people.town), people.deputy_mandate)
+    about.opinions.create(channel="visit", heard_on="2026-11-08", text="村口水渠堵了")
+    about.items.create(source="opinion", problem="督促疏通水渠")
+    for who, expected in (
+        (people.insider, [True, True]),
+        (people.deputy, [False, True]),
+        (people.other_deputy, [False, False]),
+        (people.stranger, [False, False]),
+    ):
+        page = _page(signed_in(who), "水渠")
+        assert ["村口" in page, "督促疏通" in page] == expected, who
 
 
 def test_pages_and_help_are_found(people: People, signed_in: SignedIn) -> None:

@@ -1,9 +1,11 @@
 """A congress of 1,147 deputies with ten years behind it, made with few statements: for tests and benches of size."""
 
 from datetime import date
+from typing import Any, cast
 
 from django.db import connection
 
+from evaluation.cases.models import Case
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Assessment, Plan
@@ -61,16 +63,14 @@ def _year(congress: Congress, mandates: list[Mandate], year: int, by: Membership
     Opinion.objects.bulk_create(
         Opinion(assessment=a, channel="visit", heard_on=day, text="路灯坏了没人修", tags=["民生"]) for a in assessments
     )
-    Item.objects.bulk_create(
-        Item(
-            assessment=a,
-            source="opinion",
-            problem="走访偏少",
-            due_on=date(year, 12, 10),
-            state="closed" if over else "open",
-        )
-        for a in assessments
-    )
+    cases = Case.objects.bulk_create(Case(congress=congress, title="走访偏少") for _ in assessments)
+    facts = {"source": "opinion", "problem": "走访偏少", "due_on": date(year, 12, 10)}
+    items = [
+        Item(case_ptr=case, assessment=a, state="closed" if over else "open", **facts)
+        for case, a in zip(cases, assessments, strict=True)
+    ]
+    # `bulk_create` refuses a model that has a parent
+    cast("Any", Item.objects.all())._batched_insert(items, Item._meta.local_fields, None)
     if over:
         _finish(plan, assessments, reports, by)
     return plan

@@ -1,6 +1,7 @@
 """A case: somebody raised it, somebody answers for it, by a day. It is over when the raiser says that it is solved.
 
-A kind of case is a model of its own that inherits from `Case` (`suggestion.Suggestion`): one row there, one here.
+A kind of case is a model of its own that inherits from `Case` (`Suggestion`, `Concern`, the rectification's `Item`):
+one row there, one here.
 """
 
 from django.db import models
@@ -35,6 +36,7 @@ class Step(models.Model):
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
     action = models.CharField(max_length=60)  # as in the log of events: "suggestion.hand_over"
     words = models.TextField(blank=True)  # a reason, or what was done
+    due_on = models.DateField(null=True, blank=True)  # the day that was set with it
 
     class Meta:
         ordering = ["pk"]

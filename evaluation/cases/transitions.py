@@ -12,9 +12,10 @@ if TYPE_CHECKING:
 
 
 class OfCase(Transition[M]):
-    """A transition of a kind of case. The fact `words` is kept in the step and not in the log."""
+    """A transition of a kind of case. The fact `words` is kept in the step and not in the log, `due_on` in both."""
 
     def log(self, by: "Membership", about: Model, facts: Facts) -> None:
         words = str(facts.get("words") or "")
-        Step.objects.create(case=cast("Case", about), by=by, action=self.name, words=words)
+        due_on = cast("str | None", facts.get("due_on"))
+        Step.objects.create(case=cast("Case", about), by=by, action=self.name, words=words, due_on=due_on)
         super().log(by, about, {name: fact for name, fact in facts.items() if name != "words"})

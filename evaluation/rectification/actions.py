@@ -6,11 +6,16 @@ from typing import TYPE_CHECKING
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.formats import date_format
-from django.utils.translation import gettext_noop
+from django.utils.translation import gettext, gettext_noop
 
+from evaluation.core.actions import atomic_action
 from evaluation.core.audit import log_event
 from evaluation.core.notices import announce
-from evaluation.core.transitions import Logged, action
+from evaluation.core.texts import clean_text
+from evaluation.core.transitions import Facts, Logged, action
+from evaluation.opinion.actions import look_up
+from evaluation.opinion.errors import YearOver
+from evaluation.opinion.models import Opinion
 from evaluation.plan.actions.closing import close, reopen
 from evaluation.plan.actions.common import lock_assessments
 from evaluation.plan.models import Assessment
@@ -28,9 +33,9 @@ from evaluation.rectification.errors import (
     WordsNeeded,
 )
 from evaluation.rectification.evidence import is_acceptable
-from evaluation.rectification.models import Item, ListClosing, Progress
+from evaluation.rectification.models import Evidence, Item, ListClosing
 from evaluation.rectification.queries import answerable_for, closing_of, escalation_day, unresolved
-from evaluation.rectification.raised import FIELDS, Said
+from evaluation.rectification.raised import FIELDS, Said, is_followed, items_of
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.transitions import (
     ADD,
@@ -124,19 +129,20 @@ def escalate_item(*, item: Item, by: Membership) -> Logged[Item]:
         raise NotNow(state=item.get_state_display())
     item.escalated_at = timezone.now()
     item.save(update_fields=["escalated_at"])
+    _notify(item, OVERDUE, f"escalated:{item.pk}:{item.due_on}", date=str(item.due_on))
+    return Logged(item, {"due_on": str(item.due_on)})
+
+
+def _notify(item: Item, text: str, key: str, **facts: str) -> None:
+    """A notice to those who answer for the item."""
     announce(
-        congress_id=item.assessment.plan.congress_id,
+        congress_id=item.congress_id,
         to=[member.user_id for member in answerable_for(item)],
-        key=f"escalated:{item.pk}:{item.due_on}",
-        text=OVERDUE,
-        facts={
-            "problem": item.problem[:60],
-            "name": item.assessment.mandate.deputy.distinct_name,
-            "date": str(item.due_on),
-        },
+        key=key,
+        text=text,
+        facts={"problem": item.title, "name": item.assessment.mandate.deputy.distinct_name, **facts},
         link=reverse("item", args=[item.code]),
     )
-    return Logged(item, {"due_on": str(item.due_on)})
 
 
 @action(PLAN)
@@ -162,64 +168,55 @@ def plan_item(
     if item.state == ItemState.OPEN:
         item.state = ItemState.UNDER_WAY
     item.save(update_fields=["measure", "responsible", "due_on", "escalated_at", "lock_version", "state"])
-    Progress.objects.create(item=item, by=by, text=item.measure, due_on=due_on, state_after=item.state)
-    return Logged(item, {"due_on": due_on.isoformat()})
+    return Logged(item, {"words": item.measure, "due_on": due_on.isoformat()})
 
 
 @action(SUGGEST)
 def suggest_item(*, item: Item, title: str, proposal: str, by: Membership) -> Logged[Suggestion]:
     """Make a draft of a suggestion from what a department has to put right; whoever raised it can follow that, too."""
-    item.suggestion = write_suggestion(
+    item.taken_up_as = write_suggestion(
         mandate=item.assessment.mandate, by=by, title=title, situation=item.problem, proposal=proposal, wished="",
         others=(), from_voters=True,
     )  # fmt: skip
-    item.save(update_fields=["suggestion"])
-    write(item, f"作为代表建议提出：{item.suggestion}", by)
-    return Logged(item.suggestion)
+    item.save(update_fields=["taken_up_as"])
+    return Logged(item.taken_up_as, {"words": f"作为代表建议提出：{item.taken_up_as}"})
 
 
 @action(REPORT)
-def report_progress(
-    *, item: Item, text: str, by: Membership, evidence: "File[bytes] | None" = None
-) -> Logged[Progress]:
+def report_progress(*, item: Item, text: str, by: Membership, evidence: "File[bytes] | None" = None) -> Logged[Item]:
     """Add what was done, with a file as evidence if there is one. Raises BadEvidence for a file that is not kept."""
-    progress = write(item, text, by)
+    words = _words(text)
     if evidence is not None:
         if not is_acceptable(evidence):
             raise BadEvidence
-        progress.evidence_name = (evidence.name or "")[:120]
-        progress.evidence.save(progress.evidence_name, evidence)
-    return Logged(progress)
+        name = (evidence.name or "")[:120]
+        Evidence(item=item, name=name).file.save(name, evidence)
+    return Logged(item, words)
 
 
 @action(HAND_IN)
 def hand_in_item(*, item: Item, text: str, by: Membership) -> Logged[Item]:
     """Hand an item in for sign-off (整改情况报告): in one text what was done and what came of it."""
-    write(item, text, by, ItemState.HANDED_IN)
-    return Logged(item)
+    return Logged(item, _words(text))
 
 
-def write(item: Item, text: str, by: Membership, state_after: str = "") -> Progress:
-    """One entry in the item's history. Raises WordsNeeded for an empty one."""
+def _words(text: str) -> Facts:
+    """What a step of the item's history says. Raises WordsNeeded for nothing."""
     if not text.strip():
-        raise WordsNeeded(field=Progress._meta.get_field("text").verbose_name)  # noqa: SLF001 - Django documents it
-    return Progress.objects.create(item=item, by=by, text=text.strip(), state_after=state_after)
+        raise WordsNeeded(field=gettext("In words"))
+    return {"words": text.strip()}
 
 
 @action(RETURN)
 def return_item(*, item: Item, remarks: str, by: Membership) -> Logged[Item]:
     """Return an item that was handed in, saying what is still missing."""
-    write(item, remarks, by, ItemState.RETURNED)
-    return Logged(item)
+    return Logged(item, _words(remarks))
 
 
 @action(SIGN_OFF)
 def sign_off_item(*, item: Item, by: Membership, remarks: str = "") -> Logged[Item]:
     """Sign an item off (销号)."""
-    write(item, remarks or "销号", by, ItemState.CLOSED)
-    item.closed_at, item.closed_by = timezone.now(), by
-    item.save(update_fields=["closed_at", "closed_by"])
-    return Logged(item)
+    return Logged(item, _words(remarks or "销号"))
 
 
 @action(REOPEN)
@@ -229,12 +226,30 @@ def reopen_item(*, item: Item, reason: str, by: Membership) -> Logged[Item]:
     A list that was closed is open again with it.
     """
     lock_assessments(item.assessment)
-    write(item, reason, by, ItemState.UNDER_WAY)
-    item.closed_at = item.closed_by = None
-    item.save(update_fields=["closed_at", "closed_by"])
+    words = _words(reason)
     if reopen(ListClosing, item.assessment, reason, by):
         log_event(by, "rectification.reopen_list", item.assessment)
-    return Logged(item)
+    return Logged(item, words)
+
+
+NOT_SOLVED = gettext_noop("A voter says that this is not solved: %(problem)s (%(name)s)")
+
+
+@atomic_action
+def confirm_resolved(*, code: str, resolved: bool, by: Membership, note: str = "") -> Opinion:
+    """What the raiser says afterwards: resolved or not. Like the opinion itself it leaves no line in the log.
+
+    Who answers for an item hears of a “no” once after each step; the deputy does not, who could tell the voter by the
+    hour. Raises UnknownCode, YearOver.
+    """
+    opinion = look_up(code)
+    if not is_followed(opinion):
+        raise YearOver
+    opinion.resolved, opinion.resolved_note = resolved, clean_text(note, 300)
+    opinion.save(update_fields=["resolved", "resolved_note"])
+    for item in () if resolved else items_of(opinion).exclude(state=ItemState.CARRIED_OVER):
+        _notify(item, NOT_SOLVED, f"not_solved:{item.pk}:{item.steps.count()}")
+    return opinion
 
 
 @action(CARRY_OVER)

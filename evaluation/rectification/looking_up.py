@@ -1,21 +1,18 @@
 """What became of an opinion, for whoever said it: found by a private code, without an account."""
 
 from django.contrib.auth.decorators import login_not_required
-from django.db.models import Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
-from evaluation.opinion.actions import confirm_resolved as save_resolved
 from evaluation.opinion.actions import look_up as opinion_of
 from evaluation.opinion.errors import UnknownCode
-from evaluation.opinion.models import Opinion
-from evaluation.plan.transitions import is_open
+from evaluation.rectification import actions
 from evaluation.rectification.forms import LookUpForm, ResolvedForm
-from evaluation.rectification.models import Item
-from evaluation.rectification.presenters import told_to_raisers
+from evaluation.rectification.presenters import history_of
+from evaluation.rectification.raised import is_followed, items_of
 from evaluation.roster.queries import system_membership
 from evaluation.roster.requests import name_office
 from evaluation.station.queries import slip_of
@@ -50,7 +47,7 @@ def confirm_resolved(request: HttpRequest) -> HttpResponse:
             opinion = opinion_of(form.cleaned_data["code"])
         except UnknownCode as refusal:
             return render(request, "rectification/look_up.html", {"form": LookUpForm(), "refusal": refusal}, status=404)
-        save_resolved(by=system_membership(opinion.assessment.plan.congress), **form.cleaned_data)
+        actions.confirm_resolved(by=system_membership(opinion.assessment.plan.congress), **form.cleaned_data)
         return _shown(
             request, form.cleaned_data["code"], form, resolved=ResolvedForm(initial=form.cleaned_data), told=True
         )
@@ -68,16 +65,12 @@ def _shown(
     name_office(request, opinion.assessment.plan.congress)
     facts = {
         "opinion": opinion,
-        "items": [(item, told_to_raisers(item), told_outside(item.suggestion)) for item in _items_of(opinion)],
+        "items": [
+            (item, list(history_of(item, outside=True)), told_outside(item.taken_up_as)) for item in items_of(opinion)
+        ],
         "resolved": resolved or ResolvedForm(initial={"code": code}),
         "told": told,
-        "is_open": is_open(opinion.assessment),
+        "is_open": is_followed(opinion),
         "code": code,
     }
     return render(request, "rectification/looked_up.html", facts)
-
-
-def _items_of(opinion: Opinion) -> list[Item]:
-    """The items made of this opinion, or of another one of the topic that it was gathered into."""
-    same = Q(opinion=opinion) | Q(opinion__topic=opinion.topic_id, opinion__topic__isnull=False)
-    return list(opinion.assessment.items.filter(same).select_related("suggestion"))

@@ -1,13 +1,15 @@
+from typing import Any
+
 from django.db import models
+from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.codes import public_code
+from evaluation.cases.models import Case
 from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Assessment, Closing
 from evaluation.rectification.states import WITH_THE_DEPUTY, ItemSource, ItemState
 from evaluation.result.models import VoterRemark
-from evaluation.roster.models import Membership
 from evaluation.suggestion.models import Suggestion
 
 
@@ -15,10 +17,9 @@ class ListClosing(Closing):
     """The rectification list of one deputy was closed for the year."""
 
 
-class Item(models.Model):
+class Item(Case):
     """One problem that was raised and is followed until it is closed."""
 
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="items")
     source = models.CharField(_("source"), max_length=10, choices=ItemSource)
     # what it was made from, whatever the words are by now: an opinion, a remark at the meeting or on a ballot
@@ -26,7 +27,7 @@ class Item(models.Model):
     remark = models.ForeignKey(Remark, models.PROTECT, null=True, blank=True, related_name="items")
     written = models.ForeignKey(VoterRemark, models.SET_NULL, null=True, blank=True, related_name="items")
     # what the deputy cannot put right alone becomes a suggestion to a department
-    suggestion = models.ForeignKey(Suggestion, models.PROTECT, null=True, blank=True, related_name="+")
+    taken_up_as = models.ForeignKey(Suggestion, models.PROTECT, null=True, blank=True, related_name="+")
     came_from = models.OneToOneField("self", models.PROTECT, null=True, blank=True, related_name="went_to")
     problem = models.TextField(_("problem"))
     measure = models.TextField(_("measure"), blank=True)
@@ -34,17 +35,16 @@ class Item(models.Model):
     due_on = models.DateField(_("due"), null=True, blank=True)
     state = models.CharField(max_length=12, choices=ItemState, default=ItemState.OPEN)
     escalated_at = models.DateTimeField(null=True, blank=True)
-    closed_at = models.DateTimeField(null=True, blank=True)
-    closed_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
-    made_at = models.DateTimeField(auto_now_add=True)
     lock_version = models.PositiveIntegerField(default=0)
 
     class Meta:
         ordering = ["pk"]
         indexes = [models.Index(fields=["state", "due_on"], name="item_due")]
 
-    def __str__(self) -> str:
-        return self.problem[:30]
+    def save(self, *args: Any, **options: Any) -> None:
+        if self.pk is None:
+            self.congress_id, self.title = self.assessment.plan.congress_id, Truncator(self.problem).chars(60)
+        super().save(*args, **options)
 
     @property
     def is_escalated(self) -> bool:
@@ -52,20 +52,16 @@ class Item(models.Model):
         return self.escalated_at is not None and self.state in WITH_THE_DEPUTY
 
 
-class Progress(models.Model):
-    """What was done about an item, with evidence; also each decision about it (planned, returned, signed off …)."""
+class Evidence(models.Model):
+    """A file that shows what was done about an item, kept as it was sent."""
 
-    item = models.ForeignKey(Item, models.PROTECT, related_name="progress")
-    at = models.DateTimeField(auto_now_add=True)
-    by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
-    text = models.TextField()
-    due_on = models.DateField(null=True, blank=True)  # the measure was planned or changed, for this day
-    evidence = models.FileField(upload_to="evidence/%Y", blank=True)
-    evidence_name = models.CharField(max_length=120, blank=True)
-    state_after = models.CharField(max_length=12, choices=ItemState, blank=True)
+    item = models.ForeignKey(Item, models.PROTECT, related_name="evidence")
+    name = models.CharField(max_length=120)
+    file = models.FileField(upload_to="evidence/%Y")
+    sent_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:
         ordering = ["pk"]
 
     def __str__(self) -> str:
-        return self.text[:30]
+        return self.name

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.db.models import Max
+from django.db.models import Max, Q
 
 from documents.facts import (
     CLOSED,
@@ -14,13 +14,17 @@ from documents.facts import (
     RectifyPlan,
     RectifyReport,
 )
+from evaluation.cases.models import Step
 from evaluation.plan.days import day_of
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers import about, round_of
-from evaluation.rectification.models import Item, Progress
+from evaluation.rectification.models import Item
 from evaluation.rectification.queries import items, measures_due_on
 from evaluation.rectification.states import ItemSource, ItemState
+from evaluation.rectification.transitions import HAND_IN, PLAN, REPORT, SUGGEST
 
+DEEDS = {SUGGEST.name, REPORT.name, HAND_IN.name}  # what the deputy did, not what was decided
+LAST_WORDS = Max("steps__at", filter=Q(steps__words__gt=""))  # what the product does by itself dates no paper
 SOURCE_WORDS = {
     ItemSource.OPINION: "征求意见",
     ItemSource.QUESTION: "评议意见",
@@ -50,26 +54,22 @@ def _row(item: Item) -> dict[str, Any]:
         "measure": _bare(item.measure),
         "responsible": item.responsible,
         "due_on": item.due_on,
-        "progress": "；".join(
-            _bare(entry.text)
-            for entry in item.progress.all()
-            if entry.state_after in {"", "handed_in"}  # no decisions
-        ),
+        "progress": "；".join(_bare(step.words) for step in item.steps.all() if step.action in DEEDS),
         "state": STATE_WORDS[ItemState(item.state)],
         "carried": item.source == ItemSource.LAST_YEAR,
     }
 
 
 def _rows(assessment: Assessment) -> tuple[ItemRow, ...]:
-    return tuple(ItemRow(**_row(item)) for item in assessment.items.prefetch_related("progress"))
+    return tuple(ItemRow(**_row(item)) for item in assessment.items.prefetch_related("steps"))
 
 
 def rectify_ledger(plan: Plan) -> RectifyLedger:
     """整改台账: the problems of all deputies as they stand."""
-    listed = items().filter(assessment__plan=plan).order_by("assessment__order", "pk").prefetch_related("progress")
+    listed = items().filter(assessment__plan=plan).order_by("assessment__order", "pk").prefetch_related("steps")
     return RectifyLedger(
         round=round_of(plan),
-        made_on=day_of(listed.aggregate(last=Max("progress__at"))["last"]),
+        made_on=day_of(listed.aggregate(last=LAST_WORDS)["last"]),
         items=tuple(LedgerRow(name=item.assessment.mandate.deputy.distinct_name, **_row(item)) for item in listed),
     )
 
@@ -92,7 +92,7 @@ def rectify_notice(assessment: Assessment) -> RectifyNotice:
 
 def rectify_plan(assessment: Assessment) -> RectifyPlan:
     """整改方案: the deputy's measures."""
-    planned = Progress.objects.filter(item__assessment=assessment, due_on__isnull=False).last()
+    planned = Step.objects.filter(case__item__assessment=assessment, action=PLAN.name).last()
     return RectifyPlan(
         round=round_of(assessment.plan, [assessment]),
         made_on=day_of(planned.at) if planned else None,
@@ -105,7 +105,7 @@ def rectify_report(assessment: Assessment) -> RectifyReport:
     """整改情况报告: what was done about each problem."""
     return RectifyReport(
         round=round_of(assessment.plan, [assessment]),
-        made_on=day_of(assessment.items.aggregate(last=Max("progress__at"))["last"]),
+        made_on=day_of(assessment.items.aggregate(last=LAST_WORDS)["last"]),
         **about(assessment),
         items=_rows(assessment),
     )

@@ -1,5 +1,6 @@
 """What pages show about items."""
 
+from collections.abc import Iterator
 from datetime import date
 
 from django.utils import timezone
@@ -7,14 +8,27 @@ from django.utils.formats import date_format
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
+from evaluation.cases.voices import Voice
 from evaluation.core.transitions import allowed
 from evaluation.plan.models import Assessment
 from evaluation.plan.presenters import closings_told
 from evaluation.rectification.models import Item, ListClosing
 from evaluation.rectification.queries import DONE, closing_of, unresolved
-from evaluation.rectification.raised import Candidate, candidates
+from evaluation.rectification.raised import Candidate, candidates, voters_behind
 from evaluation.rectification.states import ItemState
-from evaluation.rectification.transitions import ADD, CLOSE_LIST, PLAN, REOPEN, REOPEN_LIST, SIGN_OFF, SUGGEST
+from evaluation.rectification.transitions import (
+    ADD,
+    CARRY_OVER,
+    CLOSE_LIST,
+    ESCALATE,
+    HAND_IN,
+    PLAN,
+    REOPEN,
+    REOPEN_LIST,
+    RETURN,
+    SIGN_OFF,
+    SUGGEST,
+)
 from evaluation.roster.models import Membership
 
 
@@ -93,27 +107,29 @@ class ItemPage:
 
     @property
     def history(self) -> list[dict[str, object]]:
-        return history_of(self.item)
+        return list(history_of(self.item))
+
+    @property
+    def voices(self) -> list[Voice]:
+        return list(voters_behind(self.item)) if self.item.opinion_id else []
 
 
-def history_of(item: Item) -> list[dict[str, object]]:
-    """What happened to the item, oldest first; a day that was set or moved among it."""
-    told, former = [], None
-    for entry in item.progress.select_related("by__user"):
-        what: object = ItemState(entry.state_after).label if entry.state_after else _("Progress")
-        note = entry.text
-        if entry.due_on:
-            what = _("Measure and day set") if former in {None, entry.due_on} else _("Day moved")
-            note = f"{note}（{_span(former, entry.due_on)}）"
-            former = entry.due_on
-        told.append({"at": entry.at, "what": what, "who": str(entry.by.user) if entry.by else "", "note": note})
-    return told
+def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, object]]:
+    """What happened to the item, oldest first; a day that was set or moved among it.
 
-
-def told_to_raisers(item: Item) -> list[dict[str, object]]:
-    """The same for whoever raised it and comes back with a code: no names, and not what the reviewer asks for."""
-    returned = ItemState.RETURNED.label
-    return [step | {"who": "", "note": "" if step["what"] == returned else step["note"]} for step in history_of(item)]
+    `outside`: for whoever raised it and comes back with a code: no names, and not what the reviewer asks for.
+    """
+    labels = {one.name: ItemState(str(one.to)).label for one in (HAND_IN, RETURN, SIGN_OFF, REOPEN, CARRY_OVER)}
+    labels[ESCALATE.name] = _("Overdue and escalated")
+    former = None
+    for step in item.steps.select_related("by__user"):
+        what, note = labels.get(step.action, _("Progress")), step.words
+        if step.action == PLAN.name and step.due_on:
+            what = _("Measure and day set") if former in {None, step.due_on} else _("Day moved")
+            note, former = f"{note}（{_span(former, step.due_on)}）", step.due_on
+        if outside and step.action == RETURN.name:
+            note = ""
+        yield {"at": step.at, "what": what, "who": "" if outside else str(step.by.user), "note": note}
 
 
 def _span(former: date | None, day: date) -> str:

@@ -3,14 +3,17 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
+from django.db.models import Q, QuerySet
+
 from evaluation.cases.models import Case
 from evaluation.cases.voices import Voice, hears
 from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import kept
 from evaluation.plan.models import Assessment
+from evaluation.plan.transitions import is_open
 from evaluation.rectification.models import Item
-from evaluation.rectification.queries import said_at_meetings
+from evaluation.rectification.queries import items, said_at_meetings
 from evaluation.rectification.states import ItemSource
 from evaluation.result.models import VoterRemark
 
@@ -34,9 +37,22 @@ class Candidate:
 
 @hears
 def voters_behind(case: Case) -> Iterator[Voice]:
-    """What the voters say whose opinions led to this suggestion."""
-    said = Opinion.objects.filter(items__suggestion=case.pk, resolved__isnull=False).distinct()
-    yield from (Voice(bool(one.resolved), one.resolved_note) for one in said)
+    """What the voters say whose opinions, alone or gathered into a topic, led to this item or this suggestion."""
+    made = Item.objects.filter(Q(pk=case.pk) | Q(taken_up_as=case.pk))
+    behind = Q(pk__in=made.values("opinion")) | Q(topic__in=made.values("opinion__topic"))
+    for one in Opinion.objects.filter(behind, resolved__isnull=False):
+        yield Voice(bool(one.resolved), one.resolved_note)
+
+
+def items_of(opinion: Opinion) -> QuerySet[Item]:
+    """The items made of this opinion or of another one of its topic, and what later years took over of them."""
+    alike = Opinion.objects.filter(topic=opinion.topic_id) if opinion.topic_id else [opinion]
+    return items().filter(opinion__in=alike).select_related("taken_up_as")
+
+
+def is_followed(opinion: Opinion) -> bool:
+    """Whether its year is under way, or a later one that took a problem over from it."""
+    return is_open(opinion.assessment) or any(is_open(item.assessment) for item in items_of(opinion))
 
 
 def candidates(assessment: Assessment, items: Iterable[Item] = ()) -> Iterator[Candidate]:

@@ -1,10 +1,10 @@
 """The list of items."""
 
-from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
 from evaluation.core.tables import Column, Table, TemplateColumn
+from evaluation.rectification.models import Item
 
 
 class ItemsTable(Table):
@@ -25,8 +25,8 @@ class ItemsTable(Table):
     state = TemplateColumn(_("State"), "rectification/state.html", exclude_from_export=False)
     due_on = TemplateColumn(_("Due"), "rectification/due.html", exclude_from_export=False)
 
-    def render_problem(self, value: str) -> str:
-        return Truncator(value).chars(60)
+    def render_problem(self, record: Item) -> str:
+        return record.title
 
     def value_problem(self, value: str) -> str:
         return value

@@ -4,6 +4,7 @@ from functools import partial
 
 from django.db.models import Q
 
+from evaluation.cases.transitions import OfCase
 from evaluation.core.transitions import Condition, Transition
 from evaluation.plan import relations
 from evaluation.plan.queries import assessments
@@ -21,8 +22,8 @@ def raiser(by: Membership) -> Q:
     return relations.writer(by) | relations.reviewer(by)
 
 
-working = partial(by_writer, rows=items, not_now=NotNow)
-signing = partial(by_reviewer, rows=items, not_now=NotNow)
+working = partial(OfCase, **by_writer.keywords, rows=items, not_now=NotNow)
+signing = partial(OfCase, **by_reviewer.keywords, rows=items, not_now=NotNow)
 listing = partial(Transition, rows=assessments, needs=in_open_year(""), locks=["plan"])
 
 PLAN = working("rectification.plan_item", within=set(WITH_THE_DEPUTY))  # an open item is under way from then on
@@ -30,7 +31,7 @@ SUGGEST = working(
     "rectification.suggest_item",
     within=set(WITH_THE_DEPUTY),
     who=relations.of(relations.deputy),
-    needs=[*YEAR, Condition(Q(suggestion=None), NotNow)],
+    needs=[*YEAR, Condition(Q(taken_up_as=None), NotNow)],
 )
 REPORT = working("rectification.report_progress", within={UNDER_WAY, RETURNED})
 HAND_IN = working("rectification.hand_in_item", within={UNDER_WAY, RETURNED}, to=HANDED_IN)

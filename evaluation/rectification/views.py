@@ -26,7 +26,7 @@ from evaluation.rectification.forms import (
     SuggestForm,
     WordsForm,
 )
-from evaluation.rectification.models import Item, Progress
+from evaluation.rectification.models import Item
 from evaluation.rectification.presenters import ItemPage, ListPage
 from evaluation.rectification.queries import DONE, visible_to
 from evaluation.rectification.raised import candidates
@@ -65,7 +65,7 @@ def list_items(request: MemberRequest) -> HttpResponse:
     """Items by date; `?show=overdue|open|all`."""
     today = timezone.localdate()
     found = visible_to(request.membership).order_by("due_on", "pk")
-    show = request.GET.get("show", "open")
+    show = request.GET.get("show", "all" if "q" in request.GET else "open")
     if show == "overdue":
         found = found.filter(due_on__lt=today).exclude(state__in=DONE)
     elif show == "open":
@@ -156,8 +156,8 @@ def reopen_list(request: MemberRequest, code: str) -> HttpResponse:
 @require_safe
 def evidence(request: MemberRequest, code: str, number: int) -> FileResponse:
     """A file of evidence, always as a download."""
-    progress = get_object_or_404(Progress.objects.exclude(evidence=""), item=page_of(request, code).item, pk=number)
-    return FileResponse(progress.evidence.open("rb"), as_attachment=True, filename=progress.evidence_name)
+    found = get_object_or_404(page_of(request, code).item.evidence, pk=number)
+    return FileResponse(found.file.open("rb"), as_attachment=True, filename=found.name)
 
 
 def _step(

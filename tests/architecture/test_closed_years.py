@@ -69,7 +69,7 @@ def actions_of(stage: str) -> Iterator[tuple[str, Callable[..., object]]]:
 
 
 def rows_of_the_year() -> dict[str, list[Any]]:
-    models = [model for stage in STAGES for model in apps.get_app_config(stage).get_models()]
+    models = [model for stage in (*STAGES, "cases") for model in apps.get_app_config(stage).get_models()]
     return {m.__name__: list(m.objects.values()) for m in models if m.__name__ not in OF_THE_CONGRESS}  # type: ignore[attr-defined]
 
 

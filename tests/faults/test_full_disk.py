@@ -14,10 +14,10 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from evaluation.cases.models import Step
 from evaluation.core import long_lists
 from evaluation.core.models import Job
 from evaluation.rectification.actions import add_item, plan_item
-from evaluation.rectification.models import Progress
 from evaluation.roster.models import Membership
 from tests.factories import make_assessment, make_plan
 from tests.people import People
@@ -52,7 +52,7 @@ def test_what_finds_no_room_says_so_and_loses_nothing(
     answer = signed_in(people.deputy).post(reverse("report_progress", args=[item.code]), typed)
     assert answer.status_code == 507
     assert "服务器磁盘已满" in answer.content.decode()
-    assert not Progress.objects.filter(text="进站一次").exists()
+    assert not Step.objects.filter(words="进站一次").exists()
 
     monkeypatch.setattr(long_lists, "AT_ONCE", 0)
     signed_in(people.insider).get("/rectification/", {"format": "xlsx"})

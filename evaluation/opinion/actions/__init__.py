@@ -1,7 +1,7 @@
 from evaluation.opinion.actions.add_opinion import add_opinion
 from evaluation.opinion.actions.close_collection import close_collection, reopen_collection
 from evaluation.opinion.actions.import_opinions import OpinionRow, import_opinions
-from evaluation.opinion.actions.look_up import confirm_resolved, look_up
+from evaluation.opinion.actions.look_up import look_up
 from evaluation.opinion.actions.make_poster import close_poster, make_poster
 from evaluation.opinion.actions.moderate_opinion import gather_topic, keep_opinion, set_aside_opinion
 from evaluation.opinion.actions.post_opinion import Posted, post_opinion
@@ -12,7 +12,6 @@ __all__ = [
     "add_opinion",
     "close_collection",
     "close_poster",
-    "confirm_resolved",
     "gather_topic",
     "import_opinions",
     "keep_opinion",

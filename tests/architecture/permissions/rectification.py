@@ -41,7 +41,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         item=item, measure="进站", responsible="唐小溪", due_on=date(2026, 12, 10), lock_version=0, by=people.deputy
     )
     file = ContentFile(b"%PDF-1.4", name="签到.pdf")
-    progress = report_progress(item=item, text="进站一次", by=people.deputy, evidence=file)
+    report_progress(item=item, text="进站一次", by=people.deputy, evidence=file)
     item = hand_in_item(item=item, text="已进站", by=people.deputy)
     names = {line.split()[0] for line in TABLE.splitlines() if line and not line.startswith("#")}
     found: dict[str, dict[str, Any]] = {name: {"code": item.code} for name in names}
@@ -49,7 +49,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         found[name] = {"code": assessment.code}
     for name in ("list_items", "close_lists", "look_up", "confirm_resolved"):
         del found[name]
-    return found | {"evidence": {"code": item.code, "number": progress.pk}}
+    return found | {"evidence": {"code": item.code, "number": item.evidence.get().pk}}
 
 
 def posted(people: People) -> dict[str, dict[str, Any]]:

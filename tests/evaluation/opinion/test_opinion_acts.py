@@ -9,7 +9,6 @@ from evaluation.opinion.actions import (
     add_opinion,
     close_collection,
     close_poster,
-    confirm_resolved,
     gather_topic,
     import_opinions,
     keep_opinion,
@@ -31,6 +30,7 @@ from evaluation.opinion.queries import collectable, summary, visible_to
 from evaluation.opinion.rules import FLOOD
 from evaluation.opinion.states import OpinionState
 from evaluation.plan.models import Assessment
+from evaluation.rectification.actions import confirm_resolved
 from evaluation.roster.errors import NotAllowed, NotYourself
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import system_membership

@@ -7,9 +7,13 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from evaluation.core.models import Notice
 from evaluation.opinion.actions import add_opinion, gather_topic
+from evaluation.opinion.actions.post_opinion import digest_of
+from evaluation.opinion.errors import YearOver
 from evaluation.opinion.models import Opinion
-from evaluation.plan.models import Assessment
+from evaluation.plan.models import Assessment, Plan
+from evaluation.rectification.actions import add_item, carry_over_item, confirm_resolved
 from evaluation.rectification.models import Item
 from evaluation.rectification.raised import candidates
 from evaluation.roster.models import Membership
@@ -17,6 +21,7 @@ from tests.factories import make_assessment, make_plan, make_result
 from tests.people import People
 
 SignedIn = Callable[[Membership], Client]
+CODE = "AAAA-BBBB-CCCC-DDDD"
 
 
 @pytest.fixture
@@ -44,3 +49,35 @@ def test_an_item_in_other_words_is_found_from_every_opinion_that_was_gathered_la
     assert (item.opinion, item.source) == (first, "opinion")
     gather_topic(assessment=assessment, opinions=[first, second], title="照明", by=people.insider)
     assert [found.key for found in candidates(assessment, Item.objects.all())] == []
+
+
+@pytest.fixture
+def item(assessment: Assessment, people: People) -> Item:
+    """Made of the first of two gathered opinions; `CODE` is that of the second."""
+    first, second = heard(assessment, "路灯不亮", people), heard(assessment, "村口太黑", people)
+    gather_topic(assessment=assessment, opinions=[first, second], title="照明", by=people.insider)
+    Opinion.objects.filter(pk=second.pk).update(code_digest=digest_of(CODE))
+    return add_item(assessment=assessment, problem="照明", raised=first, by=people.insider)
+
+
+def test_not_solved_reaches_those_who_answer_for_the_item_once(item: Item, people: People, signed_in: SignedIn) -> None:
+    page = reverse("item", args=[item.code])
+    confirm_resolved(code=CODE, resolved=True, by=people.insider)
+    assert not Notice.objects.filter(link=page).exists()
+    for _ in range(2):
+        Client().post(reverse("confirm_resolved"), {"code": CODE, "resolved": "no", "note": "还是黑的"})
+    readers = Notice.objects.filter(link=page).values_list("user", flat=True)
+    assert sorted(readers) == sorted([people.insider.user_id, people.colleague.user_id])
+    assert "还是黑的" in signed_in(people.colleague).get(page).content.decode()
+
+
+def test_a_voter_follows_an_item_into_the_next_year(item: Item, people: People) -> None:
+    Plan.objects.update(state="finished")
+    with pytest.raises(YearOver):
+        confirm_resolved(code=CODE, resolved=False, by=people.insider)
+    following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
+    new = carry_over_item(item=item, next_assessment=following, by=people.insider)
+    Item.objects.filter(pk=new.pk).update(measure="开春换灯")
+    page = Client().post(reverse("confirm_resolved"), {"code": CODE, "resolved": "no"})
+    assert "开春换灯" in page.content.decode()
+    assert {notice.link for notice in Notice.objects.all()} == {reverse("item", args=[new.code])}

@@ -113,14 +113,14 @@ def test_the_whole_way_to_the_sign_off(item: Item, people: People) -> None:
     item = return_item(item=item, remarks="请附记录", by=people.colleague)
     item = hand_in_item(item=item, text="附上记录", by=people.deputy)
     item = sign_off_item(item=item, by=people.colleague)
-    assert (item.state, item.closed_by) == (ItemState.CLOSED, people.colleague)
-    assert [p.state_after for p in item.progress.all()] == [
-        "under_way",
-        "",
-        "handed_in",
-        "returned",
-        "handed_in",
-        "closed",
+    assert item.state == ItemState.CLOSED
+    assert [(step.action.partition(".")[2], step.by, step.words) for step in item.steps.all()] == [
+        ("plan_item", people.deputy, "每月进站两次"),
+        ("report_progress", people.deputy, "进站一次"),
+        ("hand_in_item", people.deputy, "已进站两次"),
+        ("return_item", people.colleague, "请附记录"),
+        ("hand_in_item", people.deputy, "附上记录"),
+        ("sign_off_item", people.colleague, "销号"),
     ]
     close_list(assessment=item.assessment, by=people.colleague)
 
@@ -168,7 +168,7 @@ def test_evidence_is_known_by_its_content(item: Item, people: People) -> None:
         report_progress(item=item, text="x", by=people.deputy, evidence=ContentFile(b"MZ\x90", name="照片.jpg"))
     with pytest.raises(BadEvidence):
         report_progress(item=item, text="x", by=people.deputy, evidence=ContentFile(b"", name="空.pdf"))
-    assert not item.progress.filter(state_after="").exists()
+    assert not item.steps.filter(words="x").exists()
 
 
 def test_nobody_signs_off_themselves(people: People) -> None:
@@ -184,8 +184,8 @@ def test_nobody_signs_off_themselves(people: People) -> None:
 def test_a_sign_off_by_mistake_is_undone_on_the_record(item: Item, people: People) -> None:
     item = sign_off_item(item=handed_in(item, people), by=people.colleague)
     item = reopen_item(item=item, reason="误点", by=people.colleague)
-    assert (item.state, item.closed_at) == (ItemState.UNDER_WAY, None)
-    assert [p.state_after for p in item.progress.all()][-2:] == ["closed", "under_way"]
+    assert item.state == ItemState.UNDER_WAY
+    assert [step.words for step in item.steps.all()][-2:] == ["销号", "误点"]
 
 
 def test_what_is_open_goes_to_the_top_of_next_year(item: Item, people: People) -> None:

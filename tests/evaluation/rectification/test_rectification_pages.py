@@ -63,7 +63,7 @@ def test_from_an_opinion_to_the_sign_off(assessment: Assessment, people: People,
     page = deputy.get(reverse("item", args=[item.code])).content.decode()
     assert "误点" in page
     assert "定措施、定期限" in page
-    evidence = item.progress.exclude(evidence="").get()
+    evidence = item.evidence.get()
     file = leader.get(reverse("evidence", args=[item.code, evidence.pk]))
     assert "attachment" in file["Content-Disposition"]
     assert file.getvalue() == b"%PDF-1.4 x"

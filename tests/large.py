@@ -1,11 +1,18 @@
-"""A congress of 1,147 deputies with ten years behind it, made with few statements: for tests and benches of size."""
+"""Large congresses and whole cities with years behind them, made with few statements: for tests and benches."""
 
+import re
+from collections.abc import Callable, Iterator
 from datetime import date
+from functools import partial
+from http import HTTPStatus
 from typing import Any, cast
 
-from django.db import connection
+from django.db import connection, transaction
+from django.test import Client
+from django.urls import resolve
 
 from evaluation.cases.models import Case
+from evaluation.core.models import AuditEvent
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Assessment, Plan
@@ -13,17 +20,89 @@ from evaluation.plan.states import PlanState
 from evaluation.rectification.models import Item
 from evaluation.report.models import DutyReport, ReportVersion
 from evaluation.result.models import GradeCount, Result
-from evaluation.roster.models import Congress, Deputy, DeputyGroup, Mandate, Membership, Term
+from evaluation.roster.models import Congress, Deputy, DeputyGroup, Mandate, Membership, Term, User
+from evaluation.roster.states import Level, Role
 from tests.factories import make_plan
+from tests.people import join, sign_in
+from workflows.flows import CycleFlow
 
-DEPUTIES, YEARS, THIS_YEAR = 1147, 10, 2026
+YEARS, THIS_YEAR = 10, 2026
+DEPUTIES = {Level.CITY: 400, Level.COUNTY: 250, Level.TOWN: 47}
+OPINIONS, EVENTS = 3, 25  # about one deputy in one year
 SURNAMES, GIVEN = "沈钟吕武姚朱张邵魏孙袁黎", "文青梅兰远德安宁和平春华"
 
 
-def fill(congress: Congress, term: Term, by: Membership) -> Plan:
-    """All deputies take part in all ten years; the last one is under way, the others are finished. Returns the last."""
+def make_city(counties: int = 10, towns: int = 15, years: int = YEARS) -> None:
+    """A city, its counties and the towns of each: 161 congresses of 9,950 deputies."""
+    city = _congress("city", Level.CITY, None, years)
+    for number in range(counties):
+        county = _congress(f"county{number}", Level.COUNTY, city, years)
+        for town in range(towns):
+            _congress(f"town{number}-{town}", Level.TOWN, county, years)
+    analyse()
+
+
+def pages_of_city() -> Iterator[tuple[str, Callable[[], Any]]]:
+    """What links lead to, for everybody of the city and for an organiser of each level below: (name, visit)."""
+    of_city = {one.role: one for one in Membership.objects.filter(congress__code="city").exclude(role=Role.SYSTEM)}
+    below = Membership.objects.filter(congress__code__in=("county0", "town0-0"), role=Role.ORGANISER)
+    for who in (*of_city.values(), *below):
+        browser = sign_in(who)
+        for path in pages_of(browser):
+            yield f"{who.congress.code} {who.role} {path}", partial(browser.get, path)
+
+
+def pages_of(browser: Client) -> Iterator[str]:
+    """One address of each kind of page that links lead to from the first page."""
+    waiting, known = ["/"], set[str]()
+    for path in waiting:
+        if "?" in path or (name := resolve(path).view_name) in known:
+            continue
+        known.add(name)
+        answer = browser.get(path)
+        if answer.status_code == HTTPStatus.FOUND:
+            waiting.append(answer["Location"])
+        elif answer.status_code == HTTPStatus.OK and "html" in answer["Content-Type"]:
+            yield path
+            waiting += re.findall(r'<a [^>]*href="(/[^"#]*/)"', answer.content.decode())
+
+
+def analyse() -> None:
+    """In life the database sees to its statistics by itself, but not inside a test's transaction."""
+    with connection.cursor() as cursor:
+        cursor.execute("ANALYZE")
+
+
+@transaction.atomic
+def _congress(code: str, level: Level, parent: Congress | None, years: int) -> Congress:
+    """With an account for everybody, the to-dos of the year under way, and the log of two years."""
+    congress = Congress.objects.create(code=code, name=f"示例{code}人大", level=level, parent=parent)
+    term = Term.objects.create(congress=congress, number=1, started_on=date(THIS_YEAR - years, 1, 1))
+    organiser, *_others = (
+        join(User.objects.create(username=f"{code}-{role}", name=role.label), congress, role)
+        for role in (Role.ORGANISER, Role.PRESIDIUM, Role.ADMINISTRATOR, Role.AUDITOR)
+    )
+    plan = fill(congress, term, organiser, DEPUTIES[level], years)
+    mandates = list(Mandate.objects.filter(term=term).select_related("deputy"))
+    users = User.objects.bulk_create(User(username=f"{code}-{one.pk}", name=one.deputy.name) for one in mandates)
+    Membership.objects.bulk_create(
+        Membership(user=user, congress=congress, role=Role.DEPUTY, deputy=one.deputy, group_id=one.group_id)
+        for user, one in zip(users, mandates, strict=True)
+    )
+    join(users[0], congress, Role.GROUP_LEADER, mandates[0], group=mandates[0].group)
+    event = {"role": Role.DEPUTY, "action": "report.submit_report", "target_type": "report.dutyreport", "target_id": 1}
+    AuditEvent.objects.bulk_create(
+        (AuditEvent(congress=congress, user=user, **event) for user in users for _ in range(2 * EVENTS)),
+        batch_size=5000,
+    )
+    CycleFlow.start.run(_process_seed=plan)
+    return congress
+
+
+def fill(congress: Congress, term: Term, by: Membership, count: int = 1147, years: int = YEARS) -> Plan:
+    """So many deputies take part in all years; the last one is under way, the others are finished. Returns the last."""
     groups = DeputyGroup.objects.bulk_create(
-        DeputyGroup(congress=congress, name=f"第{number}小组", order=number + 10) for number in range(20)
+        DeputyGroup(congress=congress, name=f"第{n}小组", order=n + 10) for n in range(min(count // 15, 20))
     )
     deputies = Deputy.objects.bulk_create(
         Deputy(
@@ -35,16 +114,13 @@ def fill(congress: Congress, term: Term, by: Membership) -> Plan:
             category="农民",
             initials="swq",
         )
-        for n in range(DEPUTIES)
+        for n in range(count)
     )
     mandates = Mandate.objects.bulk_create(
-        Mandate(deputy=deputy, term=term, level="town", group=groups[n % 20]) for n, deputy in enumerate(deputies)
+        Mandate(deputy=deputy, term=term, level=congress.level, group=groups[n % len(groups)])
+        for n, deputy in enumerate(deputies)
     )
-    plans = [_year(congress, mandates, THIS_YEAR - back, by) for back in range(YEARS - 1, -1, -1)]
-    with (
-        connection.cursor() as cursor
-    ):  # in life the database sees to it by itself, but not inside a test's transaction
-        cursor.execute("ANALYZE")
+    plans = [_year(congress, mandates, THIS_YEAR - back, by) for back in range(years - 1, -1, -1)]
     return plans[-1]
 
 
@@ -61,7 +137,8 @@ def _year(congress: Congress, mandates: list[Mandate], year: int, by: Membership
     )
     day = date(year, 11, 8)
     Opinion.objects.bulk_create(
-        Opinion(assessment=a, channel="visit", heard_on=day, text="路灯坏了没人修", tags=["民生"]) for a in assessments
+        Opinion(assessment=a, channel="visit", heard_on=day, text="路灯坏了没人修", tags=["民生"])
+        for a in assessments * OPINIONS
     )
     cases = Case.objects.bulk_create(Case(congress=congress, title="走访偏少") for _ in assessments)
     facts = {"source": "opinion", "problem": "走访偏少", "due_on": date(year, 12, 10)}

@@ -1,8 +1,9 @@
-"""Pages of a congress of 1,147 deputies with ten years behind it, and steps that users take: queries, processor time.
+"""Every page of a city of 161 congresses and 9,950 deputies with ten years behind it: queries and processor time.
 
     python -m tests.bench.pages
 
-In process, on a throwaway SQLite: queries as the database hears them, milliseconds of this program's processor.
+Pages are found by their links, as people of the city, a county and a town. Processor time is that of the site and of
+its PostgreSQL together. DATABASE_URL names a database on this machine in which the city is kept for the next run.
 """
 
 import os
@@ -11,34 +12,26 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterable
+from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import django
+from django.db import connection, transaction
+from django.test.utils import CaptureQueriesContext
+
+from tests.throwaway import Postgres
 
 if TYPE_CHECKING:
     from django.test import Client
 
-ROUNDS = 9
-PAGES = (
-    "my_todos",
-    "year",
-    "deputies",
-    "list_reports",
-    "list_opinions",
-    "list_items",
-    "list_results",
-    "composition",
-    "add_opinion",
-)
-PAGE_QUERIES, PAGE_MS = (20, 10), (150, 50)  # floor, goal
+ROUNDS = 5
+PAGE_QUERIES, PAGE_MS = (20, 15), (100, 50)  # floor, goal
 STEP_QUERIES = (19, 12)
 
 
 def queries_of(visit: Callable[[], Any]) -> int:
-    from django.db import connection  # noqa: PLC0415 - after django.setup()
-    from django.test.utils import CaptureQueriesContext  # noqa: PLC0415
 
     with CaptureQueriesContext(connection) as asked:
         answer = visit()
@@ -47,10 +40,18 @@ def queries_of(visit: Callable[[], Any]) -> int:
 
 
 def milliseconds_of(visit: Callable[[], Any]) -> float:
-    """Of this program's processor."""
-    started = time.process_time()
+    """Of the processor."""
+    started = processor_seconds()
     visit()
-    return (time.process_time() - started) * 1000
+    return (processor_seconds() - started) * 1000
+
+
+def processor_seconds() -> float:
+    """Of this program, and of the process of PostgreSQL that answers it."""
+    if connection.vendor == "sqlite":
+        return time.process_time()
+    figures = Path(f"/proc/{connection.connection.info.backend_pid}/schedstat").read_text()
+    return time.process_time() + int(figures.split()[0]) / 1e9
 
 
 def measured(visit: Callable[[], Any]) -> tuple[int, float, int]:
@@ -59,11 +60,11 @@ def measured(visit: Callable[[], Any]) -> tuple[int, float, int]:
     return queries, statistics.median(milliseconds_of(visit) for _ in range(ROUNDS)), len(visit().content)
 
 
-def set_up(folder: Path) -> None:
-    """The product on a database in this folder."""
+def set_up(folder: Path, database: str = "") -> None:
+    """The product on the database of this address, or on one in the folder."""
     os.environ |= {
         "DJANGO_SETTINGS_MODULE": "config.settings", "DATA_DIR": str(folder), "CELERY_BROKER_URL": "memory://",
-        "DATABASE_URL": f"sqlite:///{folder / 'db.sqlite3'}",
+        "DATABASE_URL": database or f"sqlite:///{folder / 'db.sqlite3'}",
     }  # fmt: skip
     django.setup()
     from django.core.management import call_command  # noqa: PLC0415 - after django.setup()
@@ -94,8 +95,6 @@ def within(pages: Iterable[tuple[Any, str, float]], most_queries: int) -> bool:
 
 def steps(people: Any) -> list[tuple[str, int]]:
     """A deputy saves a draft and hands in, the organiser accepts, a collector writes down: queries of each POST."""
-    from django.db import connection  # noqa: PLC0415 - after django.setup()
-    from django.test.utils import CaptureQueriesContext  # noqa: PLC0415
     from django.urls import reverse  # noqa: PLC0415
 
     from evaluation.report.actions import open_report  # noqa: PLC0415
@@ -124,29 +123,34 @@ def steps(people: Any) -> list[tuple[str, int]]:
 
 
 def main() -> int:
-    with tempfile.TemporaryDirectory() as folder:
-        set_up(Path(folder))
-        from django.urls import reverse  # noqa: PLC0415 - after django.setup()
+    with ExitStack() as stack:
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        set_up(folder, os.environ.get("DATABASE_URL") or stack.enter_context(Postgres(durable=False)).url())
+        from evaluation.roster.models import Congress  # noqa: PLC0415 - after django.setup()
+        from tests.large import make_city, pages_of_city  # noqa: PLC0415
+        from tests.people import make_people  # noqa: PLC0415
 
-        from tests.large import fill  # noqa: PLC0415
-        from tests.people import make_people, sign_in  # noqa: PLC0415
-
-        people = make_people()
-        taken = steps(people)
-        fill(people.town, people.term, people.insider)
-        clerk = sign_in(people.insider)
-        addresses = {name: clerk.get(reverse(name), follow=True).request["PATH_INFO"] for name in PAGES}
-        seen = [(name, *measured(partial(clerk.get, address))) for name, address in addresses.items()]
-    for name, queries, milliseconds, size in seen:
-        sys.stdout.write(f"page {name}: {queries} queries, {milliseconds:.0f} ms, {size / 1000:.0f} kB\n")
-    for words, queries in taken:
-        sys.stdout.write(f"step, {words}: {queries} queries\n")
+        if not Congress.objects.exists():
+            make_city()
+            connection.cursor().execute("VACUUM")  # as it would have by itself in ten years
+        seen = []
+        for who, visit in pages_of_city():
+            queries, milliseconds, _size = measured(visit)
+            seen.append((queries, milliseconds))
+            if queries > PAGE_QUERIES[1] or milliseconds > PAGE_MS[1]:
+                sys.stdout.write(f"{who}: {queries} queries, {milliseconds:.0f} ms\n")
+        with transaction.atomic():
+            taken = dict(steps(make_people()))
+            transaction.set_rollback(True)
+    for words, queries in taken.items():
+        sys.stdout.write(f"step, {words}: {queries} queries (floor and goal: {STEP_QUERIES})\n")
+    counts, times = zip(*seen, strict=True)
     sys.stdout.write(
-        f"pages: queries floor {PAGE_QUERIES[0]}, goal {PAGE_QUERIES[1]}; processor floor {PAGE_MS[0]} ms, goal "
-        f"{PAGE_MS[1]} ms. steps: queries floor {STEP_QUERIES[0]}, goal {STEP_QUERIES[1]}\n"
+        f"{len(seen)} pages: at most {max(counts)} queries (floor and goal: {PAGE_QUERIES}); "
+        f"{statistics.median(times):.0f} ms in the middle, at most {max(times):.0f} (floor and goal: {PAGE_MS})\n"
     )
-    within = all(q <= PAGE_QUERIES[0] and ms <= PAGE_MS[0] for _name, q, ms, _size in seen)
-    return 0 if within and all(q <= STEP_QUERIES[0] for _words, q in taken) else 1
+    quick = max(counts) <= PAGE_QUERIES[0] and max(times) <= PAGE_MS[0]
+    return 0 if quick and max(taken.values()) <= STEP_QUERIES[0] else 1
 
 
 if __name__ == "__main__":

@@ -4,8 +4,7 @@ from collections.abc import Sequence
 
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import taking_part
-from evaluation.rectification.actions import carry_over_item
-from evaluation.rectification.queries import left_open_before
+from evaluation.rectification.actions import carry_over_items
 from evaluation.report.actions import open_reports
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import system_membership
@@ -21,6 +20,4 @@ def deploy_some(assessments: Sequence[Assessment], system: Membership) -> None:
     if not assessments:
         return
     open_reports(assessments=assessments, by=system)
-    coming = {assessment.mandate.deputy_id: assessment for assessment in assessments}
-    for item in left_open_before(assessments[0].plan, list(coming)):
-        carry_over_item(item=item, next_assessment=coming[item.assessment.mandate.deputy_id], by=system)
+    carry_over_items(assessments=assessments, by=system)

@@ -1,5 +1,6 @@
 """What people do with a rectification item and the list of a deputy."""
 
+from collections.abc import Sequence
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -8,8 +9,9 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext, gettext_noop
 
+from evaluation.cases.models import Step
 from evaluation.core.actions import atomic_action
-from evaluation.core.audit import log_event
+from evaluation.core.audit import log_event, log_events
 from evaluation.core.notices import announce
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Facts, Logged, action
@@ -34,7 +36,7 @@ from evaluation.rectification.errors import (
 )
 from evaluation.rectification.evidence import is_acceptable
 from evaluation.rectification.models import Evidence, Item, ListClosing
-from evaluation.rectification.queries import answerable_for, closing_of, escalation_day, unresolved
+from evaluation.rectification.queries import answerable_for, closing_of, escalation_day, left_open_before, unresolved
 from evaluation.rectification.raised import FIELDS, Said, is_followed, items_of
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.transitions import (
@@ -252,18 +254,23 @@ def confirm_resolved(*, code: str, resolved: bool, by: Membership, note: str = "
     return opinion
 
 
-@action(CARRY_OVER)
-def carry_over_item(*, item: Item, next_assessment: Assessment, by: Membership) -> Logged[Item]:
-    """Move what is still open to the top of the same deputy's list in a later plan; returns the new item."""
-    if next_assessment.mandate.deputy_id != item.assessment.mandate.deputy_id:
-        raise NotNow(state=item.get_state_display())
-    new = Item.objects.create(
-        assessment=next_assessment,
-        source=ItemSource.LAST_YEAR,
-        opinion=item.opinion,
-        came_from=item,
-        problem=item.problem,
-        measure=item.measure,
-        responsible=item.responsible,
-    )
-    return Logged(new, {"to": new.pk})
+@atomic_action
+def carry_over_items(*, assessments: Sequence[Assessment], by: Membership) -> list[Item]:
+    """Move what earlier years left open to the top of the lists of these deputies of one plan; return the new items.
+
+    All at once: a city publishes its plan with hundreds of them.
+    """
+    coming = {one.mandate.deputy_id: one for one in assessments}
+    left = left_open_before(assessments[0].plan, list(coming)).values("pk")
+    old = list(CARRY_OVER.open_to(by).filter(pk__in=left).select_for_update(of=("self",), no_key=True))
+    new = [
+        Item.objects.create(
+            assessment=coming[item.assessment.mandate.deputy_id], source=ItemSource.LAST_YEAR, came_from=item,
+            opinion_id=item.opinion_id, problem=item.problem, measure=item.measure, responsible=item.responsible,
+        )
+        for item in old
+    ]  # fmt: skip
+    Item.objects.filter(pk__in=[item.pk for item in old]).update(state=CARRY_OVER.to)
+    Step.objects.bulk_create(Step(case=item, by=by, action=CARRY_OVER.name) for item in old)
+    log_events(by, CARRY_OVER.name, old)
+    return new

@@ -42,7 +42,7 @@ AFTERWARDS = {
     "copy_plan": "another year begins",
     "report_upward": "a sealed year is reported upward",
     "finish_plan": "the report upward ends a sealed year",
-    "carry_over_item": "what was left open goes on to the next year",
+    "carry_over_items": "what was left open goes on to the next year",
     "keep_paper": "a correction needs the papers that came late",
     "keep_papers": "a correction needs the papers that came late",
     "correct_bundle": "a correction stands beside what was sealed",

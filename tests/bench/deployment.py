@@ -25,7 +25,7 @@ FLOOR, GOAL = 1.0, 0.3
 
 
 def plan_of(year: int, people: int) -> "Plan":
-    """A running plan of a congress of its own with so many deputies and nothing deployed."""
+    """A running plan of a congress of its own with so many deputies, each with an open problem of last year."""
     from evaluation.plan.models import Assessment  # noqa: PLC0415 - after django.setup()
     from evaluation.roster.models import Congress, Deputy, Mandate, Term  # noqa: PLC0415
     from tests.factories import make_plan  # noqa: PLC0415
@@ -34,10 +34,14 @@ def plan_of(year: int, people: int) -> "Plan":
     term = Term.objects.create(congress=congress, number=1, started_on="2026-01-01")
     deputies = Deputy.objects.bulk_create(Deputy(congress=congress, name=f"代表{n}") for n in range(people))
     mandates = Mandate.objects.bulk_create(Mandate(deputy=one, term=term, level="city") for one in deputies)
-    plan = make_plan(congress, scheme="county", year=2026)
+    before, plan = (make_plan(congress, scheme="county", year=year) for year in (2025, 2026))
     Assessment.objects.bulk_create(
-        Assessment(plan=plan, mandate=mandate, order=order) for order, mandate in enumerate(mandates)
+        Assessment(plan=one, mandate=mandate, order=order)
+        for one in (before, plan)
+        for order, mandate in enumerate(mandates)
     )
+    for about in before.assessments.all():
+        about.items.create(source="self", problem="走访偏少")
     return plan
 
 

@@ -13,7 +13,7 @@ from evaluation.opinion.actions.post_opinion import digest_of
 from evaluation.opinion.errors import YearOver
 from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Assessment, Plan
-from evaluation.rectification.actions import add_item, carry_over_item, confirm_resolved
+from evaluation.rectification.actions import add_item, carry_over_items, confirm_resolved
 from evaluation.rectification.models import Item
 from evaluation.rectification.raised import candidates
 from evaluation.roster.models import Membership
@@ -76,7 +76,7 @@ def test_a_voter_follows_an_item_into_the_next_year(item: Item, people: People) 
     with pytest.raises(YearOver):
         confirm_resolved(code=CODE, resolved=False, by=people.insider)
     following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
-    new = carry_over_item(item=item, next_assessment=following, by=people.insider)
+    (new,) = carry_over_items(assessments=[following], by=people.insider)
     Item.objects.filter(pk=new.pk).update(measure="开春换灯")
     page = Client().post(reverse("confirm_resolved"), {"code": CODE, "resolved": "no"})
     assert "开春换灯" in page.content.decode()

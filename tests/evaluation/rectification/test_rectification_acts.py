@@ -9,7 +9,7 @@ from evaluation.core.models import AuditEvent, Notice
 from evaluation.plan.models import Assessment
 from evaluation.rectification.actions import (
     add_item,
-    carry_over_item,
+    carry_over_items,
     close_list,
     escalate_item,
     hand_in_item,
@@ -195,7 +195,7 @@ def test_what_is_open_goes_to_the_top_of_next_year(item: Item, people: People) -
     assert refused.value.facts == {"count": 1}
     close_list(assessment=item.assessment, leave_open=True, by=people.colleague)
     following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
-    new = carry_over_item(item=item, next_assessment=following, by=people.insider)
+    (new,) = carry_over_items(assessments=[following], by=people.insider)
     assert (new.came_from, new.problem, new.state) == (item, "走访选民偏少", ItemState.OPEN)
     assert left_from_last_year(following).get() == new
     assert not unresolved(item.assessment).exists()
@@ -203,8 +203,8 @@ def test_what_is_open_goes_to_the_top_of_next_year(item: Item, people: People) -
 
 def test_an_item_is_not_carried_to_another_deputy(item: Item, people: People) -> None:
     other = make_assessment(make_plan(people.town, year=2027), people.other_mandate)
-    with pytest.raises(NotNow):
-        carry_over_item(item=planned(item, people), next_assessment=other, by=people.insider)
+    assert carry_over_items(assessments=[other], by=people.insider) == []
+    assert Item.objects.get().state == ItemState.OPEN
 
 
 def test_overdue_is_past_the_date_and_not_signed_off(item: Item, people: People) -> None:

@@ -158,11 +158,11 @@ def _finish(plan: Plan, assessments: list[Assessment], reports: list[DutyReport]
         ReportVersion(report=r, number=1, text=r.text, words_low=320, words_high=320, kept_by=by, submitted=True)
         for r in reports
     )
-    meeting = Meeting.objects.create(
-        plan=plan, title="述职评议会", starts_at=f"{plan.year}-11-28T01:00:00Z", state="closed"
-    )
+    facts = {"plan": plan, "title": "述职评议会", "starts_at": f"{plan.year}-11-28T01:00:00Z", "state": "closed"}
+    groups = dict.fromkeys(a.group_id for a in assessments)
+    meetings = {one.group_id: one for one in Meeting.objects.bulk_create(Meeting(group_id=g, **facts) for g in groups)}
     AgendaItem.objects.bulk_create(
-        AgendaItem(meeting=meeting, assessment=a, order=n) for n, a in enumerate(assessments, 1)
+        AgendaItem(meeting=meetings[a.group_id], assessment=a, order=n) for n, a in enumerate(assessments, 1)
     )
     figures = {"due": 30, "present": 29, "issued": 29, "returned": 29, "valid": 29, "invalid": 0}
     results = Result.objects.bulk_create(

@@ -3,15 +3,17 @@
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import CharField, Count, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Case, CharField, Count, OuterRef, QuerySet, Subquery, When
 from django.db.models import Value as Text
 from django.db.models.functions import Cast, Concat
 from django.utils import timezone
 
 from evaluation.core.models import Todo
-from evaluation.plan.models import Plan
+from evaluation.core.tables import number_of
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import plans_seen_by
 from evaluation.plan.states import Participation
+from evaluation.result.models import Result
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Level, Role
@@ -40,25 +42,25 @@ def subordinate_congresses(who: Membership) -> QuerySet[Congress]:
 
 def below(who: Membership) -> list[Below]:
     """All of them with their latest plans, in two queries."""
-    congresses = [] if who.congress.level == Level.TOWN else list(subordinate_congresses(who))
-    if not congresses:
+    if who.congress.level == Level.TOWN:
         return []
-    latest: dict[int, Plan] = {}
-    for plan in _measured(plans_seen_by(who).filter(congress__in=congresses)).order_by("year", "pk"):
-        latest[plan.congress_id] = plan
-    return [Below(congress, latest.get(congress.pk)) for congress in congresses]
+    latest = plans_seen_by(who).filter(congress=OuterRef("pk")).order_by("-year", "-pk").values("pk")[:1]
+    congresses = list(subordinate_congresses(who).annotate(latest=Subquery(latest)))
+    plans = _measured(Plan.objects.order_by()).in_bulk([one.latest for one in congresses if one.latest])
+    return [Below(one, plans.get(one.latest)) for one in congresses]
 
 
 def _measured(plans: QuerySet[Plan]) -> QuerySet[Plan]:
     waiting = Todo.objects.filter(period=Concat(Text("plan:"), Cast(OuterRef("pk"), CharField())))
     late = waiting.filter(due_on__lt=timezone.localdate()).order_by().values("period")
-    active = Q(assessments__participation=Participation.ACTIVE)
-    told = Q(parameters__announce__value="on_the_spot") & ~Q(assessments__result__state=ResultState.GRADED)
+    active = Assessment.objects.filter(participation=Participation.ACTIVE)
+    results = Result.objects.filter(assessment__participation=Participation.ACTIVE)
+    told = number_of(results.exclude(state=ResultState.GRADED), "assessment__plan")
     return plans.annotate(
-        deputies=Count("assessments", filter=active),
-        accepted=Count("assessments", filter=active & Q(assessments__report__state="accepted")),
-        counted=Count("assessments", filter=active & Q(assessments__result__isnull=False)),
-        published=Count("assessments", filter=active & Q(assessments__result__isnull=False) & told),
+        deputies=number_of(active, "plan"),
+        accepted=number_of(active.filter(report__state="accepted"), "plan"),
+        counted=number_of(results, "assessment__plan"),
+        published=Case(When(parameters__announce__value="on_the_spot", then=told), default=0),
         late=Subquery(late.annotate(found=Count("pk")).values("found")),
         stage_now=Subquery(waiting.order_by("due_on", "pk").values("kind")[:1]),
     )

@@ -41,8 +41,10 @@ class YearCharts:
     def progress(self) -> Chart:
         """How many deputies have come through each stage."""
         active = self.year.assessments.filter(participation=Participation.ACTIVE)
+        heard = Exists(Opinion.objects.filter(assessment=OuterRef("pk"), state=OpinionState.KEPT))
         counts = active.aggregate(
             of=Count("pk"),
+            heard=Count("pk", filter=heard),
             accepted=Count("pk", filter=Q(report__state="accepted")),
             graded=Count("pk", filter=Q(result__isnull=False)),
             told=Count("pk", filter=Q(result__told_at__isnull=False)),
@@ -50,8 +52,7 @@ class YearCharts:
         of = counts["of"]
         reached = [(_("Reports accepted"), counts["accepted"])]
         if Stage.OPINIONS in self.year.rules.stages and self.year.inside:
-            heard = Exists(Opinion.objects.filter(assessment=OuterRef("pk"), state=OpinionState.KEPT))
-            reached.append((_("Opinions heard"), active.filter(heard).count()))
+            reached.append((_("Opinions heard"), counts["heard"]))
         reached += [(_("Evaluated"), counts["graded"]), (_("Told the result"), counts["told"])]
         title = _("%(done)s of %(of)s deputies have come to the end") % {"done": counts["told"], "of": of}
         if counts["told"] == of:

@@ -5,11 +5,12 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 
+from django.db.models import Count
 from django.utils import timezone
 
 from documents.bundle.retention import RetentionClass, classes, may_be_destroyed_from
 from documents.facts import KINDS
-from evaluation.archive.models import Destruction
+from evaluation.archive.models import Destruction, Paper
 from evaluation.archive.queries import plans_visible_to
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import rules_of
@@ -46,11 +47,15 @@ class Keeping:
 
 
 def keepings(by: Membership) -> Iterator[Keeping]:
-    """Every class of every year that a person may look into, the oldest year first. Three queries and one a year."""
+    """Every class of every year that a person may look into, the oldest year first."""
     today = timezone.localdate()
-    for plan in plans_visible_to(by).prefetch_related("destructions__by__user", "destructions__witnessed_by__user"):
-        files = Counter(KINDS[kind].retention for kind in plan.papers.values_list("kind", flat=True))
+    plans = list(plans_visible_to(by).prefetch_related("destructions__by__user", "destructions__witnessed_by__user"))
+    papers = Paper.objects.filter(plan__in=plans).order_by().values_list("plan", "kind")
+    files = Counter[tuple[int, str]]()
+    for number, kind, count in papers.annotate(count=Count("pk")):
+        files[number, KINDS[kind].retention] += count
+    for plan in plans:
         destroyed = {record.retention_class: record for record in plan.destructions.all()}
         for key, retention in classes_of(plan).items():
             first = may_be_destroyed_from(retention, plan.year)
-            yield Keeping(plan, retention, files[key], first, destroyed.get(key), today)
+            yield Keeping(plan, retention, files[plan.pk, key], first, destroyed.get(key), today)

@@ -5,10 +5,10 @@ from django.utils.translation import gettext_lazy as _
 
 
 class AuditEvent(models.Model):
-    """Who did what, when, written in the transaction of the action. Pages do not read it."""
+    """Who did what, when, written in the transaction of the action."""
 
     at = models.DateTimeField(auto_now_add=True)
-    congress = models.ForeignKey("roster.Congress", models.PROTECT, null=True, related_name="+")
+    congress = models.ForeignKey("roster.Congress", models.PROTECT, null=True, related_name="+", db_index=False)
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.PROTECT, related_name="+")
     role = models.CharField(max_length=14)
     action = models.CharField(max_length=60)  # "<stage>.<action>", e.g. "meeting.call_vote"
@@ -18,6 +18,7 @@ class AuditEvent(models.Model):
 
     class Meta:
         ordering = ["pk"]
+        indexes = [models.Index(fields=["congress", "id"], name="event_of_congress")]
 
     def __str__(self) -> str:
         return f"{self.at:%Y-%m-%d %H:%M} {self.action} {self.target_type}:{self.target_id}"

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.core.similar import groups
 from evaluation.opinion.models import CollectionClosing, Opinion
-from evaluation.opinion.queries import closing_of, kept, summary
+from evaluation.opinion.queries import closing_of, summary
 from evaluation.opinion.states import Channel, OpinionState
 from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
@@ -104,8 +104,3 @@ def topics_chart(counted: Counter[str]) -> dict[str, object]:
     else:
         title = _("Opinions by topic")
     return {"title": title, "head": _("Topic"), "rows": rows}
-
-
-def told_to_deputy(assessment: Assessment) -> list[tuple[str, int]]:
-    """What the deputy reads: the words and how often, never channel, date, collector or code."""
-    return summary(assessment) if kept(assessment).exists() else []

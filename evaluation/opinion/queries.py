@@ -1,10 +1,12 @@
 """Queries about opinions."""
 
+from collections import Counter, defaultdict
 from collections.abc import Collection
 from datetime import date
 
-from django.db.models import Count, Exists, OuterRef, Prefetch, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Prefetch, Q, QuerySet
 
+from evaluation.core.tables import number_of
 from evaluation.core.transitions import NOBODY
 from evaluation.opinion.models import CollectionClosing, Opinion, OpinionPoster, OpinionTopic
 from evaluation.opinion.states import OpinionState
@@ -33,7 +35,8 @@ def visible_to(by: Membership) -> QuerySet[Opinion]:
         case Role.ORGANISER:
             return inside
         case Role.GROUP_LEADER:
-            return inside.filter(Q(assessment__in=reviewed_by(by)) | Q(collector_id=by.pk))
+            reviewed = list(reviewed_by(by).order_by().values_list("pk", flat=True))  # else no index is used
+            return inside.filter(Q(assessment__in=reviewed) | Q(collector_id=by.pk))
         case Role.COLLECTOR:
             return inside.filter(collector_id=by.pk)
         case _:
@@ -52,9 +55,22 @@ def kept(assessment: Assessment) -> QuerySet[Opinion]:
 
 def summary(assessment: Assessment) -> list[tuple[str, int]]:
     """The lines of the summary table: (what was said, by how many), topics first, single opinions after."""
-    lines = [(topic.title, len(topic.opinions.all())) for topic in topics(assessment)]
-    lines += [(text, 1) for text in kept(assessment).filter(topic=None).values_list("text", flat=True)]
-    return lines
+    return summaries([assessment])[assessment]
+
+
+def summaries(assessments: Collection[Assessment]) -> dict[Assessment, list[tuple[str, int]]]:
+    """The same for several, in one query. A deputy may read it: it has no channel, date, collector or code."""
+    found = Opinion.objects.filter(assessment__in=assessments, state=OpinionState.KEPT)
+    found = found.order_by(F("topic__order").asc(nulls_last=True), "topic_id", "pk")
+    columns = "assessment", "topic", "topic__title", "pk", "text"
+    counted = Counter(
+        (about, topic, None, title) if topic else (about, None, pk, text)
+        for about, topic, title, pk, text in found.values_list(*columns)
+    )
+    lines: dict[int, list[tuple[str, int]]] = defaultdict(list)
+    for (about, _topic, _opinion, words), times in counted.items():
+        lines[about].append((words, times))
+    return {one: lines[one.pk] for one in assessments}
 
 
 def topics(assessment: Assessment) -> QuerySet[OpinionTopic]:
@@ -129,7 +145,7 @@ def open_about(poster: OpinionPoster) -> list[Assessment]:
 
 def with_heard(assessments: QuerySet[Assessment]) -> QuerySet[Assessment]:
     """Each with `heard`: how many opinions count for the deputy."""
-    return assessments.annotate(heard=Count("opinions", filter=Q(opinions__state=OpinionState.KEPT)))
+    return assessments.annotate(heard=number_of(Opinion.objects.filter(state=OpinionState.KEPT), "assessment"))
 
 
 def open_poster(code: str) -> OpinionPoster | None:

@@ -18,13 +18,14 @@ from evaluation.opinion import actions
 from evaluation.opinion.errors import FaultyRows
 from evaluation.opinion.forms import ListForm, OpinionForm, PostForm, ReopenForm, SetAsideForm, TopicForm
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.presenters import OpinionsPage, told_to_deputy
+from evaluation.opinion.presenters import OpinionsPage
 from evaluation.opinion.queries import (
     closable,
     collectable,
     open_about,
     open_poster,
     reviewed_by,
+    summaries,
     visible_to,
     with_heard,
     within_reach,
@@ -126,7 +127,7 @@ def my_opinions(request: MemberRequest) -> HttpResponse:
     """What a deputy reads of the opinions collected, the last year first: the words and how often they were said."""
     by = request.membership
     own = Assessment.objects.filter(plan__congress_id=by.congress_id, mandate__deputy_id=by.deputy_id or 0)
-    told = [(each, told_to_deputy(each)) for each in own.select_related("plan").order_by("-plan__year")]
+    told = summaries(list(own.select_related("plan").order_by("-plan__year"))).items()
     if wants_excel(request):
         rows = [(assessment.plan.year, words, times) for assessment, lines in told for words, times in lines]
         return as_excel(_("What people said"), [_("Year"), _("What was said"), _("How often")], rows)

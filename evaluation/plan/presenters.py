@@ -11,7 +11,7 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext
 
-from evaluation.core.transitions import allowed
+from evaluation.core.transitions import allowed_among
 from evaluation.core.wording import join_clauses, join_words, labelled
 from evaluation.plan.choosing import LeftOffList
 from evaluation.plan.kinds import SECTIONS
@@ -75,7 +75,8 @@ class PlanPage:
     def can(self) -> dict[str, bool]:
         """What the reader may do with the plan now, by the name of the address."""
         able = (EDIT, CHOOSE, AMEND, COPY, CANCEL)
-        return {each.name.removeprefix("plan."): allowed(self.reader, each, self.plan) for each in able}
+        now = allowed_among(self.reader, able, self.plan)
+        return {each.name.removeprefix("plan."): each in now for each in able}
 
     @property
     def is_draft(self) -> bool:

@@ -9,6 +9,7 @@ from evaluation.plan.states import PlanState
 
 class PlansTable(Table):
     title = _("Plans")
+    unread = ("parameters",)
     plan = Column(_("Plan"), accessor="title", linkify=("plan", [A("code")]))
     year = Column(_("Year"), order_by="year")
     congress = Column(_("Congress"), accessor="congress__name", order_by="congress__code")

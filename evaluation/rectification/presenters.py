@@ -13,7 +13,7 @@ from evaluation.core.transitions import allowed
 from evaluation.plan.models import Assessment
 from evaluation.plan.presenters import closings_told
 from evaluation.rectification.models import Item, ListClosing
-from evaluation.rectification.queries import DONE, closing_of, unresolved
+from evaluation.rectification.queries import DONE, closing_of
 from evaluation.rectification.raised import Candidate, candidates, voters_behind
 from evaluation.rectification.states import ItemState
 from evaluation.rectification.transitions import (
@@ -175,7 +175,7 @@ class ListPage:
 
     @property
     def open_count(self) -> int:
-        return unresolved(self.assessment).count()
+        return sum(item.state not in DONE for item in self.items)
 
     @cached_property
     def candidates(self) -> list[Candidate]:

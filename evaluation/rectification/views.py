@@ -116,8 +116,8 @@ def add_item(request: MemberRequest, code: str) -> HttpResponse:
 
 def lists_to_close(by: Membership) -> QuerySet[Assessment]:
     """The lists on which nothing is left to do, and that this person may close."""
-    asked = Todo.objects.filter(kind=CLOSE.name).values("subject_id")
-    return CLOSE_LIST.open_to(by).filter(pk__in=asked)
+    asked = list(Todo.objects.filter(kind=CLOSE.name, congress=by.congress_id).values_list("subject_id", flat=True))
+    return CLOSE_LIST.open_to(by).filter(pk__in=asked) if asked else Assessment.objects.none()
 
 
 @require_POST

@@ -16,7 +16,7 @@ from evaluation.plan.queries import due_on, rules_of
 from evaluation.plan.states import Stage
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.states import ResultState
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Role
 
 IN_PUBLIC = "on_the_spot"
@@ -36,7 +36,10 @@ def visible_to(member: Membership) -> QuerySet[Result]:
       signed, the leader of the group and who was named to inform; the deputy once told, and nobody else
     - a deputy who holds one of these roles too learns of the own result like any other deputy
     """
-    in_public = Plan.objects.filter(parameters__announce__value=IN_PUBLIC)  # read once a plan, not once a result
+    congresses = Congress.objects.filter(Q(pk=member.congress_id) | Q(parent=member.congress_id))
+    near = Plan.objects.filter(congress__in=congresses)  # said apart, so that the rest of a city is not read
+    is_public = Q(parameters__announce__value=IN_PUBLIC)  # read once a plan, not once a result
+    in_public, near = near.filter(is_public), near.filter(is_public | Q(congress=member.congress_id))
     announced = Q(assessment__plan__in=in_public) & ~Q(state=ResultState.GRADED)
     inside = Q(assessment__plan__congress_id=member.congress_id)
     own = Q(assessment__mandate__deputy_id__in=_own_deputies(member))
@@ -48,7 +51,7 @@ def visible_to(member: Membership) -> QuerySet[Result]:
         reading |= inside & (Q(assessment__group_id=member.group_id) | Q(assessment__reviewer__user_id=member.user_id))
     if member.role in {Role.ORGANISER, Role.PRESIDIUM}:
         reading |= announced & Q(assessment__plan__congress__parent_id=member.congress_id)
-    return results().filter((reading & ~own) | (own & told & inside))
+    return results().filter((reading & ~own) | (own & told & inside), assessment__plan__in=near)
 
 
 def _own_deputies(member: Membership) -> list[int]:

@@ -12,8 +12,10 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from evaluation.roster.models import Membership
-from tests.large import fill
+from evaluation.roster.queries import deputies_behind
+from tests.large import analyse, fill, make_city, pages_of
 from tests.people import People
+from workflows.subordinates import below
 
 MOST_QUERIES, MOST_ROWS, MOST_BYTES = 20, 12_000, 100_000
 PAGES = (
@@ -40,6 +42,7 @@ OF_PLAN = ("year_of", "year_charts", "plan", "archive", "list_papers", "choose_d
 @pytest.mark.once
 def test_first_pages_stay_small(people: People, signed_in: Callable[[Membership], Client]) -> None:
     plan = fill(people.town, people.term, people.insider)
+    analyse()
     too_much: list[str] = []
     rows = Counter[str]()
 
@@ -67,3 +70,22 @@ def test_first_pages_stay_small(people: People, signed_in: Callable[[Membership]
                 too_much.append(f"{name}?q={sought}: {len(asked)} queries, {len(page.content)} bytes")
     post_init.disconnect(count)
     assert too_much == []
+
+
+@pytest.mark.once
+@pytest.mark.django_db
+def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
+    signed_in: Callable[[Membership], Client], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("tests.large.DEPUTIES", dict.fromkeys(("city", "county", "town"), 15))
+    make_city(counties=1, towns=1)
+    deputy, organiser = (Membership.objects.filter(congress__code="city", role=of)[0] for of in ("deputy", "organiser"))
+    assert list(deputies_behind(deputy.user)) == [deputy.deputy]  # each congress has a namesake
+    assert [(one.plan.year, one.plan.deputies, one.plan.counted) for one in below(organiser)] == [(2026, 15, 0)]
+    browser = signed_in(deputy)
+    pages = list(pages_of(browser))
+    assert reverse("my_opinions") in pages
+    for path in pages:
+        with CaptureQueriesContext(connection) as asked:
+            browser.get(path)
+        assert len(asked) <= 15, path

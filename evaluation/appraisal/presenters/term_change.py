@@ -32,7 +32,7 @@ class TermChange:
     def suggestions(self) -> QuerySet[Suggestion]:
         return suggestions_visible_to(self.by).filter(state__in=UNDER_WAY).order_by("pk")
 
-    @property
+    @cached_property
     def counts(self) -> dict[str, int]:
         return {"items": self.items.count(), "suggestions": self.suggestions.count()}
 

@@ -55,12 +55,13 @@ def archive(request: MemberRequest, code: str) -> HttpResponse:
 def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[str, object]:
     """What the page of a year shows; `sent` holds a form that comes back."""
     job = last_job(plan)
+    bundles = list(plan.bundles.select_related("corrects", "sealed_by__user"))
     return {
         "plan": plan,
-        "bundles": plan.bundles.select_related("corrects", "sealed_by__user"),
-        "current": current_bundle(plan),
+        "bundles": bundles,
+        "current": current_bundle(plan) if bundles else None,
         "left": unfinished(plan) if plan.state == PlanState.RUNNING else None,
-        "upward": UpwardReport.objects.filter(plan=plan).select_related("by__user").first(),
+        "upward": UpwardReport.objects.filter(plan=plan).select_related("by__user").first() if bundles else None,
         "job": job,
         "work": job_label(job) if job else "",
         "is_running": is_running(job),

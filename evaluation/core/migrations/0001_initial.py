@@ -92,11 +92,12 @@ class Migration(migrations.Migration):
                 ('target_type', models.CharField(max_length=40)),
                 ('target_id', models.BigIntegerField()),
                 ('facts', models.JSONField(default=dict)),
-                ('congress', models.ForeignKey(null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.congress')),
+                ('congress', models.ForeignKey(db_index=False, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.congress')),
                 ('user', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to=settings.AUTH_USER_MODEL)),
             ],
             options={
                 'ordering': ['pk'],
+                'indexes': [models.Index(fields=['congress', 'id'], name='event_of_congress')],
             },
         ),
         migrations.CreateModel(

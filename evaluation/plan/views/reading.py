@@ -2,17 +2,17 @@
 
 from typing import TYPE_CHECKING
 
-from django.db.models import Count, Q
 from django.http import HttpResponse
 from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from evaluation.core.tables import as_excel, render_list
+from evaluation.core.tables import as_excel, number_of, render_list
 from evaluation.core.transitions import allowed
 from evaluation.plan.choosing import Choosing
 from evaluation.plan.forms.simulation import SimulationForm
 from evaluation.plan.grading import Simulation
+from evaluation.plan.models import Assessment
 from evaluation.plan.states import Participation
 from evaluation.plan.tables import PlansTable
 from evaluation.plan.transitions import CHOOSE, CREATE
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 @require_safe
 def list_plans(request: MemberRequest) -> HttpResponse:
     """Every plan that the asking person may see, with how many deputies report."""
-    active = Count("assessments", filter=Q(assessments__participation=Participation.ACTIVE))
+    active = number_of(Assessment.objects.filter(participation=Participation.ACTIVE), "plan")
     plans = plans_for(request).annotate(reporting=active).order_by("-year", "congress__code", "-pk")
     creates = allowed(request.membership, CREATE, request.membership.congress)
     return render_list(request, PlansTable(plans), "plan/list_plans.html", {"creates": creates})

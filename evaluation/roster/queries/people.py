@@ -1,4 +1,4 @@
-"""Who actions, by which link, in which term."""
+"""Who acts, by which link, in which term."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
@@ -17,7 +17,7 @@ SYSTEM_USERNAME = "system"
 
 
 def system_membership(congress: Congress) -> Membership:
-    """Who actions when the clock or the machine does: the system itself, in this congress.
+    """Who acts when the clock or the machine does: the system itself, in this congress.
 
     Made when it is first asked for. Its user is inactive and has no password, so that nobody signs in as it.
     """
@@ -40,12 +40,12 @@ def deputies_behind(user: User) -> QuerySet[Deputy]:
     """The deputies who are this person, for whatever nobody may do about themselves.
 
     Linked by any role that the account ever had. A second account of the same name is taken for the same person, too,
-    until the telephone numbers on both sides say that these are two people.
+    until the telephone numbers on both sides say that these are two people. Namesakes in the rest of a city are not.
     """
     roles = Membership.objects.filter(user=user)
     linked = Q(pk__in=roles.values("deputy")) | Q(pk__in=roles.values("voter_rep__deputy"))
     same_name = Q(name=user.name, phone__in=("", user.phone)) if user.phone else Q(name=user.name)
-    return Deputy.objects.filter(linked | same_name)
+    return Deputy.objects.filter(linked | same_name, congress__in=roles.values("congress"))
 
 
 # whoever holds several roles begins in the one with most of the daily work
@@ -112,10 +112,8 @@ def roles_by_user(congress: Congress, people: Collection[User]) -> dict[int, str
 def names_of_users(congress: Congress) -> dict[int, str]:
     """Everybody who signs in here, by name; namesakes with their unit, village or group: 张伟（石桥村）."""
     marks: dict[int, list[str]] = {}
-    roles = Membership.objects.filter(congress=congress).select_related("user", "deputy", "voter_rep", "group")
-    for role in roles.order_by("pk"):
-        unit = role.deputy.mark or role.deputy.employer_title if role.deputy else ""
-        village = role.voter_rep.village if role.voter_rep else ""
-        group = role.group.name if role.group else ""
-        marks.setdefault(role.user_id, [role.user.name]).extend([unit, village, group])
+    columns = "user", "user__name", "deputy__mark", "deputy__employer_title", "voter_rep__village", "group__name"
+    roles = Membership.objects.filter(congress=congress).order_by("pk").values_list(*columns)
+    for user, name, mark, unit, village, group in roles:
+        marks.setdefault(user, [name]).extend([mark or unit or "", village or "", group or ""])
     return dict(zip(marks, distinct_names(list(marks.values())), strict=True))

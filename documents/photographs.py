@@ -64,8 +64,8 @@ def _as_jpeg(picture: Image.Image) -> bytes:
 
 def _day_of(taken: Image.Image) -> date | None:
     """The day on which the camera says that it was taken."""
-    said = taken.getexif().get_ifd(ExifTags.IFD.Exif).get(ExifTags.Base.DateTimeOriginal, "")
+    exif_time = taken.getexif().get_ifd(ExifTags.IFD.Exif).get(ExifTags.Base.DateTimeOriginal, "")
     try:
-        return datetime.strptime(str(said)[:10], "%Y:%m:%d").date()  # noqa: DTZ007 - a day, no moment
+        return datetime.strptime(str(exif_time)[:10], "%Y:%m:%d").date()  # noqa: DTZ007 - a day, no moment
     except ValueError:
         return None

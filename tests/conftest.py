@@ -68,6 +68,6 @@ def _but_types(style: Style, connection: BaseDatabaseWrapper, **more: bool) -> l
 
 
 @pytest.fixture(autouse=True)
-def _in_the_language_of_the_house() -> None:
+def _in_chinese() -> None:
     """A page that was asked for in English leaves its thread in English: no test begins there."""
     translation.activate("zh-hans")

@@ -60,7 +60,7 @@ def make_assessment(plan: Plan, mandate: Mandate) -> Assessment:
     """One deputy in the plan, in the group of the mandate, with the reviewer by the plan's rule."""
     order = plan.assessments.count() + 1
     made = Assessment.objects.create(plan=plan, mandate=mandate, group=mandate.group, order=order)
-    Reviewing(plan).settle([made.pk])
+    Reviewing(plan).assign([made.pk])
     return Assessment.objects.get(pk=made.pk)
 
 

@@ -79,7 +79,7 @@ def _congress(code: str, level: Level, parent: Congress | None, years: int) -> C
     congress = Congress.objects.create(code=code, name=f"示例{code}人大", level=level, parent=parent)
     term = Term.objects.create(congress=congress, number=1, started_on=date(THIS_YEAR - years, 1, 1))
     organiser, *_others = (
-        join(User.objects.create(username=f"{code}-{role}", name=role.label), congress, role)
+        join(User.objects.create(username=f"{code}-{role}", name=str(role.label)), congress, role)
         for role in (Role.ORGANISER, Role.PRESIDIUM, Role.ADMINISTRATOR, Role.AUDITOR)
     )
     plan = fill(congress, term, organiser, DEPUTIES[level], years)

@@ -23,7 +23,7 @@ ABOVE = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM})
 
 
 @dataclass(frozen=True, slots=True)
-class Below:
+class Subordinate:
     """One congress with the latest plan that it published, if there is one."""
 
     congress: Congress
@@ -40,14 +40,14 @@ def subordinate_congresses(who: Membership) -> QuerySet[Congress]:
     return Congress.objects.filter(parent=who.congress_id).order_by("code")
 
 
-def below(who: Membership) -> list[Below]:
+def progress_of_subordinates(who: Membership) -> list[Subordinate]:
     """All of them with their latest plans, in two queries."""
     if who.congress.level == Level.TOWN:
         return []
     latest = plans_seen_by(who).filter(congress=OuterRef("pk")).order_by("-year", "-pk").values("pk")[:1]
     congresses = list(subordinate_congresses(who).annotate(latest=Subquery(latest)))
     plans = _measured(Plan.objects.order_by()).in_bulk([one.latest for one in congresses if one.latest])
-    return [Below(one, plans.get(one.latest)) for one in congresses]
+    return [Subordinate(one, plans.get(one.latest)) for one in congresses]
 
 
 def _measured(plans: QuerySet[Plan]) -> QuerySet[Plan]:
@@ -55,12 +55,12 @@ def _measured(plans: QuerySet[Plan]) -> QuerySet[Plan]:
     late = waiting.filter(due_on__lt=timezone.localdate()).order_by().values("period")
     active = Assessment.objects.filter(participation=Participation.ACTIVE)
     results = Result.objects.filter(assessment__participation=Participation.ACTIVE)
-    told = number_of(results.exclude(state=ResultState.GRADED), "assessment__plan")
+    announced = number_of(results.exclude(state=ResultState.GRADED), "assessment__plan")
     return plans.annotate(
         deputies=number_of(active, "plan"),
         accepted=number_of(active.filter(report__state="accepted"), "plan"),
         counted=number_of(results, "assessment__plan"),
-        published=Case(When(parameters__announce__value="on_the_spot", then=told), default=0),
+        published=Case(When(parameters__announce__value="on_the_spot", then=announced), default=0),
         late=Subquery(late.annotate(found=Count("pk")).values("found")),
         stage_now=Subquery(waiting.order_by("due_on", "pk").values("kind")[:1]),
     )

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
     from evaluation.plan.models import Assessment
-    from workflows.subordinates import Below
+    from workflows.subordinates import Subordinate
     from workflows.year import Year
 
     Stage = Callable[[Any, Year], tuple[object, str]]  # (value, "done", "now", "late" or "")
@@ -117,7 +117,7 @@ class YearTable(Table):
 class PartColumn(NumberColumn):
     """How many of the reporting deputies: 3/9 on the page, 3 in the Excel file."""
 
-    def render(self, value: int | None, record: Below) -> str:  # type: ignore[override]  # called by name
+    def render(self, value: int | None, record: Subordinate) -> str:  # type: ignore[override]  # called by name
         return f"{value}/{record.plan.deputies}" if record.plan else ""
 
     def value(self, value: int | None) -> int | None:
@@ -143,17 +143,17 @@ class SubordinatesTable(Table):
     published = NumberColumn(_("Results published"), accessor="plan__published")
     late = NumberColumn(_("Late"), accessor="plan__late")
 
-    def __init__(self, lines: Sequence[Below]) -> None:
+    def __init__(self, lines: Sequence[Subordinate]) -> None:
         super().__init__(lines)
 
     def render_plan(self, value: str | None) -> str:
         return value or gettext("No plan is published yet.")
 
-    def render_stage(self, record: Below, value: str) -> str:
+    def render_stage(self, record: Subordinate, value: str) -> str:
         return " · ".join(filter(None, [record.plan.get_state_display(), value])) if record.plan else ""
 
     def value_stage(self, value: str) -> str:
         return value
 
-    def render_late(self, record: Below, value: int | None) -> int | None:
+    def render_late(self, record: Subordinate, value: int | None) -> int | None:
         return value or 0 if record.plan else None

@@ -29,7 +29,7 @@ from workflows.processes import cycle_of
 from workflows.reminding.by_hand import awaited, next_day
 from workflows.reminding.by_hand import remind_people as remind
 from workflows.results_table import results_table
-from workflows.subordinates import ABOVE, below
+from workflows.subordinates import ABOVE, progress_of_subordinates
 from workflows.tables import SubordinatesTable, YearTable
 from workflows.year import Year
 from workflows.year_charts import YearCharts
@@ -48,7 +48,7 @@ def my_todos(request: MemberRequest) -> HttpResponse:
         "first": first,
         "newcomer": newcomer(who, first.years),
         "today": today,
-        "below": below(who) if who.role in ABOVE else [],
+        "below": progress_of_subordinates(who) if who.role in ABOVE else [],
         "beginning": beginning,
         "first_open": next((step for step in beginning if not step.done), None),
         "done": done_by(who),
@@ -91,7 +91,9 @@ def subordinates(request: MemberRequest) -> HttpResponse:
     """What the congresses below have come to, for the office that answers for them."""
     if request.membership.role not in ABOVE:
         raise Http404
-    return render_list(request, SubordinatesTable(below(request.membership)), "workflows/subordinates.html")
+    return render_list(
+        request, SubordinatesTable(progress_of_subordinates(request.membership)), "workflows/subordinates.html"
+    )
 
 
 @require_safe

@@ -133,8 +133,8 @@ def find(request: HttpRequest, by: Membership | None, typed: str) -> Iterator[Gr
             found = [hit(row) for row in rows(by, typed)[: MOST + 1]]
             yield from _group(label, found, reverse(name, query={"q": typed}))
     guides = [guide for _label, group in grouped_guides() for guide in group]
-    told = (Hit(one.title, reverse("guide", args=[one.name])) for one in guides if holds(one.title + one.text))
-    yield from _group(_("Help"), told)
+    hits = (Hit(one.title, reverse("guide", args=[one.name])) for one in guides if holds(one.title + one.text))
+    yield from _group(_("Help"), hits)
 
 
 def _group(label: Promise, hits: Iterable[Hit], more: str = "") -> Iterator[Group]:

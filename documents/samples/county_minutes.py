@@ -69,7 +69,7 @@ def minutes() -> tuple[Paper, ...]:
         "place": PLACE,
         "time": "上午9:00",
     }
-    said: dict[str, Any] = meeting | {
+    proceedings: dict[str, Any] = meeting | {
         "host": "林见山",
         "due": 6,
         "present": ("韩笑尘", "林见山", "卫子衿", "方既白"),
@@ -91,8 +91,8 @@ def minutes() -> tuple[Paper, ...]:
         Invitation(**meeting | {"made_on": None}, invited=("何映雪", "陆听澜"), deputy_count=3, kept_years=10),
         ReplySlip(**meeting),
         LeaveRequest(**meeting),
-        MeetingRecord(**said, recorder="许闻笛", officers="总监票人卫子衿，监票人方既白，计票人程远"),
-        MeetingSummary(**said),
+        MeetingRecord(**proceedings, recorder="许闻笛", officers="总监票人卫子衿，监票人方既白，计票人程远"),
+        MeetingSummary(**proceedings),
         CommentSummary(**{key: value for key, value in meeting.items() if key != "time"}, comments=COMMENTS),
         ResultBulletin(
             round=ROUND,

@@ -22,11 +22,11 @@ BROWSERS = {
 
 def named(request: HttpRequest) -> str:
     """The browser and the system as people call them: "Chrome · Windows"."""
-    said = request.headers.get("User-Agent", "")
+    user_agent = request.headers.get("User-Agent", "")
     return " · ".join(
         found
         for names in (BROWSERS, SYSTEMS)
-        if (found := next((words for sign, words in names.items() if sign in said), ""))
+        if (found := next((words for sign, words in names.items() if sign in user_agent), ""))
     )
 
 

@@ -9,7 +9,7 @@ from documents.bundle import safe_name
 from documents.facts import DutyFile, FileYearRow
 from documents.papers import render
 from evaluation.appraisal.presenters.duty_file import DutyFile as Page
-from evaluation.appraisal.presenters.duty_file import FileYear, Said
+from evaluation.appraisal.presenters.duty_file import FileYear, Summary
 from evaluation.roster.models import Membership
 from evaluation.roster.office import facts_of_office
 from evaluation.roster.queries import mandates_visible_to
@@ -45,8 +45,8 @@ def _row(year: FileYear) -> FileYearRow:
     )  # fmt: skip
 
 
-def _text(said: Said) -> str:
-    return "，".join(filter(None, (said.words.rstrip("。"), said.state)))
+def _text(summary: Summary) -> str:
+    return "，".join(filter(None, (summary.words.rstrip("。"), summary.state)))
 
 
 def all_files(by: Membership, progress: Callable[[int, int], object] = lambda _done, _of: None) -> bytes:

@@ -129,7 +129,7 @@ def take_ratings(request: MemberRequest, code: str) -> HttpResponse:
         TableFileForm(request.POST, request.FILES),
         template="appraisal/take_ratings.html",
         facts={"appraisal": found},
-        said=_("The points are taken over."),
+        message=_("The points are taken over."),
         then=redirect("appraisal", code),
     )
 
@@ -159,7 +159,7 @@ def take_earlier_years(request: MemberRequest) -> HttpResponse:
         TableFileForm(request.POST, request.FILES, prefix="earlier"),
         template="appraisal/take_earlier.html",
         facts={},
-        said=_("The earlier years are taken over."),
+        message=_("The earlier years are taken over."),
         then=redirect("appraisals"),
     )
 

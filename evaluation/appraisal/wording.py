@@ -22,10 +22,10 @@ MOST_NAMED = 5
 
 def findings_in_words(findings: Sequence[Finding]) -> str:
     """The first findings with their places, and how many follow."""
-    said = [_in_words(finding) for finding in sorted(findings, key=lambda finding: finding.row)[:MOST_NAMED]]
+    sentences = [_in_words(finding) for finding in sorted(findings, key=lambda finding: finding.row)[:MOST_NAMED]]
     if more := len(findings) - MOST_NAMED:
-        said += [ngettext("%(count)s more", "%(count)s more", more) % {"count": more}] if more > 0 else []
-    return join_clauses(said)
+        sentences += [ngettext("%(count)s more", "%(count)s more", more) % {"count": more}] if more > 0 else []
+    return join_clauses(sentences)
 
 
 def _in_words(finding: Finding) -> str:

@@ -25,7 +25,7 @@ from evaluation.meeting.papers import (
 from evaluation.meeting.queries import agenda_of, poll_of
 from evaluation.meeting.states import MeetingState
 from evaluation.opinion.papers import forum_records, opinion_form, opinion_summary, visit_records
-from evaluation.opinion.queries import kept
+from evaluation.opinion.queries import counted_opinions
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers import deferral, implementation_plan, issuing_notice, mobilisation_notice
 from evaluation.plan.queries import rules_of
@@ -131,18 +131,18 @@ def of_deputy(assessment: Assessment) -> Iterator[Entry]:
     stages = rules_of(assessment.plan).stages
     if Stage.OPINIONS in stages:
         yield entry("opinion_form", partial(opinion_form, assessment))
-        if kept(assessment).exists():
+        if counted_opinions(assessment).exists():
             yield entry("opinion_summary", partial(opinion_summary, assessment))
         for number, visit in enumerate(visit_records(assessment), 1):
             yield entry("visit_record", partial(_same, visit), f"-{number}")
-    yield from (entry(*paper) for paper in _told(assessment))
+    yield from (entry(*paper) for paper in _feedback_papers(assessment))
     if Stage.RECTIFICATION in stages and assessment.items.exists():
         yield entry("rectify_notice", partial(rectify_notice, assessment))
         yield entry("rectify_plan", partial(rectify_plan, assessment))
         yield entry("rectify_report", partial(rectify_report, assessment))
 
 
-def _told(assessment: Assessment) -> Iterator[tuple[str, Callable[[], Paper], str]]:
+def _feedback_papers(assessment: Assessment) -> Iterator[tuple[str, Callable[[], Paper], str]]:
     """What the deputy is told about the result: kind, facts and number."""
     result = Result.objects.filter(assessment=assessment, told_at__isnull=False).first()
     if result is None:

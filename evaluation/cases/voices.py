@@ -15,7 +15,7 @@ Listener = Callable[[Case], Iterable[Voice]]
 _listeners: list[Listener] = []
 
 
-def hears(listener: Listener) -> Listener:
+def register_voices(listener: Listener) -> Listener:
     """Register a function that says what the voters behind a case say now."""
     if listener not in _listeners:
         _listeners.append(listener)

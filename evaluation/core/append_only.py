@@ -18,12 +18,12 @@ def protect(table: str) -> Callable[[Any, Any], None]:
 
 
 def statements(table: str, vendor: str) -> list[str]:
-    said = f"rows of {table} are never changed"
+    why = f"rows of {table} are never changed"
     if vendor != "postgresql":
-        refuse = f"BEGIN SELECT RAISE(ABORT, '{said}'); END"
+        refuse = f"BEGIN SELECT RAISE(ABORT, '{why}'); END"
         return [f"CREATE TRIGGER {table}_no_{e.lower()} BEFORE {e} ON {table} {refuse}" for e in ("UPDATE", "DELETE")]
     return [
-        f"CREATE FUNCTION {table}_kept() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION '{said}'; END $$",
+        f"CREATE FUNCTION {table}_kept() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION '{why}'; END $$",
         f"CREATE TRIGGER {table}_kept BEFORE UPDATE OR DELETE ON {table} FOR EACH ROW EXECUTE FUNCTION {table}_kept()",
     ]
 

@@ -43,7 +43,7 @@ FILLING = re.compile(rf"^{_FILLING}+|{_FILLING}+$")
 
 
 @dataclass(slots=True)
-class Said:
+class ParsedLine:
     """What a line says: of whom it names, of everybody else, and what was not understood."""
 
     marks: dict[str, Mark] = field(default_factory=dict)
@@ -62,50 +62,50 @@ def mark_in(text: str) -> Mark | None:
     return replace(presence, spoke=any(mark.spoke for mark in found)) if found else None
 
 
-def read_line(text: str, names: Sequence[str]) -> Said:
+def read_line(text: str, names: Sequence[str]) -> ParsedLine:
     """One line of the organiser about people with these names; whoever it does not name was there."""
-    said = Said()
+    parsed = ParsedLine()
     for clause in re.split(r"[。；;\n]", text):
-        _read_clause(clause, names, said)
-    return said
+        _read_clause(clause, names, parsed)
+    return parsed
 
 
-def _read_clause(clause: str, names: Sequence[str], said: Said) -> None:
+def _read_clause(clause: str, names: Sequence[str], parsed: ParsedLine) -> None:
     """“甲、乙请假” as well as “请假：甲、乙”."""
     waiting: list[str] = []  # named, and nothing said of them yet
     last: list[str] = []  # 迟到并发言: a second word about the same people
     ahead: Mark | None = None
     rest = False
-    for token in _tokens(clause, names, said):
+    for token in _tokens(clause, names, parsed):
         if token is None:
             rest = True
         elif isinstance(token, str):
             rest = False
             if ahead:
-                said.add([token], ahead)
+                parsed.add([token], ahead)
             else:
                 waiting.append(token)
         elif rest:
-            said.rest = token.presence
+            parsed.rest = token.presence
         else:
             last, waiting = waiting or last, []
             ahead = None if last else token
-            said.add(last, token)
-    said.unknown += waiting
+            parsed.add(last, token)
+    parsed.unknown += waiting
 
 
-def _tokens(clause: str, names: Sequence[str], said: Said) -> Iterator[str | Mark | None]:
+def _tokens(clause: str, names: Sequence[str], parsed: ParsedLine) -> Iterator[str | Mark | None]:
     """Names, what is said about them, and None for 其余, in their order; what is none of them is not understood."""
     by_length = sorted(names, key=len, reverse=True)
     parts = [f"(?P<name>{'|'.join(map(re.escape, by_length))})"] if names else []
     parts += [f"(?P<rest>{REST})", *(f"(?P<w{number}>{words})" for number, (words, _mark) in enumerate(WORDS))]
     place = 0
     for found in re.finditer("|".join(parts), clause, re.IGNORECASE):
-        said.unknown += _unknown(clause[place : found.start()])
+        parsed.unknown += _unknown(clause[place : found.start()])
         place = found.end()
         kind = found.lastgroup or ""
         yield found.group() if kind == "name" else None if kind == "rest" else WORDS[int(kind[1:])][1]
-    said.unknown += _unknown(clause[place:])
+    parsed.unknown += _unknown(clause[place:])
 
 
 def _unknown(between: str) -> list[str]:

@@ -67,7 +67,7 @@ OBJECT_TO_LIST = Transition(
     "duty.object_to_attendance", rows=attendances, who=own, needs=[Condition(Q(activity__state=HELD), ListOpen)]
 )
 SETTLE = Transition(
-    "duty.settle_objection", rows=attendances, who=of_activity(holder), never=oneself,
+    "duty.resolve_objection", rows=attendances, who=of_activity(holder), never=oneself,
     needs=[Condition(~Q(objection=""), NothingObjected)],
 )  # fmt: skip
 

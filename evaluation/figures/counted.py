@@ -135,8 +135,10 @@ def _years(congress: Congress, year: int) -> Iterator[Part]:
 
 def _heard_in(congress: Congress, years: range) -> list[int]:
     """How many concerns in each year: numbers run in each station, so the last one of a year tells."""
-    said = Concern.objects.filter(station=OuterRef("pk")).order_by("-made_on", "-number").values("number")
-    ends = {f"until_{one}": Subquery(said.filter(made_on__lte=date(one, 12, 31))[:1]) for one in (years[0] - 1, *years)}
+    latest = Concern.objects.filter(station=OuterRef("pk")).order_by("-made_on", "-number").values("number")
+    ends = {
+        f"until_{one}": Subquery(latest.filter(made_on__lte=date(one, 12, 31))[:1]) for one in (years[0] - 1, *years)
+    }
     sums = (
         Station.objects.filter(congress=congress)
         .annotate(**ends)

@@ -16,10 +16,10 @@ def pack(congress: Congress, seals: Iterable[LogSeal]) -> bytes:
     chain = list(seals)
     before = congress.log_seals.filter(pk__lt=chain[0].pk).last() if chain else None
     lines = lines_of(congress, before.last_event if before else 0, chain[-1].last_event) if chain else ()
-    told = [f"{one.last_event}\t{one.events}\t{one.digest}\t{one.made_at.isoformat()}\n" for one in chain]
+    seal_lines = [f"{one.last_event}\t{one.events}\t{one.digest}\t{one.made_at.isoformat()}\n" for one in chain]
     packed = BytesIO()
     with ZipFile(packed, "w", ZIP_DEFLATED) as files:
         files.writestr("log.tsv", "".join("\t".join(line) + "\n" for line in lines))
-        files.writestr("seals.tsv", "".join([f"{before.digest if before else ''}\n", *told]))
+        files.writestr("seals.tsv", "".join([f"{before.digest if before else ''}\n", *seal_lines]))
         files.write(Path(check_log.__file__), "check_log.py")
     return packed.getvalue()

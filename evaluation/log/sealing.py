@@ -27,8 +27,8 @@ def lines_of(congress: Congress, after: int = 0, until: int | None = None) -> It
     else:
         found = found.filter(pk__lte=until)
     for number, at, *rest, facts in found.values_list(*FIELDS).iterator():
-        told = json.dumps(facts, ensure_ascii=False, sort_keys=True)
-        yield str(number), at.astimezone(UTC).isoformat(), *map(str, rest), told
+        encoded = json.dumps(facts, ensure_ascii=False, sort_keys=True)
+        yield str(number), at.astimezone(UTC).isoformat(), *map(str, rest), encoded
 
 
 @transaction.atomic

@@ -8,7 +8,7 @@ from django.utils.translation import override
 
 from documents.facts import ChannelRow, ForumRecord, OpinionForm, OpinionSummary, SpeechRow, TopicRow, VisitRecord
 from evaluation.opinion.models import CollectionClosing, Opinion
-from evaluation.opinion.queries import kept, topics
+from evaluation.opinion.queries import counted_opinions, topics
 from evaluation.opinion.states import Channel, OpinionState
 from evaluation.plan.days import day_of, span_words
 from evaluation.plan.models import Assessment, Plan
@@ -52,7 +52,7 @@ def opinion_summary(assessment: Assessment) -> OpinionSummary:
     """征求意见汇总表: topics first, then what was said once."""
     span = schedule_of(assessment.plan).get(Stage.OPINIONS)
     closing = current_closing(CollectionClosing, assessment)
-    everything = list(kept(assessment))
+    everything = list(counted_opinions(assessment))
     lines = [_line(topic.title, [o for o in everything if o.topic_id == topic.pk]) for topic in topics(assessment)]
     lines += [_line(opinion.text, [opinion]) for opinion in everything if opinion.topic_id is None]
     counted = Counter(_channel_words(opinion.channel) for opinion in everything)
@@ -69,21 +69,21 @@ def opinion_summary(assessment: Assessment) -> OpinionSummary:
 def visit_records(assessment: Assessment) -> list[VisitRecord]:
     """走访记录: one for each day, place and collector."""
     visits: dict[tuple[object, str, Membership], list[Opinion]] = {}
-    for opinion in kept(assessment).filter(channel=Channel.VISIT).select_related("collector__user"):
+    for opinion in counted_opinions(assessment).filter(channel=Channel.VISIT).select_related("collector__user"):
         if opinion.collector is not None:
             visits.setdefault((opinion.heard_on, opinion.place, opinion.collector), []).append(opinion)
     return [
         VisitRecord(
             round=round_of(assessment.plan),
-            made_on=said[0].heard_on,
+            made_on=statements[0].heard_on,
             **about(assessment),
-            on=said[0].heard_on,
+            on=statements[0].heard_on,
             place=place or "选区内",
             collector=collector.user.name,
             visited="选民",
-            opinions=tuple(opinion.text for opinion in said),
+            opinions=tuple(opinion.text for opinion in statements),
         )
-        for (_day, place, collector), said in visits.items()
+        for (_day, place, collector), statements in visits.items()
     ]
 
 
@@ -99,11 +99,11 @@ def forum_records(plan: Plan) -> list[ForumRecord]:
     for opinion in said_at.order_by("heard_on", "place", "pk"):
         if opinion.collector is not None:
             forums.setdefault((opinion.heard_on, opinion.place, opinion.collector), []).append(opinion)
-    return [_forum(plan, day, place, by.user.name, said) for (day, place, by), said in forums.items()]
+    return [_forum(plan, day, place, by.user.name, statements) for (day, place, by), statements in forums.items()]
 
 
-def _forum(plan: Plan, day: date, place: str, recorder: str, said: list[Opinion]) -> ForumRecord:
-    names = [opinion.assessment.mandate.deputy.distinct_name for opinion in said]
+def _forum(plan: Plan, day: date, place: str, recorder: str, statements: list[Opinion]) -> ForumRecord:
+    names = [opinion.assessment.mandate.deputy.distinct_name for opinion in statements]
     several = len(set(names)) > 1
     return ForumRecord(
         round=round_of(plan),
@@ -114,6 +114,6 @@ def _forum(plan: Plan, day: date, place: str, recorder: str, said: list[Opinion]
         concerning="、".join(dict.fromkeys(names)),
         speeches=tuple(
             SpeechRow(speaker="与会群众", text=f"关于{name}：{opinion.text}" if several else opinion.text)
-            for name, opinion in zip(names, said, strict=True)
+            for name, opinion in zip(names, statements, strict=True)
         ),
     )

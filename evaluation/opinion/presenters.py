@@ -11,7 +11,7 @@ from evaluation.opinion.queries import closing_of, summary
 from evaluation.opinion.states import Channel, OpinionState
 from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
-from evaluation.plan.presenters import closings_told
+from evaluation.plan.presenters import history_of_closings
 from evaluation.plan.states import PlanState, Stage
 
 MOST_TOPICS = 12
@@ -81,7 +81,9 @@ class OpinionsPage:
     @property
     def closings(self) -> list[dict[str, object]]:
         """What was closed and opened again, oldest first."""
-        return closings_told(self.assessment.collectionclosings.select_related("closed_by__user", "reopened_by__user"))
+        return history_of_closings(
+            self.assessment.collectionclosings.select_related("closed_by__user", "reopened_by__user")
+        )
 
     @property
     def by_tag(self) -> dict[str, object]:

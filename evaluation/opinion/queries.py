@@ -48,7 +48,7 @@ def reviewed_by(by: Membership) -> QuerySet[Assessment]:
     return Assessment.objects.filter(reviewer(by)).exclude(interested(by))
 
 
-def kept(assessment: Assessment) -> QuerySet[Opinion]:
+def counted_opinions(assessment: Assessment) -> QuerySet[Opinion]:
     """What counts for a deputy: neither held nor set aside."""
     return assessment.opinions.filter(state=OpinionState.KEPT)
 

@@ -127,11 +127,11 @@ def my_opinions(request: MemberRequest) -> HttpResponse:
     """What a deputy reads of the opinions collected, the last year first: the words and how often they were said."""
     by = request.membership
     own = Assessment.objects.filter(plan__congress_id=by.congress_id, mandate__deputy_id=by.deputy_id or 0)
-    told = summaries(list(own.select_related("plan").order_by("-plan__year"))).items()
+    by_year = summaries(list(own.select_related("plan").order_by("-plan__year"))).items()
     if wants_excel(request):
-        rows = [(assessment.plan.year, words, times) for assessment, lines in told for words, times in lines]
+        rows = [(assessment.plan.year, words, times) for assessment, lines in by_year for words, times in lines]
         return as_excel(_("What people said"), [_("Year"), _("What was said"), _("How often")], rows)
-    return render(request, "opinion/my_opinions.html", {"told": told})
+    return render(request, "opinion/my_opinions.html", {"told": by_year})
 
 
 def _opinion(request: MemberRequest, number: int) -> Opinion:
@@ -233,8 +233,8 @@ def close_collections(request: MemberRequest) -> HttpResponse:
         closed = [
             actions.close_collection(assessment=one, by=request.membership) for one in closable(request.membership)
         ]
-    said = _("Nothing more is collected about %(count)s deputies.") % {"count": len(closed)}
-    messages.success(request, said)
+    message = _("Nothing more is collected about %(count)s deputies.") % {"count": len(closed)}
+    messages.success(request, message)
     return redirect("list_opinions")
 
 

@@ -68,7 +68,9 @@ def _parameters(found: Recognised, usual: Preset) -> Mapping[str, Mapping[str, A
             silent = rule.kind in _MAY_BE_SILENT and rule.default is not None
             value = rule.default if silent else usual.parameters[key]["value"]
             parameters[key] = {"value": value, "source": Source.DEFAULT, "basis": ""}
-    told, stages = parameters["announce"], parameters["stages"]
-    if told["value"] == "private" and Stage.FEEDBACK not in (stages["value"] or []):  # telling in private is that stage
+    announce, stages = parameters["announce"], parameters["stages"]
+    if announce["value"] == "private" and Stage.FEEDBACK not in (
+        stages["value"] or []
+    ):  # telling in private is that stage
         parameters["stages"] = {**stages, "value": [*(stages["value"] or []), Stage.FEEDBACK.value]}
     return parameters

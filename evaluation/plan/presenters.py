@@ -166,11 +166,11 @@ class PlanPage:
     @property
     def in_short(self) -> list[dict[str, str]]:
         """What somebody looks through before publishing: a line for each page of drawing up."""
-        said = [line for line in self.stated if line.key != "grading" and line.source == Source.LOCAL]
+        local = [line for line in self.stated if line.key != "grading" and line.source == Source.LOCAL]
         chosen, year = self.reporting.paginator.count, self.plan.year
         lines = {
             "edit_grading": f"{words_for('scale', self.plan.parameters['scale']['value'])}\n{self.grading_words}",
-            "edit_plan": "\n".join(labelled(line.label, line.words) for line in said) or _("As the scheme says"),
+            "edit_plan": "\n".join(labelled(line.label, line.words) for line in local) or _("As the scheme says"),
             "edit_schedule": "\n".join(labelled(days.stage.label, _days_words(days, year)) for days in self.schedule),
             "choose_deputies": ngettext("%(count)s deputy reports", "%(count)s deputies report", chosen)
             % {"count": chosen},
@@ -256,7 +256,7 @@ class PlanPage:
         ]
 
 
-def closings_told(rows: Iterable[Closing]) -> list[dict[str, object]]:
+def history_of_closings(rows: Iterable[Closing]) -> list[dict[str, object]]:
     """What was closed and perhaps opened again, for the tag `timeline`."""
     closed, opened = pgettext("collection or list", "Closed"), pgettext("collection or list", "Opened again")
     events: list[dict[str, object]] = []

@@ -51,7 +51,7 @@ class Reviewing:
             and (self.rule == "person" or not any(self.fits(person, about) for person in office))
         ]
 
-    def settle(self, new: Collection[int]) -> None:
+    def assign(self, new: Collection[int]) -> None:
         """Write it down for the `new` ones, and for those whose reviewer has become an interested party."""
         changed = []
         for about in self.deputies:

@@ -54,7 +54,7 @@ def find_errors(
     except (KeyError, TypeError, ValueError, ZeroDivisionError) as fault:
         return [_("A parameter is missing or cannot be read: %(fault)s.") % {"fault": fault}]
     missing = undated(rules, schedule) if dated else []
-    return [*rule_errors(rules), *_items(items), *_undated(missing), *_told(rules), *_order(schedule)]
+    return [*rule_errors(rules), *_items(items), *_undated(missing), *_feedback_errors(rules), *_order(schedule)]
 
 
 def rule_errors(rules: Rules) -> list[str]:
@@ -131,7 +131,7 @@ def _undated(stages: Sequence[Stage]) -> list[str]:
     return [_("The stage “%(stage)s” has no dates.") % {"stage": stage.label} for stage in stages]
 
 
-def _told(rules: Rules) -> list[str]:
+def _feedback_errors(rules: Rules) -> list[str]:
     if rules.announce != "private" or Stage.FEEDBACK in rules.stages:
         return []
     return [_("Results that are not announced need the stage “%(stage)s”.") % {"stage": Stage.FEEDBACK.label}]

@@ -64,8 +64,8 @@ def _line(data: Mapping[str, Any]) -> Line:
 
 
 def _made(kind: type[R], data: Mapping[str, Any]) -> R:
-    said: dict[str, Any] = {name: _number(value) if name in NUMBERS else value for name, value in data.items()}
-    return kind(**said)
+    values: dict[str, Any] = {name: _number(value) if name in NUMBERS else value for name, value in data.items()}
+    return kind(**values)
 
 
 def _number(value: object) -> Decimal | None:
@@ -75,8 +75,10 @@ def _number(value: object) -> Decimal | None:
 def _plain(value: Any) -> Any:
     match value:
         case Line() | Heading() | Band() | Table():
-            said = {field.name: getattr(value, field.name) for field in fields(value) if not _is_default(field, value)}
-            return {name: _plain(one) for name, one in said.items()}
+            values = {
+                field.name: getattr(value, field.name) for field in fields(value) if not _is_default(field, value)
+            }
+            return {name: _plain(one) for name, one in values.items()}
         case Decimal():
             return str(value)
         case tuple():

@@ -81,8 +81,8 @@ class Attended(Protocol):
 
 def attendance_words(of: Attended) -> str:
     """Came to 7 of 10, excused 2: what somebody could do stands beside what they did."""
-    said = gettext("%(present)s of %(invited)s") % {"present": of.came, "invited": of.invited}
-    return _side_by_side(said, gettext("excused %(count)s") % {"count": of.excused}) if of.excused else said
+    share = gettext("%(present)s of %(invited)s") % {"present": of.came, "invited": of.invited}
+    return _side_by_side(share, gettext("excused %(count)s") % {"count": of.excused}) if of.excused else share
 
 
 def number(value: Decimal) -> str:

@@ -40,8 +40,8 @@ def _plan(congress: Congress, year: int) -> date | None:
 
 
 def _report(congress: Congress, year: int) -> date | None:
-    said = Article.objects.filter(congress=congress, fulfils="suggestions", published_at__year=year)
-    published = said.order_by("published_at").values_list("published_at", flat=True).first()
+    articles = Article.objects.filter(congress=congress, fulfils="suggestions", published_at__year=year)
+    published = articles.order_by("published_at").values_list("published_at", flat=True).first()
     return timezone.localdate(published) if published else None
 
 

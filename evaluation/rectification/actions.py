@@ -37,7 +37,7 @@ from evaluation.rectification.errors import (
 from evaluation.rectification.evidence import is_acceptable
 from evaluation.rectification.models import Evidence, Item, ListClosing
 from evaluation.rectification.queries import answerable_for, closing_of, escalation_day, left_open_before, unresolved
-from evaluation.rectification.raised import FIELDS, Said, is_followed, items_of
+from evaluation.rectification.raised import FIELDS, Origin, is_followed, items_of
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.transitions import (
     ADD,
@@ -69,7 +69,7 @@ def add_item(
     problem: str,
     by: Membership,
     source: str = ItemSource.QUESTION,
-    raised: Said | None = None,
+    raised: Origin | None = None,
 ) -> Logged[Item]:
     """Put a problem on the deputy's list. `raised` is what somebody said before the meeting, at it or on the ballot,
     and gives the source; without it what a deputy writes down is the own finding (自查), whatever `source` says.
@@ -84,11 +84,11 @@ def add_item(
         raise ListClosed(name=assessment.mandate.deputy.distinct_name, day=day)
     if not problem.strip():
         raise WordsNeeded(field=Item._meta.get_field("problem").verbose_name)  # noqa: SLF001 - Django documents it
-    name, told = FIELDS.get(type(raised), ("", ItemSource.SELF if by.role == Role.DEPUTY else source))
+    name, origin = FIELDS.get(type(raised), ("", ItemSource.SELF if by.role == Role.DEPUTY else source))
     item, made = Item.objects.get_or_create(
         assessment=assessment,
         problem=problem.strip(),
-        defaults={"source": told} | ({name: raised} if name else {}),
+        defaults={"source": origin} | ({name: raised} if name else {}),
     )
     return Logged(item, {"source": item.source} if made else None, item)
 

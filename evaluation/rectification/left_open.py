@@ -4,10 +4,10 @@ from collections.abc import Iterator
 
 from evaluation.plan.models import Assessment
 from evaluation.rectification.queries import left_from_last_year, left_open_before, unresolved
-from evaluation.report.left_open import day_in_words, says_what_is_open
+from evaluation.report.left_open import day_in_words, register_open_points
 
 
-@says_what_is_open
+@register_open_points
 def problems(assessment: Assessment) -> Iterator[str]:
     """Those carried over already, and those that this year's list will take over."""
     here = left_from_last_year(assessment) & unresolved(assessment)

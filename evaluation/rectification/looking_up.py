@@ -16,7 +16,7 @@ from evaluation.rectification.raised import is_followed, items_of
 from evaluation.roster.queries import system_membership
 from evaluation.roster.requests import name_office
 from evaluation.station.queries import slip_of
-from evaluation.suggestion.presenters import told_outside
+from evaluation.suggestion.presenters import public_history
 
 
 @login_not_required
@@ -49,15 +49,15 @@ def confirm_resolved(request: HttpRequest) -> HttpResponse:
             return render(request, "rectification/look_up.html", {"form": LookUpForm(), "refusal": refusal}, status=404)
         actions.confirm_resolved(by=system_membership(opinion.assessment.plan.congress), **form.cleaned_data)
         return _shown(
-            request, form.cleaned_data["code"], form, resolved=ResolvedForm(initial=form.cleaned_data), told=True
+            request, form.cleaned_data["code"], form, resolved=ResolvedForm(initial=form.cleaned_data), answered=True
         )
     return _shown(request, request.POST.get("code", ""), form, resolved=form)
 
 
 def _shown(
-    request: HttpRequest, code: str, form: LookUpForm, *, resolved: ResolvedForm | None = None, told: bool = False
+    request: HttpRequest, code: str, form: LookUpForm, *, resolved: ResolvedForm | None = None, answered: bool = False
 ) -> HttpResponse:
-    """The opinion and its items; `told`: the raiser has just said whether it is resolved."""
+    """The opinion and its items; `answered`: the raiser has just said whether it is resolved."""
     try:
         opinion = opinion_of(code)
     except UnknownCode as refusal:
@@ -66,10 +66,10 @@ def _shown(
     facts = {
         "opinion": opinion,
         "items": [
-            (item, list(history_of(item, outside=True)), told_outside(item.taken_up_as)) for item in items_of(opinion)
+            (item, list(history_of(item, outside=True)), public_history(item.taken_up_as)) for item in items_of(opinion)
         ],
         "resolved": resolved or ResolvedForm(initial={"code": code}),
-        "told": told,
+        "told": answered,
         "is_open": is_followed(opinion),
         "code": code,
     }

@@ -42,7 +42,7 @@ class Item(Case):
         indexes = [models.Index(fields=["state", "due_on"], name="item_due")]
 
     def save(self, *args: Any, **options: Any) -> None:
-        if self.pk is None:
+        if self._state.adding:
             self.congress_id, self.title = self.assessment.plan.congress_id, Truncator(self.problem).chars(60)
         super().save(*args, **options)
 

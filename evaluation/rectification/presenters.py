@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from evaluation.cases.voices import Voice
 from evaluation.core.transitions import allowed
 from evaluation.plan.models import Assessment
-from evaluation.plan.presenters import closings_told
+from evaluation.plan.presenters import history_of_closings
 from evaluation.rectification.models import Item, ListClosing
 from evaluation.rectification.queries import DONE, closing_of
 from evaluation.rectification.raised import Candidate, candidates, voters_behind
@@ -75,7 +75,7 @@ class ItemPage:
             _("Now: record what has been done; when it is finished, hand the item in for sign-off."),
             _("The deputy is working on it."),
         )
-        said = {
+        sentences = {
             ItemState.OPEN: (
                 _("Now: say what will be done, by whom and by when."),
                 _("The deputy has still to say what will be done."),
@@ -87,7 +87,7 @@ class ItemPage:
                 _("The item waits for its sign-off."),
             ),
         }
-        to_me, to_others = said.get(ItemState(self.item.state), (_("Nothing more is to be done here."),) * 2)
+        to_me, to_others = sentences.get(ItemState(self.item.state), (_("Nothing more is to be done here."),) * 2)
         return to_me if mine else to_others
 
     @property
@@ -119,7 +119,7 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
 
     `outside`: for whoever raised it and comes back with a code: no names, and not what the reviewer asks for.
     """
-    labels = {one.name: ItemState(str(one.to)).label for one in (HAND_IN, RETURN, SIGN_OFF, REOPEN, CARRY_OVER)}
+    labels = {one.name: str(ItemState(str(one.to)).label) for one in (HAND_IN, RETURN, SIGN_OFF, REOPEN, CARRY_OVER)}
     labels[ESCALATE.name] = _("Overdue and escalated")
     former = None
     for step in item.steps.select_related("by__user"):
@@ -167,7 +167,7 @@ class ListPage:
     @property
     def closings(self) -> list[dict[str, object]]:
         """What was closed and opened again, oldest first."""
-        return closings_told(self.assessment.listclosings.select_related("closed_by__user", "reopened_by__user"))
+        return history_of_closings(self.assessment.listclosings.select_related("closed_by__user", "reopened_by__user"))
 
     @property
     def reopenable(self) -> bool:

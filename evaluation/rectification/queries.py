@@ -116,6 +116,6 @@ def left_from_last_year(assessment: Assessment) -> QuerySet[Item]:
     return assessment.items.filter(source="last_year")
 
 
-def said_at_meetings(assessment: Assessment) -> QuerySet[Remark]:
+def remarks_at_meetings(assessment: Assessment) -> QuerySet[Remark]:
     """Questions and comments on the deputy that may become items; the leadership's remarks are no problem."""
     return remarks_about(assessment).exclude(kind="leadership")

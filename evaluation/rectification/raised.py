@@ -6,18 +6,18 @@ from dataclasses import dataclass
 from django.db.models import Q, QuerySet
 
 from evaluation.cases.models import Case
-from evaluation.cases.voices import Voice, hears
+from evaluation.cases.voices import Voice, register_voices
 from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import kept
+from evaluation.opinion.queries import counted_opinions
 from evaluation.plan.models import Assessment
 from evaluation.plan.transitions import is_open
 from evaluation.rectification.models import Item
-from evaluation.rectification.queries import items, said_at_meetings
+from evaluation.rectification.queries import items, remarks_at_meetings
 from evaluation.rectification.states import ItemSource
 from evaluation.result.models import VoterRemark
 
-Said = Opinion | Remark | VoterRemark
+Origin = Opinion | Remark | VoterRemark
 # the item's field for each, and where an item made of it comes from
 FIELDS: dict[type, tuple[str, ItemSource]] = {
     Opinion: ("opinion", ItemSource.OPINION),
@@ -32,10 +32,10 @@ class Candidate:
 
     key: str
     problem: str
-    said: Said
+    origin: Origin
 
 
-@hears
+@register_voices
 def voters_behind(case: Case) -> Iterator[Voice]:
     """What the voters say whose opinions, alone or gathered into a topic, led to this item or this suggestion."""
     made = Item.objects.filter(Q(pk=case.pk) | Q(taken_up_as=case.pk))
@@ -63,16 +63,16 @@ def candidates(assessment: Assessment, items: Iterable[Item] = ()) -> Iterator[C
     listed = list(items)
     made = {(name, getattr(item, f"{name}_id")) for item in listed for name, _source in FIELDS.values()}
     topics = {item.opinion.topic_id for item in listed if item.opinion and item.opinion.topic_id}
-    for said, words in _said(assessment):
-        name, _source = FIELDS[type(said)]
-        gathered = said.topic_id if isinstance(said, Opinion) else None
-        if (name, said.pk) not in made and (gathered is None or gathered not in topics):
+    for origin, words in _origins(assessment):
+        name, _source = FIELDS[type(origin)]
+        gathered = origin.topic_id if isinstance(origin, Opinion) else None
+        if (name, origin.pk) not in made and (gathered is None or gathered not in topics):
             topics |= {gathered} if gathered else set()
-            yield Candidate(f"{name}-{said.pk}", words, said)
+            yield Candidate(f"{name}-{origin.pk}", words, origin)
 
 
-def _said(assessment: Assessment) -> Iterator[tuple[Said, str]]:
-    yield from ((remark, remark.text) for remark in said_at_meetings(assessment))
-    for opinion in kept(assessment).filter(is_problem=True).select_related("topic"):
+def _origins(assessment: Assessment) -> Iterator[tuple[Origin, str]]:
+    yield from ((remark, remark.text) for remark in remarks_at_meetings(assessment))
+    for opinion in counted_opinions(assessment).filter(is_problem=True).select_related("topic"):
         yield opinion, opinion.topic.title if opinion.topic else opinion.text
     yield from ((written, written.text) for written in assessment.voter_remarks.filter(is_problem=True))

@@ -8,7 +8,7 @@ from evaluation.cases.transitions import OfCase
 from evaluation.core.transitions import Condition, Transition
 from evaluation.plan import relations
 from evaluation.plan.queries import assessments
-from evaluation.plan.transitions import YEAR, by_reviewer, by_writer, in_open_year
+from evaluation.plan.transitions import YEAR, in_open_year
 from evaluation.rectification.errors import NotNow
 from evaluation.rectification.queries import items
 from evaluation.rectification.states import WITH_THE_DEPUTY, ItemState
@@ -22,8 +22,9 @@ def raiser(by: Membership) -> Q:
     return relations.writer(by) | relations.reviewer(by)
 
 
-working = partial(OfCase, **by_writer.keywords, rows=items, not_now=NotNow)
-signing = partial(OfCase, **by_reviewer.keywords, rows=items, not_now=NotNow)
+of_item = partial(OfCase, rows=items, not_now=NotNow, needs=YEAR, locks=["assessment__plan"])
+working = partial(of_item, who=relations.of(relations.writer))
+signing = partial(of_item, who=relations.of(relations.reviewer), never=relations.of(relations.interested))
 listing = partial(Transition, rows=assessments, needs=in_open_year(""), locks=["plan"])
 
 PLAN = working("rectification.plan_item", within=set(WITH_THE_DEPUTY))  # an open item is under way from then on

@@ -107,7 +107,7 @@ def add_item(request: MemberRequest, code: str) -> HttpResponse:
     if not form.is_valid():
         page = ListPage(assessment, request.membership)
         return render(request, "rectification/list_of.html", {"page": page, "form": form}, status=422)
-    known = {found.key: found.said for found in candidates(assessment)}
+    known = {found.key: found.origin for found in candidates(assessment)}
     raised = known.get(request.POST.get("raised", ""))
     actions.add_item(assessment=assessment, problem=form.cleaned_data["problem"], raised=raised, by=request.membership)
     messages.success(request, _("The problem is on the list."))
@@ -167,7 +167,7 @@ def _step(
     do: Callable[..., object],
     name: str,
     form: BaseForm,
-    said: str,
+    message: str,
 ) -> HttpResponse:
     """Do one action with what the form holds; `name` is what the page calls the form."""
     page = page_of(request, code)
@@ -184,7 +184,7 @@ def _step(
         form,
         template="rectification/item.html",
         facts={"page": page, **blank, name: form},
-        said=said,
+        message=message,
         then=redirect("item", code),
     )
 
@@ -199,8 +199,8 @@ def plan_item(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def suggest_item(request: MemberRequest, code: str) -> HttpResponse:
     form = SuggestForm(request.POST, prefix="suggest")
-    said = _("The suggestion is written. Read it once more, then submit it.")
-    return _step(request, code, SUGGEST, actions.suggest_item, "suggest", form, said)
+    message = _("The suggestion is written. Read it once more, then submit it.")
+    return _step(request, code, SUGGEST, actions.suggest_item, "suggest", form, message)
 
 
 @require_POST
@@ -232,7 +232,7 @@ def reopen_item(request: MemberRequest, code: str) -> HttpResponse:
 
 
 def _worded(
-    request: MemberRequest, code: str, transition: Transition[Item], do: Callable[..., object], takes: str, said: str
+    request: MemberRequest, code: str, transition: Transition[Item], do: Callable[..., object], takes: str, message: str
 ) -> HttpResponse:
     """A step that is done with words; `takes` is what the action calls them."""
 
@@ -240,4 +240,4 @@ def _worded(
         do(**facts, **{takes: words})
 
     form = WordsForm(request.POST, prefix="words")
-    return _step(request, code, transition, with_words, "words", form, said)
+    return _step(request, code, transition, with_words, "words", form, message)

@@ -85,8 +85,8 @@ def _lines(deeds: list[Deed]) -> list[str]:
         count[deed.kind] += deed.quantity
     names: Mapping[str, str] = {deed.kind: deed.name for deed in deeds}
     figures = "，".join(f"{names[kind]}{number}{_unit(kind)}" for kind, number in count.items())
-    told = dict.fromkeys((deed.day, deed.title) for deed in deeds)  # who spoke was there: one example
-    latest = [f"{day.month}月{day.day}日，{title}" for day, title in list(told)[-EXAMPLES:]]
+    occasions = dict.fromkeys((deed.day, deed.title) for deed in deeds)  # who spoke was there: one example
+    latest = [f"{day.month}月{day.day}日，{title}" for day, title in list(occasions)[-EXAMPLES:]]
     return [f"{figures}。", f"其中：{'；'.join(latest)}。"]
 
 

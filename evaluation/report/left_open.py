@@ -16,7 +16,7 @@ Source = Callable[[Assessment], Iterable[str]]
 _sources: list[Source] = []
 
 
-def says_what_is_open(source: Source) -> Source:
+def register_open_points(source: Source) -> Source:
     """Register a function that names what is open of a deputy from earlier years, a line each, in Chinese."""
     if source not in _sources:
         _sources.append(source)
@@ -31,7 +31,7 @@ def day_in_words(day: date | None) -> str:
     return f"，{day.year}年{day.month}月{day.day}日前完成" if day else ""
 
 
-@says_what_is_open
+@register_open_points
 def promises(assessment: Assessment) -> Iterator[str]:
     """What departments promised in earlier years in answer to the deputy's suggestions."""
     earlier = Promise.objects.filter(

@@ -58,15 +58,15 @@ def take_over_remarks(meeting: Meeting, poll: Poll, asked: dict[int, Assessment]
     A sentence that names somebody else could tell who wrote it: it waits for whoever informs the deputy.
     """
     try:
-        said = remarks(poll)
+        by_question = remarks(poll)
     except NotPublished:
-        said = {}
+        by_question = {}
     VoterRemark.objects.filter(assessment__in=asked.values()).delete()
     names = set(meeting.attendees.values_list("name", flat=True))
     VoterRemark.objects.bulk_create(
         VoterRemark(assessment=about, text=text, state=_state(text, names - {about.mandate.deputy.name}))
         for number, about in asked.items()
-        for text in sorted(said.get(number, ()))  # an order that says nothing about who wrote them
+        for text in sorted(by_question.get(number, ()))  # an order that says nothing about who wrote them
     )
 
 

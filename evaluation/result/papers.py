@@ -133,12 +133,12 @@ def comment_summary(meeting: Meeting) -> CommentSummary:
 
 def _comments(assessment: Assessment) -> list[CommentRow]:
     name = assessment.mandate.deputy.distinct_name
-    said = [
+    remarks = [
         CommentRow(name=name, text=remark.text, source=SPOKEN_WORDS[RemarkKind(remark.kind)], problem=remark.is_problem)
         for remark in remarks_about(assessment)
     ]
     written = assessment.voter_remarks.filter(state=RemarkState.PASSED_ON)
-    return said + [CommentRow(name=name, text=one.text, source="测评票", problem=one.is_problem) for one in written]
+    return remarks + [CommentRow(name=name, text=one.text, source="测评票", problem=one.is_problem) for one in written]
 
 
 def _counts(result: Result) -> str:

@@ -200,5 +200,5 @@ class RulesForm(forms.Form):
 class EquipmentForm(forms.Form):
     lines = forms.MultipleChoiceField(
         label=_("The station has"), required=False, widget=forms.CheckboxSelectMultiple,
-        choices=[(line.code, line.title) for line in scheme().lines if line.said],
+        choices=[(line.code, line.title) for line in scheme().lines if line.declared],
     )  # fmt: skip

@@ -17,7 +17,7 @@ from evaluation.station.queries import RuleBook, coming, due_on
 from evaluation.station.states import OVER, WAITING, State
 from evaluation.station.transitions import EDIT, HEAR, NEW_SLIP, PLAN_ROTA
 from evaluation.station.wording import DOUBTS, FOR_VOTERS, MARKS, STEPS
-from evaluation.suggestion.presenters import told_outside
+from evaluation.suggestion.presenters import public_history
 
 QUIET_DAYS = 60
 SHOWN = 12  # reception days
@@ -193,10 +193,10 @@ class SlipPage:
 
     @property
     def steps(self) -> list[dict[str, object]]:
-        told: list[dict[str, object]] = [
+        events: list[dict[str, object]] = [
             {"at": step.at, "what": STEPS[step.action], "who": "", "note": step.words}
             for step in self.concern.steps.exclude(action="station.new_slip").order_by("-pk")
         ]
-        told += told_outside(self.concern.taken_up_as)
-        told.sort(key=lambda step: step["at"], reverse=True)  # type: ignore[arg-type, return-value]  # moments
-        return [*told, {"at": self.concern.made_at, "what": _("Heard at the station"), "who": "", "note": ""}]
+        events += public_history(self.concern.taken_up_as)
+        events.sort(key=lambda step: step["at"], reverse=True)  # type: ignore[arg-type, return-value]  # moments
+        return [*events, {"at": self.concern.made_at, "what": _("Heard at the station"), "who": "", "note": ""}]

@@ -122,11 +122,11 @@ class Rating:
 
     station: Station
     shares: Shares
-    said: tuple[str, ...]
+    equipment: tuple[str, ...]
 
     @property
     def total(self) -> float:
-        return total_of(self.shares, self.said)
+        return total_of(self.shares, self.equipment)
 
     @property
     def stars(self) -> int:
@@ -136,12 +136,15 @@ class Rating:
     def headings(self) -> list[tuple[str, list[tuple[Line, float, Share | None]]]]:
         """Each line with its points, and of how many it was reached."""
         return [
-            (title, [(line, points_of(line, self.shares, self.said), self.shares.get(line.code)) for line in lines])
+            (
+                title,
+                [(line, points_of(line, self.shares, self.equipment), self.shares.get(line.code)) for line in lines],
+            )
             for title, lines in scheme().headings
         ]
 
 
 def rated(stations: Collection[Station], year: int) -> list[Rating]:
-    said = dict(Equipment.objects.filter(station__in=stations, year=year).values_list("station", "lines"))
+    equipment = dict(Equipment.objects.filter(station__in=stations, year=year).values_list("station", "lines"))
     shares = shares_of(stations, year)
-    return [Rating(one, shares[one.pk], tuple(said.get(one.pk, ()))) for one in stations]
+    return [Rating(one, shares[one.pk], tuple(equipment.get(one.pk, ()))) for one in stations]

@@ -11,12 +11,12 @@ PRESET = Path(__file__).parent / "presets" / "stars.toml"
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """`said`: nobody can count it, so the station says it once a year."""
+    """`declared`: nobody can count it, so the station says it once a year."""
 
     code: str
     title: str
     points: float
-    said: bool = False
+    declared: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,15 +50,15 @@ def scheme() -> Scheme:
     return Scheme(data["name"], data["source"], {int(k): v for k, v in data["stars"].items()}, headings)
 
 
-def points_of(line: Line, shares: Mapping[str, Share], said: Collection[str]) -> float:
-    if line.said:
-        return line.points if line.code in said else 0
+def points_of(line: Line, shares: Mapping[str, Share], declared: Collection[str]) -> float:
+    if line.declared:
+        return line.points if line.code in declared else 0
     share = shares.get(line.code)
     return round(line.points * share.reached, 1) if share else 0
 
 
-def total_of(shares: Mapping[str, Share], said: Collection[str]) -> float:
-    return round(sum(points_of(line, shares, said) for line in scheme().lines), 1)
+def total_of(shares: Mapping[str, Share], declared: Collection[str]) -> float:
+    return round(sum(points_of(line, shares, declared) for line in scheme().lines), 1)
 
 
 def stars_of(total: float) -> int:

@@ -32,7 +32,7 @@ EDIT = Transition("station.edit_station", rows=stations, who=office)
 of_desk = partial(Transition, rows=stations, who=at_station(Role.KEEPER, field="pk"))
 PLAN_ROTA = of_desk("station.plan_rota")
 ANNOUNCE = of_desk("station.announce_rota")
-EQUIP = of_desk("station.say_equipment")
+EQUIP = of_desk("station.declare_equipment")
 CLOSE_DAY = of_desk("station.close_day")
 HEAR = Transition("station.hear", rows=stations, who=at_station(Role.KEEPER, Role.DEPUTY, field="pk"))
 

@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 
 from evaluation.cases.models import Case, Step
-from evaluation.cases.voices import Voice, hears
+from evaluation.cases.voices import Voice, register_voices
 
 SAID = {"station.confirm_solved": True, "station.reopen": False}
 
 
-@hears
+@register_voices
 def voters_at_stations(case: Case) -> Iterator[Voice]:
     """The last word of each of them."""
     steps = Step.objects.filter(case__concern__taken_up_as=case.pk, action__in=SAID).order_by("pk")

@@ -180,13 +180,13 @@ class Figures:
         given = Rating.objects.filter(self.found("signer__suggestion__")).order_by().values("signer__suggestion")
         sides = [(asked, sign) for sign in (-1, 1) for asked in ("process", "result")]  # the first turn, then the last
         worst = {f"{asked}{sign}": _least_content(asked, sign * F("turn")) for asked, sign in sides}
-        said = given.annotate(**worst).values_list(*worst)
+        pairs = given.annotate(**worst).values_list(*worst)
         for title, at in ((_("Satisfied with the first answer"), 0), (_("Satisfied in the end"), 2)):
             lines = []
             for asked, words in enumerate((_("How it was handled"), _("What came of it"))):
-                counts = Counter(one[at + asked] % 10 for one in said)
+                counts = Counter(one[at + asked] % 10 for one in pairs)
                 lines += [
-                    Line(f"{words}：{label}", counts[number], len(said))
+                    Line(f"{words}：{label}", counts[number], len(pairs))
                     for number, label in enumerate(Satisfaction.labels)
                 ]
             yield Block(title, tuple(lines))

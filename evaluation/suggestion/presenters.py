@@ -45,18 +45,18 @@ OF_MOTIONS = (
 )
 
 
-def told_outside(suggestion: Suggestion | None) -> list[dict[str, object]]:
+def public_history(suggestion: Suggestion | None) -> list[dict[str, object]]:
     """What happened, for a voter who raised the matter: no names, and nothing of what is confidential."""
     if suggestion is None or suggestion.state == State.DRAFT:
         return []
     steps = suggestion.steps.filter(action__in=TOLD_OUTSIDE)
     answers = iter(suggestion.replies.values_list("text", flat=True))
-    told = []
+    events = []
     for step in steps:
         words = next(answers, "") if step.action == "suggestion.answer" else step.words
         note = "" if suggestion.is_confidential else words
-        told.append({"at": step.at, "what": STEPS[step.action], "who": "", "note": note})
-    return told
+        events.append({"at": step.at, "what": STEPS[step.action], "who": "", "note": note})
+    return events
 
 
 class SuggestionPage:

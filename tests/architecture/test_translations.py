@@ -125,7 +125,7 @@ def test_the_chinese_keeps_every_place_of_the_english() -> None:
 
 
 @pytest.mark.parametrize("word", ["流程实例", "令牌", "实例", "任务ID", "用户名或密码错误次数"])
-def test_the_office_speaks_not_the_machine(word: str) -> None:
+def test_chinese_texts_use_no_technical_terms(word: str) -> None:
     assert not [f"{where}: {_chinese(entry)}" for where, entry in _entries() if word in _chinese(entry)]
 
 

@@ -6,6 +6,7 @@ Each word here once named something that has a common name; the common name stan
 import ast
 import re
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -32,7 +33,12 @@ COINED = {
 WORD = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])")
 
 
-def names() -> Iterator[tuple[str, str]]:
+@cache
+def names() -> list[tuple[str, str]]:
+    return list(_names())
+
+
+def _names() -> Iterator[tuple[str, str]]:
     """Every name that the project defines, with where it stands; files and folders are names too."""
     for layer in ("config", "documents", "evaluation", "voting", "workflows", "tests"):
         for file in (ROOT / layer).rglob("*"):
@@ -58,3 +64,7 @@ def test_no_name_needs_a_dictionary() -> None:
         for word in {part.lower() for part in WORD.findall(name)} & coined.keys()
     )
     assert not wrong, "\n".join(wrong)
+
+
+def test_nothing_in_the_product_is_only_called_what_was_said() -> None:
+    assert not [where for name, where in names() if name.strip("_").lower() == "said" and not where.startswith("tests")]

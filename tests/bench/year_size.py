@@ -57,7 +57,7 @@ def main() -> None:
         empty, names.DEPUTIES_A_GROUP = used(), A_GROUP
         world = play_year(
             "town", year=2026, seed=1, out=folder, tables=(None, None), password="Qingfeng-2026-yu",
-            told=lambda *_progress: None,
+            on_progress=lambda *_progress: None,
         )  # fmt: skip
         deputies = world.plan.assessments.count()
         after = used() - empty

@@ -15,7 +15,7 @@ from evaluation.roster.models import Membership
 from evaluation.roster.queries import deputies_behind
 from tests.large import analyse, fill, make_city, pages_of
 from tests.people import People
-from workflows.subordinates import below
+from workflows.subordinates import progress_of_subordinates
 
 MOST_QUERIES, MOST_ROWS, MOST_BYTES = 20, 12_000, 100_000
 PAGES = (
@@ -81,7 +81,9 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
     make_city(counties=1, towns=1)
     deputy, organiser = (Membership.objects.filter(congress__code="city", role=of)[0] for of in ("deputy", "organiser"))
     assert list(deputies_behind(deputy.user)) == [deputy.deputy]  # each congress has a namesake
-    assert [(one.plan.year, one.plan.deputies, one.plan.counted) for one in below(organiser)] == [(2026, 15, 0)]
+    assert [(one.plan.year, one.plan.deputies, one.plan.counted) for one in progress_of_subordinates(organiser)] == [
+        (2026, 15, 0)
+    ]
     browser = signed_in(deputy)
     pages = list(pages_of(browser))
     assert reverse("my_opinions") in pages

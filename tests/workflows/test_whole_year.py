@@ -82,11 +82,11 @@ def year(
     with django_db_blocker.unblock():
         if scheme == "county":
             first = tmp_path_factory.mktemp("first")
-            play_year(scheme, out=first, told=lambda _step, _done, _waiting: None, **facts)
+            play_year(scheme, out=first, on_progress=lambda _step, _done, _waiting: None, **facts)
             before = left_in(first)
             call_command("flush", interactive=False, verbosity=0)
         out = tmp_path_factory.mktemp(scheme)
-        play_year(scheme, out=out, told=watched, **facts)
+        play_year(scheme, out=out, on_progress=watched, **facts)
         yield Played(scheme, out, Plan.objects.get(), watched, before)
         call_command("flush", interactive=False, verbosity=0)
 

@@ -60,9 +60,9 @@ def cast_all(world: "World", poll: "Poll", slips: list[str]) -> None:
     phone = Client()
     for secret in slips[: poll.roll.filter(drawn=True).count() - on_paper(poll)]:
         marks = "".join(_mark(world.chance, scale) for _ in range(questions))
-        said = [world.chance.choice(texts.REMARKS) if world.chance.random() < RARE else "" for _ in marks]
+        remarks = [world.chance.choice(texts.REMARKS) if world.chance.random() < RARE else "" for _ in marks]
         if world.chance.random() < RETURNED:
-            _cast(phone, poll.code, secret, marks, dict(enumerate(said)))
+            _cast(phone, poll.code, secret, marks, dict(enumerate(remarks)))
 
 
 def type_in(world: "World", poll: "Poll", tellers: "tuple[Actor, Actor]", chief: "Actor") -> None:

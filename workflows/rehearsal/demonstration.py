@@ -10,7 +10,7 @@ from evaluation.roster.actions import change_password
 from evaluation.roster.states import Level
 from workflows.rehearsal.clock import made_up_time
 from workflows.rehearsal.duty_year import live_a_year
-from workflows.rehearsal.play import Told, play
+from workflows.rehearsal.play import OnProgress, play
 from workflows.rehearsal.stations import open_stations, publish
 from workflows.rehearsal.suggestions import raise_suggestions
 from workflows.rehearsal.world import Office, World
@@ -26,7 +26,7 @@ OFFICES = (
 )
 
 
-def demonstrate(out: Path, password: str, today: date, told: Told, *, there: Collection[str]) -> int:
+def demonstrate(out: Path, password: str, today: date, on_progress: OnProgress, *, there: Collection[str]) -> int:
     """Make the offices whose code is not `there` yet; return how many. One password opens their accounts."""
     made = 0
     for number, (scheme, code, name, level, stage, ago, until, most) in enumerate(OFFICES):
@@ -36,7 +36,7 @@ def demonstrate(out: Path, password: str, today: date, told: Told, *, there: Col
         chance = Random(SEED + number)  # noqa: S311 - people and choices; never a secret
         with made_up_time(date(today.year, *BEGINS[scheme]) + office.shift, chance) as clock:
             world = begin(office, clock, chance, out, password)
-            play(world, told, until=until, most=most)
+            play(world, on_progress, until=until, most=most)
             live_a_year(world)
             raise_suggestions(world)
             open_stations(world)

@@ -58,7 +58,7 @@ def raise_suggestions(world: "World") -> None:
         deputy = world.deputies[number % len(world.deputies)]
         with _days_ago(world, one.ago):
             suggestion = _submit(one, deputy)
-        way = _way(world.organiser, contacts[one.department], deputy, number + 1)
+        way = _moves(world.organiser, contacts[one.department], deputy, number + 1)
         for step, do in enumerate(way[: one.steps], 1):
             with _days_ago(world, max(one.ago - 10 * step, 0)):
                 suggestion = do(suggestion)
@@ -73,7 +73,7 @@ def _submit(one: Raised, deputy: "Membership") -> "Suggestion":
     return actions.submit(suggestion=suggestion, by=deputy)
 
 
-def _way(
+def _moves(
     office: "Membership", department: "Membership", deputy: "Membership", number: int
 ) -> "list[Callable[[Suggestion], Suggestion]]":
     lead = department.department

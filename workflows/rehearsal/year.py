@@ -6,7 +6,7 @@ from random import Random
 
 from workflows.rehearsal import meeting_day, paper_work
 from workflows.rehearsal.clock import Clock, made_up_time
-from workflows.rehearsal.play import Told, play
+from workflows.rehearsal.play import OnProgress, play
 from workflows.rehearsal.world import OFFICES, Office, World, bring_in, draw_up, found
 
 BEGINS = {"county": (8, 1), "town": (11, 2)}
@@ -23,12 +23,14 @@ def begin(office: Office, clock: Clock, chance: Random, out: Path, password: str
     return world
 
 
-def play_year(scheme: str, *, year: int, seed: int, out: Path, tables: Tables, password: str, told: Told) -> World:
+def play_year(
+    scheme: str, *, year: int, seed: int, out: Path, tables: Tables, password: str, on_progress: OnProgress
+) -> World:
     """Play everything and write what the year leaves to `out`."""
     chance = Random(seed)  # noqa: S311 - people, choices and the clock; never a secret
     with made_up_time(date(year, *BEGINS[scheme]), chance) as clock:
         world = begin(OFFICES[scheme], clock, chance, out, password, tables)
-        play(world, told)
+        play(world, on_progress)
         write_out(world)
     return world
 

@@ -79,15 +79,15 @@ class Command(BaseCommand):
     def _serve(self, asked: Web, *, browser: bool) -> None:
         opened = OPEN_TO_PHONES.exists()
         web = listening(asked, opened)
-        supervisor = Supervisor(processes_of(web), environment_of(web), self._say)
+        supervisor = Supervisor(processes_of(web), environment_of(web), self._print)
         supervisor.start()
         try:
             if wait_until_it_answers(web, supervisor):
                 page = site_address(web)
-                self._say(f"\n  {page}\n\n  Data: {settings.DATA_DIR}. Ctrl-C stops everything.\n")
+                self._print(f"\n  {page}\n\n  Data: {settings.DATA_DIR}. Ctrl-C stops everything.\n")
                 if not Congress.objects.exists():
                     page = f"{page}{set_up_path()}"
-                    self._say(SET_UP.format(page=page))
+                    self._print(SET_UP.format(page=page))
                 connections.close_all()
                 if browser:
                     webbrowser.open(page)
@@ -103,9 +103,9 @@ class Command(BaseCommand):
             ) from None
         finally:
             supervisor.stop()
-            self._say("Stopped. The data is kept.")
+            self._print("Stopped. The data is kept.")
 
-    def _say(self, line: str) -> None:
+    def _print(self, line: str) -> None:
         self.stdout.write(line)
         self.stdout.flush()
 

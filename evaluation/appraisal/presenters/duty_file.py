@@ -32,7 +32,7 @@ TITLES_SHOWN = 3
 
 
 @dataclass(frozen=True, slots=True)
-class Said:
+class Summary:
     """What a year says about one thing; `mark` is a class of `span.state`."""
 
     words: str
@@ -65,35 +65,35 @@ class FileYear:
         return words % {"invited": self.invited, "present": self.came}
 
     @property
-    def evaluation(self) -> Said:
+    def evaluation(self) -> Summary:
         if self.result is not None:
             valid = ngettext("%(count)s valid ballot", "%(count)s valid ballots", self.result.valid)
-            return Said(valid % {"count": self.result.valid}, self.result.grade or _("Counted"), "ok")
+            return Summary(valid % {"count": self.result.valid}, self.result.grade or _("Counted"), "ok")
         if self.reports and not self.is_now:
-            return Said(_("Reported that year"))
+            return Summary(_("Reported that year"))
         if self.reports:
-            return Said(_("Reports this year"), pgettext("duty file", "Under way"), "wait")
-        return Said(_("Nothing on record") if self.reports is None else _("Does not report this year"))
+            return Summary(_("Reports this year"), pgettext("duty file", "Under way"), "wait")
+        return Summary(_("Nothing on record") if self.reports is None else _("Does not report this year"))
 
     @property
-    def rectification(self) -> Said:
+    def rectification(self) -> Summary:
         if not self.items:
-            return Said(_("No problem on the list") if self.reports else "—")
+            return Summary(_("No problem on the list") if self.reports else "—")
         open_items = [item for item in self.items if item.state not in DONE]
         words = self.items[0].problem
         if open_items:
-            return Said(words, _("%(count)s still open") % {"count": len(open_items)}, "wait")
-        return Said(words, _("All solved"), "ok")
+            return Summary(words, _("%(count)s still open") % {"count": len(open_items)}, "wait")
+        return Summary(words, _("All solved"), "ok")
 
     @property
-    def handling(self) -> Said:
+    def handling(self) -> Summary:
         """How far the suggestions of the year are."""
         if not self.followed:
-            return Said("")
+            return Summary("")
         if self.solved == self.followed:
-            return Said("", _("All done"), "ok")
+            return Summary("", _("All done"), "ok")
         words = ngettext("%(count)s is done", "%(count)s are done", self.solved) % {"count": self.solved}
-        return Said("", words if self.solved else _("Being handled"), "wait")
+        return Summary("", words if self.solved else _("Being handled"), "wait")
 
     @property
     def proposals_shown(self) -> list[str]:

@@ -82,8 +82,8 @@ def issue_letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
             sheet=sheet, by=by,
         )  # fmt: skip
 
-    said = _("The letter is issued. From now on this paper is the file that was kept.")
-    return _answer(request, issue, IssueForm(request.POST, instance=draft.letter), draft, said)
+    message = _("The letter is issued. From now on this paper is the file that was kept.")
+    return _answer(request, issue, IssueForm(request.POST, instance=draft.letter), draft, message)
 
 
 @require_POST
@@ -97,10 +97,10 @@ def withdraw_letter(request: MemberRequest, code: str, key: str) -> HttpResponse
 
 
 def _answer(
-    request: MemberRequest, do: Callable[..., None], form: LetterForm | WithdrawalForm, draft: Draft, said: str
+    request: MemberRequest, do: Callable[..., None], form: LetterForm | WithdrawalForm, draft: Draft, message: str
 ) -> HttpResponse:
     again = redirect("letter", draft.code, draft.entry.key)
-    return answer(request, do, form, template="archive/letter.html", facts=draft.page(), said=said, then=again)
+    return answer(request, do, form, template="archive/letter.html", facts=draft.page(), message=message, then=again)
 
 
 @require_safe

@@ -101,7 +101,7 @@ def take_template(request: MemberRequest, kind: str) -> HttpResponse:
         TemplateForm(request.POST, request.FILES),
         template="archive/template.html",
         facts=lambda: _facts(request, kind),
-        said=_("From now on this paper is made in your wording."),
+        message=_("From now on this paper is made in your wording."),
         then=redirect("template", kind),
     )
 

@@ -6,7 +6,7 @@ from evaluation.duty.actions.attendance import (
     put_down_attendance,
     put_down_line,
     put_down_table,
-    settle_objection,
+    resolve_objection,
     sign_in,
     sign_in_at_desk,
 )
@@ -42,8 +42,8 @@ __all__ = [
     "reject_record",
     "remind_invited",
     "renew_calendar_address",
+    "resolve_objection",
     "set_rules",
-    "settle_objection",
     "sign_in",
     "sign_in_at_desk",
     "verify_record",

@@ -72,13 +72,13 @@ def remind_invited(*, activity: Activity, by: Membership) -> Logged[Activity]:
     people = Membership.objects.filter(
         congress=activity.congress_id, role=Role.DEPUTY, deputy__in=silent, ended_at=None, user__is_active=True
     )
-    told = announce(
+    notices = announce(
         congress_id=activity.congress_id, to=people.values_list("user", flat=True),
         key=f"activity:{activity.pk}:{timezone.localdate()}", text=ASKED_AGAIN,
         facts={"title": activity.title, "when": _when(activity), "place": activity.place},
         link=reverse("activity", args=[activity.code]),
     )  # fmt: skip
-    return Logged(activity, {"people": len(told)})
+    return Logged(activity, {"people": len(notices)})
 
 
 @action(CANCEL)

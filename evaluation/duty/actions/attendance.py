@@ -56,11 +56,11 @@ def put_down_line(*, activity: Activity, by: Membership, line: str) -> Activity:
     """“除张三请假外全部到会；李四发言”. Raises NotUnderstood with the words that are not."""
     PUT_DOWN.check(by, activity)
     people = _people(activity)
-    said = read_line(line, list(people))
-    if faults := said.unknown + [name for name in said.marks if len(people[name]) > 1]:
+    parsed = read_line(line, list(people))
+    if faults := parsed.unknown + [name for name in parsed.marks if len(people[name]) > 1]:
         raise NotUnderstood(faults=join_words(_("“%(name)s”") % {"name": name} for name in faults))
-    marks = {people[name][0]: mark for name, mark in said.marks.items()}
-    return put_down_attendance(activity=activity, by=by, marks=marks, rest=said.rest)
+    marks = {people[name][0]: mark for name, mark in parsed.marks.items()}
+    return put_down_attendance(activity=activity, by=by, marks=marks, rest=parsed.rest)
 
 
 def put_down_table(*, activity: Activity, by: Membership, data: bytes) -> Activity:
@@ -132,7 +132,7 @@ def object_to_attendance(*, attendance: Attendance, by: Membership, words: str) 
 
 
 @action(SETTLE)
-def settle_objection(*, attendance: Attendance, by: Membership, there: bool) -> Logged[Attendance]:
+def resolve_objection(*, attendance: Attendance, by: Membership, there: bool) -> Logged[Attendance]:
     """Correct the list, or leave it as it is; the deputy is told."""
     attendance.objection = ""
     if there:

@@ -156,14 +156,16 @@ class RecordPage:
 
     @property
     def history(self) -> list[dict[str, object]]:
-        told: list[dict[str, object]] = [{"at": self.record.made_at, "what": _("Put on record"), "who": "", "note": ""}]
+        events: list[dict[str, object]] = [
+            {"at": self.record.made_at, "what": _("Put on record"), "who": "", "note": ""}
+        ]
         for step in self.record.decisions.select_related("by__user"):
             reason = step.get_reason_display()
             note = _("%(what)s: %(words)s") % {"what": reason, "words": step.words} if reason and step.words else ""
-            told.append(
+            events.append(
                 {
                     "at": step.at, "what": STEPS[RecordState(step.state_after)], "who": str(step.by.user),
                     "note": note or reason or step.words,
                 }
             )  # fmt: skip
-        return told
+        return events

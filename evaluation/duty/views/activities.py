@@ -75,7 +75,7 @@ def plan_activity(request: MemberRequest) -> HttpResponse:
         ActivityForm(posted(request), member=by),
         template="duty/plan_activity.html",
         facts={},
-        said=_("The activity is planned; it stands in the calendar of everybody invited."),
+        message=_("The activity is planned; it stands in the calendar of everybody invited."),
         then=lambda planned: redirect("activity", planned.code),
     )
 
@@ -90,7 +90,7 @@ def edit_activity(request: MemberRequest, code: str) -> HttpResponse:
         ActivityForm(posted(request), member=by, activity=found),
         template="duty/plan_activity.html",
         facts={"activity": found},
-        said=_("The change is saved."),
+        message=_("The change is saved."),
         then=redirect("activity", code),
     )
 
@@ -105,7 +105,7 @@ def cancel_activity(request: MemberRequest, code: str) -> HttpResponse:
         ReasonForm(posted(request)),
         template="duty/cancel_activity.html",
         facts={"activity": found},
-        said=_("The activity is cancelled; the reason stands in everybody's calendar."),
+        message=_("The activity is cancelled; the reason stands in everybody's calendar."),
         then=redirect("activity", code),
     )
 

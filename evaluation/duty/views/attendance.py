@@ -33,13 +33,13 @@ ATTENDANCE = "duty/attendance.html"
 MOST_FOUND = 12  # names at once at the desk
 
 
-def _said_by_invited(
+def _answer_as_invited(
     request: MemberRequest,
     code: str,
     transition: Transition[Attendance],
     action: Callable[..., object],
     form: forms.Form,
-    said: str,
+    message: str,
 ) -> HttpResponse:
     """What a deputy says about the own invitation; a stranger's is not found. `next`: the page to go on with."""
     there = request.POST.get("next", "")
@@ -52,15 +52,15 @@ def _said_by_invited(
         form,
         template="duty/invitation.html",
         facts={"page": InvitationPage(own)},
-        said=said,
+        message=message,
         then=redirect(safe_path(request, there)) if there else redirect("activity", code),
     )
 
 
 @require_POST
 def answer_invitation(request: MemberRequest, code: str) -> HttpResponse:
-    form, said = AnswerForm(request.POST), _("Your answer is saved.")
-    return _said_by_invited(request, code, ANSWER, actions.answer_invitation, form, said)
+    form, message = AnswerForm(request.POST), _("Your answer is saved.")
+    return _answer_as_invited(request, code, ANSWER, actions.answer_invitation, form, message)
 
 
 @require_POST
@@ -75,15 +75,15 @@ def decide_leave(request: MemberRequest, code: str, number: int) -> HttpResponse
 
 @require_POST
 def object_to_attendance(request: MemberRequest, code: str) -> HttpResponse:
-    form, said = WordsForm(request.POST), _("The office looks at it and answers you.")
-    return _said_by_invited(request, code, OBJECT_TO_LIST, actions.object_to_attendance, form, said)
+    form, message = WordsForm(request.POST), _("The office looks at it and answers you.")
+    return _answer_as_invited(request, code, OBJECT_TO_LIST, actions.object_to_attendance, form, message)
 
 
 @require_POST
-def settle_objection(request: MemberRequest, code: str, number: int) -> HttpResponse:
+def resolve_objection(request: MemberRequest, code: str, number: int) -> HttpResponse:
     objected = get_object_or_404(Attendance, activity=activity_of(request.membership, code), pk=number)
     SETTLE.permit(request.membership, objected)
-    actions.settle_objection(attendance=objected, by=request.membership, there=request.POST.get("there") == "yes")
+    actions.resolve_objection(attendance=objected, by=request.membership, there=request.POST.get("there") == "yes")
     return redirect("activity", code)
 
 
@@ -92,7 +92,7 @@ def attendance(request: MemberRequest, code: str) -> HttpResponse:
     """The ways to put down who was there."""
     found = activity_of(request.membership, code)
     check_form(request, PUT_DOWN, found)
-    return render(request, ATTENDANCE, _ways(found, request.membership))
+    return render(request, ATTENDANCE, _sign_in_facts(found, request.membership))
 
 
 @require_POST
@@ -163,7 +163,7 @@ def present_here(request: MemberRequest, code: str) -> HttpResponse:
     return render(request, "duty/present_here.html", {"activity": found, "signed": own.exists()})
 
 
-def _ways(found: Activity, by: Membership) -> dict[str, object]:
+def _sign_in_facts(found: Activity, by: Membership) -> dict[str, object]:
     return {"page": ActivityPage(found, by), "line": LineForm(), "table": TableForm()}
 
 
@@ -178,7 +178,7 @@ def _put_down(
         partial(do, activity=found),
         form,
         template=ATTENDANCE,
-        facts=_ways(found, request.membership) | {name: form},
-        said=_("Who was there is on record."),
+        facts=_sign_in_facts(found, request.membership) | {name: form},
+        message=_("Who was there is on record."),
         then=redirect("activity", code),
     )

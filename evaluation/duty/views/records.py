@@ -49,14 +49,14 @@ def add_record(request: MemberRequest) -> HttpResponse:
     own = by.role == Role.DEPUTY
     if own and request.method == "GET" and request.GET.get("is") != "duty":
         return render(request, "duty/job_or_duty.html", {"job": request.GET.get("is") == "job"})
-    said = _("It is on your record. It counts once the office has checked it.") if own else _("It is on record.")
+    message = _("It is on your record. It counts once the office has checked it.") if own else _("It is on record.")
     return answer(
         request,
         actions.add_record,
         RecordForm(posted(request), request.FILES or None, member=by),
         template="duty/add_record.html",
         facts={"own": own},
-        said=said,
+        message=message,
         then=redirect("my_duty" if own else "records"),
     )
 
@@ -95,8 +95,8 @@ def refuse_record(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def object_to_record(request: MemberRequest, code: str) -> HttpResponse:
     found = record_of(request.membership, code)
-    said = _("Somebody else in the office looks at it again.")
-    return _step(request, found, actions.object_to_record, "objection", WordsForm(request.POST), said)
+    message = _("Somebody else in the office looks at it again.")
+    return _step(request, found, actions.object_to_record, "objection", WordsForm(request.POST), message)
 
 
 @require_POST
@@ -128,7 +128,7 @@ def record_rules(request: MemberRequest) -> HttpResponse:
         RulesForm(posted(request), initial=vars(known)),
         template="duty/record_rules.html",
         facts={},
-        said=_("The rules are saved."),
+        message=_("The rules are saved."),
         then=redirect("records"),
     )
 
@@ -156,7 +156,7 @@ def _facts(found: Record, by: Membership) -> dict[str, object]:
 
 
 def _step(
-    request: MemberRequest, found: Record, do: Callable[..., object], name: str, form: BaseForm, said: str
+    request: MemberRequest, found: Record, do: Callable[..., object], name: str, form: BaseForm, message: str
 ) -> HttpResponse:
     """Decide about one entry; `name` is what its page calls the form."""
     return answer(
@@ -165,7 +165,7 @@ def _step(
         form,
         template="duty/record.html",
         facts=_facts(found, request.membership) | {name: form},
-        said=said,
+        message=message,
         then=redirect("record", found.code),
     )
 

@@ -47,7 +47,7 @@ class Page:
         do: Callable[..., object],
         form: BaseForm | None = None,
         *,
-        said: str = "",
+        message: str = "",
         then: HttpResponse | Callable[..., HttpResponse] | None = None,
         **more: object,
     ) -> HttpResponse:
@@ -58,7 +58,7 @@ class Page:
             form or Form({}),
             template=self.template,
             facts=lambda: {**self.facts(request, meeting_of(request, code)), **more},
-            said=said,
+            message=message,
             then=then or redirect(self.name, code),
         )
 

@@ -64,7 +64,7 @@ def sign_in(request: MemberRequest, code: str) -> HttpResponse:
     person = fitting[0]
     way = SignInWay.CODE if person.code in typed.upper() else SignInWay.LIST
     do = partial(actions.sign_in, attendee=person, way=way)
-    return DESK.press(request, code, do, said=_("%(name)s has signed in.") % {"name": person.name})
+    return DESK.press(request, code, do, message=_("%(name)s has signed in.") % {"name": person.name})
 
 
 @require_POST

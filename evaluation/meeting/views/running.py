@@ -74,7 +74,7 @@ def do_step(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def undo_step(request: MemberRequest, code: str) -> HttpResponse:
     do = partial(actions.undo_step, meeting=meeting_of(request, code, UNDO_STEP), step=request.POST.get("step", ""))
-    return SHEET.press(request, code, do, said=_("The step is taken back. Both stay on record."))
+    return SHEET.press(request, code, do, message=_("The step is taken back. Both stay on record."))
 
 
 @require_POST

@@ -33,4 +33,4 @@ def assign_reviewers(plan: Plan, new: Assessment | None = None, others: Membersh
         reviewing = Reviewing(plan)
     if reviewing.lacking:
         raise NobodyReviews(names=join_words(about.mandate.deputy.distinct_name for about in reviewing.lacking))
-    reviewing.settle([new.pk] if new else [about.pk for about in reviewing.deputies])
+    reviewing.assign([new.pk] if new else [about.pk for about in reviewing.deputies])

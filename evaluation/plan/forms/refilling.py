@@ -28,10 +28,14 @@ def card_typed(data: Mapping[str, Any]) -> str:
 def _rows(values: Mapping[str, Any]) -> Values:
     """The conditions, however their shares are written."""
     found = {name: str(value) for name, value in values.items() if name.startswith("grading__")}
-    return {name: _share(value) if name.endswith("__share") else value for name, value in found.items() if _told(name)}
+    return {
+        name: _share(value) if name.endswith("__share") else value
+        for name, value in found.items()
+        if _is_of_grading(name)
+    }
 
 
-def _told(name: str) -> bool:
+def _is_of_grading(name: str) -> bool:
     return name == "grading__base" or name.count("__") > 1
 
 

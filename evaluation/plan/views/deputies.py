@@ -61,7 +61,7 @@ def assessment(request: MemberRequest, code: str) -> HttpResponse:
     return render(request, "plan/assessment.html", _facts(request, _assessment(request, code)))
 
 
-def _answer(request: MemberRequest, code: str, name: str, do: Callable[..., Assessment], said: str) -> HttpResponse:
+def _answer(request: MemberRequest, code: str, name: str, do: Callable[..., Assessment], message: str) -> HttpResponse:
     """Do an action and go on to the page of the deputy who reports now."""
     about = _assessment(request, code)
     FORMS[name].permit(request.membership, about)
@@ -72,36 +72,36 @@ def _answer(request: MemberRequest, code: str, name: str, do: Callable[..., Asse
         form,
         template="plan/assessment.html",
         facts=lambda: _facts(request, about, **{name: form}),
-        said=said,
+        message=message,
         then=lambda reporting: redirect("assessment", reporting.code),
     )
 
 
 @require_POST
 def defer_assessment(request: MemberRequest, code: str) -> HttpResponse:
-    said = _("The deferral is on record; the round goes on without this deputy.")
-    return _answer(request, code, "defer", actions.defer_assessment, said)
+    message = _("The deferral is on record; the round goes on without this deputy.")
+    return _answer(request, code, "defer", actions.defer_assessment, message)
 
 
 @require_POST
 def withdraw_assessment(request: MemberRequest, code: str) -> HttpResponse:
-    said = _("The deputy was taken out of the round.")
-    return _answer(request, code, "withdraw", actions.withdraw_assessment, said)
+    message = _("The deputy was taken out of the round.")
+    return _answer(request, code, "withdraw", actions.withdraw_assessment, message)
 
 
 @require_POST
 def rejoin_round(request: MemberRequest, code: str) -> HttpResponse:
-    said = _("The deputy takes part again; the record shows both.")
-    return _answer(request, code, "rejoin", actions.rejoin_round, said)
+    message = _("The deputy takes part again; the record shows both.")
+    return _answer(request, code, "rejoin", actions.rejoin_round, message)
 
 
 @require_POST
 def replace_assessment(request: MemberRequest, code: str) -> HttpResponse:
-    said = _("The replacement is on the list and was asked for a report.")
-    return _answer(request, code, "replace", actions.replace_assessment, said)
+    message = _("The replacement is on the list and was asked for a report.")
+    return _answer(request, code, "replace", actions.replace_assessment, message)
 
 
 @require_POST
 def name_reviewer(request: MemberRequest, code: str) -> HttpResponse:
-    said = _("What waits for a review now waits for the person you named.")
-    return _answer(request, code, "reviewer", actions.name_reviewer, said)
+    message = _("What waits for a review now waits for the person you named.")
+    return _answer(request, code, "reviewer", actions.name_reviewer, message)

@@ -53,6 +53,6 @@ def confirm_scheme(request: MemberRequest, code: str) -> HttpResponse:
         form,
         template="plan/confirm_scheme.html",
         facts={"page": page},
-        said=_("The rules are confirmed. Now choose the deputies."),
+        message=_("The rules are confirmed. Now choose the deputies."),
         then=redirect("choose_deputies", code),
     )

@@ -48,9 +48,9 @@ class LineOfYear:
         for entry in self.entries:
             limit = LIMITS.get(entry.limited_by)  # type: ignore[call-overload]
             note = limit if entry.points != entry.claimed and limit else ""
-            said = pgettext("points", "Correction") if entry.turn else note
+            label = pgettext("points", "Correction") if entry.turn else note
             link = self.links.get(":".join(entry.key.split(":")[:2]), "")
-            yield {"link": link, "day": entry.day, "title": entry.title, "points": signed(entry.points), "note": said}
+            yield {"link": link, "day": entry.day, "title": entry.title, "points": signed(entry.points), "note": label}
 
 
 def signed(points: Decimal) -> str:

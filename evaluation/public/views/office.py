@@ -36,7 +36,7 @@ def public_site(request: MemberRequest) -> HttpResponse:
             "site": site, "year": year, "lines": obligations_of(by.congress, year, site),
             "articles": Article.objects.filter(congress=by.congress_id).defer("text")[:50],
         },
-        said=_("The public pages are as you chose."),
+        message=_("The public pages are as you chose."),
         then=redirect("public_site"),
     )  # fmt: skip
 
@@ -88,6 +88,6 @@ def my_public_page(request: MemberRequest, number: int = 0) -> HttpResponse:
         ProfileForm(posted(request), request.FILES or None, profile=profile),
         template="public/my_public_page.html",
         facts={"deputy": deputy, "profile": profile},
-        said=_("It is shown as soon as the office has switched this part on."),
+        message=_("It is shown as soon as the office has switched this part on."),
         then=redirect(request.path),
     )

@@ -55,11 +55,11 @@ def remarks_to_answer(report: DutyReport) -> list[RemarkToAnswer]:
 
     What was dealt with for an earlier return is left out.
     """
-    told = PassageRemark.objects.filter(version__report=report, version__reviews__accepted=False).distinct()
-    last = max((remark.version_id for remark in told), default=None)
+    returned = PassageRemark.objects.filter(version__report=report, version__reviews__accepted=False).distinct()
+    last = max((remark.version_id for remark in returned), default=None)
     lines = [
         RemarkToAnswer(remark, find_quote(remark.quote, report.text))
-        for remark in told
+        for remark in returned
         if remark.resolved_at is None or remark.version_id == last
     ]
     return sorted(lines, key=lambda line: (bool(line.here), report.text.find(line.here)))

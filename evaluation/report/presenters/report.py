@@ -81,8 +81,8 @@ class ReportPage:
         if self.report.state == ReportState.SUBMITTED:
             if self.reviewable:
                 return _("It is your turn: read the report, then accept it or return it with remarks.")
-            told = _("The report is with the reviewer. You will be told when it has been read.")
-            return told if self.own else _("The report is with the reviewer.")
+            shown = _("The report is with the reviewer. You will be told when it has been read.")
+            return shown if self.own else _("The report is with the reviewer.")
         if self.own:
             return _("It is your turn: write the report and hand it in.")
         return _("The deputy is writing; you can read the report here once it is handed in.")
@@ -242,10 +242,10 @@ class ReportPage:
     @property
     def history(self) -> list[dict[str, object]]:
         """What happened to the report, oldest first."""
-        told: list[dict[str, object]] = []
+        shown: list[dict[str, object]] = []
         for version in self.versions:
             what = _("Handed in, version %(number)s") if version.submitted else _("Kept, version %(number)s")
-            told.append(
+            shown.append(
                 {
                     "at": version.kept_at,
                     "what": what % {"number": version.number},
@@ -253,7 +253,7 @@ class ReportPage:
                     "note": version.file_name,
                 }
             )
-            told += [
+            shown += [
                 {
                     "at": review.at,
                     "what": _("Accepted") if review.accepted else _("Returned for revision"),
@@ -262,4 +262,4 @@ class ReportPage:
                 }
                 for review in version.reviews.all()
             ]
-        return told
+        return shown

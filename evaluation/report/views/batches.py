@@ -78,11 +78,11 @@ def batch_progress(request: MemberRequest, code: str, number: int) -> HttpRespon
 
 def _tell(request: MemberRequest, taken: list[TakenFile]) -> None:
     saved, handed_in = sum(one.saved for one in taken), sum(one.handed_in for one in taken)
-    said = ngettext("%(count)s report is saved.", "%(count)s reports are saved.", saved) % {"count": saved}
+    message = ngettext("%(count)s report is saved.", "%(count)s reports are saved.", saved) % {"count": saved}
     if handed_in:
-        told = ngettext("%(count)s is handed in.", "%(count)s are handed in.", handed_in)
-        said = f"{said} {told % {'count': handed_in}}"
-    messages.success(request, said)
+        addition = ngettext("%(count)s is handed in.", "%(count)s are handed in.", handed_in)
+        message = f"{message} {addition % {'count': handed_in}}"
+    messages.success(request, message)
     for one in taken:
         if one.refusal is not None:
             deputy = one.report.assessment.mandate.deputy.distinct_name

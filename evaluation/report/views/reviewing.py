@@ -65,19 +65,19 @@ def _add_remark(request: MemberRequest, page: ReportPage) -> None:
 @require_POST
 def accept_report(request: MemberRequest, code: str) -> HttpResponse:
     page = page_of(request, code)
-    said = _("The report of %(name)s is accepted.") % {"name": page.deputy.distinct_name}
-    return _decide(request, page, actions.accept_report, AcceptForm(request.POST, report=page.report), said)
+    message = _("The report of %(name)s is accepted.") % {"name": page.deputy.distinct_name}
+    return _decide(request, page, actions.accept_report, AcceptForm(request.POST, report=page.report), message)
 
 
 @require_POST
 def return_report(request: MemberRequest, code: str) -> HttpResponse:
     page = page_of(request, code)
-    said = _("The report went back to %(name)s with your remarks.") % {"name": page.deputy.distinct_name}
-    return _decide(request, page, actions.return_report, ReviewForm(request.POST, report=page.report), said)
+    message = _("The report went back to %(name)s with your remarks.") % {"name": page.deputy.distinct_name}
+    return _decide(request, page, actions.return_report, ReviewForm(request.POST, report=page.report), message)
 
 
 def _decide(
-    request: MemberRequest, page: ReportPage, do: Callable[..., DutyReport], form: ReviewForm, said: str
+    request: MemberRequest, page: ReportPage, do: Callable[..., DutyReport], form: ReviewForm, message: str
 ) -> HttpResponse:
     """Accept or return, with the remark that was typed beside a passage and not added yet."""
 
@@ -92,7 +92,7 @@ def _decide(
         form,
         template="report/review_report.html",
         facts=lambda: _facts(request, page, refused=True),
-        said=said,
+        message=message,
         then=redirect("report", page.assessment.code),
     )
 
@@ -107,6 +107,6 @@ def extend_report(request: MemberRequest, code: str) -> HttpResponse:
         ExtensionForm(posted(request)),
         template="report/extend_report.html",
         facts={"page": page},
-        said=_("The new date is on record."),
+        message=_("The new date is on record."),
         then=redirect("report", code),
     )

@@ -121,7 +121,7 @@ def _done(
     transition: Transition[Result],
     do: Callable[..., object],
     form: forms.Form,
-    said: str,
+    message: str,
 ) -> HttpResponse:
     """One action that takes one text; a form that is faulty or refused comes back on the page."""
     transition.permit(request.membership, found)
@@ -132,7 +132,7 @@ def _done(
         form,
         template="result/result.html",
         facts=_page(request, found, **{name: form}),
-        said=said,
+        message=message,
         then=redirect("result", found.assessment.code),
     )
 
@@ -145,20 +145,20 @@ def feed_back(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def write_letter(request: MemberRequest, code: str) -> HttpResponse:
-    form, said = FeedbackForm(request.POST), _("The words stand in the feedback letter.")
-    return _done(request, _found(request, code), WRITE_LETTER, actions.write_letter, form, said)
+    form, message = FeedbackForm(request.POST), _("The words stand in the feedback letter.")
+    return _done(request, _found(request, code), WRITE_LETTER, actions.write_letter, form, message)
 
 
 @require_POST
 def raise_objection(request: MemberRequest, code: str) -> HttpResponse:
-    form, said = ObjectionForm(request.POST), _("Your objection is on record.")
-    return _done(request, _found(request, code), OBJECT, actions.raise_objection, form, said)
+    form, message = ObjectionForm(request.POST), _("Your objection is on record.")
+    return _done(request, _found(request, code), OBJECT, actions.raise_objection, form, message)
 
 
 @require_POST
 def answer_objection(request: MemberRequest, code: str) -> HttpResponse:
-    form, said = AnswerForm(request.POST), _("The answer is on record.")
-    return _done(request, _found(request, code), ANSWER, actions.answer_objection, form, said)
+    form, message = AnswerForm(request.POST), _("The answer is on record.")
+    return _done(request, _found(request, code), ANSWER, actions.answer_objection, form, message)
 
 
 @require_POST

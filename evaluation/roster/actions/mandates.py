@@ -69,7 +69,7 @@ def edit_deputy(*, deputy: Deputy, lock_version: int, facts: Mapping[str, str], 
 
 
 @action(NOTE_LEAVE)
-def note_leave(*, mandate: Mandate, reason: str, by: Membership, until: date | None = None) -> Logged[Mandate]:
+def grant_leave(*, mandate: Mandate, reason: str, by: Membership, until: date | None = None) -> Logged[Mandate]:
     """A deputy is on leave until a day (or until taken back): deferred when the year's list is proposed.
 
     An empty reason takes the leave back.

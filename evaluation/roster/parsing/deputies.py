@@ -25,14 +25,14 @@ def _row(reader: Reader, level: str) -> DeputyRow | None:
     if not level:
         reader.findings.fault("level_missing", reader.line.row)
     known = {word for field, word in reader.header.columns.values() if field != "remark"}
-    remark = remark_of(as_remark(column, text) for column, text in reader.line.said if column not in known)
+    remark = remark_of(as_remark(column, text) for column, text in reader.line.cell_texts if column not in known)
     ended_on = reader.typed("ended_on", cells.read_day, remark.ended_on)
     if remark.end_reason and not ended_on and "ended_on" not in reader.line.cells:
         about = {"name": name, "words": remark.end_reason, "field": "ended_on"}
         reader.findings.warn("end_undated", reader.line.row, reader.header.word("remark"), **about)
     sex, birth_month = reader.sex_and_birth(marks)
     leave = str(reader.typed("leave_reason", str, remark.leave_reason))
-    roles = [*marks, *(text for _column, text in reader.line.said)]  # a leader is often named in a remark
+    roles = [*marks, *(text for _column, text in reader.line.cell_texts)]  # a leader is often named in a remark
     return DeputyRow(
         row=reader.line.row,
         name=name,

@@ -46,23 +46,23 @@ def entitlements(lines: Sequence[Line], notes: Iterable[str], *, hints: bool = T
 
     Without `hints` a mere 工作人员 or 特邀 raises no question.
     """
-    within = {text: None for line in lines for _column, text in line.said if _ABOUT_OTHERS.fullmatch(text)}
+    within = {text: None for line in lines for _column, text in line.cell_texts if _ABOUT_OTHERS.fullmatch(text)}
     above = list(_above(lines))
-    told = [[*_of_cells(line, last), *_of_section(line)] for line, last in zip(lines, above, strict=True)]
+    statements = [[*_of_cells(line, last), *_of_section(line)] for line, last in zip(lines, above, strict=True)]
     if not hints:
-        told = [[statement for statement in row if not statement.hint] for row in told]
+        statements = [[statement for statement in row if not statement.hint] for row in statements]
     for note in dict.fromkeys((*notes, *within)):
         for clause in _clauses(note):
-            _apply(clause, lines, told)
-    voters_are_named = any({statement.votes for statement in row} == {True} for row in told)
-    return [_decided(row, last if voters_are_named else None) for row, last in zip(told, above, strict=True)]
+            _apply(clause, lines, statements)
+    voters_are_named = any({statement.votes for statement in row} == {True} for row in statements)
+    return [_decided(row, last if voters_are_named else None) for row, last in zip(statements, above, strict=True)]
 
 
-def _decided(told: list[Statement], above: dict[str, str] | None) -> Entitlement:
+def _decided(statements: list[Statement], above: dict[str, str] | None) -> Entitlement:
     """`above` is what stood last in each column, when the table names those who vote; a blank is no answer then."""
-    told = [statement for statement in told if not statement.hint] or told
-    words = "；".join(dict.fromkeys(statement.words for statement in told))
-    votes = {statement.votes for statement in told}
+    statements = [statement for statement in statements if not statement.hint] or statements
+    words = "；".join(dict.fromkeys(statement.words for statement in statements))
+    votes = {statement.votes for statement in statements}
     if not votes:
         last = "；".join(f"{column}（上方）：{text}" for column, text in (above or {}).items() if names_voting(column))
         return Entitlement(votes=True) if above is None else Entitlement(None, last, "unsaid")
@@ -78,7 +78,7 @@ def meanings(text: str) -> set[bool | None]:
     guest, voter = rest != text, bool(_VOTER.search(rest))
     if (guest or voter) and _OPEN.search(text):
         return {None}
-    return {votes for votes, said in ((False, guest), (True, voter)) if said}
+    return {votes for votes, answers in ((False, guest), (True, voter)) if answers}
 
 
 def names_voting(header: str) -> bool:
@@ -101,29 +101,29 @@ def _above(lines: Sequence[Line]) -> Iterator[dict[str, str]]:
     last: dict[str, str] = {}
     for line in lines:
         yield dict(last)
-        last |= {column: text for column, text in line.said if text not in DITTO}
+        last |= {column: text for column, text in line.cell_texts if text not in DITTO}
 
 
 def _of_cells(line: Line, above: dict[str, str]) -> Iterator[Statement]:
-    for column, written in line.said:
+    for column, written in line.cell_texts:
         text = above.get(column, "") if written in DITTO else written
         if _ABOUT_OTHERS.fullmatch(text):
             continue
         there_for_it, yes = _asks(column)
-        said = meanings(text)
-        if not said and yes is not None and text.lower() in _YES | _NO:
-            said = {yes if text.lower() in _YES else not yes}
-        for votes in said or ({None} if there_for_it else ()):
+        answers = meanings(text)
+        if not answers and yes is not None and text.lower() in _YES | _NO:
+            answers = {yes if text.lower() in _YES else not yes}
+        for votes in answers or ({None} if there_for_it else ()):
             yield Statement(f"{column}：{text}", votes)
-        if not said and _PERHAPS.search(text):
+        if not answers and _PERHAPS.search(text):
             yield Statement(f"{column}：{text}", None, hint=True)
 
 
 def _of_section(line: Line) -> Iterator[Statement]:
     """The innermost heading that says something."""
     for heading in reversed(line.sections):
-        if said := meanings(heading):
-            yield from (Statement(heading, votes) for votes in said)
+        if answers := meanings(heading):
+            yield from (Statement(heading, votes) for votes in answers)
             return
         if _PERHAPS.search(heading):
             yield Statement(heading, None, hint=True)
@@ -141,25 +141,25 @@ def _clauses(note: str) -> Iterator[str]:
                 names = ""
 
 
-def _apply(clause: str, lines: Sequence[Line], told: list[list[Statement]]) -> None:
+def _apply(clause: str, lines: Sequence[Line], statements: list[list[Statement]]) -> None:
     """A note says who votes by name, by number or by what stands beside people; else everybody is asked about."""
     rule = _RULE.fullmatch(re.sub(r"^(?:备?注|说明)?:?(?:\(?\d+[.、)])?", "", clause))
     if rule is None or _REQUEST.search(clause):
         if re.search(rf"{_CANNOT}|{_CAN}", clause) and not _REQUEST.search(clause):
-            _doubt(clause, told)
+            _doubt(clause, statements)
         return
     votes = not _GUEST.search(rule["how"])
     subjects = [re.sub(r"(?:人员|同志|者|的)+$", "", who) for who in re.split(r"[、和及与]", rule["who"])]
     met = [any(_meets(subject, line) for subject in subjects if subject) for line in lines]
-    for concerned, row in zip(met, told, strict=True):
+    for concerned, row in zip(met, statements, strict=True):
         if concerned:
             row.append(Statement(clause, votes))
     if not any(met) and not (_GUEST.search(rule["who"]) and not votes):
-        _doubt(clause, told)
+        _doubt(clause, statements)
 
 
-def _doubt(clause: str, told: list[list[Statement]]) -> None:
-    for row in told:
+def _doubt(clause: str, statements: list[list[Statement]]) -> None:
+    for row in statements:
         if all(statement.hint for statement in row):
             row.append(Statement(clause, None))
 
@@ -169,5 +169,5 @@ def _meets(subject: str, line: Line) -> bool:
         number = squeezed(line.cells.get("number"))
         first, last = int(numbers[1]), int(numbers[2] or numbers[1])
         return number.isdecimal() and first <= int(number) <= last
-    beside = (*(text for _column, text in line.said), *line.sections)
+    beside = (*(text for _column, text in line.cell_texts), *line.sections)
     return subject == squeezed(line.cells.get("name")) or any(subject in text for text in beside)

@@ -108,7 +108,7 @@ class Header:
 
     def titled(self, find: Callable[[str], T | None]) -> T | None:
         """What the title says, else the name of the sheet, else that of the file."""
-        return next((said for text in (self.title, *self.titles) if (said := find(text)) is not None), None)
+        return next((found for text in (self.title, *self.titles) if (found := find(text)) is not None), None)
 
     @property
     def fields(self) -> set[str]:

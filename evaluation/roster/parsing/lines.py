@@ -46,7 +46,7 @@ class Body:
         if not typed and self._is_about_nobody(texts):
             return
         written = {**self._known(values), **typed}
-        line = Line(row, {**self._headings.facts, **written}, tuple(self._said(values)), self._headings.sections)
+        line = Line(row, {**self._headings.facts, **written}, tuple(self._cell_texts(values)), self._headings.sections)
         name = squeezed(line.cells.get("name"))
         if name:
             if name != self._header.word("name") and not _PEOPLE.fullmatch(
@@ -106,7 +106,7 @@ class Body:
                 self._findings.warn("month_unclear", line.row, self._header.word("birth_month"), **facts)
                 line.cells["birth_month"] = None
 
-    def _said(self, values: list[object]) -> Iterator[tuple[str, str]]:
+    def _cell_texts(self, values: list[object]) -> Iterator[tuple[str, str]]:
         """Each cell with words, whether its column is known or not; of a name only the mark in brackets."""
         for at, text in enumerate(map(squeezed, values)):
             field, _word = self._header.columns.get(at, ("", ""))

@@ -56,7 +56,7 @@ def composition_of(term: Term) -> Composition:
     )
 
 
-def _party(said: str) -> str:
-    if not said:
+def _party(party: str) -> str:
+    if not party:
         return ""
-    return "member" if said in (PARTY, "党员") else "other"
+    return "member" if party in (PARTY, "党员") else "other"

@@ -84,10 +84,10 @@ def _sheet(
     roles = queries.roles_by_user(by.congress, people)
     names = queries.names_of_users(by.congress)
     cards = [card_of(names[link.user_id], roles[link.user_id], secret, entrance) for link, secret in made]
-    told = (
+    message = (
         {"replaced": _names([link for link in holders if link.user in people])} if anew else {"kept": _names(holders)}
     )
-    return render(request, "roster/cards.html", {"cards": cards, "until": until, "entrance": entrance, **told})
+    return render(request, "roster/cards.html", {"cards": cards, "until": until, "entrance": entrance, **message})
 
 
 @require_POST

@@ -97,15 +97,15 @@ def add_deputy(request: MemberRequest) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 @only_who_may(transitions.NOTE_LEAVE)
-def note_leave(request: MemberRequest, number: int) -> HttpResponse:
+def grant_leave(request: MemberRequest, number: int) -> HttpResponse:
     mandate = _mandate(request, number)
     known = {"reason": mandate.leave_reason, "until": mandate.leave_until}
     form = LeaveForm(posted(request), initial=known)
     if request.method == "POST" and form.is_valid():
-        actions.note_leave(mandate=mandate, by=request.membership, **form.cleaned_data)
+        actions.grant_leave(mandate=mandate, by=request.membership, **form.cleaned_data)
         messages.success(request, _("The leave is noted; the next proposal takes it into account."))
         return redirect("deputy", number=mandate.deputy_id)
-    return render(request, "roster/note_leave.html", {"form": form, "mandate": mandate})
+    return render(request, "roster/grant_leave.html", {"form": form, "mandate": mandate})
 
 
 @require_http_methods(["GET", "POST"])

@@ -82,6 +82,6 @@ def create_congress(request: MemberRequest) -> HttpResponse:
         password = initial_password()
         facts = dict(form.cleaned_data, level=Level(form.cleaned_data["level"]))
         user, made = set_up_subordinate(by=request.membership, password=password, **facts)
-        told = {"person": user, "password": password if made else ""}
-        return render(request, "roster/initial_password.html", told)
+        credentials = {"person": user, "password": password if made else ""}
+        return render(request, "roster/initial_password.html", credentials)
     return render(request, "roster/create_congress.html", {"form": form})

@@ -14,7 +14,7 @@ from evaluation.station.actions.concerns import (
     take_up,
 )
 from evaluation.station.actions.rota import announce_rota, close_day, plan_rota
-from evaluation.station.actions.stations import add_station, edit_station, say_equipment, set_rules
+from evaluation.station.actions.stations import add_station, declare_equipment, edit_station, set_rules
 
 __all__ = [
     "Slip",
@@ -23,6 +23,7 @@ __all__ = [
     "answer",
     "close_day",
     "confirm_solved",
+    "declare_equipment",
     "edit_station",
     "hear",
     "lengthen",
@@ -31,7 +32,6 @@ __all__ = [
     "plan_rota",
     "refer",
     "reopen",
-    "say_equipment",
     "set_aside",
     "set_rules",
     "take_up",

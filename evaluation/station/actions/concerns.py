@@ -69,8 +69,8 @@ def hear(
     What looks like spam or comes in a flood is marked for a second look; nothing sincere is dropped.
     Raises NothingSaid, TooMany, NoPhotograph.
     """
-    said = clean_text(text, LONGEST)
-    if not said:
+    text = clean_text(text, LONGEST)
+    if not text:
         raise NothingSaid
     if sent_once and (known := station.concerns.filter(sent_once=sent_once).first()):
         return Logged(_slip(known), None)
@@ -81,12 +81,12 @@ def hear(
     station.heard += 1
     station.save(update_fields=["heard"])
     concern = Concern(
-        congress=station.congress, station=station, number=station.heard, way=way, text=said, title=title_of(said),
+        congress=station.congress, station=station, number=station.heard, way=way, text=text, title=title_of(text),
         clock_from=today, addressed_to=to, phone=clean_text(phone, 40), sent_once=sent_once or None, sender=sender,
-        doubt=looks_like_spam(said) or ("flood" if before >= LOOK_TWICE else ""),
+        doubt=looks_like_spam(text) or ("flood" if before >= LOOK_TWICE else ""),
     )  # fmt: skip
     slip = _slip(concern)
-    CaseText.objects.create(case=concern, pairs=pairs_of(said, *words_of(station)))
+    CaseText.objects.create(case=concern, pairs=pairs_of(text, *words_of(station)))
     keep_photos(concern, photos)
     return Logged(slip, {"way": way}, concern)
 
@@ -114,7 +114,7 @@ def new_slip(*, concern: Concern, by: Membership) -> Logged[Slip]:
 def answer(*, concern: Concern, by: Membership, words: str) -> Logged[Concern]:
     """Tell the voter what was done. On the spot, or when the answer of others has come."""
     _time(concern)
-    return Logged(concern, {"words": _said(words)})
+    return Logged(concern, {"words": _required_words(words)})
 
 
 @action(PASS_ON)
@@ -124,7 +124,7 @@ def pass_on(
     """To a department with an account, which answers here, or to a committee or office that is only named."""
     _time(concern)
     concern.department = department
-    concern.passed_to = department.name if department else _said(clean_text(passed_to, 60))
+    concern.passed_to = department.name if department else _required_words(clean_text(passed_to, 60))
     concern.takes_longer = False
     _clock(concern, "department", "passed_to", "takes_longer")
     return Logged(concern, {"words": "：".join(filter(None, (concern.passed_to, clean_text(words, 500))))})
@@ -134,13 +134,13 @@ def pass_on(
 def refer(*, concern: Concern, by: Membership, words: str) -> Logged[Concern]:
     """What is in court or arbitration, and personal complaints, belongs to the petition office: say where it is."""
     _time(concern)
-    return Logged(concern, {"words": _said(words)})
+    return Logged(concern, {"words": _required_words(words)})
 
 
 @action(SET_ASIDE_IT)
 def set_aside(*, concern: Concern, by: Membership, words: str) -> Logged[Concern]:
     """Abuse, advertising, nonsense: it stays on record with the reason and counts nowhere."""
-    return Logged(concern, {"words": _said(words)})
+    return Logged(concern, {"words": _required_words(words)})
 
 
 @action(TAKE_UP)
@@ -167,7 +167,7 @@ def lengthen(*, concern: Concern, by: Membership, words: str) -> Logged[Concern]
     """It takes longer; the voter reads why."""
     concern.takes_longer = True
     concern.save(update_fields=["takes_longer"])
-    return Logged(concern, {"words": _said(words)})
+    return Logged(concern, {"words": _required_words(words)})
 
 
 @action(CONFIRM)
@@ -197,7 +197,7 @@ def _clock(concern: Concern, *changed: str) -> None:
     concern.save(update_fields=["clock_from", *changed])
 
 
-def _said(words: str) -> str:
+def _required_words(words: str) -> str:
     """Words that the voter reads. Raises NothingSaid."""
     if not words.strip():
         raise NothingSaid

@@ -42,7 +42,7 @@ def set_rules(*, congress: Congress, by: Membership, rules: Rules) -> Logged[Loc
 
 
 @action(EQUIP)
-def say_equipment(*, station: Station, by: Membership, year: int, lines: Collection[str]) -> Logged[Equipment]:
+def declare_equipment(*, station: Station, by: Membership, year: int, lines: Collection[str]) -> Logged[Equipment]:
     """Once a year: what the station has and nobody can count."""
     kept, _new = Equipment.objects.update_or_create(
         station=station, year=year, defaults={"lines": sorted(lines), "by": by}

@@ -38,8 +38,8 @@ def station_stars(request: MemberRequest, code: str) -> HttpResponse:
     facts = {"rating": rating, "year": year, "scheme": scheme(), "says": allowed(request.membership, EQUIP, found)}
     return answer(
         request,
-        partial(actions.say_equipment, station=found, year=year),
-        EquipmentForm(posted(request), initial={"lines": rating.said}),
+        partial(actions.declare_equipment, station=found, year=year),
+        EquipmentForm(posted(request), initial={"lines": rating.equipment}),
         template="station/station_stars.html",
         facts=facts,
         then=redirect("station_stars", code),

@@ -89,7 +89,7 @@ def plan_rota(request: MemberRequest, code: str) -> HttpResponse:
         RotaForm(posted(request)),
         template=FORM,
         facts={"title": _("Plan reception days"), "button": _("Plan these days"), "station": found},
-        said=_("The days are planned; each deputy finds the own ones in the calendar."),
+        message=_("The days are planned; each deputy finds the own ones in the calendar."),
         then=redirect("station", code),
     )
 
@@ -169,6 +169,6 @@ def station_rules(request: MemberRequest) -> HttpResponse:
         RulesForm(posted(request), rules=rules),
         template="station/rules.html",
         facts={"lines": lines, "sets": SET_RULES.role_may(by)},
-        said=_("These rules apply to everything that comes from today on."),
+        message=_("These rules apply to everything that comes from today on."),
         then=redirect("station_rules"),
     )

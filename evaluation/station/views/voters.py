@@ -33,8 +33,8 @@ def _station(request: HttpRequest, code: str) -> Station:
 
 def sender_of(request: HttpRequest) -> str:
     """The connection of a day as a number that leads nowhere: to count, not to know who it was."""
-    said = f"{timezone.localdate()} {request.META.get('REMOTE_ADDR', '')}"
-    return hmac.new(settings.SECRET_KEY.encode(), said.encode(), "sha256").hexdigest()[:16]
+    origin = f"{timezone.localdate()} {request.META.get('REMOTE_ADDR', '')}"
+    return hmac.new(settings.SECRET_KEY.encode(), origin.encode(), "sha256").hexdigest()[:16]
 
 
 @login_not_required

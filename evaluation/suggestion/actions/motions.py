@@ -56,8 +56,8 @@ def decide(
         suggestion.state = State.ON_AGENDA if decision == Decision.AGENDA else State.STUDIED
     suggestion.clock_from = session_ends or timezone.localdate()
     suggestion.save(update_fields=["kind", "state", "was_motion", "series", "number", "accepted_on", "clock_from"])
-    told = A_SUGGESTION if decision == Decision.SUGGESTION else DECIDED
-    tell(suggestion, signers(suggestion), told, once=f"decided:{decision}")
+    notice = A_SUGGESTION if decision == Decision.SUGGESTION else DECIDED
+    tell(suggestion, signers(suggestion), notice, once=f"decided:{decision}")
     words = "：".join(filter(None, [str(Decision(decision).label), clean_text(reason, 1000)]))
     return Logged(suggestion, {"decision": decision, "words": words})
 

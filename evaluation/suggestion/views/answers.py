@@ -37,7 +37,7 @@ def answer_several(request: MemberRequest) -> HttpResponse:
     sent = [form for form in forms if form.is_bound]
     done = [form for form in sent if _answered(form)]
     if done:
-        messages.success(request, _said(len(done)))
+        messages.success(request, _confirmation(len(done)))
     if request.method == "POST" and len(done) == len(sent):
         return redirect("answer_several")
     left = [form for form in forms if form not in done]
@@ -83,7 +83,7 @@ def answer_by_table(request: MemberRequest) -> HttpResponse:
     faults = _take_over(rows, {one.code: one for one in waiting}, by)
     if faults:
         return render(request, "suggestion/answer_faults.html", {"faults": faults}, status=422)
-    messages.success(request, _said(len(rows)))
+    messages.success(request, _confirmation(len(rows)))
     return redirect("answer_several")
 
 
@@ -108,5 +108,5 @@ def _take_over(rows: Sequence[AnswerRow], waiting: Mapping[str, Suggestion], by:
     return faults
 
 
-def _said(count: int) -> str:
+def _confirmation(count: int) -> str:
     return ngettext("%d suggestion was answered.", "%d suggestions were answered.", count) % count

@@ -46,6 +46,6 @@ def change_rules(request: MemberRequest) -> HttpResponse:
         RulesForm(posted(request), rules=RuleBook(by.congress_id).on()),
         template="suggestion/change_rules.html",
         facts={},
-        said=_("These rules apply to everything that is handed over from today on."),
+        message=_("These rules apply to everything that is handed over from today on."),
         then=redirect("handling_rules"),
     )

@@ -34,7 +34,7 @@ cancel_activity    POST   set     403    403    403    403   404     404    403 
 answer_invitation  POST   404     404    404    set    set   404     404    404    404   | 404    404   404    | in
 decide_leave       POST   set     403    403    403    403   404     404    403    403   | 404    404   404    | in
 object_to_attendance POST 404   404    404    set    set   404     404    404    404   | 404    404   404    | in
-settle_objection   POST   set     403    403    403    403   404     404    403    403   | 404    404   404    | in
+resolve_objection   POST   set     403    403    403    403   404     404    403    403   | 404    404   404    | in
 attendance         GET    200     403    403    403    403   404     404    403    403   | 404    404   404    | in
 put_down_line      POST   set     403    403    403    403   404     404    403    403   | 404    404   404    | in
 put_down_table     POST   422     403    403    403    403   404     404    403    403   | 404    404   404    | in
@@ -99,7 +99,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         "decide_leave": {"code": asked.code, "number": own.pk},
         **{name: {"year": later.begins_at.year} for name in ("work_plan", "publish_work_plan", "work_plan_paper")},
         "object_to_attendance": {"code": held.code},
-        "settle_objection": {"code": held.code, "number": wrong.pk},
+        "resolve_objection": {"code": held.code, "number": wrong.pk},
         "calendar_file": {"secret": renew_calendar_address(by=people.deputy).secret},
     }
 
@@ -135,6 +135,6 @@ def posted(people: People) -> dict[str, dict[str, Any]]:
         },
         "refuse_record": {"reason": "own_job"},
         "object_to_attendance": {"words": "我到会了"},
-        "settle_objection": {"there": "yes"},
+        "resolve_objection": {"there": "yes"},
         "object_to_record": {"words": "是以代表身份参加的"},
     }

@@ -39,8 +39,8 @@ edit_deputy        GET    200     404    404    404    404   404     404    404 
 edit_deputy        POST   200     404    404    404    404   404     404    404    200   | 404    404   404    | in
 add_deputy         GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
 add_deputy         POST   200     404    404    404    404   404     404    404    200   | 200    404   200    | in
-note_leave         GET    200     200    404    404    404   404     404    404    200   | 404    404   404    | in
-note_leave         POST   set     set    404    404    404   404     404    404    set   | 404    404   404    | in
+grant_leave         GET    200     200    404    404    404   404     404    404    200   | 404    404   404    | in
+grant_leave         POST   set     set    404    404    404   404     404    404    set   | 404    404   404    | in
 move_mandate       GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
 move_mandate       POST   200     404    404    404    404   404     404    404    200   | 404    404   404    | in
 resume_mandate     POST   409     404    404    404    404   404     404    404    409   | 404    404   404    | in
@@ -114,7 +114,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         "guide": {"name": "hold-the-meeting"},
         "deputy": deputy,
         "edit_deputy": deputy,
-        "note_leave": mandate,
+        "grant_leave": mandate,
         "end_mandate": mandate,
         "move_mandate": mandate,
         "resume_mandate": mandate,

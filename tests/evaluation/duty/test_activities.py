@@ -25,7 +25,7 @@ from evaluation.duty.actions import (
     put_down_table,
     remind_invited,
     renew_calendar_address,
-    settle_objection,
+    resolve_objection,
     sign_in,
 )
 from evaluation.duty.actions.activities import half_days
@@ -184,7 +184,7 @@ def test_a_wrong_list_is_corrected_after_an_objection(people: People) -> None:
     wrong = of(activity, "唐小溪")
     object_to_attendance(attendance=wrong, words="我到会了，坐在后排", by=people.deputy)
     assert [ask.url for ask in asked_of(people.insider)] == [f"/activities/{activity.code}/"]
-    settle_objection(attendance=wrong, there=True, by=people.insider)
+    resolve_objection(attendance=wrong, there=True, by=people.insider)
     assert of(activity, "唐小溪").presence == Presence.PRESENT
     assert asked_of(people.insider) == []
     assert Notice.objects.get().user == people.deputy.user

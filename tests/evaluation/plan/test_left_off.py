@@ -13,7 +13,7 @@ from evaluation.plan.errors import LeftOffWithoutReason
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import draft_fingerprint, list_fingerprint
 from evaluation.plan.states import PlanState
-from evaluation.roster.actions import note_leave
+from evaluation.roster.actions import grant_leave
 from evaluation.roster.models import Membership
 from tests.factories import publish
 from tests.people import People
@@ -42,7 +42,7 @@ def test_publishing_names_who_must_report_and_asks_for_the_reason(last_year: Pla
 
 def test_a_leave_on_the_roster_is_reason_enough(last_year: Plan, people: People) -> None:
     for mandate in (people.leader_mandate, people.other_leader.deputy.mandates.get()):  # type: ignore[union-attr]  # a deputy
-        note_leave(mandate=mandate, reason="住院", until=date(2027, 12, 31), by=people.insider)
+        grant_leave(mandate=mandate, reason="住院", until=date(2027, 12, 31), by=people.insider)
     plan = publish(plan=last_year, by=people.insider)
     assert (plan.left_off, plan.left_off_reason) == ("", "")
 

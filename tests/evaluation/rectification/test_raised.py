@@ -42,7 +42,7 @@ def test_an_item_in_other_words_is_found_from_every_opinion_that_was_gathered_la
     assessment: Assessment, people: People, signed_in: SignedIn
 ) -> None:
     first, second = heard(assessment, "路灯不亮", people), heard(assessment, "村口太黑", people)
-    key = next(found.key for found in candidates(assessment) if found.said == first)
+    key = next(found.key for found in candidates(assessment) if found.origin == first)
     form = {"problem": "柳湾村路灯需要维修", "raised": key}
     assert signed_in(people.insider).post(reverse("add_item", args=[assessment.code]), form).status_code == 302
     item = Item.objects.get()

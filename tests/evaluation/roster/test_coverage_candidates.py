@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from evaluation.roster.actions import import_roster, note_leave
+from evaluation.roster.actions import grant_leave, import_roster
 from evaluation.roster.coverage import propose
 from evaluation.roster.models import Term
 from evaluation.roster.queries import coverage_candidates, report_years
@@ -47,7 +47,7 @@ def test_what_later_stages_know_counts_too(people: People) -> None:
 
 def test_leave_counts_on_the_day(people: People) -> None:
     mandate = people.deputy_mandate
-    note_leave(mandate=mandate, reason="外出学习", until=date(2026, 11, 24), by=people.colleague)
+    grant_leave(mandate=mandate, reason="外出学习", until=date(2026, 11, 24), by=people.colleague)
     leaves = [
         {c.key: c.leave for c in coverage_candidates(people.term, on=day)}[mandate.pk]
         for day in (date(2026, 11, 24), date(2026, 11, 25))

@@ -11,8 +11,8 @@ from evaluation.roster.actions import (
     create_congress,
     edit_deputy,
     end_mandate,
+    grant_leave,
     move_mandate,
-    note_leave,
     open_term,
     resume_mandate,
 )
@@ -101,7 +101,7 @@ def test_a_mandate_ends_once(people: People) -> None:
         end_mandate(mandate=people.deputy_mandate, ended_on=date(2026, 6, 2), reason="辞职", by=people.insider)
     people.deputy_mandate.refresh_from_db()
     with pytest.raises(MandateEnded):
-        note_leave(mandate=people.deputy_mandate, reason="病假", by=people.insider)
+        grant_leave(mandate=people.deputy_mandate, reason="病假", by=people.insider)
 
 
 def test_the_second_clerk_is_told(people: People) -> None:
@@ -146,14 +146,14 @@ def test_a_by_election_adds_a_deputy(people: People) -> None:
 
 
 def test_leave_is_taken_back(people: People) -> None:
-    note_leave(mandate=people.deputy_mandate, reason="病假", until=date(2026, 12, 1), by=people.colleague)
-    mandate = note_leave(mandate=people.deputy_mandate, reason=" ", until=date(2026, 12, 1), by=people.colleague)
+    grant_leave(mandate=people.deputy_mandate, reason="病假", until=date(2026, 12, 1), by=people.colleague)
+    mandate = grant_leave(mandate=people.deputy_mandate, reason=" ", until=date(2026, 12, 1), by=people.colleague)
     assert (mandate.leave_reason, mandate.leave_until) == ("", None)
 
 
 def test_a_leader_speaks_for_the_own_group_only(people: People) -> None:
     with pytest.raises(NotAllowed):
-        note_leave(mandate=people.other_mandate, reason="病假", by=people.colleague)
+        grant_leave(mandate=people.other_mandate, reason="病假", by=people.colleague)
 
 
 def test_a_superior_sets_up_those_below(people: People) -> None:

@@ -10,7 +10,7 @@ from evaluation.rectification.actions import add_item, suggest_item
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import system_membership
 from evaluation.suggestion import actions
-from evaluation.suggestion.presenters import told_outside
+from evaluation.suggestion.presenters import public_history
 from evaluation.suggestion.states import State
 from tests.factories import hand_over, make_assessment, make_department, make_plan, make_suggestion
 from tests.people import People
@@ -47,9 +47,9 @@ def test_the_voter_sees_every_step_and_can_say_not_solved(
 
 def test_a_voter_reads_nothing_confidential(people: People) -> None:
     one = make_suggestion(people.deputy)
-    assert told_outside(one) == []
+    assert public_history(one) == []
     one = actions.submit(suggestion=one, by=people.deputy)
     one = actions.treat_as_letter(suggestion=one, reason="涉及个人信息", by=people.insider)
-    assert [step["note"] for step in told_outside(one)] == ["", "涉及个人信息"]
+    assert [step["note"] for step in public_history(one)] == ["", "涉及个人信息"]
     one.is_confidential = True
-    assert [step["note"] for step in told_outside(one)] == ["", ""]
+    assert [step["note"] for step in public_history(one)] == ["", ""]

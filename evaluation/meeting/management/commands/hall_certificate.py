@@ -33,8 +33,8 @@ class Command(BaseCommand):
         certificate, secret = settings.DATA_DIR / "hall.pem", settings.DATA_DIR / "hall.key"
         _write(secret, _key_bytes(key))
         _write(certificate, _certificate(key, names).public_bytes(serialization.Encoding.PEM))
-        said = {"names": ", ".join(names), "days": DAYS}
-        self.stdout.write(_("Certificate for %(names)s, good for %(days)s days. Start the site with it:") % said)
+        facts = {"names": ", ".join(names), "days": DAYS}
+        self.stdout.write(_("Certificate for %(names)s, good for %(days)s days. Start the site with it:") % facts)
         self.stdout.write(f"make run HOST=0.0.0.0 CERTIFICATE={certificate} CERTIFICATE_KEY={secret}")
 
 

@@ -1,5 +1,6 @@
 """People copy the files in deploy/servers: they must start what the product needs, and keep the vote silent."""
 
+import os
 import re
 import shlex
 import shutil
@@ -53,6 +54,11 @@ def test_systemd_finds_no_fault_in_the_units(tmp_path: Path) -> None:
     assert (done.returncode, done.stderr) == (0, "")
 
 
+def test_a_unit_of_root_does_not_take_over_the_data_folder() -> None:
+    """Systemd gives a StateDirectory with all its files to the user of the unit that it starts."""
+    assert "\nStateDirectory=\n" in (SERVERS / "duty-proxy.service.d" / "root.conf").read_text("utf-8")
+
+
 class Site(BaseHTTPRequestHandler):
     """Stands for the site: says which port was asked, and what the proxy told."""
 
@@ -60,6 +66,8 @@ class Site(BaseHTTPRequestHandler):
         told = [self.server.server_port, *(self.headers[name] for name in ("Host", "X-Forwarded-Proto"))]  # type: ignore[attr-defined]
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
         body = " ".join(map(str, told)).encode()
+        if self.path.endswith("/slips/"):
+            body = bytes(20_000_000)
         self.send_response(200)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
@@ -121,3 +129,17 @@ def test_the_proxy_leads_the_vote_to_its_own_program_and_keeps_nothing_of_it(
     assert "/sign-in/" in kept
     assert "secret-poll" not in kept
     assert "mmm" not in kept
+
+
+def test_the_proxy_writes_neither_slips_nor_opinions_to_a_file(
+    proxy: tuple[str, list[ThreadingHTTPServer]], tmp_path: Path
+) -> None:
+    """Nginx unlinks such files at once: only the time of their folder shows them."""
+    folders = [tmp_path / "proxy", tmp_path / "client_body"]
+    for folder in folders:
+        os.utime(folder, (0, 0))
+    for path, body in (("/votes/poll/slips/", b"m"), ("/say/poll/", b"m" * 50_000)):
+        with urllib.request.urlopen(proxy[0] + path, body, timeout=10) as answer:  # noqa: S310 - the proxy of this test
+            threading.Event().wait(0.1)  # a slow line
+            answer.read()
+    assert [folder.name for folder in folders if folder.stat().st_mtime] == []

@@ -10,7 +10,7 @@ from pathlib import Path
 
 def broken(folder: Path) -> str:
     """The first seal that does not fit; empty if all do."""
-    lines = (folder / "log.tsv").read_text(encoding="utf-8").split("\n")[:-1]
+    *lines, rest = (folder / "log.tsv").read_text(encoding="utf-8").split("\n")
     before, *seals = (folder / "seals.tsv").read_text(encoding="utf-8").split("\n")[:-1]
     for seal in seals:
         last, count, digest, _made = seal.split("\t")
@@ -19,7 +19,7 @@ def broken(folder: Path) -> str:
         if found != digest or sealed[-1].split("\t")[0] != last:
             return seal
         before = digest
-    return ""
+    return f"{before}: lines were added after it" if lines or rest else ""
 
 
 if __name__ == "__main__":

@@ -58,6 +58,10 @@ def test_a_change_under_a_seal_is_found_here_and_elsewhere(people: People, signe
     assert broken_seal(people.town) is None
     assert check().startswith("unchanged")
     assert "唐小溪" not in (tmp_path / "log.tsv").read_text()  # numbers, so that people can be erased
+    for added in ("999\tinvented", "\n"):
+        with (tmp_path / "log.tsv").open("a") as file:
+            file.write(added)
+        assert broken(tmp_path), "no seal covers this line"
     AuditEvent.objects.filter(congress=people.town).order_by("pk")[1].delete()
     assert broken_seal(people.town) == people.town.log_seals.first()
     assert check().startswith("changed")
@@ -107,6 +111,16 @@ def test_old_parts_move_into_files_that_prove_themselves(people: People, signed_
     assert len((tmp_path / "log.tsv").read_text().splitlines()) == first.events
     with pytest.raises(DatabaseError, match="never changed"), transaction.atomic():
         AuditEvent.objects.all().delete()  # protected again
+
+
+def test_a_seal_with_a_wrong_date_costs_no_events(people: People) -> None:
+    for _ in range(2):
+        close_and_open(people, 3)
+        sealed(people)
+    _first, second = people.town.log_seals.all()
+    LogSeal.objects.filter(pk=second.pk).update(made_at=timezone.now() - timedelta(days=800))
+    delete_what_is_over()
+    assert broken_seal(people.town) is None
 
 
 def test_an_auditor_reads_the_own_office_and_nothing_else(people: People, signed_in: SignedIn) -> None:

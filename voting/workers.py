@@ -10,6 +10,7 @@ from __future__ import annotations
 import multiprocessing
 import os
 import signal
+from contextlib import suppress
 from pathlib import Path
 from threading import Event, Lock, Thread
 from typing import TYPE_CHECKING
@@ -86,7 +87,8 @@ def _replace_workers(after: float = 0) -> None:
     """Does not return: the process ends."""
     Event().wait(after)
     if settings.BEHIND_PROXY:
-        (Path(settings.DATA_DIR) / "vote-over").write_text("")  # the proxy forgets, too: duty-proxy.path
+        with suppress(OSError):  # a full disk must not keep the workers alive
+            (Path(settings.DATA_DIR) / "vote-over").write_text("")  # the proxy forgets, too: duty-proxy.path
     granian = multiprocessing.parent_process()
     while granian and granian.is_alive() and hasattr(signal, "SIGHUP"):
         os.kill(os.getppid(), signal.SIGHUP)

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from pathlib import Path
 from types import SimpleNamespace
+from typing import Any
 from urllib.parse import urlencode
 
 import pytest
@@ -90,7 +91,11 @@ def test_late_ballots_have_the_workers_replaced_once_in_five_minutes(
     assert started == [(workers.LATE,)]
 
 
-def test_a_worker_ends_although_signals_are_lost_or_granian_is_killed(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_worker_ends_although_signals_are_lost_or_granian_is_killed(
+    monkeypatch: pytest.MonkeyPatch, settings: Any, tmp_path: Path
+) -> None:
+    settings.BEHIND_PROXY, settings.DATA_DIR = True, tmp_path
+    (tmp_path / "vote-over").mkdir()  # cannot be written, as on a full disk
     alive, sent = iter([True, True, False]), []
     granian = SimpleNamespace(is_alive=lambda: next(alive))
     monkeypatch.setattr(multiprocessing, "parent_process", lambda: granian)

@@ -34,9 +34,10 @@ def canonical_json(facts: object) -> str:
     return json.dumps(facts, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
 
 
-def frozen_digest(poll: Poll) -> str:
+def frozen_digest(poll: Poll, questions: Iterable[Question] | None = None) -> str:
     """SHA-256 of what printing freezes: title, round, rules, questions and the list of people, without attendance."""
-    questions = poll.questions.order_by("number")
+    if questions is None:
+        questions = poll.questions.order_by("number")
     facts = {
         "title": poll.title,
         "round": poll.round,
@@ -47,9 +48,9 @@ def frozen_digest(poll: Poll) -> str:
     return sha256(canonical_json(facts).encode())
 
 
-def is_frozen(poll: Poll) -> bool:
-    """Whether all that is as it was at printing."""
-    digest = frozen_digest(poll)
+def is_frozen(poll: Poll, questions: Iterable[Question] | None = None) -> bool:
+    """Whether all that is as it was at printing. `questions`: those that the caller has read and will use."""
+    digest = frozen_digest(poll, questions)
     return digest == poll.frozen_sha256 and is_signed(poll, "frozen", digest)
 
 

@@ -42,8 +42,8 @@ from evaluation.result.transitions import (
     WRITE_LETTER,
 )
 from evaluation.roster.models import Membership
-from voting.actions.certify_poll import announce_result, keep_result_private
-from voting.errors import NotPublished
+from voting.actions.certify_poll import announce_result, check_result, keep_result_private
+from voting.errors import NotPublished, ResultAltered
 from voting.models import Poll
 from voting.queries.results import certified_tally, remarks
 from voting.specs import CertifiedTally, QuestionTally
@@ -97,13 +97,14 @@ def make_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
     """Turn the certified tally into results by the plan's rule, in the order of the agenda.
 
     Asked again it changes nothing; after a new round it replaces results that nobody was told.
-    Raises NotCertified, Practised, AlreadyTold.
+    Raises NotCertified, Practised, AlreadyTold, ResultAltered.
     """
     if meeting.practice:
         raise Practised
     poll = poll_of(meeting)
     if poll is None or poll.state not in SIGNED:
         raise NotCertified
+    check_result(poll)
     tally = certified_tally(poll)
     rules, places = rules_of(meeting), {p.assessment.code: p.assessment for p in agenda_of(meeting)}
     made = [_one(places[asked.ref], tally, asked, rules) for asked in tally.questions if asked.ref in places]
@@ -116,11 +117,14 @@ def make_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
 
 def _one(assessment: Assessment, tally: CertifiedTally, asked: QuestionTally, rules: Rules) -> tuple[Result, bool]:
     known = Result.objects.select_for_update().filter(assessment=assessment).first()
+    counts = dict(zip(tally.scale, asked.grades, strict=True))
     if known is not None and known.poll_code == tally.code:
+        differs = any(getattr(known, name) != value for name, value in _figures(tally, asked).items())
+        if differs or list(known.grades.values_list("grade", "count")) != list(counts.items()):
+            raise ResultAltered
         return known, False
     if known is not None and known.state != ResultState.GRADED:
         raise AlreadyTold
-    counts = dict(zip(tally.scale, asked.grades, strict=True))
     result, _made = Result.objects.update_or_create(
         assessment=assessment, defaults=_figures(tally, asked) | _words(counts, asked, rules)
     )

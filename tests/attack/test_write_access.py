@@ -4,16 +4,20 @@ import uuid
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
+import psycopg
 import pytest
+from django.db import connection
 from django.test import Client
 
-from tests.voting.hall import ORGANISER, Hall
+from tests.voting.hall import ORGANISER, Hall, voted
+from voting.actions import certify_poll
+from voting.actions.begin_trial import begin_trial, end_trial
 from voting.actions.cast_ballot import seal_here
 from voting.actions.count_poll import count_poll
 from voting.actions.end_casting import end_casting
 from voting.actions.enter_paper import enter_paper
 from voting.actions.make_key_cards import make_key_cards
-from voting.book import frozen_digest
+from voting.book import frozen_digest, is_frozen
 from voting.codes import new_secret, new_tracker, public_key
 from voting.errors import CountChanged, FrozenDataChanged, ResultAltered
 from voting.key_cards import public_half
@@ -21,6 +25,8 @@ from voting.key_errors import NoKeyCards, VoteAltered
 from voting.models import Credential, PaperEntry, Poll, Question
 from voting.models.ballot import Ballot, Envelope, SignedBook
 from voting.paper_errors import PaperEntriesDiffer
+from voting.presenters import booth
+from voting.queries.results import Tallied, build_book, tally
 from voting.states import SlipStatus, State
 
 if TYPE_CHECKING:
@@ -136,8 +142,44 @@ def test_a_certified_result_cannot_be_changed_before_it_is_announced(hall: Calla
     Poll.objects.update(totals=totals.replace("8", "7"))
     with pytest.raises(ResultAltered):
         room.announce()
+    Poll.objects.update(state=State.PRIVATE)
+    with pytest.raises(ResultAltered):
+        room.announce()
     Poll.objects.update(totals=totals)
     room.announce()
+
+
+def test_a_planted_book_is_not_counted(hall: Callable[..., Hall]) -> None:
+    room = voted(hall).close()
+    right = tally(room.poll)
+    SignedBook.objects.create(poll=room.poll, text=build_book(room.poll).decode().replace(",0]", ",2]"))
+    assert count_poll(poll=room.poll, by=room.chief) == right
+
+
+@pytest.mark.skipif(connection.vendor != "postgresql", reason="SQLite has one writer at a time")
+@pytest.mark.django_db(transaction=True)
+def test_nothing_can_be_changed_while_it_is_certified(
+    hall: Callable[..., Hall], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """He would have his own ballots counted, and put the right ones back before their signature is checked."""
+    room = voted(hall).close().count()
+    changes = (
+        "UPDATE voting_ballot SET grade = 2",
+        "INSERT INTO voting_ballot (question_id, tracker, grade) SELECT id, 'X', 2 FROM voting_question",
+        "UPDATE voting_question SET title = 'X'",
+        "UPDATE voting_channelcount SET issued = issued + 1",
+    )
+
+    def attacked(poll: Poll) -> Tallied:
+        with psycopg.connect(**connection.get_connection_params(), autocommit=True) as other:
+            other.execute("SET lock_timeout = 20")
+            for change in changes:
+                with pytest.raises(psycopg.errors.LockNotAvailable):
+                    other.execute(change)
+        return tally(poll)
+
+    monkeypatch.setattr(certify_poll, "tally", attacked)
+    room.certify()
 
 
 def test_figures_and_rules_cannot_be_changed_for_a_moment(hall: Callable[..., Hall]) -> None:
@@ -208,6 +250,29 @@ def test_names_cannot_be_exchanged_on_the_phones_for_a_while(hall: Callable[...,
     assert "代表1" not in shown(room)
 
 
+def test_names_cannot_be_exchanged_right_after_they_were_checked(
+    hall: Callable[..., Hall], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The page would be cached for the whole vote."""
+    room = hall().print().hand_out(30).open()
+
+    def attacked(*checked: Any) -> bool:
+        frozen = is_frozen(*checked)
+        Question.objects.filter(number=1).update(title="另一位代表")
+        return frozen
+
+    monkeypatch.setattr(booth, "is_frozen", attacked)
+    assert "代表1" in shown(room)
+
+
+def bring_back_trial_slips(room: Hall) -> None:
+    """Their letters are no secret: he could sign ballots with them."""
+    begin_trial(poll=room.poll, by=ORGANISER)
+    slips = list(Credential.objects.filter(batch__trial=True))
+    end_trial(poll=room.poll, by=ORGANISER)
+    Credential.objects.bulk_create(slips)
+
+
 def exchange_a_slip(_room: Hall) -> None:
     Credential.objects.filter(pk=Credential.objects.all()[0].pk).update(public_key=public_key(new_secret()))
 
@@ -223,7 +288,7 @@ def exchange_key_cards(room: Hall) -> None:
     Poll.objects.update(key_cards=f"{kept} {public_half(new_secret())} {public_half(new_secret())}")
 
 
-@pytest.mark.parametrize("attack", [exchange_a_slip, exchange_names, exchange_key_cards])
+@pytest.mark.parametrize("attack", [exchange_a_slip, bring_back_trial_slips, exchange_names, exchange_key_cards])
 def test_what_was_prepared_cannot_be_exchanged_before_the_opening(hall: Callable[..., Hall], attack: Attack) -> None:
     room = hall(key_cards=True).print().hand_out(30)
     make_key_cards(poll=room.poll, by=ORGANISER)

@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 
@@ -162,6 +163,10 @@ def test_a_stranger_gets_no_key(hall: Callable[..., Hall], machines: list[Machin
     settings.KEY_HOLDERS_CERTIFICATE = str(own)
     with pytest.raises(KeysUnreachable):
         keys.box_key(code)
+    for stranger in (context(ssl.PROTOCOL_TLS_CLIENT), ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)):
+        stranger.check_hostname, stranger.verify_mode = False, ssl.CERT_NONE  # it is the holder that must refuse
+        with patch.object(key_network, "context", return_value=stranger), pytest.raises(KeysUnreachable):
+            keys.box_key(code)
 
 
 def test_a_holder_forgets_what_it_missed_and_copies_nothing_that_was_destroyed(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -13,7 +13,6 @@ from voting.errors import CountChanged, ResultAltered, Unreconciled
 from voting.models.ballot import Ballot, SignedBook
 from voting.queries.results import book_bytes, build_book, build_sheet, opened_digest, tally, totals_bytes
 from voting.signatures import is_signed, sign
-from voting.states import State
 from voting.transitions import action, log_event
 
 if TYPE_CHECKING:
@@ -24,6 +23,7 @@ if TYPE_CHECKING:
 @action
 def certify_poll(*, poll: Poll, by: Actor, second: Second) -> None:
     """Two scrutineers sign a new count. Raises Unreconciled, CountChanged."""
+    _lock_count(poll)
     counted = tally(poll)
     if counted.discrepancies:
         raise Unreconciled(discrepancies=" ".join(describe(counted.discrepancies)))
@@ -39,16 +39,23 @@ def certify_poll(*, poll: Poll, by: Actor, second: Second) -> None:
     poll.printed, poll.issued, poll.returned = poll.printed_figures.printed, total.issued, total.returned
     SignedBook.objects.create(poll=poll, text=book_text.decode())
     Ballot.objects.filter(question__poll=poll).delete()  # the book holds them all
-    sign(poll, "result", _result_digests(poll))
+    sign(poll, "result", _result_digests(poll, book_text))
     log_event(poll, by, "certify_poll", second=second, book=poll.book_sha256)
     code = poll.code
     transaction.on_commit(lambda: keys.destroy_all(code))
 
 
+def _lock_count(poll: Poll) -> None:
+    """These rows are read several times: the signatures must be checked on the same ones that are counted."""
+    list(poll.questions.select_for_update())  # no ballot can be added to a locked question
+    list(poll.channels.select_for_update())
+    list(Ballot.objects.filter(question__poll=poll).select_for_update().values_list("grade", flat=True))
+
+
 @action
 def announce_result(*, poll: Poll, by: Actor) -> None:
     """Publish the result and the ballot book. Raises ResultAltered."""
-    _check_result(poll)
+    check_result(poll)
     _delete_pins(poll)
     log_event(poll, by, "announce_result")
 
@@ -59,19 +66,19 @@ def keep_result_private(*, poll: Poll, by: Actor) -> None:
 
     Raises ResultAltered.
     """
-    _check_result(poll)
+    check_result(poll)
     _delete_pins(poll)
     log_event(poll, by, "keep_result_private")
 
 
-def _check_result(poll: Poll) -> None:
-    """Not later: a result that the deputies know must outlive the SECRET_KEY."""
-    if poll.state == State.CERTIFIED and not is_signed(poll, "result", _result_digests(poll)):
+def check_result(poll: Poll) -> None:
+    """Raises ResultAltered. Not for reading: a result that the deputies know must outlive the SECRET_KEY."""
+    if not is_signed(poll, "result", _result_digests(poll, book_bytes(poll))):
         raise ResultAltered
 
 
-def _result_digests(poll: Poll) -> str:
-    return f"{book.sha256(book_bytes(poll))} {book.sha256(totals_bytes(poll))}"
+def _result_digests(poll: Poll, book_text: bytes) -> str:
+    return f"{book.sha256(book_text)} {book.sha256(totals_bytes(poll))}"
 
 
 def _delete_pins(poll: Poll) -> None:

@@ -105,7 +105,8 @@ def make_batch(poll: Poll, count: int, status: SlipStatus, *, trial: bool = Fals
     batch = SlipBatch.objects.create(poll=poll, count=count, trial=trial, confirmed=trial)
     secrets = [new_secret() for _ in range(count)]
     slips = sorted(public_key(secret) for secret in secrets)
-    sign(poll, f"slips {batch.pk}", " ".join(slips))
+    if not trial:  # their letters are no secret: `check_slips` must not accept them at the opening
+        sign(poll, f"slips {batch.pk}", " ".join(slips))
     Credential.objects.bulk_create(
         (Credential(public_key=slip, poll=poll, batch=batch, status=status) for slip in slips), batch_size=2_000
     )

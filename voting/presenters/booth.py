@@ -11,7 +11,7 @@ from voting.book import is_frozen
 from voting.box import check_box_key
 from voting.errors import NoSuchVote
 from voting.key_errors import VoteAltered
-from voting.models import Poll
+from voting.models import Poll, Question
 from voting.states import BEFORE_OPENING, State
 
 if TYPE_CHECKING:
@@ -109,23 +109,27 @@ def get_poll(code: str) -> Poll:
     return poll
 
 
-def check_ballot(poll: Poll) -> None:
+def checked_ballot_page(poll: Poll) -> BallotPage:
     """Raises VoteAltered: two names that are exchanged for a while would exchange their votes."""
     check_box_key(poll)
-    if not is_frozen(poll):
+    questions = list(poll.questions.order_by("number"))
+    if not is_frozen(poll, questions):
         raise VoteAltered
+    return _page(poll, questions)
 
 
 def ballot_page(poll: Poll) -> BallotPage:
+    return _page(poll, list(poll.questions.order_by("number")))
+
+
+def _page(poll: Poll, questions: list[Question]) -> BallotPage:
     rules = poll.vote_rules
     blank_is_invalid = rules.blank_is == "invalid"
     return BallotPage(
         code=poll.code,
         title=poll.title,
         phase=phase_of(poll.state),
-        questions=tuple(
-            BallotQuestion(q.number, q.title, q.subtitle, q.recused > 0) for q in poll.questions.order_by("number")
-        ),
+        questions=tuple(BallotQuestion(q.number, q.title, q.subtitle, q.recused > 0) for q in questions),
         grades=tuple((str(index), label) for index, label in enumerate(rules.grades)),
         blank=_("invalid line") if blank_is_invalid else _("abstention"),
         blank_is_invalid=blank_is_invalid,

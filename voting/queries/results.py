@@ -51,9 +51,14 @@ def tally(poll: Poll) -> Tallied:
     return Tallied(counts, channels, tuple(discrepancies))
 
 
+def _signed_book(poll: Poll) -> SignedBook | None:
+    """None before certification, whatever somebody has written to the database."""
+    return SignedBook.objects.filter(poll=poll).first() if poll.state in SIGNED else None
+
+
 def _grouped(poll: Poll) -> Iterable[tuple[int, int, int]]:
     """How often each question got each mark: question number, mark, ballots."""
-    if signed := SignedBook.objects.filter(poll=poll).first():
+    if signed := _signed_book(poll):
         questions = {one["number"]: one["ballots"] for one in json.loads(signed.text)["questions"]}
         marks = Counter((number, mark) for number, ballots in questions.items() for _tracker, mark in ballots)
         return [(*marked, ballots) for marked, ballots in marks.items()]
@@ -115,7 +120,7 @@ def book_bytes(poll: Poll) -> bytes:
 
     After the announcement everybody may read it, before that only scrutineers and presidium.
     """
-    signed = SignedBook.objects.filter(poll=poll).first()
+    signed = _signed_book(poll)
     return signed.text.encode() if signed else build_book(poll)
 
 
@@ -147,7 +152,7 @@ def certified_tally(poll: Poll) -> CertifiedTally:
         present=sheet["present"],
         channels=tuple(ChannelFigures(**channel) for channel in sheet["channels"]),
         total=ChannelFigures(**sheet["total"]),
-        book_sha256=poll.book_sha256,
+        book_sha256=sheet["book_sha256"],
         signed_by=tuple(sheet["signed_by"]),
     )
 

@@ -25,7 +25,7 @@ from voting.envelope import BLANK
 from voting.errors import BadBallot, BoxReplaced, NoSuchVote, SpentSlip, TooManyAttempts, UnknownSlip
 from voting.key_errors import VoteAltered
 from voting.models import Poll
-from voting.presenters.booth import BallotPage, DisplayOptions, ballot_page, check_ballot, get_poll, phase_of
+from voting.presenters.booth import BallotPage, DisplayOptions, ballot_page, checked_ballot_page, get_poll, phase_of
 from voting.sealing import SignedEnvelope
 from voting.states import SlipStatus, State
 from voting.views.responses import PRIVATE_HEADERS, private_response, render_page, render_text
@@ -49,13 +49,12 @@ def vote(request: HttpRequest, code: str) -> HttpResponse:
     key = (code, phase_of(state), frozen, box_key, display)
     if key in _cached_pages:
         return private_response(_cached_pages[key])
-    poll = get_poll(code)
-    try:
-        check_ballot(poll)
-    except VoteAltered as refusal:
-        return _refused(display, refusal)
     with translation.override(display.language):
-        body = render_text("voting/vote.html", display, {"form": ballot_page(poll)}).encode()
+        try:
+            ballot = checked_ballot_page(get_poll(code))
+        except VoteAltered as refusal:
+            return _refused(display, refusal)
+        body = render_text("voting/vote.html", display, {"form": ballot}).encode()
     if len(_cached_pages) >= _MAX_CACHED:
         _cached_pages.clear()
     _cached_pages[key] = body

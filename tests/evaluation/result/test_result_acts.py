@@ -31,7 +31,7 @@ from evaluation.result.errors import (
     OnTheSpot,
     WrongState,
 )
-from evaluation.result.models import Result
+from evaluation.result.models import GradeCount, Result
 from evaluation.result.papers import feedback_letter
 from evaluation.result.queries import last_day_to_object, measures_due, results_of, visible_to
 from evaluation.result.states import ResultState
@@ -40,8 +40,11 @@ from evaluation.roster.models import Membership
 from tests.evaluation.meeting.hall import Hall
 from voting.actions.enrol_officer import renew_pin
 from voting.actions.void_poll import void_poll
+from voting.errors import ResultAltered
+from voting.models import Poll
 from voting.queries.results import totals_bytes
 from voting.specs import Second
+from voting.states import State
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -83,6 +86,21 @@ def test_making_results_again_changes_nothing(county: Hall) -> None:
     make_results(meeting=county.meeting, by=county.by)
     announce_results(meeting=county.meeting, by=county.by)
     assert list(Result.objects.values()) == before
+
+
+@pytest.mark.parametrize("planted", ["grade", "counts", "sheet"])
+def test_a_result_planted_in_the_database_is_not_announced(hall: Make, planted: str) -> None:
+    here = hall("county").to_certified(*GOOD)
+    if planted == "sheet":
+        Poll.objects.update(state=State.ANNOUNCED, totals=here.poll.totals.replace(" 6,", " 5,"))
+    else:
+        make_results(meeting=here.meeting, by=here.by)
+        if planted == "grade":
+            Result.objects.update(grade="不称职")
+        else:
+            GradeCount.objects.update(count=2)
+    with pytest.raises(ResultAltered):
+        announce_results(meeting=here.meeting, by=here.by)
 
 
 def test_a_plan_without_a_rule_gives_counts_and_no_grade(hall: Make) -> None:

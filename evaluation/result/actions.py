@@ -119,10 +119,7 @@ def _one(assessment: Assessment, tally: CertifiedTally, asked: QuestionTally, ru
     known = Result.objects.select_for_update().filter(assessment=assessment).first()
     counts = dict(zip(tally.scale, asked.grades, strict=True))
     if known is not None and known.poll_code == tally.code:
-        differs = any(getattr(known, name) != value for name, value in _figures(tally, asked).items())
-        if differs or list(known.grades.values_list("grade", "count")) != list(counts.items()):
-            raise ResultAltered
-        return known, False
+        return _as_certified(assessment, tally, asked), False
     if known is not None and known.state != ResultState.GRADED:
         raise AlreadyTold
     result, _made = Result.objects.update_or_create(
@@ -133,7 +130,17 @@ def _one(assessment: Assessment, tally: CertifiedTally, asked: QuestionTally, ru
         GradeCount(result=result, order=order, grade=name, count=count)
         for order, (name, count) in enumerate(counts.items(), start=1)
     )
-    return result, True
+    return _as_certified(assessment, tally, asked), True
+
+
+def _as_certified(assessment: Assessment, tally: CertifiedTally, asked: QuestionTally) -> Result:
+    """The result as the database holds it now. Raises ResultAltered if that is not what was signed."""
+    result = Result.objects.filter(assessment=assessment, **_figures(tally, asked)).first()
+    counts = list(zip(tally.scale, asked.grades, strict=True))
+    if result is None or list(result.grades.values_list("grade", "count")) != counts:
+        raise ResultAltered
+    result.assessment = assessment
+    return result
 
 
 def _figures(tally: CertifiedTally, asked: QuestionTally) -> dict[str, str | int]:

@@ -26,7 +26,7 @@ from voting.models import Credential, PaperEntry, Poll, Question
 from voting.models.ballot import Ballot, Envelope, SignedBook
 from voting.paper_errors import PaperEntriesDiffer
 from voting.presenters import booth
-from voting.queries.results import Tallied, build_book, tally
+from voting.queries.results import Ballots, Tallied, build_book, tally
 from voting.states import SlipStatus, State
 
 if TYPE_CHECKING:
@@ -156,7 +156,7 @@ def test_a_planted_book_is_not_counted(hall: Callable[..., Hall]) -> None:
     assert count_poll(poll=room.poll, by=room.chief) == right
 
 
-@pytest.mark.skipif(connection.vendor != "postgresql", reason="SQLite has one writer at a time")
+@pytest.mark.services  # SQLite has one writer at a time
 @pytest.mark.django_db(transaction=True)
 def test_nothing_can_be_changed_while_it_is_certified(
     hall: Callable[..., Hall], monkeypatch: pytest.MonkeyPatch
@@ -170,13 +170,13 @@ def test_nothing_can_be_changed_while_it_is_certified(
         "UPDATE voting_channelcount SET issued = issued + 1",
     )
 
-    def attacked(poll: Poll) -> Tallied:
+    def attacked(poll: Poll, ballots: Ballots) -> Tallied:
         with psycopg.connect(**connection.get_connection_params(), autocommit=True) as other:
             other.execute("SET lock_timeout = 20")
             for change in changes:
                 with pytest.raises(psycopg.errors.LockNotAvailable):
                     other.execute(change)
-        return tally(poll)
+        return tally(poll, ballots)
 
     monkeypatch.setattr(certify_poll, "tally", attacked)
     room.certify()

@@ -11,7 +11,15 @@ from voting.counting import total_of
 from voting.discrepancies import describe
 from voting.errors import CountChanged, ResultAltered, Unreconciled
 from voting.models.ballot import Ballot, SignedBook
-from voting.queries.results import book_bytes, build_book, build_sheet, opened_digest, tally, totals_bytes
+from voting.queries.results import (
+    book_bytes,
+    build_book,
+    build_sheet,
+    opened_ballots,
+    opened_digest,
+    tally,
+    totals_bytes,
+)
 from voting.signatures import is_signed, sign
 from voting.transitions import action, log_event
 
@@ -24,14 +32,15 @@ if TYPE_CHECKING:
 def certify_poll(*, poll: Poll, by: Actor, second: Second) -> None:
     """Two scrutineers sign a new count. Raises Unreconciled, CountChanged."""
     _lock_count(poll)
-    counted = tally(poll)
+    ballots = opened_ballots(poll)
+    counted = tally(poll, ballots)
     if counted.discrepancies:
         raise Unreconciled(discrepancies=" ".join(describe(counted.discrepancies)))
-    book_text, sheet = build_book(poll), build_sheet(poll, counted)
+    book_text, sheet = build_book(poll, ballots), build_sheet(poll, counted)
     if book.sha256(book_text) != poll.book_sha256 or sheet != poll.totals:
         raise CountChanged
     # whoever writes to the database can change those, too, but not the signatures
-    if not (book.is_frozen(poll) and is_signed(poll, "opened", opened_digest(poll))):
+    if not (book.is_frozen(poll) and is_signed(poll, "opened", opened_digest(poll, ballots))):
         raise CountChanged
     signers = [by.name, poll.officers.get(pk=second.officer_id).name]
     poll.totals = build_sheet(poll, counted, signers)

@@ -28,7 +28,7 @@ from voting.models import ChannelCount, Credential, PaperEntry, Poll
 from voting.models.ballot import Ballot, Envelope, Remark
 from voting.paper import resolved_ballots
 from voting.queries.figures import PRESENT, attendance, issued_by_channel
-from voting.queries.results import opened_digest
+from voting.queries.results import Ballots, opened_digest
 from voting.rules import INVALID
 from voting.sealing import open_box
 from voting.signatures import sign
@@ -80,9 +80,9 @@ def close_poll(*, poll: Poll, by: Actor, second: Second, cards: Sequence[str] = 
     if fewest < k:  # somebody has put others into the box, to have one ballot opened
         destroy_unread(poll, by, second, too_few_reason(fewest, k))
         return
-    _write_ballots(poll, contents)
+    written = _write_ballots(poll, contents)
     _write_figures(poll, contents, paper)
-    sign(poll, "opened", opened_digest(poll))
+    sign(poll, "opened", opened_digest(poll, written))  # not read again: a trigger could have changed the rows
     _rewrite_slips(poll)
     Envelope.objects.filter(poll=poll).delete()
     PaperEntry.objects.filter(poll=poll).delete()
@@ -153,16 +153,16 @@ def _add_paper(poll: Poll, contents: _Contents) -> tuple[int, int]:
 
 
 @sensitive_variables()
-def _write_ballots(poll: Poll, contents: _Contents) -> None:
+def _write_ballots(poll: Poll, contents: _Contents) -> Ballots:
     """Sorted by question and tracker, and remarks by their random keys: the order reveals nothing."""
     ids = list(poll.questions.order_by("number").values_list("pk", flat=True))
-    for question_id, rows in zip(ids, contents.rows, strict=True):
-        ballots = ((question_id, tracker, code) for tracker, code in _unique_trackers(rows))
-        insert_rows(Ballot, ("question_id", "tracker", "grade"), ballots)
-        rows.clear()
+    ballots = [(number, *row) for number, rows in enumerate(contents.rows, 1) for row in _unique_trackers(rows)]
+    contents.rows.clear()
+    insert_rows(Ballot, ("question_id", "tracker", "grade"), ((ids[number - 1], *row) for number, *row in ballots))
     # sorted first: the order in which keys are drawn must not follow that of the envelopes
     remarks = [(secrets.token_hex(REMARK_KEY), ids[index], text) for index, text in sorted(contents.remarks)]
     insert_rows(Remark, ("key", "question_id", "text"), sorted(remarks))
+    return ballots
 
 
 def _unique_trackers(rows: list[tuple[str, int]]) -> Iterator[tuple[str, int]]:

@@ -14,10 +14,10 @@ from voting.counting import JudgedBallot, judge
 from voting.database import enable_secure_delete, insert_rows
 from voting.envelope import check_marks
 from voting.errors import CountChanged
-from voting.models import ChannelCount, Poll, Question
+from voting.models import ChannelCount, Poll
 from voting.models.ballot import Ballot
 from voting.paper_errors import CorrectionImpossible
-from voting.queries.results import opened_digest
+from voting.queries.results import Ballots, opened_ballots, opened_digest
 from voting.signatures import is_signed, sign
 from voting.states import Channel
 from voting.transitions import action, log_event, require_reason
@@ -41,18 +41,20 @@ def correct_paper(*, poll: Poll, by: Actor, was: str, should_be: str, reason: st
         raise CorrectionImpossible
     for marks in filter(None, (was, should_be)):
         check_marks(envelope_layout(poll), marks, paper=True)
-    if not is_signed(poll, "opened", opened_digest(poll)):
+    ballots = opened_ballots(poll)
+    if not is_signed(poll, "opened", opened_digest(poll, ballots)):
         raise CountChanged
     seed = keys.seed(poll.code)
     old, new = _judge(poll, was), _judge(poll, should_be)
     numbers = range(_paper_returned(poll) + SPARE)
-    for index, question in enumerate(poll.questions.order_by("number")):
-        trackers = [paper_tracker(seed, question.number, number) for number in numbers]
-        _replace(question, trackers, old.codes[index] if old else None, new.codes[index] if new else None)
-    _rewrite_ballots(poll)
+    ids = dict(poll.questions.order_by("number").values_list("number", "pk"))
+    for index, question in enumerate(ids):
+        trackers = [paper_tracker(seed, question, number) for number in numbers]
+        _replace(ballots, question, trackers, old.codes[index] if old else None, new.codes[index] if new else None)
+    _rewrite_ballots(ballots, ids)
     _adjust(poll, old, -1)
     _adjust(poll, new, +1)
-    sign(poll, "opened", opened_digest(poll))
+    sign(poll, "opened", opened_digest(poll, ballots))
     poll.book_sha256 = poll.totals = ""
     log_event(poll, by, "correct_paper", reason=reason, removed=bool(was), added=bool(should_be))
 
@@ -62,26 +64,23 @@ def _judge(poll: Poll, marks: str) -> JudgedBallot | None:
     return judge(marks, blank_is=rules.blank_is, void_scope=rules.void_scope) if marks else None
 
 
-def _replace(question: Question, trackers: list[str], old: int | None, new: int | None) -> None:
+def _replace(ballots: Ballots, question: int, trackers: list[str], old: int | None, new: int | None) -> None:
     """Delete the paper row with grade `old` and add one with grade `new`. `trackers`: all that paper rows can have."""
-    paper = Ballot.objects.filter(question=question, tracker__in=trackers)
+    grades = {tracker: grade for number, tracker, grade in ballots if number == question}
     if old is not None:
-        ballot = paper.filter(grade=old).order_by("tracker").first()
-        if ballot is None:
+        wrong = min((tracker for tracker in trackers if grades.get(tracker) == old), default=None)
+        if wrong is None:
             raise CorrectionImpossible
-        paper.filter(tracker=ballot.tracker).delete()
+        ballots.remove((question, wrong, grades.pop(wrong)))
     if new is not None:
-        used = set(paper.values_list("tracker", flat=True))
-        Ballot.objects.create(question=question, tracker=next(t for t in trackers if t not in used), grade=new)
+        ballots.append((question, next(tracker for tracker in trackers if tracker not in grades), new))
 
 
-def _rewrite_ballots(poll: Poll) -> None:
+def _rewrite_ballots(ballots: Ballots, ids: dict[int, int]) -> None:
     """Write all rows again, sorted: row order and transaction ids must not tell which rows were changed together."""
     enable_secure_delete()
-    ballots = Ballot.objects.filter(question__in=poll.questions.all())
-    rows = sorted(ballots.values_list("question_id", "tracker", "grade"))
-    ballots.delete()
-    insert_rows(Ballot, ("question_id", "tracker", "grade"), rows)
+    Ballot.objects.filter(question__in=ids.values()).delete()
+    insert_rows(Ballot, ("question_id", "tracker", "grade"), sorted((ids[number], *row) for number, *row in ballots))
 
 
 def _paper_returned(poll: Poll) -> int:

@@ -24,6 +24,8 @@ if TYPE_CHECKING:
     from voting.models import Poll
 
 OPENED = (State.CLOSED, State.COUNTED, *SIGNED)
+Ballots = list[tuple[int, str, int]]
+"""Number of the question, tracker and grade of each opened ballot."""
 QuestionLine = tuple[str, list[tuple[str, int]]]
 """Title of a question, and how many marks were given by heading (grades, abstentions, invalid)."""
 
@@ -37,12 +39,17 @@ class Tallied:
     discrepancies: tuple[Discrepancy, ...]
 
 
-def tally(poll: Poll) -> Tallied:
+def opened_ballots(poll: Poll) -> Ballots:
+    """Whoever signs reads them once: a database that was tampered with may answer differently each time."""
+    return list(Ballot.objects.filter(question__poll=poll).values_list("question__number", "tracker", "grade"))
+
+
+def tally(poll: Poll, ballots: Ballots | None = None) -> Tallied:
     """Count now. Before certification only those who count and certify may see this."""
     rules = poll.vote_rules
     no_ballots = QuestionCount((0,) * len(rules.grades), 0, 0)
     counts = dict.fromkeys(poll.questions.values_list("number", flat=True), no_ballots)
-    counts |= book.count_grouped(_grouped(poll), len(rules.grades))
+    counts |= book.count_grouped(_grouped(poll, ballots), len(rules.grades))
     channels = tuple(ChannelFigures(c.channel, c.issued, c.returned, c.valid, c.invalid) for c in poll.channels.all())
     discrepancies = reconcile(
         due=poll.due, present=poll.present, channels=channels, questions=counts, printed=poll.printed_figures,
@@ -56,12 +63,14 @@ def _signed_book(poll: Poll) -> SignedBook | None:
     return SignedBook.objects.filter(poll=poll).first() if poll.state in SIGNED else None
 
 
-def _grouped(poll: Poll) -> Iterable[tuple[int, int, int]]:
+def _grouped(poll: Poll, ballots: Ballots | None) -> Iterable[tuple[int, int, int]]:
     """How often each question got each mark: question number, mark, ballots."""
     if signed := _signed_book(poll):
-        questions = {one["number"]: one["ballots"] for one in json.loads(signed.text)["questions"]}
-        marks = Counter((number, mark) for number, ballots in questions.items() for _tracker, mark in ballots)
-        return [(*marked, ballots) for marked, ballots in marks.items()]
+        questions = json.loads(signed.text)["questions"]
+        ballots = [(one["number"], tracker, mark) for one in questions for tracker, mark in one["ballots"]]
+    if ballots is not None:
+        marks = Counter((number, mark) for number, _tracker, mark in ballots)
+        return [(*marked, count) for marked, count in marks.items()]
     return (
         Ballot.objects.filter(question__poll=poll)
         .values_list("question__number", "grade")
@@ -81,19 +90,17 @@ def lines_to_confirm(poll: Poll) -> list[QuestionLine]:
     return lines
 
 
-def build_book(poll: Poll) -> bytes:
-    """The ballot book of the ballots in the database."""
+def build_book(poll: Poll, ballots: Ballots | None = None) -> bytes:
+    """The ballot book of these ballots, or of those in the database."""
     rows: dict[int, list[tuple[str, int]]] = defaultdict(list)
-    ballots = Ballot.objects.filter(question__poll=poll).values_list("question__number", "tracker", "grade")
-    for number, tracker, grade in ballots.iterator():
+    for number, tracker, grade in opened_ballots(poll) if ballots is None else ballots:
         rows[number].append((tracker, grade))
     # sorted here: the order of the database depends on its collation
     return book.book_text(book.book_facts(poll, {number: sorted(pairs) for number, pairs in rows.items()}))
 
 
-def opened_digest(poll: Poll) -> str:
+def opened_digest(poll: Poll, ballots: Ballots) -> str:
     """SHA-256 of all opened ballots and of the figures that were fixed with them."""
-    ballots = Ballot.objects.filter(question__poll=poll).values_list("question__number", "tracker", "grade")
     facts = (
         (poll.due, poll.present, poll.box_faults, astuple(poll.printed_figures), poll.missing_reason),
         sorted(poll.channels.values_list("channel", "issued", "returned", "valid", "invalid")),

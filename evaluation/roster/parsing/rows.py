@@ -75,8 +75,9 @@ AnyRow = DeputyRow | VoterRow | AttendanceRow
 class Line:
     """A line about a person below the header.
 
-    `cells`: field → what stands in its column or in a heading above, or what somebody typed instead; `cell_texts`: (word of
-    the header, text) of every cell with words, known or not; `sections`: the headings above, the outermost first.
+    `cells`: field → what stands in its column or in a heading above, or what somebody typed instead;
+    `cell_texts`: (word of the header, text) of every cell with words, known or not;
+    `sections`: the headings above, the outermost first.
     """
 
     row: int

@@ -29,11 +29,11 @@ if TYPE_CHECKING:
 FIELD = "password_again"
 A_DAY = 12 * 60  # minutes
 SENT_ANEW = {FIELD, "looked", "csrfmiddlewaretoken"}
-# what opens an account or gives it more rights
+# what opens an account or gives it more rights, and files that a button asks for
 NEEDS_PASSWORD = frozenset(
     {
         "create_user", "reset_password", "make_personal_links", "grant_role", "create_congress",
-        "second_factor", "stop_second_factor", "my_data", "erase_user",
+        "second_factor", "stop_second_factor", "my_data", "erase_user", "save_event_log",
         "officers",  # in the place of two scrutineers with new PINs one person alone could certify a vote
     }
 )  # fmt: skip
@@ -50,6 +50,8 @@ class Safeguards:
         response = self.get_response(request)
         by: Membership | None = getattr(request, "membership", None)
         if by is not None:
+            if by.role in GUARDED_ROLES and request.method == "GET" and _is_in_bulk(response):
+                response = _guarded(request, response)
             # "Back" shows nothing on a shared computer after signing out
             response.headers.setdefault("Cache-Control", "no-store, private")
             if response.headers.get("Content-Disposition", "").startswith("attachment"):
@@ -59,7 +61,7 @@ class Safeguards:
         return response
 
     def process_view(
-        self, request: HttpRequest, view: Callable[..., HttpResponse], _args: tuple[Any, ...], kwargs: dict[str, Any]
+        self, request: HttpRequest, view: Callable[..., HttpResponse], _args: tuple[Any, ...], _kwargs: dict[str, Any]
     ) -> HttpResponse | None:
         by: Membership | None = getattr(request, "membership", None)
         name = request.resolver_match.url_name if request.resolver_match else None
@@ -70,18 +72,36 @@ class Safeguards:
         lacking = second_factor.is_demanded(by) and not request.session.get(second_factor.GIVEN)
         if lacking and name not in WITHOUT_FACTOR:
             return redirect("second_factor")
-        table = (wants_excel(request) or name == "save_list_file") and by.role in GUARDED_ROLES
+        table = (wants_excel(request) and by.role in GUARDED_ROLES) or "looked" in request.POST
         asks = table or (name in NEEDS_PASSWORD | AT_A_MEETING and request.method == "POST")
-        if (
-            asks
-            and not is_fresh(request)
-            and (name in NEEDS_PASSWORD or not _hall_waits(request, kwargs.get("code", "")))
-        ):
-            if request.session.get(BACKEND_SESSION_KEY) == DIRECTORY:  # which alone knows the password
-                back = request.get_full_path() if request.method == "GET" else page_before(request)
-                return redirect(reverse("ask_directory", query={"next": back}))
-            return _asked_again(cast("MemberRequest", request))
+        return _ask_password(request) if asks else None
+
+
+def _is_in_bulk(response: HttpResponse) -> bool:
+    """A table or a folder of papers. By its name: types of content differ between operating systems."""
+    return response.headers.get("Content-Disposition", "").rstrip('"').endswith((".xlsx", ".zip"))
+
+
+def _guarded(request: HttpRequest, file: HttpResponse) -> HttpResponse:
+    """The question for the password in place of a file, if it is due: whichever view has made the file."""
+    question = _ask_password(request)
+    if question is None:
+        return file
+    vars(question)["_resource_closers"] += vars(file)["_resource_closers"]
+    return question
+
+
+def _ask_password(request: HttpRequest) -> HttpResponse | None:
+    """None while the last one counts."""
+    view = request.resolver_match
+    if view is None or is_fresh(request):
         return None
+    if view.url_name not in NEEDS_PASSWORD and _hall_waits(request, view.kwargs.get("code", "")):
+        return None
+    if request.session.get(BACKEND_SESSION_KEY) == DIRECTORY:  # which alone knows the password
+        back = request.get_full_path() if request.method == "GET" else page_before(request)
+        return redirect(reverse("ask_directory", query={"next": back}))
+    return _asked_again(cast("MemberRequest", request))
 
 
 def _hall_waits(request: HttpRequest, code: str) -> bool:

@@ -3,16 +3,22 @@
 from collections.abc import Callable
 from datetime import timedelta
 from io import BytesIO
+from unittest.mock import patch
 
 import pytest
 import time_machine
+from axes.models import AccessFailureLog
+from django.contrib.auth.hashers import MD5PasswordHasher
 from django.test import Client
+from django.urls import reverse
 from django.utils import timezone
 from openpyxl import load_workbook
 from pytest_django import Settings
 
+from evaluation.account.limits import OF_AN_ADDRESS
 from evaluation.core.models import AuditEvent, Notice
 from evaluation.roster.models import Membership, User
+from tests.factories import make_plan
 from tests.people import PASSWORD, People
 
 SignedIn = Callable[[Membership], Client]
@@ -54,6 +60,32 @@ def test_a_list_leaves_only_with_a_fresh_password_and_on_record(people: People, 
     assert browser.get(path).headers["Content-Disposition"].startswith("attachment")
     event = AuditEvent.objects.get(action="account.export")
     assert (event.user, event.facts) == (people.insider.user, {"address": "/deputies/"})
+
+
+def test_a_table_of_any_view_leaves_only_with_a_fresh_password(people: People, signed_in: SignedIn) -> None:
+    browser, path = signed_in(people.insider), reverse("export_results", args=[make_plan(people.town).code])
+    session = browser.session
+    session["password_at"] = 0
+    session.save()
+    assert "password_again" in browser.get(path).content.decode()
+    assert not AuditEvent.objects.filter(action="account.export").exists()
+    assert browser.post(path, {"password_again": PASSWORD, "looked": "yes"}).headers["Location"] == path
+    assert browser.get(path).content.startswith(b"PK")
+
+
+def test_failed_sign_ins_stay_on_record_after_a_right_one(people: People, client: Client) -> None:
+    for password in ("guessed", "guessed again", PASSWORD):
+        client.post("/sign-in/", {"username": "heqing", "password": password})
+    assert AccessFailureLog.objects.filter(username="heqing").count() == 2
+
+
+@pytest.mark.django_db
+def test_a_flood_of_invented_names_soon_costs_no_hashing(client: Client, settings: Settings) -> None:
+    settings.AXES_FAILURE_LIMIT = 1
+    with patch.object(MD5PasswordHasher, "encode", return_value="md5$$") as hashing:
+        for number in range(OF_AN_ADDRESS + 5):
+            client.post("/sign-in/", {"username": f"nobody{number}", "password": "guessed"})
+    assert hashing.call_count == OF_AN_ADDRESS
 
 
 def test_everybody_can_save_what_is_stored_about_them(people: People, signed_in: SignedIn) -> None:

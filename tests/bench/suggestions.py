@@ -17,7 +17,7 @@ from typing import Any
 from tests.bench.pages import set_up, within
 
 SUGGESTIONS = int(os.environ.get("SUGGESTIONS", "50000"))
-YEARS, QUERIES, MILLISECONDS, SEARCH_MS = 10, 15, 50, 100
+DEPUTIES, YEARS, QUERIES, MILLISECONDS, SEARCH_MS = 10_000, 10, 15, 50, 100
 MATTERS = (
     "路灯",
     "校车",
@@ -42,19 +42,21 @@ THIS_YEAR = ("submitted", "numbered", "handed_over", "handling", "handling", "an
 
 
 def fill(people: Any) -> None:
-    """Written by 200 deputies, most with a co-signer; answered by forty departments."""
+    """Written by 10,000 deputies, most with a co-signer; answered by forty departments."""
     from django.db import connection, transaction  # noqa: PLC0415 - after django.setup()
     from django.utils import timezone  # noqa: PLC0415
 
     from evaluation.cases.models import Case, CaseText, Promise  # noqa: PLC0415
     from evaluation.core.search import pairs_of  # noqa: PLC0415
-    from evaluation.roster.models import Department  # noqa: PLC0415
+    from evaluation.roster.models import Department, Deputy, Mandate  # noqa: PLC0415
     from evaluation.suggestion.models import Handling, Rating, Reply, Signer  # noqa: PLC0415
+    from evaluation.suggestion.queries import word_of  # noqa: PLC0415
     from tests.factories import add_suggestion  # noqa: PLC0415
-    from tests.people import make_deputy  # noqa: PLC0415
 
     chance, today = random.Random(7), timezone.localdate()  # noqa: S311 - made-up data, the same every time
-    mandates = [people.deputy_mandate, *(make_deputy(people.town, people.term, f"代表{n}") for n in range(200))]
+    deputies = Deputy.objects.bulk_create(Deputy(congress=people.town, name=f"代表{n}") for n in range(DEPUTIES))
+    mandates = Mandate.objects.bulk_create(Mandate(deputy=one, term=people.term, level="town") for one in deputies)
+    mandates[::200] = [people.deputy_mandate] * (DEPUTIES // 200)  # whose pages are opened signs the most
     bureaus = Department.objects.bulk_create(Department(congress=people.town, name=f"第{n}局") for n in range(40))
     for number in range(YEARS):
         year, count = today.year - YEARS + 1 + number, SUGGESTIONS // YEARS
@@ -72,11 +74,12 @@ def fill(people: Any) -> None:
                 for n, case in enumerate(cases)
             ]  # fmt: skip
             CaseText.objects.bulk_create(
-                CaseText(case=one, pairs=pairs_of(one.title, one.situation, one.proposal)) for one in made
+                CaseText(case=one, pairs=pairs_of(one.title, one.situation, one.proposal, word_of(one.congress_id)))
+                for one in made
             )
             now = timezone.now()
             signers = Signer.objects.bulk_create(
-                Signer(suggestion=one, mandate=mandates[(n + k) % len(mandates)], leads=not k, signed_at=now)
+                Signer(suggestion=one, mandate=mandates[(one.pk + k) % len(mandates)], leads=not k, signed_at=now)
                 for n, one in enumerate(made)
                 for k in range(1 + n % 2)
             )
@@ -119,7 +122,7 @@ def main() -> int:
 
         from evaluation.roster.models import Membership  # noqa: PLC0415
         from evaluation.suggestion.models import Suggestion  # noqa: PLC0415
-        from tests.people import make_people  # noqa: PLC0415
+        from tests.people import make_people, sign_in  # noqa: PLC0415
 
         if not Suggestion.objects.exists():
             started = time.monotonic()
@@ -128,7 +131,9 @@ def main() -> int:
         office, deputy = (Membership.objects.get(user__username=name) for name in ("heqing", "tangxiaoxi"))
         one, listed = Suggestion.objects.filter(state="promised").first(), reverse("suggestions")
         assert one
+        assert "路灯的建议" in sign_in(office).get(listed, {"q": "路灯"}).content.decode(), "the search finds nothing"
         pages = [
+            (deputy, reverse("write_suggestion"), MILLISECONDS),
             *((office, f"{listed}?show={show}", MILLISECONDS) for show in ("open", "over", "key", "motions")),
             *((deputy, f"{listed}?show={show}", MILLISECONDS) for show in ("own", "open", "over")),
             *((who, reverse("suggestion", args=[one.code]), MILLISECONDS) for who in (office, deputy)),

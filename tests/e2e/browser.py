@@ -24,6 +24,7 @@ ARGUMENTS = [
     "--no-first-run",
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
 ]
+AXE = Axe().axe_script
 WCAG = {
     "runOnly": {"type": "tag", "values": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]},
     "resultTypes": ["violations"],
@@ -39,10 +40,12 @@ PICTURES = os.environ.get("E2E_PICTURES", "")  # a folder: keep a picture of eve
 
 def barriers(page: Page) -> list[str]:
     """What axe-core finds on the page that is open."""
-    answer = Axe().run(page, options=WCAG).response
+    page.evaluate(f"{AXE}; null")
+    # only these: to hand over all that passed takes longer than to check it
+    violations = page.evaluate("async (options) => (await axe.run(options)).violations", WCAG)
     return [
         f"{violation['id']}: {violation['help']}: {node['html'][:200]} ({node.get('failureSummary', '')})"
-        for violation in answer["violations"]
+        for violation in violations
         for node in violation["nodes"]
     ]
 

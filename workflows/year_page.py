@@ -102,7 +102,7 @@ class YearPage:
         """Each problem is a stroke; what is still being solved is pale, and named."""
         y = page.paragraph(x, y, str(self.charts.rectification["title"]), TITLE, COLUMN, bold=True)
         y = draw_tally(page, *self.charts.solved, x, y - TEXT * 0.8, COLUMN)
-        if names := self.charts.in_work:
+        if names := [name.rstrip("。.") for name in self.charts.in_work]:
             words = _("Still being solved: %(problems)s") % {"problems": pgettext("between problems", ";").join(names)}
             y = page.paragraph(x, y + TEXT * 1.6, words, TEXT, COLUMN, most=3)
         return y + TITLE * 1.6

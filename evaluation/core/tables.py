@@ -174,11 +174,7 @@ def render_list(
         table.order_by = request.GET["sort"]
     if excel and wants_excel(request):
         return leave_to_worker(request, table) or _file_of(request, table)
-    is_first = "page" not in request.GET
-    numbers = _first_numbers(table, MOST_FOUND if typed else table.per_page + 1) if typed or is_first else None
-    if numbers is not None and (typed or len(numbers) <= table.per_page):  # there is nothing more to count
-        table.data._length = len(numbers)  # noqa: SLF001 - where the library keeps its own count
-        table.is_cut = len(numbers) == MOST_FOUND
+    numbers = _found(table, table.data.data) if typed else None
     table.paginator = Paginator(table.rows, table.per_page)  # with it the library counts in the database
     table.page = table.paginator.get_page(request.GET.get("page"))
     shown = table.page.object_list
@@ -200,10 +196,14 @@ def _file_of(request: HttpRequest, table: Table) -> HttpResponse:
         return as_excel(str(table.title), heading, rows)
 
 
-def _first_numbers(table: Table, most: int) -> list[Any] | None:
-    """The numbers of the first rows, asked for once: to find them costs more than all the rest."""
-    rows = table.data.data
-    return list(rows.values_list("pk", flat=True)[:most]) if _is_of_rows(rows) else None
+def _found(table: Table, rows: QuerySet[Any] | Sequence[Any]) -> list[Any] | None:
+    """The numbers of what a search found, asked for once: to search costs more than all the rest."""
+    if not _is_of_rows(rows):
+        return None
+    numbers = list(rows.values_list("pk", flat=True)[:MOST_FOUND])
+    table.data._length = len(numbers)  # noqa: SLF001 - where the library keeps its own count
+    table.is_cut = len(numbers) == MOST_FOUND
+    return numbers
 
 
 def _is_of_rows(data: QuerySet[Any] | Sequence[Any]) -> TypeGuard[QuerySet[Any]]:

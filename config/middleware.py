@@ -59,7 +59,7 @@ class Unkept(Refusal):
     status = 422
     what = _("Nothing was saved or looked up.")
     why = _("What was typed is too long for its place, or holds a sign that cannot be kept.")
-    now = _("Type it anew, shorter and without signs from other programs.")
+    now = _("Type it again, shorter and without characters from other programs.")
 
 
 class Refusals:

@@ -38,7 +38,7 @@ class ScrutineerNeeded(Refusal):
     code = "voting.scrutineer_needed"
     what = _("Nothing was printed.")
     why = _("There are slips or paper ballots of this vote already; more of them need a scrutineer and a reason.")
-    now = _("Print them together with a scrutineer of this vote; or void the first batch and print all anew.")
+    now = _("Print them together with a scrutineer of this vote; or void the first batch and print them all again.")
 
 
 class SlipsUnaccounted(Refusal):

@@ -77,7 +77,7 @@ def around() -> Iterator[Sign]:
         _("Reminders, papers and deadlines are worked on.")
         if silent < LONGEST_SILENCE
         else _("Reminders, papers and deadlines stand still."),
-        _("Start the program anew. On servers: start the worker and beat."),
+        _("Start the program again. On servers: start the worker and beat."),
     )
 
 
@@ -88,7 +88,7 @@ def inside() -> Iterator[Sign]:
     yield Sign(
         waits,
         _("Nothing waits longer than it should.") if waits else _("%(count)s jobs wait.") % {"count": jobs["waiting"]},
-        _("Give it some minutes. If it stays so, start the program anew."),
+        _("Wait a few minutes. If nothing changes, start the program again."),
     )
     yield Sign(
         not jobs["failed"],

@@ -91,7 +91,7 @@ def second_factor(request: MemberRequest) -> HttpResponse:
     if form.is_valid():
         if codes := factor.begin(request, request.membership, form.cleaned_data["code"]):
             return render(request, "account/recovery_codes.html", {"codes": map(grouped, codes)})
-        form.add_error("code", _("This code does not fit. Scan the square once more, then type the newest code."))
+        form.add_error("code", _("This code is not correct. Scan the QR code again, then type the newest code."))
     offered = factor.offered(request, request.user)
     key = offered.config_url.partition("secret=")[2].partition("&")[0]
     return render(

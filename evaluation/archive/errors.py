@@ -59,7 +59,7 @@ class LetterIssued(Refusal):
     code = "archive.letter_issued"
     what = _("The letter was issued as %(number)s and does not change.")
     why = _("Others have it in their hands.")
-    now = _("Withdraw it with a reason, then issue it anew.")
+    now = _("Withdraw it with a reason, then issue it again.")
 
 
 class NumberTaken(Refusal):

@@ -39,7 +39,7 @@ def _invited(who: Membership) -> Iterator[Ask]:
         else:
             page = reverse("answer_invitation", args=[activity.code])
             reply = Reply(page, ("comes", "yes"), _("I am coming"), _("I cannot come"))
-            yield Ask(_("Say whether you come"), _page(activity.code), activity.title, day, reply)
+            yield Ask(_("Reply to the invitation"), _page(activity.code), activity.title, day, reply)
 
 
 def _held_by(who: Membership) -> Iterator[Ask]:
@@ -53,7 +53,7 @@ def _held_by(who: Membership) -> Iterator[Ask]:
             yield Ask(_("Answer an objection to the list"), _page(activity.code), activity.title)
         elif activity.ends_at < timezone.now():
             page = reverse("attendance", args=[activity.code])
-            yield Ask(_("Put down who was there"), page, activity.title, timezone.localdate(activity.ends_at))
+            yield Ask(_("Record attendance"), page, activity.title, timezone.localdate(activity.ends_at))
         else:
             day = timezone.localdate(activity.begins_at)
             yield Ask(_("Decide about leave"), _page(activity.code), activity.title, day)

@@ -8,7 +8,7 @@ from documents.errors import Refusal
 class NotNow(Refusal):
     code = "duty.not_now"
     what = _("This cannot be done now: “%(name)s” is %(state)s.")
-    why = _("Activities are planned, then held or cancelled; whoever was there is put down when they have begun.")
+    why = _("Activities are planned, then held or cancelled; attendance is recorded once they have begun.")
     now = _("Reload the page to see how it stands.")
 
 
@@ -21,7 +21,7 @@ class Begun(Refusal):
 
 class NotBegun(Refusal):
     code = "duty.not_begun"
-    what = _("Nobody was put down as present.")
+    what = _("Nobody was recorded as present.")
     why = _("“%(name)s” is still to come.")
     now = _("Come back on the day itself.")
 
@@ -75,7 +75,7 @@ class NotUnderstood(Refusal):
 
     code = "duty.not_understood"
     status = 422
-    what = _("Nobody was put down; nothing was saved.")
+    what = _("Nobody was recorded; nothing was saved.")
     why = _("Not understood: %(faults)s.")
     now = _("Write the names as they stand on the list of those invited, correct it and send it again.")
 

@@ -159,8 +159,8 @@ class Rules:
         _("Read out and printed, never enforced. A paper ballot with one blank line may tell whose it is."),
         choices={
             "filled": _("fills in every line"),
-            "blank": _("leaves the own line blank and is counted there all the same"),
-            "recused": _("leaves the own line blank and is not counted there"),
+            "blank": _("leaves their own line blank and is counted there all the same"),
+            "recused": _("leaves their own line blank and is not counted there"),
         },
         default="filled",
         frozen=True,

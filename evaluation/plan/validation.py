@@ -71,7 +71,7 @@ def rule_errors(rules: Rules) -> list[str]:
         errors.append(_("The plan must say deputies of which level report."))
     if rules.own_line != "filled" and (rules.blank_is, rules.void_scope) == ("invalid", "ballot"):
         errors.append(
-            _("Whoever leaves the own line blank would spoil the whole ballot: a blank line is invalid here.")
+            _("Whoever leaves their own line blank would spoil the whole ballot: a blank line is invalid here.")
         )
     errors += _threshold(_("quorum"), rules.quorum)
     if rules.grading:

@@ -49,12 +49,12 @@ def threshold_words(threshold: Threshold) -> str:
 def own_line_words(rules: Rules) -> str:
     """What is read out to deputies who vote as well."""
     return {
-        "filled": _("Whoever reports and votes as well fills in the own line like all the others."),
+        "filled": _("Whoever reports and votes as well fills in their own line like all the others."),
         "blank": _(
-            "Whoever reports and votes as well leaves the own line blank; the numbers of people and ballots stay."
+            "Whoever reports and votes as well leaves their own line blank; the numbers of people and ballots stay."
         ),
         "recused": _(
-            "Whoever reports and votes as well leaves the own line blank; "
+            "Whoever reports and votes as well leaves their own line blank; "
             "its numbers of people and ballots do not include them."
         ),
     }[rules.own_line]

@@ -21,7 +21,7 @@ class Practised(Refusal):
 
 class AlreadyTold(Refusal):
     code = "result.already_told"
-    what = _("The results were not made anew.")
+    what = _("The results were not made again.")
     why = _("They have been told to the deputies already, and they rest on another round of voting.")
     now = _("Answer an objection in writing; a told result is not exchanged.")
 

@@ -48,12 +48,12 @@ ROLE_SENTENCES = {
     Role.ORGANISER: _("Leads the year: plan, deputies, meetings, results, archive; keeps the roster, prints cards."),
     Role.GROUP_LEADER: _("Leads the round of one group: chooses deputies, receives drafts, tells results, archives."),
     Role.COLLECTOR: _(
-        "Enters the opinions that voters told; sees the deputies of the own group (or all), not their drafts."
+        "Enters the opinions that voters gave; sees the deputies of their own group (or all), not their drafts."
     ),
-    Role.DEPUTY: _("Writes the own duty report, reads the own result, carries out the own rectification."),
+    Role.DEPUTY: _("Writes their own duty report, reads their own result, carries out their own rectification."),
     Role.TELLER: _("Counts and certifies the ballots at a meeting; sees nothing else."),
     Role.PRESIDIUM: _("Reads everything of the congress, changes nothing."),
-    Role.DEPARTMENT: _("Answers the suggestions handed over to the own department; sees nothing else."),
+    Role.DEPARTMENT: _("Answers the suggestions handed over to their own department; sees nothing else."),
     Role.KEEPER: _("Writes down what voters say at the station, and sees to it that they are answered."),
     Role.AUDITOR: _("Reads the record of who did what, changes nothing, sees nothing else."),
     Role.SYSTEM: _("What is due by the clock is done in this role; nobody signs in with it."),

@@ -56,7 +56,7 @@ def _to_close(who: Membership) -> Iterator[Ask]:
     )
     for one in over.select_related("station", "activity"):
         page = reverse("station", args=[one.station.code])
-        yield Ask(_("Put down who was there"), page, str(one), timezone.localdate(one.activity.ends_at))
+        yield Ask(_("Record attendance"), page, str(one), timezone.localdate(one.activity.ends_at))
 
 
 def _to_announce(who: Membership, where: Q) -> Iterator[Ask]:

@@ -39,13 +39,13 @@ _ALL = (
         "register", transitions.REGISTER, actions.register, forms.RegisterForm, _("Register the motion"),
     ),
     Move(
-        "decide", transitions.DECIDE, actions.decide, forms.DecideForm, _("Put down the presidium's decision"),
+        "decide", transitions.DECIDE, actions.decide, forms.DecideForm, _("Record the presidium's decision"),
     ),
     Move(
-        "advise", transitions.ADVISE, actions.advise, TEXT, _("Put down the committee's opinion"),
+        "advise", transitions.ADVISE, actions.advise, TEXT, _("Record the committee's opinion"),
     ),
     Move(
-        "conclude", transitions.CONCLUDE, actions.conclude, TEXT, _("Put down the resolution"),
+        "conclude", transitions.CONCLUDE, actions.conclude, TEXT, _("Record the resolution"),
         _("What the congress or its standing committee resolved, with the day."),
     ),
     Move(
@@ -119,7 +119,7 @@ _ALL = (
     ),
     Move(
         "contact", transitions.TELL_CONTACT, actions.tell_contact, forms.ContactForm,
-        _("Put down a talk with the deputy"),
+        _("Record a talk with the deputy"),
         _("When and how you talked, and what was said."), is_aside=True,
     ),
     Move(

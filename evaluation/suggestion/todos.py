@@ -56,9 +56,9 @@ AGREE = Kind(
     "suggestion.agree", _("Say whether your delegation agrees"), "suggestion", ("suggestion.sign_as_delegation",)
 )
 ADVISE = Kind("suggestion.advise", _("Say what you think of a motion"), "suggestion", ("suggestion.advise",))
-DECIDE = Kind("suggestion.decide", _("Put down what the presidium decides"), "suggestion", ("suggestion.decide",))
+DECIDE = Kind("suggestion.decide", _("Record what the presidium decides"), "suggestion", ("suggestion.decide",))
 CONCLUDE = Kind(
-    "suggestion.conclude", _("Put down what was resolved about a motion"), "suggestion", ("suggestion.conclude",)
+    "suggestion.conclude", _("Record what was resolved about a motion"), "suggestion", ("suggestion.conclude",)
 )
 
 OFFICE = {

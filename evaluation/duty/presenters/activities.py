@@ -139,7 +139,7 @@ class InvitationPage:
         if self.attendance.presence:
             return self.attendance.get_presence_display()
         return {
-            Answer.OPEN: _("Please say whether you come."),
+            Answer.OPEN: _("Please tell us whether you will attend."),
             Answer.COMING: _("You are coming."),
             Answer.LEAVE_ASKED: _("You asked for leave; the office decides."),
             Answer.EXCUSED: _("You have leave and need not come."),

@@ -139,7 +139,7 @@ class RecordPage:
         ]
         if record.quantity > 1:
             found.append((_("Quantity"), record.quantity))
-        return [*found, (_("Put down by"), record.get_origin_display())]
+        return [*found, (_("Attendance taken by"), record.get_origin_display())]
 
     @cached_property
     def decidable(self) -> bool:

@@ -40,8 +40,8 @@ def _officers(poll: Poll | None) -> Iterator[Acting]:
 
 def _accounts(meeting: Meeting) -> Iterator[Acting]:
     may = {
-        True: _("With the own account: leads the meeting, enrols, prints slips; opens and counts nothing"),
-        False: _("With the own account: sign-in, slips, clock, minutes, steps; in the vote only once enrolled here"),
+        True: _("With their own account: leads the meeting, enrols, prints slips; opens and counts nothing"),
+        False: _("With their own account: sign-in, slips, clock, minutes, steps; in the vote only once enrolled here"),
     }
     for account in accounts_for(DO_STEP, meeting):
         yield Acting(account.user.name, account.get_role_display(), may[account.role != Role.TELLER])

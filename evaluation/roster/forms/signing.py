@@ -82,6 +82,6 @@ class CodeForm(forms.Form):
     code = forms.CharField(
         label=_("Code on your card"),
         max_length=60,
-        help_text=_("Four groups of four letters and digits, printed under the square picture."),
+        help_text=_("Four groups of four letters and digits, printed under the QR code."),
         widget=forms.TextInput(attrs={"autocomplete": "off", "autocapitalize": "characters", "spellcheck": "false"}),
     )

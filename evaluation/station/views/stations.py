@@ -89,7 +89,7 @@ def plan_rota(request: MemberRequest, code: str) -> HttpResponse:
         RotaForm(posted(request)),
         template=FORM,
         facts={"title": _("Plan reception days"), "button": _("Plan these days"), "station": found},
-        message=_("The days are planned; each deputy finds the own ones in the calendar."),
+        message=_("The days are planned; each deputy finds their own in the calendar."),
         then=redirect("station", code),
     )
 

@@ -35,7 +35,7 @@ class SuggestionForm(forms.Form):
     )  # fmt: skip
     others = forms.CharField(
         label=_("Deputies who sign, too"), required=False, max_length=2000, widget=forms.Textarea(attrs={"rows": 2}),
-        help_text=_("Their names. Each of them reads the text and signs on the own phone."),
+        help_text=_("Their names. Each of them reads the text and signs on their own phone."),
     )  # fmt: skip
 
     delegation = forms.BooleanField(

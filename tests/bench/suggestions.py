@@ -14,7 +14,9 @@ from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
 
-from tests.bench.pages import set_up, within
+from django.test import override_settings
+
+from tests.bench.pages import PAGE_MS, set_up, within
 
 SUGGESTIONS = int(os.environ.get("SUGGESTIONS", "50000"))
 DEPUTIES, YEARS, QUERIES, MILLISECONDS, SEARCH_MS = 10_000, 10, 15, 50, 100
@@ -120,6 +122,7 @@ def main() -> int:
         set_up(folder)
         from django.urls import reverse  # noqa: PLC0415 - after django.setup()
 
+        from evaluation.core.audit import log_event  # noqa: PLC0415
         from evaluation.roster.models import Membership  # noqa: PLC0415
         from evaluation.suggestion.models import Suggestion  # noqa: PLC0415
         from tests.people import make_people, sign_in  # noqa: PLC0415
@@ -131,6 +134,7 @@ def main() -> int:
         office, deputy = (Membership.objects.get(user__username=name) for name in ("heqing", "tangxiaoxi"))
         one, listed = Suggestion.objects.filter(state="promised").first(), reverse("suggestions")
         assert one
+        log_event(office, "suggestion.accept", one)
         assert "路灯的建议" in sign_in(office).get(listed, {"q": "路灯"}).content.decode(), "the search finds nothing"
         pages = [
             (deputy, reverse("write_suggestion"), MILLISECONDS),
@@ -147,6 +151,9 @@ def main() -> int:
             ),
         ]
         quick = within(pages, QUERIES)
+        with override_settings(CACHES={"default": {"BACKEND": "django.core.cache.backends.dummy.DummyCache"}}):
+            sys.stdout.write("for the first who reads the figures after a change:\n")
+            quick &= within([(office, reverse("handling_report"), PAGE_MS[0])], QUERIES)
     sys.stdout.write(f"at most {QUERIES} queries and {MILLISECONDS} ms, {SEARCH_MS} ms for a search\n")
     return 0 if quick else 1
 

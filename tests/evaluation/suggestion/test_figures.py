@@ -13,13 +13,14 @@ from documents.papers import render
 from evaluation.cases.models import Case, Promise
 from evaluation.cases.states import Outcome
 from evaluation.roster.models import Department, Membership
+from evaluation.suggestion.actions import submit
 from evaluation.suggestion.figures import Figures, system_of
 from evaluation.suggestion.models import Handling, Rating, Reply, Signer, Suggestion
 from evaluation.suggestion.papers import handling_report
 from evaluation.suggestion.states import Kind, State
-from tests.factories import add_suggestion
+from tests.factories import add_suggestion, hand_over, make_department, make_suggestion
 from tests.golden.reading_back import lines_of
-from tests.people import People, make_deputy
+from tests.people import People, make_deputy, sign_in
 
 YEAR = 2025
 DAY = date(YEAR, 3, 1)
@@ -130,3 +131,11 @@ def test_a_promise_that_is_late_stands_in_the_report(people: People, signed_in: 
 def test_a_department_is_known_by_its_name() -> None:
     names = ("区人民法院", "区检察院", "区人大城建环保委员会", "团委", "交通运输局")
     assert [system_of(name) for name in names] == ["court", "procuratorate", "congress", "party", "government"]
+
+
+def test_the_page_of_figures_follows_every_step(people: People) -> None:
+    browser, roads = sign_in(people.insider), make_department(people.insider)
+    for number in (1, 2):
+        submitted = submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+        hand_over(submitted, people.insider, roads, number=number)
+        assert browser.get("/suggestions/report/").context["heads"][0]["value"] == number

@@ -36,6 +36,19 @@ LARGEST_PAGE = 100 * 1024  # bytes of HTML
 REFUSALS = (400, 403, 404, 409, 410, 422, 429)  # answers that are pages too
 HERE = ("127.0.0.1", "localhost")
 PICTURES = os.environ.get("E2E_PICTURES", "")  # a folder: keep a picture of every page that is passed
+COUNTS = os.environ.get("E2E_COUNTS", "")  # a file: a line for each click and each typed field
+COUNTING = """
+const note = (what) => count(`${location.pathname.split("/")[1] || "first-page"} ${what}`), typed = new WeakSet();
+addEventListener("pointerdown", () => note("clicks"), true);
+addEventListener("input", ({ target }) => {
+  if (!target.matches("[type=radio], [type=checkbox]") && !typed.has(target)) typed.add(target) && note("fields");
+}, true);
+"""
+
+
+def _count(line: str) -> None:
+    with Path(COUNTS).open("a", encoding="utf-8") as file:
+        file.write(f"{line}\n")
 
 
 def barriers(page: Page) -> list[str]:
@@ -72,6 +85,9 @@ class Visitor:
         self.home = home
         self.clean = clean
         self.scripted = scripted
+        if COUNTS:
+            context.expose_function("count", _count)
+            context.add_init_script(f"{{{COUNTING}}}")
         self.page: Page = context.new_page()
         self.faults: list[str] = []
         self.bytes = 0  # of all answers so far, not compressed

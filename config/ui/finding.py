@@ -101,7 +101,7 @@ KINDS: tuple[tuple[Promise, str, Rows, Callable[[Any], Hit]], ...] = (
         _("Rectification"),
         "list_items",
         lambda by, typed: items_visible_to(by).filter(problem__icontains=typed).order_by("-pk"),
-        _titled("item", _state),
+        _titled("item", lambda row: f"{row.assessment.mandate.deputy.distinct_name} · {_state(row)}"),
     ),
     (
         _("Activities"),

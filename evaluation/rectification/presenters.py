@@ -8,6 +8,7 @@ from django.utils.formats import date_format
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
+from evaluation.cases.models import Step
 from evaluation.cases.voices import Voice
 from evaluation.core.transitions import allowed
 from evaluation.plan.models import Assessment
@@ -108,6 +109,10 @@ class ItemPage:
     @property
     def history(self) -> list[dict[str, object]]:
         return list(history_of(self.item))
+
+    @property
+    def last_return(self) -> Step | None:
+        return self.item.steps.filter(action=RETURN.name).last()
 
     @property
     def voices(self) -> list[Voice]:

@@ -46,6 +46,7 @@ FOLDER ?= dist/$(if $(filter %.zip,$(PYTHON)),windows,linux)
 folder: setup  # everything in one folder to carry to an office's computer
 	@$(PY) -m config.portable_folder $(PYTHON) $(FOLDER) $(if $(WHEELS),--wheels $(WHEELS))
 
+test: SAME_SQL := --same-sql=.venv/same-sql  # see tests/second_database.py
 test: lint types contracts migrations test-sqlite test-services e2e
 	@echo "make test: all parts ended well"
 
@@ -71,9 +72,9 @@ migrations: setup
 	    --ignore-name 0001_initial --include-apps $(OWN_APPS)
 
 test-sqlite: setup
-	$(PYTEST) -m "not e2e and not services and not faults"
+	$(PYTEST) $(SAME_SQL) -m "not e2e and not services and not faults"
 test-services: setup  # every test to which the database or the broker could make a difference
-	$(PY) -m tests.with_services $(PYTEST) -m "not e2e and not once and not faults"
+	$(PY) -m tests.with_services $(PYTEST) $(SAME_SQL) -m "not e2e and not once and not faults"
 e2e: setup
 	$(PYTEST) -m e2e
 

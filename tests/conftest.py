@@ -14,7 +14,7 @@ from django.utils.translation.reloader import translation_file_changed
 from config.catalogues import compile_all
 
 # the day of the run; the people and a rehearsed year are fixtures of every test
-pytest_plugins = ["tests.clock.plugin", "tests.people", "tests.year"]
+pytest_plugins = ["tests.clock.plugin", "tests.people", "tests.year", "tests.second_database"]
 
 
 LONGEST = ("test_every_page", "test_whole_year")

@@ -218,7 +218,7 @@ class Postgres(Server):
         data = self.folder / "data"
         if not data.exists():
             subprocess.run(
-                [initdb, "-D", str(data), "-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C.UTF-8"],
+                [initdb, "-N", "-D", str(data), "-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C.UTF-8"],
                 check=True, stdout=subprocess.DEVNULL, user=owner, cwd=self.folder,
             )  # fmt: skip
         options = {"port": str(self.port), "listen_addresses": "127.0.0.1", "max_connections": "200"}

@@ -10,6 +10,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import NoReverseMatch, Resolver404, get_resolver, resolve, reverse
 
+from documents.libreoffice import to_pdf
 from evaluation.roster.models import Membership
 from tests.architecture.reading import Page, everything_in_the_database
 from tests.year import Year
@@ -79,8 +80,21 @@ def _wait(waiting: dict[str, str], seen: set[str], paths: set[str], came_from: s
     waiting.update({path: came_from for path in paths if path.startswith("/") and path not in seen | set(waiting)})
 
 
+@pytest.fixture
+def one_pdf(monkeypatch: pytest.MonkeyPatch) -> None:
+    """LibreOffice needs seconds to start: it converts the first file of each format. `tests/golden` has all papers."""
+    made: dict[str, list[bytes]] = {}
+
+    def convert(files: list[bytes], ending: str = "docx") -> list[bytes]:
+        return made.get(ending) or made.setdefault(ending, to_pdf(files, ending=ending))
+
+    for module in ("evaluation.core.papers", "documents.pictures.pdf"):
+        monkeypatch.setattr(f"{module}.to_pdf", convert)
+
+
 # the page of the hall looks up this computer's own address by a UDP socket that sends nothing
 @pytest.mark.allow_hosts(["127.0.0.1", "::1", "localhost", "192.0.2.1", "10.255.255.255"])
+@pytest.mark.usefixtures("one_pdf")
 def test_every_page_of_every_role(rehearsed: Callable[[str], Year], signed_in: Callable[[Membership], Client]) -> None:
     faults: dict[str, None] = {}
     second = connection.vendor != "sqlite"

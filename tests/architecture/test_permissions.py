@@ -18,6 +18,7 @@ name still stands in `permissions/not_yet.txt`; that list is empty when the prod
 """
 
 import importlib
+import time
 from collections.abc import Iterator
 from pathlib import Path
 from types import ModuleType
@@ -31,6 +32,7 @@ from django.urls import URLPattern, URLResolver, get_resolver, reverse
 from django.utils.http import urlencode
 
 from evaluation.meeting.models import Meeting
+from evaluation.roster.middleware import SEEN
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from tests.people import People, join, make_user
@@ -164,6 +166,7 @@ def _signed_in(who: Membership) -> str:
     client.force_login(who.user, backend="django.contrib.auth.backends.ModelBackend")
     session = client.session
     session["membership"] = who.pk
+    session[SEEN] = int(time.time())  # or every probe would write it
     session.save()
     return str(session.session_key)
 

@@ -1,0 +1,85 @@
+"""The second database runs only the tests that it can change.
+
+With `--same-sql FILE` a run on SQLite notes the statements of each test, and writes down the tests that send none but
+those of others. A run on PostgreSQL leaves these out, so every statement still meets both databases. Never left out:
+tests of the vote, and those that use threads, meet an error of the database, or ask which one it is.
+"""
+
+import re
+from collections.abc import Callable, Generator, Mapping
+from pathlib import Path
+from typing import Any
+from zlib import crc32
+
+import pytest
+from django.db import Error, connection
+from django.db.backends.signals import connection_created
+
+ALWAYS = ("tests/voting/", "tests/attack/", "tests/architecture/", "tests/evaluation/core/")
+HOW_MANY = re.compile(r'%s(, %s)*(\), \(%s(, %s)*)*|SAVEPOINT "\w+"')
+_sent: dict[str, set[int]] = {}
+
+
+def shape_of(sql: str, values: Any) -> int:
+    """The same for any number of rows; another one for far longer texts and for NUL, which only PostgreSQL refuses."""
+    texts = [value for value in values or () if isinstance(value, str)]
+    longest = max(map(len, texts), default=0) // 50
+    return crc32(repr((HOW_MANY.sub("?", sql), longest.bit_length(), "\0" in "".join(texts))).encode())
+
+
+def nothing_new(sent: Mapping[str, set[int]]) -> list[str]:
+    """The tests without which the others still send everything."""
+    left, missing = dict(sorted(sent.items())), set[int]().union(*sent.values())
+    while missing:
+        missing -= left.pop(max(left, key=lambda test: len(left[test] & missing)))
+    return list(left)
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--same-sql", help="the file of tests that send no statement of their own")
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call(item: pytest.Item) -> Generator[None]:
+    if not item.config.option.same_sql or connection.vendor != "sqlite" or item.get_closest_marker("once"):
+        return (yield)
+    shapes = set[int]()
+
+    def keep(**_signal: object) -> None:
+        shapes.add(crc32(item.nodeid.encode()))  # which no other test sends
+
+    def watch(execute: Callable[..., object], sql: str, values: Any, *more: object) -> object:
+        shapes.add(shape_of(sql, values if isinstance(values, list | tuple) else ()))
+        try:
+            return execute(sql, values, *more)
+        except Error:
+            keep()
+            raise
+
+    connection_created.connect(keep)  # by another thread
+    try:
+        with connection.execute_wrapper(watch):
+            yield
+    finally:
+        connection_created.disconnect(keep)
+    if not shapes or item.nodeid.startswith(ALWAYS) or ".vendor" in item.path.read_text(encoding="utf-8"):
+        keep()
+    return item.user_properties.append(("sql", list(shapes)))
+
+
+def pytest_runtest_logreport(report: pytest.TestReport) -> None:
+    if isinstance(shapes := dict(report.user_properties).get("sql"), list):
+        _sent[report.nodeid] = set(shapes)
+
+
+def pytest_sessionfinish(session: pytest.Session) -> None:
+    if _sent and not hasattr(session.config, "workerinput"):
+        Path(session.config.option.same_sql).write_text("\n".join(nothing_new(_sent)), encoding="utf-8")
+
+
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    file = Path(config.option.same_sql or "")
+    if file.is_file() and connection.vendor != "sqlite":
+        same = set(file.read_text(encoding="utf-8").splitlines())
+        config.hook.pytest_deselected(items=[item for item in items if item.nodeid in same])
+        items[:] = [item for item in items if item.nodeid not in same]

@@ -62,7 +62,7 @@ def _written(text: str, items: Sequence[str]) -> list[str]:
         line = raw.strip()
         if not line:
             continue
-        if line in items or (len(line) <= HEADING and not line.endswith(("。", "！", "；", "."))):
+        if line in items or (len(line) <= HEADING and "。" not in line and not line.endswith(("！", "；", "."))):
             heading = line
         else:
             found.append(f"{heading}\n{line}")

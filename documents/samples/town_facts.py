@@ -144,7 +144,7 @@ SPOKEN = (
     ),
     SpokenRow(name="陈㛃", speaker="罗一苇", text="到偏远村组走访偏少。", answer="诚恳接受，今后每月走访一个村组。"),
 )
-SAID = (
+SPOKEN_COMMENTS = (
     CommentRow(name="苏晚亭", text="三组的路灯什么时候能装好？", source="会上提问"),
     CommentRow(name="陈㛃", text="到偏远村组走访偏少。", source="会上评议", problem=True),
 )

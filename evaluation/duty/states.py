@@ -53,7 +53,7 @@ UNDECIDED = (RecordState.CLAIMED, RecordState.CHECKED, RecordState.DISPUTED)  # 
 class Reason(TextChoices):
     """Why a record does not count. The first is by far the most frequent (Shigu: 1,100 claimed, 630 verified)."""
 
-    OWN_JOB = "own_job", _("It belongs to the deputy's day job, not to the duty of a deputy")
+    OWN_JOB = "own_job", _("It belongs to the day job, not to the duty of a deputy")
     TWICE = "twice", _("It is on record already")
     NO_EVIDENCE = "no_evidence", _("Nothing shows that it took place")
     OTHERS = "others", _("Others did it")

@@ -7,7 +7,6 @@ import tomllib
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
-from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -46,7 +45,6 @@ class Preset:
     parameters: Mapping[str, Mapping[str, Any]]
 
 
-@cache
 def presets() -> dict[str, Preset]:
     """All presets by key, read from the folder."""
     return {path.stem: _preset(path) for path in sorted(PRESETS.glob("*.toml"))}

@@ -181,8 +181,8 @@ def _counts(counts: Mapping[str, int]) -> str:
 def words_for(key: str, value: Any) -> str:
     """A parameter's value, as the plan keeps it, as a person says it."""
     parameter = PARAMETERS[key]
-    if parameter.kind in _SAID:
-        return _SAID[parameter.kind](value)
+    if parameter.kind in _WORDS_BY_KIND:
+        return _WORDS_BY_KIND[parameter.kind](value)
     if parameter.kind in (Kind.ONE_OF, Kind.SOME_OF):
         chosen = value if isinstance(value, list) else [value]
         return join_words(parameter.choices.get(name, name) for name in chosen) or _("none")
@@ -215,7 +215,7 @@ def _coverage(coverage: Coverage) -> str:
     return words
 
 
-_SAID: dict[Kind, Callable[[Any], str]] = {
+_WORDS_BY_KIND: dict[Kind, Callable[[Any], str]] = {
     Kind.SWITCH: lambda value: _("yes") if value else _("no"),
     Kind.GRADES: join_words,
     Kind.THRESHOLD: lambda facts: threshold_words(Threshold.of(facts)),

@@ -5,12 +5,12 @@ from collections.abc import Iterator
 from evaluation.cases.models import Case, Step
 from evaluation.cases.voices import Voice, register_voices
 
-SAID = {"station.confirm_solved": True, "station.reopen": False}
+IS_SOLVED = {"station.confirm_solved": True, "station.reopen": False}
 
 
 @register_voices
 def voters_at_stations(case: Case) -> Iterator[Voice]:
     """The last word of each of them."""
-    steps = Step.objects.filter(case__concern__taken_up_as=case.pk, action__in=SAID).order_by("pk")
+    steps = Step.objects.filter(case__concern__taken_up_as=case.pk, action__in=IS_SOLVED).order_by("pk")
     last = {step.case_id: step for step in steps}
-    yield from (Voice(SAID[step.action], step.words) for step in last.values())
+    yield from (Voice(IS_SOLVED[step.action], step.words) for step in last.values())

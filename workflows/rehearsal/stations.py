@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 STATIONS = (("石桥村代表联络站", "石桥村委会一楼"), ("柳湾社区代表联络站", "柳湾社区服务中心"))
 # so many days ago, what was said, how far it came
-SAID = (
+CONCERNS = (
     (40, "村口公交站没有雨棚，下雨天老人没处躲。", "solved"),
     (25, "河边步道护栏松了两处，小孩常在那里玩。", "answered"),
     (12, "夜市油烟大，二楼不敢开窗。", "passed_on"),
@@ -38,7 +38,7 @@ def open_stations(world: "World") -> None:
             station=station, by=by, first=first, every="month", times=6, begins=time(9), ends=time(11), people=2
         )
         actions.announce_rota(station=station, by=by)
-        for ago, text, state in SAID[number::2]:
+        for ago, text, state in CONCERNS[number::2]:
             with time_machine.travel(world.clock.now - timedelta(days=ago), tick=False):
                 concern = actions.hear(station=station, by=by, text=text).concern
                 if state == "passed_on":

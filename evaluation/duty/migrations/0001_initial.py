@@ -151,7 +151,7 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('at', models.DateTimeField(auto_now_add=True)),
                 ('state_after', models.CharField(choices=[('claimed', 'Waits for the first check'), ('checked', 'Waits for the recheck'), ('verified', 'Counts'), ('not_counted', 'Does not count'), ('disputed', 'The deputy objects'), ('withdrawn', 'Withdrawn')], max_length=12)),
-                ('reason', models.CharField(blank=True, choices=[('own_job', 'It belongs to the deputy's day job, not to the duty of a deputy'), ('twice', 'It is on record already'), ('no_evidence', 'Nothing shows that it took place'), ('others', 'Others did it'), ('wrong_kind', 'It is of another kind: please enter it again'), ('other', 'Another reason')], max_length=12, verbose_name='Reason')),
+                ('reason', models.CharField(blank=True, choices=[('own_job', 'It belongs to the day job, not to the duty of a deputy'), ('twice', 'It is on record already'), ('no_evidence', 'Nothing shows that it took place'), ('others', 'Others did it'), ('wrong_kind', 'It is of another kind: please enter it again'), ('other', 'Another reason')], max_length=12, verbose_name='Reason')),
                 ('words', models.CharField(blank=True, max_length=300, verbose_name='In own words')),
                 ('by', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
                 ('record', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='decisions', to='duty.record')),

@@ -35,7 +35,7 @@ def suggestions(request: MemberRequest) -> HttpResponse:
     if writes and not show and "q" not in request.GET:
         show = "own"
     which = own(by) if show == "own" else TABS.get(show, Q(state__in=UNDER_WAY))
-    found = listed(visible_to(by).filter(which if "q" not in request.GET else Q()))
+    found = listed(visible_to(by).select_related(None).filter(which if "q" not in request.GET else Q()))
     table = SuggestionsTable(found, RuleBook(by.congress_id))
     facts = {"show": show, "writes": writes, "hands_over": HAND_OVER.role_may(by)}
     facts |= {"answers": ANSWER.role_may(by), "reports": by.role in READERS}

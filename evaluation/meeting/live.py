@@ -24,10 +24,18 @@ def version_of(code: str) -> str:
     return _versions_of([code]).get(code, "")
 
 
+def version_shown(meeting: Meeting) -> str:
+    """That of a page made from this row. With a newer one the page would never learn what happened in between."""
+    return _with_polls([(meeting.code, meeting.lock_version, meeting.wall_page, meeting.poll_code)])[meeting.code]
+
+
 def _versions_of(codes: Sequence[str]) -> dict[str, str]:
     with connection.cursor() as cursor:  # a third of the time of the ORM
         cursor.execute(f"{_VERSIONS} ({', '.join(['%s'] * len(codes))})", codes)
-        rows = cursor.fetchall()
+        return _with_polls(cursor.fetchall())
+
+
+def _with_polls(rows: Sequence[tuple[str, int, object, str]]) -> dict[str, str]:
     polls = versions_of_polls([poll for _code, _version, _page, poll in rows if poll])
     return {code: f"{version}.{page}.{polls.get(poll, '')}" for code, version, page, poll in rows}
 

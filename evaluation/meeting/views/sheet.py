@@ -10,7 +10,7 @@ from evaluation.meeting import steps
 from evaluation.meeting.actions import PaperCount
 from evaluation.meeting.checks import TWO_ENTRIES, tellers_missing
 from evaluation.meeting.forms import WATCHING, RemarkForm, ScrutineerForm
-from evaluation.meeting.live import version_of
+from evaluation.meeting.live import version_shown
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.officers_form import OfficersForm, PaperCountForm
 from evaluation.meeting.presenters.acting import acting_at
@@ -51,7 +51,7 @@ def pressed_there(request: MemberRequest) -> bool:
 
 def live(meeting: Meeting, sheet: Sheet, poll: Poll | None) -> dict[str, object]:
     """What the page asks for again and again: the host's sentence, the conditions, what is amiss, the one button."""
-    version = version_of(meeting.code)  # first: what happens in between is asked for once more
+    version = version_shown(meeting)  # first: what happens in between is asked for once more
     voting = sheet.now is not None and sheet.now.step.kind == steps.CLOSE_VOTE
     cast, issued = cast_and_issued(poll) if voting else (0, 0)
     return {

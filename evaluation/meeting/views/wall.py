@@ -15,7 +15,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from evaluation.core.qr import qr
-from evaluation.meeting.live import timed, version_of
+from evaluation.meeting.live import timed, version_of, version_shown
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.wall import heading_of, scene_of
 from evaluation.meeting.views.common import link
@@ -63,7 +63,7 @@ def _meeting(code: str) -> Meeting:
 
 
 def _scene(meeting: Meeting) -> dict[str, object]:
-    version = version_of(meeting.code)  # first: a ballot that comes in between is shown, and asked for once more
+    version = version_shown(meeting)  # first: a ballot that comes in between is shown, and asked for once more
     scene = scene_of(meeting)
     address = scene.vote_address and scene.vote_address + (link("vote", meeting.poll_code) or "/")
     return {

@@ -57,9 +57,9 @@ class Unkept(Refusal):
 
     code = "typed.over_limit"
     status = 422
-    what = _("Nothing was saved or looked up.")
-    why = _("What was typed is too long for its place, or holds a sign that cannot be kept.")
-    now = _("Type it again, shorter and without characters from other programs.")
+    what = _("Nothing was saved or searched for.")
+    why = _("The text is too long or contains a character that cannot be saved.")
+    now = _("Shorten it, remove any special characters and try again.")
 
 
 class Refusals:

@@ -113,9 +113,7 @@ class WellKnownValidator:
             raise ValidationError(self.get_help_text(), code="password_well_known")
 
     def get_help_text(self) -> str:
-        return _(
-            "Digits and signs around a common word are guessed first. Take several words that do not belong together."
-        )
+        return _("A common word with numbers and symbols added is easy to guess. Use several unrelated words.")
 
 
 class ThreeKindsValidator:
@@ -127,5 +125,6 @@ class ThreeKindsValidator:
 
     def get_help_text(self) -> str:
         return _(
-            "The password needs three of these four kinds: capital letters, small letters, digits, other characters."
+            "The password must include at least 3 of these: capital letters, lower case letters, numbers, other "
+            "characters."
         )

@@ -11,8 +11,8 @@ class DiskFull(Refusal):
     code = "disk.full"
     status = 507
     what = _("Nothing was saved.")
-    why = _("The disk of the server is full.")
-    now = _("Tell whoever looks after the server, then try again. What was saved before is still there.")
+    why = _("The server disk is full.")
+    now = _("Contact your IT support, then try again. Anything saved earlier is safe.")
 
 
 def is_disk_full(error: Exception) -> bool:

@@ -44,8 +44,8 @@ _SAFE_PROFILE: Final = (
 
 class LibreOfficeMissing(Refusal):
     code = "libreoffice.missing"
-    what = _("No PDF was made.")
-    why = _("LibreOffice, which turns Word files into PDF, is not installed on this computer.")
+    what = _("The PDF was not created.")
+    why = _("LibreOffice, which converts Word files to PDF, is not installed on this computer.")
     now = _("Use the Word file, or ask the administrator to install LibreOffice (libreoffice-writer).")
 
 
@@ -53,9 +53,9 @@ class ConversionFailed(Refusal):
     """LibreOffice made no file, or took too long."""
 
     code = "libreoffice.conversion_failed"
-    what = _("No PDF was made.")
-    why = _("LibreOffice could not turn the Word file into PDF.")
-    now = _("Use the Word file; if the template was changed in Word, check that it still opens there.")
+    what = _("The PDF was not created.")
+    why = _("LibreOffice could not convert the Word file to PDF.")
+    now = _("Use the Word file. If the template was edited, check that it still opens in Word.")
 
 
 def find_libreoffice() -> str | None:
@@ -137,9 +137,9 @@ def to_docx(data: bytes, kind: str) -> bytes:
     program = find_libreoffice()
     if program is None:
         raise LibreOfficeMissing(
-            what=_("Files of the kind .%(kind)s cannot be read on this installation."),
-            why=_("They are converted by LibreOffice, and LibreOffice is not installed on the server."),
-            now=_("Save the file as .docx or paste the text; or ask the administrator to install LibreOffice."),
+            what=_("This system cannot currently read .%(kind)s files."),
+            why=_("They must be converted by LibreOffice, which is not installed on the server."),
+            now=_("Save the file as .docx, paste the text or ask the administrator to install LibreOffice."),
             kind=kind,
         )
     with tempfile.TemporaryDirectory(prefix="reading-") as name:
@@ -159,7 +159,7 @@ def to_docx(data: bytes, kind: str) -> bytes:
         if not result.is_file():
             raise ConversionFailed(
                 what=_("LibreOffice could not convert the file."),
-                why=_("It may be damaged, or written by a version that LibreOffice does not know."),
+                why=_("It may be damaged, or saved in a version that LibreOffice does not support."),
                 now=_("Open it in Word or WPS, save it as .docx and upload that."),
             )
         return result.read_bytes()

@@ -19,32 +19,32 @@ if TYPE_CHECKING:
 
 MESSAGES = {
     counting.RETURNED_OVER_ISSUED: _(
-        "Ballots returned (%(left)s) exceed ballots issued (%(right)s): the vote is void and must be held again."
+        "Ballots returned (%(left)s) exceed ballots issued (%(right)s). The vote is void and must be held again."
     ),
-    counting.ISSUED_OVER_PRESENT: _("Ballots issued (%(left)s) exceed the people present (%(right)s)."),
-    counting.PRESENT_OVER_DUE: _("The people present (%(left)s) exceed those due (%(right)s)."),
+    counting.ISSUED_OVER_PRESENT: _("Ballots issued (%(left)s) exceed people present (%(right)s)."),
+    counting.PRESENT_OVER_DUE: _("More people are present (%(left)s) than expected (%(right)s)."),
     counting.BALLOTS_DO_NOT_ADD_UP: _(
-        "Valid and invalid ballots together (%(left)s) are not the ballots returned (%(right)s)."
+        "Valid plus invalid ballots (%(left)s) do not equal ballots returned (%(right)s)."
     ),
     counting.ROWS_DO_NOT_ADD_UP: _(
-        "Question %(question)s: grades, abstentions and invalid rows together (%(left)s) are not the ballots "
+        "Question %(question)s: the total of grades, abstentions and invalid rows (%(left)s) does not equal ballots "
         "returned (%(right)s)."
     ),
-    counting.BOX_FAULTS: _("The box and the slips used do not match: %(left)s envelopes are missing or unreadable."),
+    counting.BOX_FAULTS: _("The ballot box does not match the slips used. Ballots missing or unreadable: %(left)s."),
     counting.UNACCOUNTED: _(
-        "%(right)s slips and paper ballots were printed, but only %(left)s are on record as handed out or destroyed."
+        "%(right)s slips and paper ballots were printed, but only %(left)s recorded as issued or destroyed."
     ),
-    counting.TOO_FEW: _("Only %(left)s ballots were returned; a secret result needs at least %(right)s."),
+    counting.TOO_FEW: _("Too few ballots were returned (%(left)s). A secret vote needs at least %(right)s."),
 }
 # while the box is shut the cause can still be corrected
 EARLY_MESSAGES = {
     counting.RETURNED_OVER_ISSUED: _(
-        "%(left)s ballots have come in, and only %(right)s are recorded as handed out. Somebody has drawn one without "
-        "being recorded, or a slip has been used that nobody drew."
+        "More ballots were received (%(left)s) than recorded as issued (%(right)s). Someone may have collected one "
+        "without being recorded, or used an unissued slip."
     ),
     counting.ISSUED_OVER_PRESENT: _(
-        "%(left)s ballots are recorded as handed out, and only %(right)s people as present. Somebody's arrival was not "
-        "recorded, or a handing out was recorded twice."
+        "More ballots are recorded as issued (%(left)s) than people present (%(right)s). Someone may not have checked"
+        " in, or a ballot was recorded twice."
     ),
     counting.PRESENT_OVER_DUE: MESSAGES[counting.PRESENT_OVER_DUE],
     counting.UNACCOUNTED: MESSAGES[counting.UNACCOUNTED],

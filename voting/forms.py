@@ -44,17 +44,17 @@ class NewPinForm(OfficerForm):
     """The officer types a new PIN."""
 
     officer = forms.TypedChoiceField(label=_("Officer"), coerce=int)
-    pin = pin_field(_("New PIN, six to twelve digits, typed by that person"))
+    pin = pin_field(_("New PIN (6 to 12 digits, entered by the holder)"))
 
 
 class VoidForm(forms.Form):
     """The host or the chief scrutineer voids the poll; a scrutineer confirms it."""
 
-    reason = forms.CharField(label=_("Reason, which goes on record"), max_length=300)
-    first = forms.TypedChoiceField(label=_("Host or chief scrutineer"), coerce=int)
-    first_pin = pin_field(_("PIN of the first"))
+    reason = forms.CharField(label=_("Reason (for the record)"), max_length=300)
+    first = forms.TypedChoiceField(label=_("Chair or chief scrutineer"), coerce=int)
+    first_pin = pin_field(_("First person's PIN"))
     second = forms.TypedChoiceField(label=_("Second person"), coerce=int)
-    second_pin = pin_field(_("PIN of the second"))
+    second_pin = pin_field(_("Second person's PIN"))
 
     def __init__(self, *args: Any, officers: Iterable[Officer], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -87,7 +87,7 @@ class MarksField(forms.CharField):
         if not typed and not self.required:
             return ""
         if len(typed) != self.questions or not set(typed) <= set(self.marks):
-            raise forms.ValidationError(_("Type one key for each of the %(count)s lines.") % {"count": self.questions})
+            raise forms.ValidationError(_("Press one key per row (%(count)s in total).") % {"count": self.questions})
         return "".join(self.marks[key] for key in typed)
 
 
@@ -117,7 +117,7 @@ class ResolveForm(forms.Form):
 
     number = forms.IntegerField(widget=forms.HiddenInput)
     take = forms.ChoiceField(choices=[(name, name) for name in ("first", "second", "typed")], required=False)
-    reason = forms.CharField(label=_("Reason, which goes on record"), max_length=300)
+    reason = forms.CharField(label=_("Reason (for the record)"), max_length=300)
 
     def __init__(self, *args: Any, poll: Poll, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -125,21 +125,21 @@ class ResolveForm(forms.Form):
             questions=poll.questions.count(),
             grades=poll.vote_rules.grades,
             required=False,
-            label=_("As the ballot shows it, one key a line"),
+            label=_("As shown on the ballot, one key per row"),
         )
 
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
         data["take"] = data.get("take") or "typed"
         if data["take"] == "typed" and not data.get("marks") and "marks" not in self.errors:
-            raise forms.ValidationError(_("Say which entry is right, or type what the ballot shows."))
+            raise forms.ValidationError(_("Choose the correct entry, or enter what the ballot shows."))
         return data
 
 
 class CorrectForm(forms.Form):
     """Corrects an entry. `was` is empty for a missed ballot, `should_be` for one that was entered too often."""
 
-    reason = forms.CharField(label=_("Reason, which goes on record"), max_length=300)
+    reason = forms.CharField(label=_("Reason (for the record)"), max_length=300)
 
     def __init__(self, *args: Any, poll: Poll, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -149,11 +149,11 @@ class CorrectForm(forms.Form):
             "required": False,
         }
         self.fields["was"] = MarksField(
-            label=_("As it was entered, one key a line"), help_text=_("Empty: the ballot was missed."), **options
+            label=_("Original entry, one key per row"), help_text=_("Leave blank if the ballot was missed."), **options
         )
         self.fields["should_be"] = MarksField(
-            label=_("As it should be, one key a line"),
-            help_text=_("Empty: the ballot was entered too often."),
+            label=_("Corrected entry, one key per row"),
+            help_text=_("Leave blank if the entry was a duplicate."),
             **options,
         )
         self.order_fields(["was", "should_be", "reason"])
@@ -163,7 +163,7 @@ class TotalsForm(forms.Form):
     """Totals: ballots returned and invalid, and for each question the marks by grade, blank and invalid."""
 
     returned = forms.IntegerField(label=_("Ballots returned"), min_value=0, max_value=MAX_COUNT)
-    invalid = forms.IntegerField(label=_("Ballots invalid in every line"), min_value=0, max_value=MAX_COUNT, initial=0)
+    invalid = forms.IntegerField(label=_("Wholly invalid ballots"), min_value=0, max_value=MAX_COUNT, initial=0)
 
     def __init__(self, *args: Any, poll: Poll, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -193,26 +193,28 @@ class PrintForm(forms.Form):
         label=_("Slips"),
         min_value=0,
         max_value=MAX_SLIPS,
-        help_text=_("As many as may vote, and a few more: people draw from a heap, and the surplus is destroyed."),
+        help_text=_(
+            "A few more than the number of voters. People take one at random and the spares are destroyed in public."
+        ),
     )
     paper = forms.IntegerField(
         label=_("Paper ballots"),
         min_value=0,
         max_value=MAX_SLIPS,
         required=False,
-        help_text=_("How many you print beside this, for people without a phone. They are counted in the same round."),
+        help_text=_("How many you will also print for people without a phone. They are counted in the same round."),
     )
     reason = forms.CharField(
         label=_("Why more are needed"),
         max_length=300,
         required=False,
-        help_text=_("It stands on the sheets of the vote."),
+        help_text=_("This will appear in the vote records."),
     )
-    witness = forms.TypedChoiceField(label=_("Scrutineer who is there"), coerce=int, empty_value=None, required=False)
-    pin = pin_field(_("PIN of the scrutineer"), required=False)
+    witness = forms.TypedChoiceField(label=_("Scrutineer present"), coerce=int, empty_value=None, required=False)
+    pin = pin_field(_("Scrutineer's PIN"), required=False)
     reached = forms.BooleanField(
-        label=_("A phone in the hall's network has opened the trial code above."),
-        error_messages={"required": _("Try it with a phone first: every slip carries this address.")},
+        label=_("A phone on the hall network has opened the test code above."),
+        error_messages={"required": _("Test with a phone first. This address is printed on every slip.")},
     )
 
     def __init__(
@@ -239,7 +241,7 @@ class PrintForm(forms.Form):
 
     def clean_count(self) -> int:
         if self.cleaned_data["count"] and self.has_no_address:
-            raise forms.ValidationError(_("No address of the hall has been chosen. Slips would lead nowhere."))
+            raise forms.ValidationError(_("No hall address has been chosen, so slips will not work."))
         return int(self.cleaned_data["count"])
 
     def clean_paper(self) -> int:
@@ -251,14 +253,14 @@ class SurplusForm(forms.Form):
 
     count = forms.IntegerField(label=_("Slips and paper ballots destroyed in public"), min_value=1, required=False)
     reason = forms.CharField(
-        label=_("Why the rest is missing"),
+        label=_("Why the rest are missing"),
         max_length=300,
         required=False,
-        help_text=_("Only for what cannot be found. It stands on the result sheet and in the ballot book."),
+        help_text=_("Only if some cannot be found. This will appear on the result sheet and in the ballot book."),
     )
 
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
         if not self.errors and not data.get("count") and not data.get("reason"):
-            raise forms.ValidationError(_("Say how many were destroyed, or why some are missing."))
+            raise forms.ValidationError(_("Enter how many were destroyed, or why some are missing."))
         return data

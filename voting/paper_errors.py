@@ -8,20 +8,20 @@ from documents.errors import Refusal
 class TooFewPaperBallots(Refusal):
     code = "voting.too_few_paper_ballots"
     what = _("Nothing was printed.")
-    why = _("Fewer than %(k)s paper ballots would show who filled them in.")
-    now = _("Print none: who has no phone draws a slip like everybody and votes on the office's tablet.")
+    why = _("With fewer than %(k)s paper ballots, voters could be identified.")
+    now = _("Do not print any. Anyone without a phone takes a slip as usual and votes on the office tablet.")
 
 
 class PaperMiscounted(Refusal):
     code = "voting.paper_miscounted"
     what = _("Nothing was changed.")
     why = _(
-        "These figures of paper ballots do not fit: %(issued)s handed out, %(returned)s in the box, %(moved)s cast "
-        "with slips; %(printed)s were printed, and %(drawn)s people have drawn a ballot."
+        "The paper ballot figures do not match: %(issued)s issued, %(returned)s in the box, %(moved)s cast with "
+        "slips, %(printed)s printed. People who collected a ballot: %(drawn)s."
     )
     now = _(
-        "Count the paper ballots again without reading them, and record who has drawn one. "
-        "If the figures still do not fit, void this round."
+        "Recount the paper ballots without reading them, and record who collected one. If the figures still do not "
+        "match, void this round."
     )
 
 
@@ -31,10 +31,10 @@ class TooFewInChannel(Refusal):
     code = "voting.too_few_in_channel"
     what = _("Nothing was changed.")
     why = _(
-        "%(cast)s ballots came by slip and %(paper)s on paper. Where fewer than %(k)s come one way, their marks could "
-        "be tied to the people who took it."
+        "Ballots cast: %(cast)s by phone and %(paper)s on paper. If either number is below %(k)s, voters could be "
+        "identified."
     )
-    now = _("Two scrutineers cast %(move)s of the paper ballots with unused slips before the vote is ended.")
+    now = _("Two scrutineers must cast %(move)s of the paper ballots with unused slips before voting ends.")
 
     def __init__(self, *, cast: int, paper: int, k: int, move: int, drawn: int) -> None:
         self.move, self.used = move, min(cast + move, drawn)
@@ -43,90 +43,90 @@ class TooFewInChannel(Refusal):
 
 class NotAllMoved(Refusal):
     code = "voting.not_all_moved"
-    what = _("The vote was not ended.")
-    why = _("%(lacking)s of the paper ballots have not arrived in the box of the slips.")
-    now = _("Cast each of them with an unused slip, until the page says that it is counted.")
+    what = _("Voting has not ended.")
+    why = _("Paper ballots still to be cast with slips: %(lacking)s.")
+    now = _("Cast each one with an unused slip and wait until the page says it is counted.")
 
 
 class TooFewToEnter(Refusal):
     code = "voting.too_few_to_enter"
     what = _("The ballot was not entered.")
-    why = _("There are fewer than %(k)s ballots in all, so nobody reads them.")
-    now = _("Leave the paper ballots folded. Opening the box declares the round void and destroys it unread.")
+    why = _("There are fewer than %(k)s ballots in total, so no one may read them.")
+    now = _("Leave the paper ballots folded. Opening the box voids the round and destroys the ballots unread.")
 
 
 class MoreThanCounted(Refusal):
     code = "voting.more_than_counted"
     what = _("The ballot was not entered.")
-    why = _("When casting ended, %(counted)s paper ballots were counted in the box.")
-    now = _("Count them again. If there are more, correct their number on the run sheet.")
+    why = _("Paper ballots counted in the box when voting ended: %(counted)s.")
+    now = _("Recount them. If there are more, correct the number on the run sheet.")
 
 
 class MoreAlreadyEntered(Refusal):
     code = "voting.more_already_entered"
     what = _("Nothing was changed.")
-    why = _("More than %(counted)s paper ballots have been typed in already.")
-    now = _("Count the paper ballots again.")
+    why = _("More than %(counted)s paper ballots have already been entered.")
+    now = _("Recount the paper ballots.")
 
 
 class SameTeller(Refusal):
     code = "voting.same_teller"
     what = _("The ballot was not entered.")
-    why = _("The second entry of a paper ballot needs another person than the first.")
-    now = _("Let the other teller type this ballot.")
+    why = _("A different person must make the second entry for a paper ballot.")
+    now = _("Ask the other teller to enter this ballot.")
 
 
 class AlreadyEntered(Refusal):
     code = "voting.already_entered"
     what = _("The ballot was not entered.")
-    why = _("Ballot %(number)s of the pile has already been entered twice.")
-    now = _("Go on with the next ballot, or let the chief scrutineer settle a difference.")
+    why = _("Ballot %(number)s has already been entered twice.")
+    now = _("Enter the next ballot, or ask the chief scrutineer to settle any difference.")
 
 
 class TotalsNotAllowed(Refusal):
     code = "voting.totals_not_allowed"
     what = _("The totals were not entered.")
-    why = _("By the rules of this vote one wrong mark spoils the whole ballot, which totals cannot show.")
+    why = _("In this vote, one wrong mark spoils the whole ballot. Totals cannot show this.")
     now = _("Enter the ballots one by one.")
 
 
 class MixedEntryMethods(Refusal):
     code = "voting.mixed_entry_methods"
     what = _("Nothing was entered.")
-    why = _("The paper ballots of a vote are entered either one by one or by totals, not both.")
-    now = _("Go on in the way in which the entry was begun.")
+    why = _("Paper ballots can be entered one by one or as totals, but not both in the same vote.")
+    now = _("Continue with the method used so far.")
 
 
 class BadTotals(Refusal):
     code = "voting.bad_totals"
     what = _("The totals were not entered.")
     why = _("Question %(number)s: the marks add up to %(marks)s, but %(returned)s ballots were returned.")
-    now = _("Count the strokes again.")
+    now = _("Recount the tally marks.")
 
 
 class BadInvalid(Refusal):
     code = "voting.bad_invalid"
     what = _("The totals were not entered.")
-    why = _("There cannot be more invalid ballots than invalid rows to any question.")
-    now = _("Count the invalid ballots again.")
+    why = _("There cannot be more invalid ballots than invalid rows for any question.")
+    now = _("Recount the invalid ballots.")
 
 
 class PaperEntriesDiffer(Refusal):
     code = "voting.paper_entries_differ"
-    what = _("The box was not opened; all ballots are still sealed.")
-    why = _("The two entries of the paper ballots differ or one is missing: %(numbers)s.")
-    now = _("Complete the entries; the chief scrutineer settles the differences.")
+    what = _("The box was not opened. All ballots are still sealed.")
+    why = _("The two entries differ, or one is missing, for these paper ballots: %(numbers)s.")
+    now = _("Complete the entries. The chief scrutineer settles any differences.")
 
 
 class NothingToResolve(Refusal):
     code = "voting.nothing_to_resolve"
     what = _("Nothing was changed.")
-    why = _("The two entries of this ballot do not differ.")
-    now = _("Settle only ballots that are listed as different.")
+    why = _("The two entries for this ballot match.")
+    now = _("Only settle ballots listed as having differences.")
 
 
 class CorrectionImpossible(Refusal):
     code = "voting.correction_impossible"
     what = _("Nothing was corrected.")
-    why = _("No paper ballot carries the marks that are to be replaced.")
-    now = _("Look at the paper ballot again; ballots from phones cannot be corrected.")
+    why = _("No paper ballot has the marks you want to correct.")
+    now = _("Check the paper ballot again. Ballots cast by phone cannot be corrected.")

@@ -26,7 +26,7 @@ class MarkKey:
 def mark_keys(grades: tuple[str, ...]) -> list[MarkKey]:
     """1, 2 … for the grades, 0 for no mark, 9 for several marks or an illegible one."""
     keys = [MarkKey(_GRADE_KEYS[index], str(index), label) for index, label in enumerate(grades)]
-    blank, spoilt = _("no mark"), _("several marks or illegible")
+    blank, spoilt = _("no mark"), _("multiple marks or illegible")
     return [*keys, MarkKey(_BLANK_KEY, BLANK, blank), MarkKey(_SPOILT_KEY, SPOILT, spoilt)]
 
 

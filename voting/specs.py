@@ -105,17 +105,19 @@ class VoteRules:
             (self.secrecy, ("trackers", "no_receipt")),
         ):
             if choice not in allowed:
-                raise InvalidRules(error=_("There is no such rule: “%s”.") % choice)
+                raise InvalidRules(error=_("This rule does not exist: “%s”.") % choice)
         labels = [label for label in self.grades if label.strip()]
         if not FEWEST_GRADES <= len(labels) <= MAX_GRADES or len(set(labels)) != len(self.grades):
-            raise InvalidRules(error=_("A scale has two to ten grades, all different and none empty."))
+            raise InvalidRules(error=_("A scale must have 2 to 10 grades, all different and none blank."))
         counted = {name for step in self.grading.steps for name in step.counts} if self.grading else set[str]()
         if counted - set(self.grades):
-            raise InvalidRules(error=_("The grading rule counts a grade that is not on the scale."))
+            raise InvalidRules(error=_("The grading rule uses a grade that is not on the scale."))
         if self.k < FEWEST_PEOPLE:
-            raise InvalidRules(error=_("The smallest group must be at least two people: one alone has no secrecy."))
+            raise InvalidRules(error=_("The minimum group size must be at least 2. A lone vote cannot be secret."))
         if not 0 < self.remark_chars <= MAX_REMARK or self.members < 0:
-            raise InvalidRules(error=_("A remark has 1 to 300 characters, and nobody has fewer than no members."))
+            raise InvalidRules(
+                error=_("The opinion limit must be 1 to 300 characters, and the number of members cannot be negative.")
+            )
 
     def as_facts(self) -> dict[str, Any]:
         return {

@@ -12,11 +12,11 @@ from django.utils.translation import gettext_lazy as _
 
 class State(TextChoices):
     PREPARED = "prepared", _("Prepared")
-    PRINTED = "printed", _("Printed and frozen")
+    PRINTED = "printed", _("Printed and locked")
     TRIAL = "trial", _("Trial")
-    OPEN = "open", _("Open")
-    ENDED = "ended", _("Casting ended")
-    CLOSED = "closed", _("Closed")
+    OPEN = "open", _("Voting open")
+    ENDED = "ended", _("Voting ended")
+    CLOSED = "closed", _("Box opened")
     COUNTED = "counted", _("Counted")
     CERTIFIED = "certified", _("Certified")
     ANNOUNCED = "announced", _("Announced")
@@ -28,7 +28,7 @@ class Role(TextChoices):
     """The organiser has a user account; the others are officers of the poll."""
 
     ORGANISER = "organiser", _("Organiser")
-    HOST = "host", _("Host")
+    HOST = "host", _("Chair")
     CHIEF = "chief_scrutineer", _("Chief scrutineer")
     SCRUTINEER = "scrutineer", _("Scrutineer")
     TELLER = "teller", _("Teller")
@@ -46,7 +46,7 @@ class Channel(TextChoices):
 
 
 class SlipStatus(IntegerChoices):
-    WAITING = 0, _("Not open yet")
+    WAITING = 0, _("Not active yet")
     USABLE = 1, _("Usable")
     SPENT = 2, _("Used")
     UNUSED = 3, _("Not used")

@@ -154,9 +154,9 @@ class FirstPage:
         days = [act.due_on for act in self.acts if act.due_on]
         every = ngettext("%d thing to do", "%d things to do", count) % count
         if today := sum(day <= self.today for day in days):
-            return every + _(", %d of them today") % today
+            return every + _(", %d due today") % today
         if soon := sum(day <= self.today + SOON for day in days):
-            return every + _(", %d of them this week") % soon
+            return every + _(", %d due this week") % soon
         return every
 
     def _title_without_acts(self) -> str:
@@ -164,7 +164,7 @@ class FirstPage:
         if self.picture:
             return str(self.picture.progress["title"])
         if self.waiting:
-            return _("It is the turn of others")
+            return _("You have done your part")
         under_way = [
             self.of_year(year.plan.year, str(stage["label"]))
             for year in self.years
@@ -173,12 +173,12 @@ class FirstPage:
         ]
         if under_way:
             return _("Under way: %(stages)s") % {"stages": pgettext("between counts", ", ").join(under_way)}
-        return _("Nothing waits for you now")
+        return _("You have nothing to do right now")
 
     def _escalated(self, who: Membership) -> list[Act]:
         return [
             Act(
-                _("Look into overdue rectification"), reverse("item", args=[item.code]), who,
+                _("Follow up overdue rectification"), reverse("item", args=[item.code]), who,
                 f"{item.assessment.mandate.deputy.distinct_name} · {item.problem}", item.due_on,
             )
             for item in escalated_to(who)
@@ -188,7 +188,7 @@ class FirstPage:
         page = reverse("add_opinion")
         return [
             Act(
-                _("Write down what people say about the deputies"), page, who,
+                _("Record people's opinions of the deputies"), page, who,
                 self.of_year(collection.plan.year), collection.due_on,
                 links=tuple((a.mandate.deputy.distinct_name, f"{page}?assessment={a.pk}") for a in collection.about),
             )

@@ -20,7 +20,7 @@ from workflows.inbox import lines, todos_of
 
 
 class SuccessorForm(forms.Form):
-    successor = forms.ModelChoiceField(User.objects.none(), label=gettext_lazy("Who takes over"))
+    successor = forms.ModelChoiceField(User.objects.none(), label=gettext_lazy("Hand over to"))
 
     def __init__(self, *args: Any, people: QuerySet[User], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -40,7 +40,7 @@ def hand_over(request: MemberRequest, number: int) -> HttpResponse:
         successor = form.cleaned_data["successor"]
         hand_over_role(membership=role, successor=successor, by=by)
         names = {"old": role.user.name, "new": successor.name}
-        messages.success(request, _("%(new)s does now what %(old)s had to do.") % names)
+        messages.success(request, _("%(new)s has taken over from %(old)s.") % names)
         return redirect("user", number=successor.pk)
     facts = {"form": form, "role": role, "todos": lines(todos_of(role))}
     return render(request, "workflows/hand_over.html", facts, status=422 if form.errors else 200)

@@ -69,15 +69,15 @@ def around() -> Iterator[Sign]:
     free = shutil.disk_usage(settings.DATA_DIR).free
     yield Sign(
         free >= LEAST_FREE,
-        _("%(gigabytes).1f GB are free for papers, pictures and votes.") % {"gigabytes": free / 1024**3},
-        _("Make room on the disk of the data folder, or ask your IT department."),
+        _("%(gigabytes).1f GB free for documents, images and votes.") % {"gigabytes": free / 1024**3},
+        _("Free up space on the disk with the data folder, or contact your IT department."),
     )
     yield Sign(
         (silent := _silence()) < LONGEST_SILENCE,
-        _("Reminders, papers and deadlines are worked on.")
+        _("Reminders, documents and deadlines are being processed.")
         if silent < LONGEST_SILENCE
-        else _("Reminders, papers and deadlines stand still."),
-        _("Start the program again. On servers: start the worker and beat."),
+        else _("Reminders, documents and deadlines are not being processed."),
+        _("Restart the system. On a server, start the worker and beat."),
     )
 
 
@@ -87,31 +87,29 @@ def inside() -> Iterator[Sign]:
     waits = jobs["oldest"] < LONGEST_WAIT
     yield Sign(
         waits,
-        _("Nothing waits longer than it should.") if waits else _("%(count)s jobs wait.") % {"count": jobs["waiting"]},
-        _("Wait a few minutes. If nothing changes, start the program again."),
+        _("No jobs are delayed.") if waits else _("Jobs waiting: %(count)s.") % {"count": jobs["waiting"]},
+        _("Wait a few minutes. If nothing changes, restart the system."),
     )
     yield Sign(
         not jobs["failed"],
-        _("Nothing has failed.")
-        if not jobs["failed"]
-        else _("%(count)s jobs have failed.") % {"count": jobs["failed"]},
-        _("The log says why: ask whoever installed the program."),
+        _("No jobs have failed.") if not jobs["failed"] else _("Failed jobs: %(count)s.") % {"count": jobs["failed"]},
+        _("The reason is in the log. Contact the person who installed the system."),
     )
     if not isinstance(default_storage, FileSystemStorage):
         answers = _files_answer()
         yield Sign(
             answers,
-            _("The storage of files answers.") if answers else _("The storage of files does not answer."),
-            _("Ask whoever looks after it. Uploads and papers work again as soon as it does."),
+            _("File storage is working.") if answers else _("File storage is not responding."),
+            _("Contact the person who maintains it. Uploads and documents will work again as soon as it is back."),
         )
     saved = _happened("backup")
     yield Sign(
         time() - saved < OLDEST_BACKUP,
-        _("The last backup is of %(day)s.")
+        _("Last backup: %(day)s.")
         % {"day": date_format(datetime.fromtimestamp(saved, timezone.get_current_timezone()))}
         if saved
-        else _("This program has made no backup yet."),
-        _("Ask whoever installed the program for one: manage.py back_up"),
+        else _("The system has not been backed up yet."),
+        _("Ask the person who installed the system to run a backup: manage.py back_up"),
     )
 
 

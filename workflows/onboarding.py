@@ -30,14 +30,14 @@ def onboarding_steps(who: Membership, draft: Plan | None) -> list[OnboardingStep
     roles = Membership.objects.filter(congress=who.congress_id, ended_at=None, deputy__isnull=False)
     return [
         OnboardingStep(
-            _("Take the roster over"),
-            _("Deputies and people due at a meeting, from the tables that your office already keeps."),
+            _("Import roster"),
+            _("Use your office's existing spreadsheets of deputies and meeting attendees."),
             reverse("import_roster"),
             deputies.exists(),
         ),
         OnboardingStep(
-            _("Give people their accounts and roles"),
-            _("All deputies at once; a printed card for whoever will not remember a password."),
+            _("Set up accounts and roles"),
+            _("Set up all deputies at once. Print cards for anyone who may forget a password."),
             reverse("users"),
             roles.exists(),
         ),
@@ -47,8 +47,8 @@ def onboarding_steps(who: Membership, draft: Plan | None) -> list[OnboardingStep
 
 def _from_scheme() -> OnboardingStep:
     return OnboardingStep(
-        _("Draw up and publish the plan"),
-        _("Choose a scheme, look through its rules and dates, choose the deputies."),
+        _("Create and publish the plan"),
+        _("Choose a scheme, check its rules and dates, then choose the deputies."),
         reverse("create_plan"),
         done=False,
     )
@@ -60,8 +60,8 @@ def _from_last_year(who: Membership) -> OnboardingStep | None:
     if last is None:
         return None
     return OnboardingStep(
-        _("Begin the next year"),
-        _("Copy the plan of %(year)s: the same rules, the dates a year later.") % {"year": last.year},
+        _("Start the next year"),
+        _("Copy the %(year)s plan with the same rules and all dates a year later.") % {"year": last.year},
         reverse("copy_plan", args=[last.code]),
         done=False,
     )
@@ -71,7 +71,7 @@ def _from_draft(draft: Plan) -> OnboardingStep:
     """Its scheme is chosen: made anew or copied from another year."""
     return OnboardingStep(
         _("Finish and publish the plan"),
-        _("%(plan)s is still a draft: look through its rules and dates, choose the deputies.") % {"plan": draft.title},
+        _("%(plan)s is still a draft. Check its rules and dates, then choose the deputies.") % {"plan": draft.title},
         reverse("plan", args=[draft.code]),
         done=False,
     )

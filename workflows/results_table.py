@@ -29,7 +29,7 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
         _("Name"),
         _("Group"),
         _("Participation"),
-        _("Words of the report"),
+        _("Report word count"),
         *rules.scale,
         _("Abstentions"),
         _("Ballots returned"),

@@ -101,7 +101,7 @@ class YearTable(Table):
     report = StageColumn(_("Report"), report)
     opinions = StageColumn(_("Opinions"), opinions)
     meeting = StageColumn(_("Meeting"), meeting)
-    result = StageColumn(_("Result"), result)
+    result = StageColumn(_("Vote"), result)
     items = StageColumn(_("Rectification"), items, exclude_from_export=True)
     items_all = Column(_("Problems raised"), visible=False)
     items_over = Column(_("Problems closed"), visible=False)
@@ -127,7 +127,7 @@ class PartColumn(NumberColumn):
 class SubordinatesTable(Table):
     """What the congresses below have come to; a congress without a plan is a line with empty cells."""
 
-    title = _("Subordinate congresses")
+    title = _("Lower-level congresses")
     congress = Column(_("Congress"), accessor="congress__name", order_by="congress__name")
     plan = Column(
         _("Plan"),
@@ -135,8 +135,8 @@ class SubordinatesTable(Table):
         linkify=lambda record: reverse("year_of", args=[record.plan.code]) if record.plan else None,
     )
     year = Column(_("Year"), accessor="plan__year", visible=False)
-    state = Column(_("State"), accessor="plan__state", visible=False)
-    stage = Column(_("Where it stands"))
+    state = Column(_("Status"), accessor="plan__state", visible=False)
+    stage = Column(_("Current stage"))
     deputies = NumberColumn(_("Reporting deputies"), accessor="plan__deputies", visible=False)
     accepted = PartColumn(_("Reports accepted"), accessor="plan__accepted")
     counted = PartColumn(_("Counted"), accessor="plan__counted")
@@ -147,7 +147,7 @@ class SubordinatesTable(Table):
         super().__init__(lines)
 
     def render_plan(self, value: str | None) -> str:
-        return value or gettext("No plan is published yet.")
+        return value or gettext("No plan has been published yet.")
 
     def render_stage(self, record: Subordinate, value: str) -> str:
         return " · ".join(filter(None, [record.plan.get_state_display(), value])) if record.plan else ""

@@ -140,10 +140,12 @@ def remind_people(request: MemberRequest, code: str) -> HttpResponse:
     if request.method == "POST":
         count = remind(plan=plan, todos=map(int, request.POST.getlist("todo")), by=request.membership)
         if count:
-            sent = ngettext("%(count)s reminder was sent.", "%(count)s reminders were sent.", count)
+            sent = ngettext("%(count)s reminder sent.", "%(count)s reminders sent.", count)
             messages.success(request, sent % {"count": count})
         else:
-            messages.info(request, _("Nobody was reminded: those chosen were already today, or have no account."))
+            messages.info(
+                request, _("No reminders sent. Everyone selected has already been reminded today or has no account.")
+            )
         return redirect("my_todos")
     found = awaited(plan, request.membership, request.GET.getlist("kind"))
     return render(request, "workflows/remind.html", {"plan": plan, "awaited": found, "until": next_day(found)})
@@ -155,4 +157,4 @@ def export_results(request: MemberRequest, code: str) -> HttpResponse:
     plan = plan_of(request, code)
     if plan.congress_id != request.membership.congress_id:
         raise Http404
-    return as_excel(_("Results of %(year)s") % {"year": plan.year}, *results_table(plan, request.membership))
+    return as_excel(_("Results for %(year)s") % {"year": plan.year}, *results_table(plan, request.membership))

@@ -52,13 +52,13 @@ class YearCharts:
         of = counts["of"]
         reached = [(_("Reports accepted"), counts["accepted"])]
         if Stage.OPINIONS in self.year.rules.stages and self.year.inside:
-            reached.append((_("Opinions heard"), counts["heard"]))
-        reached += [(_("Evaluated"), counts["graded"]), (_("Told the result"), counts["told"])]
-        title = _("%(done)s of %(of)s deputies have come to the end") % {"done": counts["told"], "of": of}
+            reached.append((_("Opinions gathered"), counts["heard"]))
+        reached += [(_("Evaluated"), counts["graded"]), (_("Notified of result"), counts["told"])]
+        title = _("%(done)s of %(of)s deputies have completed evaluation") % {"done": counts["told"], "of": of}
         if counts["told"] == of:
-            title = _("All %(of)s deputies have come to the end") % {"of": of}
+            title = _("All %(of)s deputies have completed evaluation") % {"of": of}
         if not counts["graded"]:
-            title = _("%(done)s of %(of)s reports are accepted") % {"done": counts["accepted"], "of": of}
+            title = _("%(done)s of %(of)s reports reviewed and accepted") % {"done": counts["accepted"], "of": of}
         return _reached(title, _("Stage"), [(label, done, of) for label, done in reached])
 
     @property
@@ -118,7 +118,10 @@ class YearCharts:
             "counts": pgettext("between counts", ", ").join(f"{name} {number}" for name, number in best),
         }
         if len(best) > 3:  # noqa: PLR2004 - a title that nobody reads to its end
-            title = _("%(count)s deputies got “%(grade)s”") % {"count": sum(n for _name, n in best), "grade": series[0]}
+            title = _("Deputies graded “%(grade)s”: %(count)s") % {
+                "count": sum(n for _name, n in best),
+                "grade": series[0],
+            }
         rows = [(name, [given[grade] for grade in series]) for name, given in counted.items()]
         patterns = [looks[one] for one in series]
         return {"title": title, "head": head, "series": series, "patterns": patterns, "rows": rows}
@@ -129,9 +132,9 @@ class YearCharts:
         group = self.reader.group_id if self.reader.role == Role.GROUP_LEADER else None
         found = covered(self.plan, group) if self.year.inside else []
         done, of = sum(done for _name, done, _of in found), sum(of for _name, _done, of in found)
-        title = _("%(done)s of %(of)s deputies have reported in this term") % {"done": done, "of": of}
+        title = _("%(done)s of %(of)s deputies have reported this term") % {"done": done, "of": of}
         if done == of:
-            title = _("All %(of)s deputies have reported in this term") % {"of": of}
+            title = _("All %(of)s deputies have reported this term") % {"of": of}
         return _reached(title, _("Group"), [(name or self.plan.congress.name, done, of) for name, done, of in found])
 
     @cached_property
@@ -147,12 +150,12 @@ class YearCharts:
             )
         ]
         over, of = sum(numbers[0] for _name, numbers in rows), sum(sum(numbers) for _name, numbers in rows)
-        title = _("All %(of)s problems are solved") % {"of": of}
+        title = _("All problems resolved (%(of)s)") % {"of": of}
         if not over:
-            title = _("All %(of)s problems are being solved") % {"of": of}
+            title = _("All problems are being addressed (%(of)s)") % {"of": of}
         elif over < of:
-            title = _("Of %(of)s problems %(open)s are still being solved") % {"of": of, "open": of - over}
-        series = [_("Signed off"), _("Still in time"), _("Overdue")]
+            title = _("%(open)s of %(of)s problems still open") % {"of": of, "open": of - over}
+        series = [_("Signed off"), _("On schedule"), _("Overdue")]
         return {"title": title, "head": _("Group"), "series": series, "patterns": SOLVED, "whole": True, "rows": rows}
 
     @property
@@ -176,6 +179,6 @@ class YearCharts:
 
 def _reached(title: str, head: str, rows: Iterable[tuple[str, int, int]]) -> Chart:
     """How much of a whole is reached: (label, done, of)."""
-    series = [_("Reached"), _("Not reached yet")]
+    series = [_("Completed"), _("Not completed")]
     parts = [(label, [done, of - done]) for label, done, of in rows]
     return {"title": title, "head": head, "series": series, "patterns": REACHED, "whole": True, "rows": parts}

@@ -36,7 +36,7 @@ class YearPage:
         given = sum(result.grade == best for result in results)
         if not given:
             return _("%(of)s deputies reported and were evaluated") % {"of": len(results)}
-        words = _("%(of)s deputies reported, %(count)s got “%(grade)s”")
+        words = _("%(of)s deputies reported, %(count)s graded “%(grade)s”")
         return words % {"of": len(results), "count": given, "grade": best}
 
     @property
@@ -47,10 +47,10 @@ class YearPage:
         voted = self.year.assessments.aggregate(most=Max("result__returned"))["most"] or 0
         deputies, reports = pgettext("counted", "deputies"), pgettext("counted", "reports")
         found = [
-            (_("Deputies who report"), counts["deputies"], deputies),
-            (_("Opinions of voters"), opinions, pgettext("counted", "opinions")),
+            (_("Deputies reporting"), counts["deputies"], deputies),
+            (_("Voter opinions"), opinions, pgettext("counted", "opinions")),
             (_("Took part in the vote"), voted, pgettext("counted", "people")),
-            (_("Problems solved"), self.charts.solved[0], pgettext("counted", "problems")),
+            (_("Problems resolved"), self.charts.solved[0], pgettext("counted", "problems")),
         ]
         more = [(_("Reports accepted"), counts["accepted"], reports), (_("Evaluated"), counts["graded"], deputies)]
         return [*(figure for figure in found if figure[1]), *more][:FIGURES]
@@ -103,7 +103,7 @@ class YearPage:
         y = page.paragraph(x, y, str(self.charts.rectification["title"]), TITLE, COLUMN, bold=True)
         y = draw_tally(page, *self.charts.solved, x, y - TEXT * 0.8, COLUMN)
         if names := [name.rstrip("。.") for name in self.charts.in_work]:
-            words = _("Still being solved: %(problems)s") % {"problems": pgettext("between problems", ";").join(names)}
+            words = _("In progress: %(problems)s") % {"problems": pgettext("between problems", ";").join(names)}
             y = page.paragraph(x, y + TEXT * 1.6, words, TEXT, COLUMN, most=3)
         return y + TITLE * 1.6
 

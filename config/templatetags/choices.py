@@ -33,4 +33,4 @@ def _group(name: str | None, inside: Iterable[Option]) -> SafeString:
 
 
 def _words(label: object) -> object:
-    return _("Please choose") if label == EMPTY else label
+    return _("Choose an option") if label == EMPTY else label

@@ -86,7 +86,7 @@ KINDS: tuple[tuple[Promise, str, Rows, Callable[[Any], Hit]], ...] = (
         _titled("suggestion", _state),
     ),
     (
-        _("What voters said"),
+        _("Voter opinions"),
         "concerns",
         lambda by, typed: concerns_visible_to(by).filter(matching(CaseText, typed, *words_for(by))),
         _titled("concern", _state),

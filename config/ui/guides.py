@@ -33,9 +33,9 @@ GUIDE_OF = {  # the first part of an address: the guide that is about it
 }  # fmt: skip
 # in the order of the work, not of the alphabet
 GROUPS: tuple[tuple[Promise, tuple[str, ...]], ...] = (
-    (_("First steps"), ("import-a-roster", "set-up-accounts", "replace-a-lost-card")),
+    (_("Getting started"), ("import-a-roster", "set-up-accounts", "replace-a-lost-card")),
     (
-        _("The yearly evaluation"),
+        _("Annual evaluation"),
         (
             "draw-up-a-plan", "collect-duty-reports", "collect-opinions", "hold-the-meeting", "count-paper-ballots",
             "follow-up-results", "archive-and-report",
@@ -48,7 +48,7 @@ GROUPS: tuple[tuple[Promise, tuple[str, ...]], ...] = (
             "publish-pages",
         ),
     ),
-    (_("Papers and data"), ("send-an-official-letter", "change-the-wording-of-a-paper", "personal-data")),
+    (_("Documents and data"), ("send-an-official-letter", "change-the-wording-of-a-paper", "personal-data")),
 )  # fmt: skip
 _LINK = re.compile(r"(?<!!)\[([^\]]+)\]\(([^)]+)\)")
 _PICTURE = re.compile(r"!\[[^\]]*\]\([^)]+\)")

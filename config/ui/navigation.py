@@ -39,12 +39,12 @@ TABLE: tuple[tuple[Promise, tuple[Line, ...]], ...] = (
         ),
     ),
     (
-        pgettext_lazy("menu", "Duty"),
+        pgettext_lazy("menu", "Duties"),
         (
             ("activities", _("Activities"), LEADERS),
-            ("my_duty", _("My duty"), frozenset({Role.DEPUTY})),
+            ("my_duty", _("My duties"), frozenset({Role.DEPUTY})),
             ("points", _("Points"), LEADERS | {Role.DEPUTY}),
-            ("appraisals", _("Yearly appraisal"), frozenset({Role.ORGANISER, Role.PRESIDIUM})),
+            ("appraisals", _("Annual appraisal"), frozenset({Role.ORGANISER, Role.PRESIDIUM})),
         ),
     ),
     (_("Suggestions"), (("suggestions", _("Suggestions"), LEADERS | {Role.DEPUTY, Role.DEPARTMENT}),)),
@@ -54,13 +54,13 @@ TABLE: tuple[tuple[Promise, tuple[Line, ...]], ...] = (
             ("stations", _("Stations"), LEADERS | {Role.DEPUTY, Role.KEEPER}),
             (
                 "concerns",
-                _("What voters said"),
+                _("Voter opinions"),
                 frozenset({Role.ORGANISER, Role.PRESIDIUM, Role.DEPUTY, Role.KEEPER, Role.DEPARTMENT}),
             ),
         ),
     ),
     (_("Deputies"), (("deputies", _("Deputies"), LEADERS | OFFICE),)),
-    (_("Who did what"), (("event_log", _("Who did what"), frozenset({Role.AUDITOR})),)),  # all their work
+    (_("Audit log"), (("event_log", _("Audit log"), frozenset({Role.AUDITOR})),)),  # all their work
     (_("Settings"), (("settings", _("Settings"), frozenset({Role.ADMINISTRATOR})),)),
 )
 # what leads to a stage that not every plan has
@@ -68,11 +68,11 @@ OF_STAGE = {"list_opinions": Stage.OPINIONS, "my_opinions": Stage.OPINIONS, "lis
 # beside the name of the person
 PERSONAL: tuple[Line, ...] = (
     ("library", _("Library"), EVERYBODY),
-    ("list_notices", _("Notices"), EVERYBODY),
+    ("list_notices", _("Notifications"), EVERYBODY),
     ("public_site", _("Public pages"), frozenset({Role.ORGANISER})),
-    ("figures", _("Figures"), frozenset({Role.ORGANISER, Role.PRESIDIUM})),
+    ("figures", _("Statistics"), frozenset({Role.ORGANISER, Role.PRESIDIUM})),
     ("my_public_page", _("My public page"), frozenset({Role.DEPUTY})),
-    ("event_log", _("Who did what"), frozenset({Role.ADMINISTRATOR})),
+    ("event_log", _("Audit log"), frozenset({Role.ADMINISTRATOR})),
     ("settings", _("Settings"), frozenset({Role.ORGANISER})),
 )
 

@@ -16,16 +16,16 @@ from evaluation.core.patterns import ABSTAINED, INVALID, patterns_of
 class SampleForm(forms.Form):
     subject = forms.CharField(
         label=pgettext_lazy("sample", "Subject"),
-        help_text=pgettext_lazy("sample", "One topic a line."),
+        help_text=pgettext_lazy("sample", "One topic per line."),
     )
     until = forms.DateField(
-        label=pgettext_lazy("sample", "Until when"),
+        label=pgettext_lazy("sample", "Deadline"),
         required=False,
         widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
     )
     way = forms.ChoiceField(
-        label=pgettext_lazy("sample", "How to answer"),
-        choices=[("paper", pgettext_lazy("sample", "on paper")), ("talk", pgettext_lazy("sample", "in a talk"))],
+        label=pgettext_lazy("sample", "How to reply"),
+        choices=[("paper", pgettext_lazy("sample", "in writing")), ("talk", pgettext_lazy("sample", "in person"))],
         widget=forms.RadioSelect,
     )
     agreed = forms.BooleanField(label=pgettext_lazy("sample", "I have read the notice."), required=False)
@@ -37,9 +37,9 @@ class SampleForm(forms.Form):
 class SampleRefusal(Refusal):
     code = "sample.over_limit"
     status = 422
-    what = pgettext_lazy("sample", "The report was not handed in.")
-    why = pgettext_lazy("sample", "It has 2,611 words; this year's plan allows 2,500.")
-    now = pgettext_lazy("sample", "Shorten it by 111 words and hand it in again. Your draft is saved.")
+    what = pgettext_lazy("sample", "The report was not submitted.")
+    why = pgettext_lazy("sample", "It has 2,611 words. This year's plan allows 2,500.")
+    now = pgettext_lazy("sample", "Cut 111 words and submit it again. Your draft is saved.")
 
 
 def everything() -> dict[str, Any]:
@@ -67,14 +67,14 @@ def _grades() -> list[tuple[str, str]]:
 
 def _colours() -> list[tuple[str, str, str]]:
     return [
-        ("c-ink", pgettext("sample", "Ink"), pgettext("sample", "what is read, and what is being done")),
-        ("c-soft", pgettext("sample", "Soft ink"), pgettext("sample", "what explains")),
-        ("c-red", pgettext("sample", "Red"), pgettext("sample", "once a page: the next act")),
-        ("c-hall", pgettext("sample", "Red of the hall"), pgettext("sample", "wall, poster, sign-in")),
+        ("c-ink", pgettext("sample", "Ink"), pgettext("sample", "text, and work in progress")),
+        ("c-soft", pgettext("sample", "Soft ink"), pgettext("sample", "help text")),
+        ("c-red", pgettext("sample", "Red"), pgettext("sample", "once per page: the next action")),
+        ("c-hall", pgettext("sample", "Hall red"), pgettext("sample", "hall screen, poster, sign-in")),
         ("c-gold", pgettext("sample", "Gold"), pgettext("sample", "lines only")),
-        ("c-wait", pgettext("sample", "Ochre"), pgettext("sample", "unfinished, waiting for somebody")),
+        ("c-wait", pgettext("sample", "Ochre"), pgettext("sample", "unfinished, waiting for someone")),
         ("c-done", pgettext("sample", "Pine"), pgettext("sample", "finished")),
-        ("c-ground", pgettext("sample", "Paper"), pgettext("sample", "the ground of every page")),
+        ("c-ground", pgettext("sample", "Paper"), pgettext("sample", "page background")),
     ]
 
 
@@ -107,7 +107,7 @@ def _moments() -> dict[str, Any]:
         "soon": now + timedelta(days=3),
         "past": now - timedelta(days=2),
         "stages": [
-            {"label": pgettext("sample", "Deployed"), "state": "done"},
+            {"label": pgettext("sample", "Launch"), "state": "done"},
             {"label": pgettext("sample", "Writing"), "state": "done"},
             {"label": pgettext("sample", "Review"), "state": "late"},
             {"label": pgettext("sample", "Opinions"), "state": "now"},
@@ -116,7 +116,7 @@ def _moments() -> dict[str, Any]:
         ],
         "pairs": [
             (pgettext("sample", "Deputy"), pgettext("sample", "Deputy A")),
-            (pgettext("sample", "Group"), pgettext("sample", "First group")),
+            (pgettext("sample", "Group"), pgettext("sample", "Group 1")),
             (pgettext("sample", "Constituency"), pgettext("sample", "No. 3")),
         ],
         "numbers": [
@@ -128,13 +128,13 @@ def _moments() -> dict[str, Any]:
             {
                 "at": now - timedelta(days=6),
                 "what": pgettext("sample", "Problem raised"),
-                "who": pgettext("sample", "Meeting of the group"),
+                "who": pgettext("sample", "Group meeting"),
             },
             {
                 "at": now - timedelta(days=1),
-                "what": pgettext("sample", "Answered"),
+                "what": pgettext("sample", "Replied"),
                 "who": pgettext("sample", "Deputy A"),
-                "note": pgettext("sample", "The road is lit again."),
+                "note": pgettext("sample", "The street lights work again."),
             },
         ],
         "people": [
@@ -158,10 +158,10 @@ def _charts() -> list[dict[str, Any]]:
                 (pgettext("sample", "Deputy B"), [17, 9, 3]),
                 (pgettext("sample", "Deputy C"), [28, 1, 0]),
             ],
-            "note": pgettext("sample", "In the order of the agenda."),
+            "note": pgettext("sample", "In agenda order."),
         },
         {
-            "title": pgettext("sample", "People speak most about roads and water"),
+            "title": pgettext("sample", "Roads and water come up most often"),
             "head": pgettext("sample", "Topic"),
             "rows": [
                 (pgettext("sample", "Roads and water"), 41),
@@ -170,11 +170,11 @@ def _charts() -> list[dict[str, Any]]:
             ],
         },
         {
-            "title": pgettext("sample", "18 of 33 deputies have reported in this term"),
+            "title": pgettext("sample", "18 of 33 deputies have reported this term"),
             "head": pgettext("sample", "Group"),
             "series": [pgettext("sample", "Reported"), pgettext("sample", "Not yet")],
             "patterns": ("ink", "g0"),
             "whole": True,
-            "rows": [(pgettext("sample", "First group"), [12, 3]), (pgettext("sample", "Second group"), [6, 12])],
+            "rows": [(pgettext("sample", "Group 1"), [12, 3]), (pgettext("sample", "Group 2"), [6, 12])],
         },
     ]

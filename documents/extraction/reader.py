@@ -19,17 +19,17 @@ SANDBOX: Final = (sys.executable, "-m", "documents.sandbox")
 SANDBOX_TIMEOUT: Final = 40  # seconds; the process itself limits its processor time
 NOTES: Final[dict[str, Promise]] = {
     "deleted_text": _(
-        "Tracked deletions were left out (%(words)s words). Word counts them while it shows the changes."
+        "Tracked deletions were not counted (words: %(words)s). Word counts them when changes are shown."
     ),
-    "hidden_text": _("Hidden text was left out (%(words)s words). Word counts it while it shows hidden text."),
-    "headers": _("Headers and footers were not counted (%(words)s words), as in Word."),
-    "text_boxes": _("Text boxes are counted (%(words)s words), as in Word with its box for them ticked."),
-    "footnotes": _("Footnotes are counted (%(words)s words), as in Word with its box for them ticked."),
-    "endnotes": _("Endnotes are counted (%(words)s words), as in Word with its box for them ticked."),
-    "converted": _("The file was converted from .%(kind)s by LibreOffice before it was counted."),
-    "network_open": _("The conversion could not be cut off from the network on this server."),
-    "name_differs": _("The name ends in .%(name)s, but the content is .%(kind)s; it was read by its content."),
-    "no_text": _("No text was found. If the pages are scanned pictures, the text has to be typed."),
+    "hidden_text": _("Hidden text was not counted (words: %(words)s). Word counts it when it is shown."),
+    "headers": _("Headers and footers were not counted (words: %(words)s), as in Word."),
+    "text_boxes": _("Text boxes were counted (words: %(words)s), as in Word when set to include them."),
+    "footnotes": _("Footnotes were counted (words: %(words)s), as in Word when set to include them."),
+    "endnotes": _("Endnotes were counted (words: %(words)s), as in Word when set to include them."),
+    "converted": _("LibreOffice converted the file from .%(kind)s before the words were counted."),
+    "network_open": _("This server could not block network access during conversion."),
+    "name_differs": _("The file name ends in .%(name)s, but the content is .%(kind)s and was read as such."),
+    "no_text": _("No text was found. If the pages are scanned images, you need to type the text."),
 }
 
 

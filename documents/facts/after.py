@@ -11,19 +11,19 @@ from documents.facts.base import ByDeputy, OfDeputy, OfRound, P
 class FeedbackLetter(OfDeputy):
     """反馈意见书: the result and the opinions, for one deputy."""
 
-    met_on: Annotated[date | None, P("会议日期", "day of the meeting; may be empty")]
+    met_on: Annotated[date | None, P("会议日期", "meeting date; may be empty")]
     counts: Annotated[str, P("各等次票数", "grades and votes in words")]
     grade: Annotated[str, P("测评结果", "the grade; empty when the plan has no rule")]
-    warning: Annotated[str, P("提示事项", "what the plan says beside such votes; may be empty")] = ""
+    warning: Annotated[str, P("提示事项", "the plan's additional rule for such votes; may be empty")] = ""
     comments: Annotated[str, P("评议意见", "the evaluation in words; may be several paragraphs or empty")]
     problems: Annotated[tuple[str, ...], P("存在问题", "problems raised, one entry each")] = ()
     remarks: Annotated[tuple[str, ...], P("票面意见", "what voters wrote on the ballot, one entry each")] = ()
-    withheld: Annotated[int, P("未转告条数", "remarks that would tell who wrote them")] = 0
+    withheld: Annotated[int, P("未转告条数", "comments withheld because they concern other people")] = 0
     plan_due: Annotated[date | None, P("整改方案期限", "when the rectification plan is due; may be empty")] = None
-    objection_due: Annotated[date | None, P("异议期限", "last day for an objection; may be empty")] = None
+    objection_due: Annotated[date | None, P("异议期限", "objection deadline; may be empty")] = None
 
     @property
-    def heard(self) -> Annotated[bool, P("有意见", "something was said or written that the deputy is told")]:
+    def heard(self) -> Annotated[bool, P("有意见", "there are comments to pass on to the deputy")]:
         return bool(self.comments or self.problems or self.remarks)
 
 
@@ -31,9 +31,9 @@ class FeedbackLetter(OfDeputy):
 class ObjectionAnswer(OfDeputy):
     """异议核查答复书: the answer to a deputy who objected to the result."""
 
-    raised_on: Annotated[date | None, P("提出日期", "when the deputy objected")]
-    objection: Annotated[str, P("异议内容", "what the deputy objects to")]
-    answer: Annotated[str, P("答复内容", "the answer")]
+    raised_on: Annotated[date | None, P("提出日期", "objection date")]
+    objection: Annotated[str, P("异议内容", "deputy's objection")]
+    answer: Annotated[str, P("答复内容", "reply text")]
     counts: Annotated[str, P("各等次票数", "grades and votes in words")]
     grade: Annotated[str, P("测评结果", "the grade; empty when the plan has no rule")] = ""
 
@@ -43,12 +43,12 @@ class ItemRow:
     """One problem that is followed until it is closed."""
 
     problem: Annotated[str, P("问题", "the problem")]
-    source: Annotated[str, P("问题来源", "where it came from (评议意见, 征求意见, 自查)")] = ""
+    source: Annotated[str, P("问题来源", "source of the problem (评议意见, 征求意见, 自查)")] = ""
     measure: Annotated[str, P("整改措施", "the measure; may be empty")] = ""
     responsible: Annotated[str, P("责任人", "who is responsible; may be empty")] = ""
-    due_on: Annotated[date | None, P("完成时限", "by when; may be empty")] = None
-    progress: Annotated[str, P("整改情况", "what was done; may be empty")] = ""
-    state: Annotated[str, P("办理结果", "how it stands (已销号, 整改中); may be empty")] = ""
+    due_on: Annotated[date | None, P("完成时限", "completion deadline; may be empty")] = None
+    progress: Annotated[str, P("整改情况", "action taken; may be empty")] = ""
+    state: Annotated[str, P("办理结果", "status (已销号, 整改中); may be empty")] = ""
     carried: Annotated[bool, P("上年遗留", "carried over from an earlier year")] = False
 
 
@@ -70,7 +70,7 @@ class RectifyNotice(OfItems):
     plan_due: Annotated[date | None, P("整改方案期限", "when the plan is due; may be empty")]
     report_due: Annotated[
         date | None,
-        P("整改报告期限", "when the report is due; empty when no measure ends later than the plan is due"),
+        P("整改报告期限", "report deadline; empty if no measure ends after the plan is due"),
     ] = None
 
 
@@ -83,7 +83,7 @@ class RectifyPlan(OfItems, ByDeputy):
 class RectifyReport(OfItems, ByDeputy):
     """整改情况报告: what the deputy did about each problem."""
 
-    summary: Annotated[str, P("总体情况", "the whole in a paragraph or more; may be empty")] = ""
+    summary: Annotated[str, P("总体情况", "overview, a paragraph or more; may be empty")] = ""
 
     @property
     def closed_count(self) -> Annotated[int, P("已办结数", "problems signed off")]:
@@ -105,7 +105,7 @@ class LedgerRow(ItemRow):
 class RectifyLedger(OfRound):
     """整改台账: the problems of all deputies in one table."""
 
-    items: Annotated[tuple[LedgerRow, ...], P("整改事项", "problems in the order of the deputies")]
+    items: Annotated[tuple[LedgerRow, ...], P("整改事项", "problems, ordered by deputy")]
 
     @property
     def item_count(self) -> Annotated[int, P("事项数", "number of problems")]:

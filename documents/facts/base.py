@@ -38,14 +38,14 @@ class Slot:
 class Office:
     """Whose paper it is, and of which year."""
 
-    congress: Annotated[str, P("人大名称", "name of the congress")]
-    organiser: Annotated[str, P("组织单位", "organiser, as running text calls it (县人大常委会)")]
-    issuer: Annotated[str, P("发文机关", "organiser's full name, as it signs")]
-    work_office: Annotated[str, P("承办机构", "office that does the work")]
-    year: Annotated[int, P("年度", "year of the plan")]
-    sealed: Annotated[bool, P("加盖印章", "letters carry the official seal (decides the signature's place)")] = True
-    contact: Annotated[str, P("联系人", "whom to ask; may be empty")] = ""
-    phone: Annotated[str, P("联系电话", "telephone of the office; may be empty")] = ""
+    congress: Annotated[str, P("人大名称", "congress name")]
+    organiser: Annotated[str, P("组织单位", "organiser's name in body text (县人大常委会)")]
+    issuer: Annotated[str, P("发文机关", "organiser's full name, for the signature")]
+    work_office: Annotated[str, P("承办机构", "office responsible for the work")]
+    year: Annotated[int, P("年度", "plan year")]
+    sealed: Annotated[bool, P("加盖印章", "letters carry the official seal (affects signature position)")] = True
+    contact: Annotated[str, P("联系人", "contact person; may be empty")] = ""
+    phone: Annotated[str, P("联系电话", "office phone number; may be empty")] = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -56,15 +56,15 @@ class Round(Office):
     audience: Annotated[str, P("评议主体", "who evaluates (县人大常委会组成人员 / 选民代表)")]
     by_committee: Annotated[bool, P("常委会评议", "a committee evaluates; otherwise voters do")]
     announced: Annotated[bool, P("当场宣布", "announced on the spot; otherwise fed back afterwards")]
-    told_by: Annotated[str, P("反馈人", "who tells the deputy the result (代表工作机构 / 代表小组组长)")]
+    told_by: Annotated[str, P("反馈人", "who gives the deputy the result (代表工作机构 / 代表小组组长)")]
     grades: Annotated[tuple[str, ...], P("测评等次", "grades, best first")]
-    word_limit: Annotated[int, P("字数上限", "longest report in characters; 0 = none")] = 0
+    word_limit: Annotated[int, P("字数上限", "report length limit in characters; 0 = none")] = 0
     minutes: Annotated[int, P("述职时限", "speaking time in minutes; 0 = none")] = 0
     collects: Annotated[bool, P("征求意见", "opinions are collected beforehand")] = False
     rectifies: Annotated[bool, P("开展整改", "the plan has a rectification stage")] = False
     leader_remarks: Annotated[bool, P("领导点评", "the leadership comments at the end")] = False
-    blank_abstains: Annotated[bool, P("空白为弃权", "a blank line counts as abstention, not as invalid")] = True
-    void_ballot: Annotated[bool, P("错填整票无效", "one faulty line voids the whole ballot")] = False
+    blank_abstains: Annotated[bool, P("空白为弃权", "a blank row counts as an abstention, not as invalid")] = True
+    void_ballot: Annotated[bool, P("错填整票无效", "one spoilt row invalidates the whole ballot")] = False
     meeting_name: Annotated[str, P("评议会名称", "what the plan calls its meeting (述职评议大会 / 代表述职大会)")] = (
         "述职评议会"
     )
@@ -75,7 +75,7 @@ class Round(Office):
         return "".join(f"“{grade}”" for grade in self.grades)
 
     @property
-    def grade_count(self) -> Annotated[int, P("等次数", "how many grades there are")]:
+    def grade_count(self) -> Annotated[int, P("等次数", "number of grades")]:
         return len(self.grades)
 
 
@@ -83,14 +83,14 @@ class Round(Office):
 class Letter:
     """What makes a paper an issued letter: 红头, number and 版记."""
 
-    number: Annotated[str, P("发文字号", "number of the letter; empty until it is issued")] = ""
-    masthead: Annotated[str, P("发文机关标志", "what stands in red above the letter (县人大常委会文件)")] = ""
-    signer: Annotated[str, P("签发人", "who signed the letter for issue; empty before")] = ""
-    copied_to: Annotated[str, P("抄送", "who gets a copy; may be empty")] = ""
-    printed_by: Annotated[str, P("印发机关", "the office that sent the letter out")] = ""
-    printed_on: Annotated[date | None, P("印发日期", "the day on which it was sent out")] = None
-    mark: Annotated[str, P("首页标注", "what stands at the top right of the first page (B类); may be empty")] = ""
-    upward: Annotated[bool, P("上行文", "a report to a superior, which names who signed it")] = False
+    number: Annotated[str, P("发文字号", "letter reference number; empty until issued")] = ""
+    masthead: Annotated[str, P("发文机关标志", "red letterhead text (县人大常委会文件)")] = ""
+    signer: Annotated[str, P("签发人", "who signed the letter for issue; empty until signed")] = ""
+    copied_to: Annotated[str, P("抄送", "copy recipients; may be empty")] = ""
+    printed_by: Annotated[str, P("印发机关", "issuing office")] = ""
+    printed_on: Annotated[date | None, P("印发日期", "date of issue")] = None
+    mark: Annotated[str, P("首页标注", "text at the top right of the first page (B类); may be empty")] = ""
+    upward: Annotated[bool, P("上行文", "a report to a higher body, showing the signatory")] = False
 
 
 NOT_ISSUED = Letter()
@@ -108,7 +108,7 @@ class Paper:
     @property
     def dated(
         self,
-    ) -> Annotated[date | str, P("成文日期", "date of the paper; a line for the pen if none is known")]:
+    ) -> Annotated[date | str, P("成文日期", "document date; if unknown, left blank to fill in by hand")]:
         return self.made_on or BLANK_DATE
 
     @property
@@ -134,12 +134,12 @@ class DeputyRow:
     """One deputy in a list."""
 
     name: Annotated[str, P("姓名", "name")]
-    post: Annotated[str, P("单位职务", "work unit and post; may be empty")] = ""
-    group: Annotated[str, P("代表小组", "deputies' group or constituency; may be empty")] = ""
+    post: Annotated[str, P("单位职务", "employer and job title; may be empty")] = ""
+    group: Annotated[str, P("代表小组", "group or constituency; may be empty")] = ""
     category: Annotated[str, P("类别", "category (公务员, 企业负责人, …); may be empty")] = ""
 
     @property
-    def introduced(self) -> Annotated[str, P("姓名和职务", "name (work unit and post), said once for namesakes")]:
+    def introduced(self) -> Annotated[str, P("姓名和职务", "name (employer and job title), given once for namesakes")]:
         has_post = not self.post or (self.name.endswith("）") and self.post.startswith(self.name[:-1].split("（")[-1]))
         return self.name if has_post else f"{self.name}（{self.post}）"
 
@@ -163,10 +163,10 @@ class ReportingDeputies:
 class OfDeputy(OfRound):
     """A paper about one deputy."""
 
-    deputy: Annotated[str, P("姓名", "name of the deputy")]
-    post: Annotated[str, P("单位职务", "work unit and post; may be empty")] = ""
-    mandate: Annotated[str, P("代表职务", "what the deputy was elected to (临江市第五届人大代表); may be empty")] = ""
-    group: Annotated[str, P("代表小组", "deputies' group or constituency; may be empty")] = ""
+    deputy: Annotated[str, P("姓名", "deputy's name")]
+    post: Annotated[str, P("单位职务", "employer and job title; may be empty")] = ""
+    mandate: Annotated[str, P("代表职务", "deputy's elected office (临江市第五届人大代表); may be empty")] = ""
+    group: Annotated[str, P("代表小组", "group or constituency; may be empty")] = ""
 
     @property
     def about(self) -> str:

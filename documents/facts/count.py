@@ -12,7 +12,7 @@ from documents.facts.meeting import OfMeeting
 class Totals:
     """The totals of one vote. 收回≤发出≤实到≤应到; 有效+无效=收回."""
 
-    due: Annotated[int, P("应到人数", "voters due")]
+    due: Annotated[int, P("应到人数", "voters expected")]
     present: Annotated[int, P("实到人数", "voters present")]
     issued: Annotated[int, P("发出票数", "ballots issued")]
     returned: Annotated[int, P("收回票数", "ballots returned")]
@@ -36,11 +36,11 @@ class TallyRow:
     name: Annotated[str, P("姓名", "deputy")]
     cells: Annotated[tuple[GradeCell, ...], P("各等次", "votes by grade, in the order of the round's grades")]
     abstained: Annotated[int, P("弃权", "abstentions")] = 0
-    invalid_rows: Annotated[int, P("无效", "invalid lines")] = 0
+    invalid_rows: Annotated[int, P("无效", "invalid votes in this row")] = 0
     grade: Annotated[str, P("测评结果", "the grade; empty when there is no rule or it is not graded yet")] = ""
 
     @property
-    def total(self) -> Annotated[int, P("合计", "all votes on this line")]:
+    def total(self) -> Annotated[int, P("合计", "total votes in this row")]:
         return sum(cell.count for cell in self.cells) + self.abstained + self.invalid_rows
 
 
@@ -53,7 +53,7 @@ def grade_column(rows: Iterable[Any]) -> tuple[str, ...]:
 class Signed(OfMeeting):
     """A paper that the officers of the vote sign, each in a place of their own."""
 
-    signers: Annotated[tuple[str, ...], P("签字人员", "one office for each place to sign (计票人, 监票人, 总监票人)")]
+    signers: Annotated[tuple[str, ...], P("签字人员", "role for each signature line (计票人, 监票人, 总监票人)")]
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -61,7 +61,7 @@ class OfCount(Signed):
     """A paper that carries the totals of a vote."""
 
     totals: Totals
-    rows: Annotated[tuple[TallyRow, ...], P("各代表", "deputies in the order of the questions")]
+    rows: Annotated[tuple[TallyRow, ...], P("各代表", "deputies in ballot order")]
 
     def __post_init__(self) -> None:
         """The columns of the table come from the round's grades: every line has a cell for each."""
@@ -75,7 +75,7 @@ class OfCount(Signed):
 class BallotsRow:
     """The ballots of one kind: on paper, or by phone."""
 
-    name: Annotated[str, P("票种", "which ballots (纸质票 / 手机票)")]
+    name: Annotated[str, P("票种", "ballot type (纸质票 / 手机票)")]
     issued: Annotated[int, P("发出票数", "ballots issued")]
     returned: Annotated[int, P("收回票数", "ballots returned")]
     valid: Annotated[int, P("有效票数", "valid ballots")]
@@ -90,7 +90,7 @@ class TallySheet(OfCount):
     """计票统计表 with the figures. `counted=False` prints the empty form, which tellers fill in with 正."""
 
     counted: Annotated[bool, P("已计票", "figures are printed; otherwise the cells stay empty")] = True
-    channels: Annotated[tuple[BallotsRow, ...], P("各票种", "ballots on paper and by phone apart")] = ()
+    channels: Annotated[tuple[BallotsRow, ...], P("各票种", "paper and phone ballots shown separately")] = ()
 
     @property
     def on_paper(self) -> Annotated[bool, P("有纸质票", "some ballots were on paper")]:
@@ -103,30 +103,30 @@ class ZeroReport(Signed):
 
     time: Annotated[str, P("清零时间", "time of day, in words")]
     questions: Annotated[tuple[str, ...], P("测评对象", "the deputies on the ballot, in order")]
-    trial_ballots: Annotated[int, P("试投票数", "trial ballots cast and wiped")]
+    trial_ballots: Annotated[int, P("试投票数", "trial ballots cast and cleared")]
     slips: Annotated[int, P("备票数", "slips and paper ballots prepared")]
-    digest: Annotated[str, P("题目摘要", "SHA-256 of the frozen questions, rules and entitled")]
-    by_phone: Annotated[bool, P("手机投票", "slips for phones are used beside paper ballots")] = True
-    printing: Annotated[str, P("印制情况", "each printing in words; later ones with scrutineer and reason")] = ""
+    digest: Annotated[str, P("题目摘要", "SHA-256 of the locked questions, rules and roll")]
+    by_phone: Annotated[bool, P("手机投票", "slips for phone voting are used as well as paper ballots")] = True
+    printing: Annotated[str, P("印制情况", "each print run in words; reprints include scrutineer and reason")] = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ResultSheet(OfCount):
     """测评结果报告单: the sheet that is signed. With its digest it binds the ballot book."""
 
-    time: Annotated[str, P("计票完成时间", "when the count was finished, in words")]
+    time: Annotated[str, P("计票完成时间", "when the count ended, in words")]
     rule: Annotated[str, P("等次认定", "the grading rule in words; empty when there is none")]
-    base: Annotated[str, P("计算基数", "the base of the percentages in words (收回票数31票)")]
+    base: Annotated[str, P("计算基数", "base for percentages, in words (收回票数31票)")]
     digest: Annotated[str, P("票册摘要", "SHA-256 of the ballot book")]
-    warnings: Annotated[tuple[str, ...], P("提示事项", "what the plan says beside such votes, by deputy")] = ()
+    warnings: Annotated[tuple[str, ...], P("提示事项", "the plan's additional rule for such votes, by deputy")] = ()
     round_number: Annotated[int, P("轮次", "round of voting; more than 1 after a void round")] = 1
-    by_paper: Annotated[int, P("纸质票数", "ballots returned on paper")] = 0
-    by_phone: Annotated[int, P("手机票数", "ballots returned by phone")] = 0
-    printing: Annotated[str, P("印制情况", "each printing in words; later ones with scrutineer and reason")] = ""
-    leftover: Annotated[str, P("余票情况", "what became of ballots that nobody drew, in words")] = ""
+    by_paper: Annotated[int, P("纸质票数", "paper ballots returned")] = 0
+    by_phone: Annotated[int, P("手机票数", "phone ballots returned")] = 0
+    printing: Annotated[str, P("印制情况", "each print run in words; reprints include scrutineer and reason")] = ""
+    leftover: Annotated[str, P("余票情况", "what happened to unissued ballots, in words")] = ""
 
     @property
-    def grade_heading(self) -> Annotated[tuple[str, ...], P("等次栏", "heading of the column for grades, if any")]:
+    def grade_heading(self) -> Annotated[tuple[str, ...], P("等次栏", "grade column heading, if any")]:
         return grade_column(self.rows)
 
     @property

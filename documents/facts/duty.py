@@ -11,10 +11,10 @@ from documents.facts.base import P, Paper
 class ActivityRow:
     """One activity of the year."""
 
-    when: Annotated[str, P("时间", "day or days (3月27日至29日)")]
-    title: Annotated[str, P("活动名称", "what the activity is called")]
-    kind: Annotated[str, P("活动类别", "kind of the activity (视察, 学习培训)")]
-    place: Annotated[str, P("地点", "where it takes place; may be empty")] = ""
+    when: Annotated[str, P("时间", "date or dates (3月27日至29日)")]
+    title: Annotated[str, P("活动名称", "activity name")]
+    kind: Annotated[str, P("活动类别", "activity type (视察, 学习培训)")]
+    place: Annotated[str, P("地点", "activity location; may be empty")] = ""
     for_whom: Annotated[str, P("参加人员", "which deputies are invited")] = ""
 
 
@@ -34,23 +34,23 @@ class PointsRow:
     """One deputy on the sheet of points."""
 
     name: Annotated[str, P("姓名", "name")]
-    group: Annotated[str, P("代表小组", "deputies' group or constituency; may be empty")] = ""
-    invited: Annotated[int, P("受邀次数", "to how many activities the deputy was invited")] = 0
-    present: Annotated[int, P("参加次数", "to how many the deputy came")] = 0
-    excused: Annotated[int, P("请假次数", "from how many the deputy was excused")] = 0
-    points: Annotated[str, P("积分", "points since the beginning of the year")] = "0"
-    band: Annotated[str, P("等次", "band of the year, after its last quarter; the rank, if the office has ranks")] = ""
+    group: Annotated[str, P("代表小组", "group or constituency; may be empty")] = ""
+    invited: Annotated[int, P("受邀次数", "number of activities the deputy was invited to")] = 0
+    present: Annotated[int, P("参加次数", "number attended")] = 0
+    excused: Annotated[int, P("请假次数", "number of excused absences")] = 0
+    points: Annotated[str, P("积分", "points for the year to date")] = "0"
+    band: Annotated[str, P("等次", "annual band, after the fourth quarter; rank, if the office uses ranking")] = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class PointsSheet(Paper):
     """履职积分公布表: the points of a quarter, to be posted."""
 
-    quarter: Annotated[str, P("季度", "which quarter (第二季度)")]
-    until: Annotated[date, P("计分截止日", "last day that counts")]
+    quarter: Annotated[str, P("季度", "quarter (第二季度)")]
+    until: Annotated[date, P("计分截止日", "cut-off date for points")]
     rows: Annotated[tuple[PointsRow, ...], P("代表积分", "the deputies in that order")]
-    order: Annotated[str, P("排列说明", "by what the deputies are ordered")] = "按名册顺序排列，不按积分排名"
-    digest: Annotated[str, P("台账校验码", "digest of the ledger; may be empty")] = ""
+    order: Annotated[str, P("排列说明", "how deputies are sorted")] = "按名册顺序排列，不按积分排名"
+    digest: Annotated[str, P("台账校验码", "ledger checksum; may be empty")] = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -58,27 +58,27 @@ class FileYearRow:
     """One year of a deputy's term."""
 
     year: Annotated[int, P("履职年份", "the year")]
-    invited: Annotated[int, P("受邀次数", "to how many activities the deputy was invited")] = 0
-    present: Annotated[int, P("参加次数", "to how many the deputy came")] = 0
-    excused: Annotated[int, P("请假次数", "from how many the deputy was excused")] = 0
-    points: Annotated[str, P("积分", "points of the year; may be empty")] = ""
-    band: Annotated[str, P("考核等次", "band of the year's appraisal; may be empty")] = ""
-    evaluation: Annotated[str, P("述职评议情况", "what the evaluation came to; may be empty")] = ""
-    rectification: Annotated[str, P("整改落实情况", "how rectification stands; may be empty")] = ""
+    invited: Annotated[int, P("受邀次数", "number of activities the deputy was invited to")] = 0
+    present: Annotated[int, P("参加次数", "number attended")] = 0
+    excused: Annotated[int, P("请假次数", "number of excused absences")] = 0
+    points: Annotated[str, P("积分", "points for the year; may be empty")] = ""
+    band: Annotated[str, P("考核等次", "annual appraisal band; may be empty")] = ""
+    evaluation: Annotated[str, P("述职评议情况", "evaluation outcome; may be empty")] = ""
+    rectification: Annotated[str, P("整改落实情况", "rectification status; may be empty")] = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class DutyFile(Paper):
     """履职档案: a deputy's whole term."""
 
-    deputy: Annotated[str, P("姓名", "name of the deputy")]
+    deputy: Annotated[str, P("姓名", "deputy's name")]
     sex: Annotated[str, P("性别", "sex; may be empty")] = ""
     born: Annotated[str, P("出生年月", "year and month of birth; may be empty")] = ""
     party: Annotated[str, P("政治面貌", "political affiliation; may be empty")] = ""
-    post: Annotated[str, P("单位职务", "work unit and post; may be empty")] = ""
-    mandate: Annotated[str, P("代表职务", "what the deputy was elected to (临江市第五届人大代表); may be empty")] = ""
+    post: Annotated[str, P("单位职务", "employer and job title; may be empty")] = ""
+    mandate: Annotated[str, P("代表职务", "deputy's elected office (临江市第五届人大代表); may be empty")] = ""
     constituency: Annotated[str, P("选区", "constituency; may be empty")] = ""
-    group: Annotated[str, P("代表小组", "deputies' group or constituency; may be empty")] = ""
+    group: Annotated[str, P("代表小组", "group or constituency; may be empty")] = ""
     years: Annotated[tuple[FileYearRow, ...], P("履职年度", "the years of the term")]
     proposals: Annotated[tuple[str, ...], P("议案建议", "motions and suggestions with their year")] = ()
     honours: Annotated[tuple[str, ...], P("表彰", "honours with their year")] = ()

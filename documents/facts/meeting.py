@@ -11,18 +11,18 @@ from documents.facts.base import DeputyRow, OfRound, P, ReportingDeputies
 class OfMeeting(OfRound):
     """A paper of one meeting."""
 
-    title: Annotated[str, P("会议名称", "name of the meeting")]
-    on: Annotated[date, P("会议日期", "day of the meeting")]
+    title: Annotated[str, P("会议名称", "meeting name")]
+    on: Annotated[date, P("会议日期", "meeting date")]
     place: Annotated[str, P("会议地点", "place")]
 
     @property
-    def full_title(self) -> Annotated[str, P("会议全称", "name of the meeting with the body that holds it")]:
+    def full_title(self) -> Annotated[str, P("会议全称", "meeting name with the convening body")]:
         organiser = self.round.organiser
         named = self.title.startswith(organiser[:2])  # 云岭镇第一代表小组… needs no second 云岭镇
         return self.title if named else organiser.removesuffix("主席团") + self.title
 
     @property
-    def short_title(self) -> Annotated[str, P("会议简称", "name of the meeting without the body that holds it")]:
+    def short_title(self) -> Annotated[str, P("会议简称", "meeting name without the convening body")]:
         return self.title.removeprefix(self.round.organiser)
 
 
@@ -31,7 +31,7 @@ class Agenda(OfMeeting):
     """会议议程."""
 
     time: Annotated[str, P("会议时间", "time of day (上午9:00)")]
-    host: Annotated[str, P("主持人", "who presides; may be empty")]
+    host: Annotated[str, P("主持人", "chair; may be empty")]
     items: Annotated[tuple[str, ...], P("议程", "items in order")]
     reporting: Annotated[tuple[DeputyRow, ...], P("述职代表", "deputies in speaking order")]
 
@@ -51,20 +51,22 @@ class HostScript(OfMeeting, ReportingDeputies):
     `outcomes` is filled only when certified and announced on the spot.
     """
 
-    host: Annotated[str, P("主持人", "who presides; may be empty")]
-    due: Annotated[int, P("应到人数", "voting members due")]
-    quorum: Annotated[int, P("法定人数", "how many must be present")]
+    host: Annotated[str, P("主持人", "chair; may be empty")]
+    due: Annotated[int, P("应到人数", "voting members expected")]
+    quorum: Annotated[int, P("法定人数", "minimum attendance")]
     reporting: Annotated[tuple[DeputyRow, ...], P("述职代表", "deputies in speaking order")]
     present: Annotated[int, P("实到人数", "voting members present; 0 = not known yet")] = 0
-    guests: Annotated[str, P("列席人员", "who attends without a vote, in words; may be empty")] = ""
+    guests: Annotated[str, P("列席人员", "non-voting attendees, in words; may be empty")] = ""
     chief: Annotated[str, P("总监票人", "chief scrutineer; may be empty")] = ""
     scrutineers: Annotated[str, P("监票人", "scrutineers, in words; may be empty")] = ""
     tellers: Annotated[str, P("计票人", "tellers, in words; may be empty")] = ""
-    by_phone: Annotated[bool, P("手机投票", "slips for phones are used beside paper ballots")] = False
-    own_line: Annotated[str, P("本人一栏", "what deputies who vote as well do with their own line; may be empty")] = ""
-    tried: Annotated[bool, P("试投过", "trial ballots were cast before the vote, and wiped")] = False
+    by_phone: Annotated[bool, P("手机投票", "slips for phone voting are used as well as paper ballots")] = False
+    own_line: Annotated[
+        str, P("本人一栏", "how reporting deputies who also vote fill in their own row; may be empty")
+    ] = ""
+    tried: Annotated[bool, P("试投过", "trial ballots were cast and cleared before the vote")] = False
     rule: Annotated[str, P("等次认定", "the grading rule and its base in words; may be empty")] = ""
-    leader: Annotated[str, P("点评领导", "who comments at the end; may be empty")] = ""
+    leader: Annotated[str, P("点评领导", "who gives closing remarks; may be empty")] = ""
     issued: Annotated[int, P("发出票数", "ballots issued; 0 = not known yet")] = 0
     returned: Annotated[int, P("收回票数", "ballots returned")] = 0
     valid: Annotated[int, P("有效票数", "valid ballots")] = 0
@@ -77,17 +79,17 @@ class AttendeeRow:
     """One person on the sign-in sheet."""
 
     name: Annotated[str, P("姓名", "name")]
-    post: Annotated[str, P("单位职务", "work unit and post; may be empty")] = ""
-    kind: Annotated[str, P("参会身份", "in what capacity (组成人员, 选民代表, 述职代表, 列席)")] = ""
+    post: Annotated[str, P("单位职务", "employer and job title; may be empty")] = ""
+    kind: Annotated[str, P("参会身份", "role at the meeting (组成人员, 选民代表, 述职代表, 列席)")] = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class SignInSheet(OfMeeting):
     """签到册."""
 
-    people: Annotated[tuple[AttendeeRow, ...], P("参会人员", "everybody expected, in order")]
-    due: Annotated[int, P("应到人数", "voting members due")]
-    others: Annotated[str, P("其他参会人数", "who else comes, in words (述职代表12人，列席6人); may be empty")] = ""
+    people: Annotated[tuple[AttendeeRow, ...], P("参会人员", "everyone expected, in order")]
+    due: Annotated[int, P("应到人数", "voting members expected")]
+    others: Annotated[str, P("其他参会人数", "other attendees, in words (述职代表12人，列席6人); may be empty")] = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -106,9 +108,11 @@ class NamePlates(NameCards):
 class Ballot(OfMeeting):
     """民主测评票: the paper ballot. It carries neither name nor number of the voter."""
 
-    reporting: Annotated[tuple[DeputyRow, ...], P("述职代表", "deputies in the order of the questions")]
-    remarks: Annotated[bool, P("意见栏", "there is a column for remarks")] = True
-    own_line: Annotated[str, P("本人一栏", "what deputies who vote as well do with their own line; may be empty")] = ""
+    reporting: Annotated[tuple[DeputyRow, ...], P("述职代表", "deputies in ballot order")]
+    remarks: Annotated[bool, P("意见栏", "the ballot has a comments column")] = True
+    own_line: Annotated[
+        str, P("本人一栏", "how reporting deputies who also vote fill in their own row; may be empty")
+    ] = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -13,8 +13,8 @@ class SpokenRow:
 
     name: Annotated[str, P("姓名", "deputy")]
     speaker: Annotated[str, P("发言人", "who asked or commented")]
-    text: Annotated[str, P("发言内容", "what was asked or said")]
-    answer: Annotated[str, P("代表回答", "what the deputy answered; may be empty")] = ""
+    text: Annotated[str, P("发言内容", "question or comment")]
+    answer: Annotated[str, P("代表回答", "deputy's answer; may be empty")] = ""
     question: Annotated[bool, P("提问", "a question; otherwise a comment")] = False
 
 
@@ -23,15 +23,15 @@ class OfMinutes(OfMeeting, ReportingDeputies):
     """What both kinds of minutes tell. `outcomes` is filled only when they were announced."""
 
     time: Annotated[str, P("会议时间", "time of day (上午9:00)")]
-    host: Annotated[str, P("主持人", "who presided; may be empty")]
-    due: Annotated[int, P("应到人数", "voting members due")]
-    present: Annotated[tuple[str, ...], P("出席人员", "voting members who came in time")]
+    host: Annotated[str, P("主持人", "who chaired; may be empty")]
+    due: Annotated[int, P("应到人数", "voting members expected")]
+    present: Annotated[tuple[str, ...], P("出席人员", "voting members who arrived on time")]
     on_leave: Annotated[tuple[str, ...], P("请假人员", "voting members on leave")] = ()
-    absent: Annotated[tuple[str, ...], P("未到人员", "voting members who did not come in time")] = ()
+    absent: Annotated[tuple[str, ...], P("未到人员", "voting members who did not arrive on time")] = ()
     guests: Annotated[str, P("列席人员", "who attended without a vote, in words; may be empty")] = ""
     reporting: Annotated[tuple[DeputyRow, ...], P("述职代表", "deputies in speaking order")]
     spoken: Annotated[tuple[SpokenRow, ...], P("评议发言", "questions and comments in order, with the answers")] = ()
-    leaders: Annotated[tuple[str, ...], P("领导讲话", "remarks of the leadership, one entry each")] = ()
+    leaders: Annotated[tuple[str, ...], P("领导讲话", "leaders' remarks, one entry each")] = ()
     issued: Annotated[int, P("发出票数", "ballots issued; 0 = there was no count")] = 0
     returned: Annotated[int, P("收回票数", "ballots returned")] = 0
     valid: Annotated[int, P("有效票数", "valid ballots")] = 0
@@ -39,19 +39,19 @@ class OfMinutes(OfMeeting, ReportingDeputies):
     outcomes: Annotated[tuple[OutcomeRow, ...], P("宣布结果", "what was announced about each deputy")] = ()
 
     @property
-    def present_count(self) -> Annotated[int, P("实到人数", "how many voting members came in time")]:
+    def present_count(self) -> Annotated[int, P("实到人数", "number of voting members who arrived on time")]:
         return len(self.present)
 
     @property
-    def leave_count(self) -> Annotated[int, P("请假人数", "how many voting members are on leave")]:
+    def leave_count(self) -> Annotated[int, P("请假人数", "number of voting members on leave")]:
         return len(self.on_leave)
 
     @property
-    def absent_count(self) -> Annotated[int, P("未到人数", "how many voting members did not come in time")]:
+    def absent_count(self) -> Annotated[int, P("未到人数", "number of voting members who did not arrive on time")]:
         return len(self.absent)
 
     @property
-    def spoken_count(self) -> Annotated[int, P("发言条数", "questions and comments")]:
+    def spoken_count(self) -> Annotated[int, P("发言条数", "number of questions and comments")]:
         return len(self.spoken)
 
 
@@ -73,9 +73,9 @@ class CommentRow:
     """Something that was said or written about a deputy."""
 
     name: Annotated[str, P("姓名", "deputy")]
-    text: Annotated[str, P("意见建议", "what was said or written")]
-    source: Annotated[str, P("来源", "where (会上提问, 会上评议, 测评票)")]
-    problem: Annotated[bool, P("反映问题", "it names a problem")] = False
+    text: Annotated[str, P("意见建议", "spoken or written comment")]
+    source: Annotated[str, P("来源", "source (会上提问, 会上评议, 测评票)")]
+    problem: Annotated[bool, P("反映问题", "the opinion raises a problem")] = False
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -85,9 +85,9 @@ class CommentSummary(OfMeeting):
     comments: Annotated[tuple[CommentRow, ...], P("评议意见", "comments by deputy, in speaking order")]
 
     @property
-    def comment_count(self) -> Annotated[int, P("意见条数", "all comments")]:
+    def comment_count(self) -> Annotated[int, P("意见条数", "total comments")]:
         return len(self.comments)
 
     @property
-    def problem_count(self) -> Annotated[int, P("问题条数", "comments that name a problem")]:
+    def problem_count(self) -> Annotated[int, P("问题条数", "comments that raise a problem")]:
         return sum(row.problem for row in self.comments)

@@ -11,9 +11,9 @@ from documents.facts.base import OfDeputy, OfRound, P
 class OpinionForm(OfDeputy):
     """征求意见表: a blank form about one deputy, for visits and forums. It asks for no name."""
 
-    items: Annotated[tuple[str, ...], P("述职内容", "what opinions are asked about")]
-    return_by: Annotated[date | None, P("收回日期", "last day; may be empty")]
-    return_to: Annotated[str, P("收回单位", "where the form goes")]
+    items: Annotated[tuple[str, ...], P("述职内容", "topics for opinions")]
+    return_by: Annotated[date | None, P("收回日期", "closing date; may be empty")]
+    return_to: Annotated[str, P("收回单位", "where to return the form")]
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -21,9 +21,9 @@ class TopicRow:
     """Similar opinions, summarised in one sentence."""
 
     title: Annotated[str, P("意见归纳", "the opinion in a sentence")]
-    count: Annotated[int, P("件数", "how many said it")]
+    count: Annotated[int, P("件数", "times raised")]
     channels: Annotated[str, P("来源", "channels (走访2、座谈会1)")] = ""
-    problem: Annotated[bool, P("反映问题", "it names a problem")] = False
+    problem: Annotated[bool, P("反映问题", "the opinion raises a problem")] = False
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -31,7 +31,7 @@ class ChannelRow:
     """How many opinions came by one channel."""
 
     channel: Annotated[str, P("渠道", "channel")]
-    count: Annotated[int, P("件数", "how many")]
+    count: Annotated[int, P("件数", "count")]
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -43,7 +43,7 @@ class OpinionSummary(OfDeputy):
     topics: Annotated[tuple[TopicRow, ...], P("意见汇总", "grouped opinions")]
 
     @property
-    def total(self) -> Annotated[int, P("合计件数", "all opinions")]:
+    def total(self) -> Annotated[int, P("合计件数", "total opinions")]:
         return sum(row.count for row in self.channels)
 
 
@@ -51,18 +51,18 @@ class OpinionSummary(OfDeputy):
 class VisitRecord(OfDeputy):
     """走访记录: one round of visits by one collecting voter representative."""
 
-    on: Annotated[date, P("走访日期", "day")]
+    on: Annotated[date, P("走访日期", "date")]
     place: Annotated[str, P("走访地点", "place")]
     collector: Annotated[str, P("走访人", "who visited")]
     visited: Annotated[str, P("走访对象", "who was visited, without names (村民6户)")]
-    opinions: Annotated[tuple[str, ...], P("意见建议", "what was said, one entry each")]
+    opinions: Annotated[tuple[str, ...], P("意见建议", "opinions given, one entry each")]
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class SpeechRow:
     """One contribution at a forum. The speaker is described, not named."""
 
-    speaker: Annotated[str, P("发言人", "who spoke, in general terms (村民代表)")]
+    speaker: Annotated[str, P("发言人", "speaker, in general terms (村民代表)")]
     text: Annotated[str, P("发言摘要", "what was said")]
 
 
@@ -70,10 +70,10 @@ class SpeechRow:
 class ForumRecord(OfRound):
     """座谈会记录: minutes of a forum about one or more deputies."""
 
-    on: Annotated[date, P("座谈日期", "day")]
+    on: Annotated[date, P("座谈日期", "date")]
     place: Annotated[str, P("座谈地点", "place")]
-    host: Annotated[str, P("主持人", "who presides; may be empty")] = ""
-    recorder: Annotated[str, P("记录人", "who wrote")]
-    present: Annotated[int | None, P("参加人数", "how many came; may be empty")] = None
-    concerning: Annotated[str, P("涉及代表", "deputies spoken about, in words")]
+    host: Annotated[str, P("主持人", "chair; may be empty")] = ""
+    recorder: Annotated[str, P("记录人", "note taker")]
+    present: Annotated[int | None, P("参加人数", "number of attendees; may be empty")] = None
+    concerning: Annotated[str, P("涉及代表", "deputies discussed, in words")]
     speeches: Annotated[tuple[SpeechRow, ...], P("发言记录", "contributions in order")]

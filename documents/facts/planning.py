@@ -12,9 +12,9 @@ from documents.facts.meeting import OfMeeting
 class ScheduleRow:
     """One stage of the schedule."""
 
-    stage: Annotated[str, P("阶段", "name of the stage")]
+    stage: Annotated[str, P("阶段", "stage name")]
     period: Annotated[str, P("时间", "when, in words (8月 / 11月上旬至11月中旬)")]
-    work: Annotated[str, P("工作内容", "what is done; may be empty")] = ""
+    work: Annotated[str, P("工作内容", "work in this stage; may be empty")] = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -23,30 +23,32 @@ class OpenItem:
 
     deputy: Annotated[str, P("姓名", "deputy")]
     problem: Annotated[str, P("问题", "the problem")]
-    state: Annotated[str, P("办理情况", "how it stands")] = ""
+    state: Annotated[str, P("办理情况", "progress")] = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ImplementationPlan(OfRound, ReportingDeputies):
     """实施方案: the year's plan of reporting and evaluation."""
 
-    basis: Annotated[str, P("制定依据", "on what the plan rests (一部办法、常委会要点)")]
+    basis: Annotated[str, P("制定依据", "basis for the plan (一部办法、常委会要点)")]
     status: Annotated[str, P("审议情况", "送审稿, or when and by whom it was approved; may be empty")] = ""
-    period: Annotated[str, P("报告期间", "period reported on (本届以来 / 2026年度)")]
-    items: Annotated[tuple[str, ...], P("述职内容", "what every report speaks about")]
-    reporting: Annotated[tuple[DeputyRow, ...], P("述职代表", "who reports this year")]
+    period: Annotated[str, P("报告期间", "reporting period (本届以来 / 2026年度)")]
+    items: Annotated[tuple[str, ...], P("述职内容", "what every report must cover")]
+    reporting: Annotated[tuple[DeputyRow, ...], P("述职代表", "this year's reporting deputies")]
     schedule: Annotated[tuple[ScheduleRow, ...], P("时间安排", "stages in order")]
     composition: Annotated[str, P("代表构成", "composition in words (公务员2人、农民1人); may be empty")] = ""
     selection: Annotated[str, P("确定办法", "how deputies are chosen, a sentence or more; may be empty")] = ""
-    voters_about: Annotated[int, P("选民代表人数", "voters a meeting, about; 0 = not stated")] = 0
-    invited: Annotated[str, P("邀请人员", "who is invited without a vote; may be empty")] = ""
+    voters_about: Annotated[int, P("选民代表人数", "approximate voters per meeting; 0 = not stated")] = 0
+    invited: Annotated[str, P("邀请人员", "non-voting invitees; may be empty")] = ""
     quorum: Annotated[str, P("到会要求", "the quorum in words; may be empty")] = ""
     rule: Annotated[str, P("等次认定", "the grading rule and its base in words; may be empty")] = ""
-    own_line: Annotated[str, P("本人一栏", "what deputies who vote as well do with their own line; may be empty")] = ""
+    own_line: Annotated[
+        str, P("本人一栏", "how reporting deputies who also vote fill in their own row; may be empty")
+    ] = ""
     use_of_result: Annotated[str, P("结果运用", "what the result is used for; may be empty")] = ""
     report_due: Annotated[str, P("交稿时间", "when drafts are due, in words; may be empty")] = ""
-    report_to: Annotated[str, P("收稿人", "to whom drafts go (代表小组组长)")] = ""
-    open_items: Annotated[tuple[OpenItem, ...], P("上年遗留问题", "unsettled problems of earlier years")] = ()
+    report_to: Annotated[str, P("收稿人", "who receives drafts (代表小组组长)")] = ""
+    open_items: Annotated[tuple[OpenItem, ...], P("上年遗留问题", "unresolved problems from earlier years")] = ()
 
     @property
     def item_count(self) -> Annotated[int, P("内容项数", "number of content items")]:
@@ -57,7 +59,7 @@ class ImplementationPlan(OfRound, ReportingDeputies):
 class IssuingNotice(OfRound):
     """印发通知: sends the approved plan to those who work by it. The plan follows on a new page."""
 
-    addressee: Annotated[str, P("主送单位", "to whom the notice goes")]
+    addressee: Annotated[str, P("主送单位", "notice addressee")]
     approved: Annotated[str, P("审议通过", "who approved the plan (县人大常委会第12次主任会议); may be empty")]
     plan: ImplementationPlan
 
@@ -66,13 +68,13 @@ class IssuingNotice(OfRound):
 class MobilisationNotice(OfRound, ReportingDeputies):
     """动员部署通知: tells the deputies that they report this year and by when."""
 
-    addressee: Annotated[str, P("主送单位", "to whom the notice goes")]
-    period: Annotated[str, P("报告期间", "period reported on")]
-    items: Annotated[tuple[str, ...], P("述职内容", "what every report speaks about")]
-    reporting: Annotated[tuple[DeputyRow, ...], P("述职代表", "who reports")]
-    report_due: Annotated[date | None, P("交稿日期", "last day for the draft; may be empty")]
-    report_to: Annotated[str, P("收稿人", "to whom drafts go")]
-    meeting_when: Annotated[str, P("评议会时间", "when the meeting is planned, in words; may be empty")]
+    addressee: Annotated[str, P("主送单位", "notice addressee")]
+    period: Annotated[str, P("报告期间", "reporting period")]
+    items: Annotated[tuple[str, ...], P("述职内容", "what every report must cover")]
+    reporting: Annotated[tuple[DeputyRow, ...], P("述职代表", "reporting deputies")]
+    report_due: Annotated[date | None, P("交稿日期", "draft deadline; may be empty")]
+    report_to: Annotated[str, P("收稿人", "who receives drafts")]
+    meeting_when: Annotated[str, P("评议会时间", "planned meeting date, in words; may be empty")]
     collecting: Annotated[str, P("征求意见时间", "when opinions are collected, in words; may be empty")] = ""
 
     @property
@@ -84,24 +86,24 @@ class MobilisationNotice(OfRound, ReportingDeputies):
 class MeetingNotice(OfMeeting, ReportingDeputies):
     """会议通知: the invitation to a report and evaluation meeting."""
 
-    addressee: Annotated[str, P("主送单位", "to whom the notice goes")]
+    addressee: Annotated[str, P("主送单位", "notice addressee")]
     time: Annotated[str, P("会议时间", "time of day (上午9:00)")]
     reporting: Annotated[tuple[DeputyRow, ...], P("述职代表", "who reports at this meeting")]
-    agenda: Annotated[tuple[str, ...], P("会议议程", "items of the agenda")]
-    attending: Annotated[str, P("参会人员", "who attends and votes, in words")]
-    invited: Annotated[str, P("列席人员", "who attends without a vote, in words; may be empty")] = ""
-    reply_by: Annotated[date | None, P("报名截止", "last day to answer; may be empty")] = None
+    agenda: Annotated[tuple[str, ...], P("会议议程", "agenda items")]
+    attending: Annotated[str, P("参会人员", "voting attendees, in words")]
+    invited: Annotated[str, P("列席人员", "non-voting attendees, in words; may be empty")] = ""
+    reply_by: Annotated[date | None, P("报名截止", "deadline to confirm attendance; may be empty")] = None
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class Deferral(OfDeputy):
     """延期（缓述）审批表: a deputy asks for more time, or not to report this year."""
 
-    postponed: Annotated[bool, P("缓述", "asks to report in a later year; otherwise for a later day")]
-    original: Annotated[str, P("原定时间", "when it was due, in words")]
-    until: Annotated[str, P("申请延至", "until when, in words")]
-    reason: Annotated[str, P("申请事由", "why")]
-    asked_on: Annotated[date | None, P("申请日期", "when it was asked; empty: the deputy dates it by hand")]
-    decision: Annotated[str, P("审批意见", "what was decided; empty on a blank form")] = ""
+    postponed: Annotated[bool, P("缓述", "asks to defer to a later year; otherwise to a later date")]
+    original: Annotated[str, P("原定时间", "original date, in words")]
+    until: Annotated[str, P("申请延至", "new date, in words")]
+    reason: Annotated[str, P("申请事由", "reason")]
+    asked_on: Annotated[date | None, P("申请日期", "request date; if empty, the deputy dates it by hand")]
+    decision: Annotated[str, P("审批意见", "decision; empty on a blank form")] = ""
     decided_by: Annotated[str, P("审批人", "who decided; empty on a blank form")] = ""
-    decided_on: Annotated[date | None, P("审批日期", "when; empty on a blank form")] = None
+    decided_on: Annotated[date | None, P("审批日期", "decision date; empty on a blank form")] = None

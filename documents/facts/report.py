@@ -28,14 +28,14 @@ class Line:
     """One paragraph of a report and its level: FIRST for 一、, SECOND for （一）, PLAIN for everything below."""
 
     level: int
-    text: Annotated[str, P("文字", "the paragraph")]
+    text: Annotated[str, P("文字", "paragraph text")]
 
     @property
-    def first(self) -> Annotated[bool, P("一级标题", "a short paragraph that begins 一、")]:
+    def first(self) -> Annotated[bool, P("一级标题", "a short paragraph starting with 一、")]:
         return self.level == FIRST
 
     @property
-    def second(self) -> Annotated[bool, P("二级标题", "a short paragraph that begins （一）")]:
+    def second(self) -> Annotated[bool, P("二级标题", "a short paragraph starting with （一）")]:
         return self.level == SECOND
 
     @property
@@ -63,13 +63,13 @@ def lines_of(text: str) -> tuple[Line, ...]:
 class DutyReport(ByDeputy):
     """述职报告: the frozen text of one deputy's report."""
 
-    period: Annotated[str, P("报告期间", "period reported on")]
-    text: Annotated[str, P("全文", "the report, paragraphs on lines of their own, without title and greeting")]
-    greeting: Annotated[str, P("称谓", "to whom it is spoken (各位委员 / 各位选民)")]
-    words: Annotated[int, P("字数", "count as Word counts; 0 = not stated")] = 0
+    period: Annotated[str, P("报告期间", "reporting period")]
+    text: Annotated[str, P("全文", "report text, one paragraph per line, without title or greeting")]
+    greeting: Annotated[str, P("称谓", "audience addressed (各位委员 / 各位选民)")]
+    words: Annotated[int, P("字数", "word count, as in Word; 0 = not stated")] = 0
 
     @property
-    def salutation(self) -> Annotated[str, P("开头称呼", "how the deputy greets; else the usual greeting")]:
+    def salutation(self) -> Annotated[str, P("开头称呼", "deputy's own greeting; otherwise the standard one")]:
         return self._parts[0].rstrip("：:") or self.greeting
 
     @property
@@ -77,7 +77,7 @@ class DutyReport(ByDeputy):
         return lines_of("\n".join(self._parts[1]))
 
     @property
-    def closes(self) -> Annotated[bool, P("自有结语", "the report ends with a closing sentence of its own")]:
+    def closes(self) -> Annotated[bool, P("自有结语", "the report has its own closing sentence")]:
         return bool(self._parts[1]) and bool(_CLOSING.fullmatch(self._parts[1][-1]))
 
     @property

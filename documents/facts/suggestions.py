@@ -12,21 +12,21 @@ class SignerRow:
     """One deputy who signed."""
 
     name: Annotated[str, P("姓名", "name")]
-    group: Annotated[str, P("代表小组", "deputies' group or constituency; may be empty")] = ""
-    phone: Annotated[str, P("代表电话", "telephone of the deputy; may be empty")] = ""
+    group: Annotated[str, P("代表小组", "group or constituency; may be empty")] = ""
+    phone: Annotated[str, P("代表电话", "deputy's phone number; may be empty")] = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class AboutSuggestion(Paper):
     """What all papers about one suggestion name."""
 
-    title: Annotated[str, P("建议标题", "title of the suggestion")]
-    series: Annotated[str, P("会次", "session in which it was made; empty before it is numbered")] = ""
-    suggestion_number: Annotated[str, P("建议编号", "its number in the session; empty before it is numbered")] = ""
-    signers: Annotated[tuple[SignerRow, ...], P("提出代表", "the deputies who signed, the first one first")]
+    title: Annotated[str, P("建议标题", "suggestion title")]
+    series: Annotated[str, P("会次", "session it was submitted at; empty until numbered")] = ""
+    suggestion_number: Annotated[str, P("建议编号", "its number in the session; empty until numbered")] = ""
+    signers: Annotated[tuple[SignerRow, ...], P("提出代表", "deputies who signed, lead deputy first")]
 
     @property
-    def names(self) -> Annotated[str, P("代表姓名", "their names in a row")]:
+    def names(self) -> Annotated[str, P("代表姓名", "their names on one line")]:
         return "、".join(one.name for one in self.signers)
 
     @property
@@ -38,40 +38,40 @@ class AboutSuggestion(Paper):
 class SuggestionSheet(AboutSuggestion):
     """代表建议表: what was suggested, as it is handed over; a motion (代表议案) has the same sheet."""
 
-    is_motion: Annotated[bool, P("代表议案", "a motion and no suggestion")] = False
+    is_motion: Annotated[bool, P("代表议案", "a motion rather than a suggestion")] = False
 
-    situation: Annotated[tuple[str, ...], P("情况和问题", "the situation, by paragraphs")]
-    proposal: Annotated[tuple[str, ...], P("具体建议", "what is suggested, by paragraphs")]
-    wished: Annotated[str, P("建议承办单位", "who should answer, as the deputy wishes; may be empty")] = ""
+    situation: Annotated[tuple[str, ...], P("情况和问题", "the situation, in paragraphs")]
+    proposal: Annotated[tuple[str, ...], P("具体建议", "the suggestion, in paragraphs")]
+    wished: Annotated[str, P("建议承办单位", "deputy's preferred handling unit; may be empty")] = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class SuggestionReply(AboutSuggestion):
     """建议答复: what the department answers; it signs the paper."""
 
-    department: Annotated[str, P("答复单位", "the department that answers")]
-    answer: Annotated[tuple[str, ...], P("答复正文", "the answer, by paragraphs")]
-    class_letter: Annotated[str, P("答复类别", "letter of its class; may be empty")] = ""
-    promise: Annotated[str, P("承诺事项", "what is promised; may be empty")] = ""
-    promised_on: Annotated[date | None, P("承诺期限", "by when; may be empty")] = None
-    asked: Annotated[str, P("答复联系人", "person to ask, with telephone")]
+    department: Annotated[str, P("答复单位", "lead unit, which replies")]
+    answer: Annotated[tuple[str, ...], P("答复正文", "the reply, in paragraphs")]
+    class_letter: Annotated[str, P("答复类别", "reply category letter; may be empty")] = ""
+    promise: Annotated[str, P("承诺事项", "promises made; may be empty")] = ""
+    promised_on: Annotated[date | None, P("承诺期限", "completion deadline; may be empty")] = None
+    asked: Annotated[str, P("答复联系人", "contact name and phone number")]
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class SuggestionFeedback(AboutSuggestion):
     """办理情况反馈表: goes with the answer; each deputy says what they think of it."""
 
-    department: Annotated[str, P("答复单位", "the department that answers")]
+    department: Annotated[str, P("答复单位", "lead unit, which replies")]
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class SuggestionReminder(AboutSuggestion):
     """催办函: the office reminds a department of an answer, or of what it promised."""
 
-    department: Annotated[str, P("答复单位", "the department that answers")]
-    due_on: Annotated[date, P("催办期限", "the day by which it is or was due")]
-    is_late: Annotated[bool, P("已逾期", "that day has passed")]
-    promise: Annotated[str, P("承诺事项", "what is promised; may be empty")] = ""
+    department: Annotated[str, P("答复单位", "lead unit, which replies")]
+    due_on: Annotated[date, P("催办期限", "deadline for the reply or promise")]
+    is_late: Annotated[bool, P("已逾期", "the deadline has passed")]
+    promise: Annotated[str, P("承诺事项", "promises made; may be empty")] = ""
     supervisor: Annotated[str, P("督办人", "who supervises a key suggestion; may be empty")] = ""
 
 
@@ -79,15 +79,15 @@ class SuggestionReminder(AboutSuggestion):
 class FigureRow:
     """One figure of the yearly report."""
 
-    group: Annotated[str, P("统计类别", "what the figure belongs to; empty in the further lines of a group")]
-    words: Annotated[str, P("统计项目", "what was counted")]
+    group: Annotated[str, P("统计类别", "category of the figure; shown only in the first row of each category")]
+    words: Annotated[str, P("统计项目", "item counted")]
     count: Annotated[int, P("数量", "the figure itself")]
-    share: Annotated[str, P("占比", "share in percent; may be empty")] = ""
+    share: Annotated[str, P("占比", "percentage; may be empty")] = ""
 
     @property
     def bar(
         self,
-    ) -> Annotated[str, P("占比图", "the share as blanks, one for three percent: a bar where they are filled")]:
+    ) -> Annotated[str, P("占比图", "the share as spaces, one for every three per cent; shade them to make a bar")]:
         return "\N{NO-BREAK SPACE}" * round(float(self.share.rstrip("%—") or 0) / 3)
 
 
@@ -95,10 +95,10 @@ class FigureRow:
 class LatePromiseRow:
     """A promise whose day has passed."""
 
-    title: Annotated[str, P("建议标题", "title of the suggestion")]
-    lead: Annotated[str, P("主办单位", "the department that answers")]
-    promise: Annotated[str, P("承诺事项", "what is promised; may be empty")]
-    promised_on: Annotated[date | None, P("承诺期限", "by when; may be empty")]
+    title: Annotated[str, P("建议标题", "suggestion title")]
+    lead: Annotated[str, P("主办单位", "lead unit, which replies")]
+    promise: Annotated[str, P("承诺事项", "promises made; may be empty")]
+    promised_on: Annotated[date | None, P("承诺期限", "completion deadline; may be empty")]
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -107,8 +107,8 @@ class HandlingReport(Paper):
 
     total: Annotated[int, P("受理件数", "suggestions accepted in the year")]
     between: Annotated[int, P("闭会期间件数", "of these, between sessions")]
-    figures: Annotated[tuple[FigureRow, ...], P("办理统计", "the figures in the order of the procedure")]
-    late: Annotated[tuple[LatePromiseRow, ...], P("逾期承诺", "promises not kept on their day and still open")] = ()
+    figures: Annotated[tuple[FigureRow, ...], P("办理统计", "figures in procedural order")]
+    late: Annotated[tuple[LatePromiseRow, ...], P("逾期承诺", "overdue promises still open")] = ()
 
     @property
     def in_session(self) -> Annotated[int, P("大会期间件数", "of these, during the session")]:
@@ -119,26 +119,26 @@ class HandlingReport(Paper):
 class AnnualFigures(Paper):
     """年度代表工作统计表: composition, participation, suggestions and stations, an annex of the yearly report."""
 
-    figures: Annotated[tuple[FigureRow, ...], P("年度统计", "the figures by chapter")]
+    figures: Annotated[tuple[FigureRow, ...], P("年度统计", "figures by category")]
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class HandOverRow:
     """One suggestion on the list."""
 
-    suggestion_number: Annotated[str, P("建议编号", "its number in the session; empty before it is numbered")]
-    title: Annotated[str, P("建议标题", "title of the suggestion")]
-    names: Annotated[str, P("代表姓名", "their names in a row")]
-    lead: Annotated[str, P("主办单位", "the department that answers")]
-    others: Annotated[str, P("会办单位", "departments that help; may be empty")] = ""
-    due_on: Annotated[date | None, P("答复期限", "last day for the answer; may be empty")] = None
+    suggestion_number: Annotated[str, P("建议编号", "its number in the session; empty until numbered")]
+    title: Annotated[str, P("建议标题", "suggestion title")]
+    names: Annotated[str, P("代表姓名", "their names on one line")]
+    lead: Annotated[str, P("主办单位", "lead unit, which replies")]
+    others: Annotated[str, P("会办单位", "supporting units; may be empty")] = ""
+    due_on: Annotated[date | None, P("答复期限", "reply deadline; may be empty")] = None
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class HandOverList(Paper):
     """交办清单: what departments take over, with a place to sign for it."""
 
-    rows: Annotated[tuple[HandOverRow, ...], P("交办建议", "the suggestions that are handed over")]
+    rows: Annotated[tuple[HandOverRow, ...], P("交办建议", "suggestions assigned")]
 
     @property
     def count(self) -> Annotated[int, P("建议件数", "number of suggestions")]:
@@ -149,4 +149,4 @@ class HandOverList(Paper):
 class HandOverNotice(HandOverList):
     """交办通知: the letter with which suggestions go to the departments; the list follows as its annex."""
 
-    addressee: Annotated[str, P("主送单位", "to whom the notice goes")] = "各承办单位"
+    addressee: Annotated[str, P("主送单位", "notice addressee")] = "各承办单位"

@@ -13,10 +13,10 @@ class ReportedRow:
     """One deputy's year in a line."""
 
     name: Annotated[str, P("姓名", "deputy")]
-    post: Annotated[str, P("单位职务", "work unit and post; may be empty")]
+    post: Annotated[str, P("单位职务", "employer and job title; may be empty")]
     cells: Annotated[tuple[GradeCell, ...], P("各等次", "votes by grade, in the order of the round's grades")]
     abstained: Annotated[int, P("弃权", "abstentions")] = 0
-    invalid_rows: Annotated[int, P("无效", "invalid lines")] = 0
+    invalid_rows: Annotated[int, P("无效", "invalid votes in this row")] = 0
     grade: Annotated[str, P("测评结果", "the grade; may be empty")] = ""
     problems: Annotated[int, P("问题数", "problems raised")] = 0
     closed: Annotated[int, P("已整改数", "problems signed off")] = 0
@@ -27,7 +27,7 @@ class DeferredRow:
     """A deputy who did not report, and why."""
 
     name: Annotated[str, P("姓名", "deputy")]
-    reason: Annotated[str, P("原因", "why")]
+    reason: Annotated[str, P("原因", "reason")]
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -35,12 +35,12 @@ class OfYear(OfRound):
     """A paper that tells the results of the whole round."""
 
     meetings: Annotated[int, P("会议场数", "meetings held")]
-    first_on: Annotated[date | None, P("首场日期", "day of the first meeting; empty before it")]
-    last_on: Annotated[date | None, P("末场日期", "day of the last meeting; empty before it")]
-    present: Annotated[int, P("到会人次", "voters present, all meetings together")]
-    issued: Annotated[int, P("发出票数", "ballots issued, all meetings together")]
-    returned: Annotated[int, P("收回票数", "ballots returned, all meetings together")]
-    valid: Annotated[int, P("有效票数", "valid ballots, all meetings together")]
+    first_on: Annotated[date | None, P("首场日期", "date of the first meeting; empty until it is held")]
+    last_on: Annotated[date | None, P("末场日期", "date of the last meeting; empty until it is held")]
+    present: Annotated[int, P("到会人次", "voters present across all meetings")]
+    issued: Annotated[int, P("发出票数", "ballots issued across all meetings")]
+    returned: Annotated[int, P("收回票数", "ballots returned across all meetings")]
+    valid: Annotated[int, P("有效票数", "valid ballots across all meetings")]
     results: Annotated[tuple[ReportedRow, ...], P("测评情况", "deputies in order")]
     grade_summary: Annotated[str, P("等次汇总", "how many in each grade, in words; may be empty")] = ""
 
@@ -49,11 +49,11 @@ class OfYear(OfRound):
         return len(self.results)
 
     @property
-    def grade_heading(self) -> Annotated[tuple[str, ...], P("等次栏", "heading of the column for grades, if any")]:
+    def grade_heading(self) -> Annotated[tuple[str, ...], P("等次栏", "grade column heading, if any")]:
         return grade_column(self.results)
 
     @property
-    def held(self) -> Annotated[str, P("召开时间", "the day, or the first and the last day of the meetings")]:
+    def held(self) -> Annotated[str, P("召开时间", "meeting date, or dates of the first and last meetings")]:
         first, last = self.first_on, self.last_on
         if first is None or last is None:
             return ""
@@ -65,7 +65,7 @@ class OfYear(OfRound):
         return f"{begin}至{year}{month}{last.day}日"
 
     @property
-    def single(self) -> Annotated[bool, P("一场会议", "there was one meeting only")]:
+    def single(self) -> Annotated[bool, P("一场会议", "only one meeting was held")]:
         return self.meetings == 1
 
 
@@ -73,15 +73,15 @@ class OfYear(OfRound):
 class PresidiumReport(OfYear):
     """报主席团（常委会）报告: the whole round, reported upward."""
 
-    addressee: Annotated[str, P("主送单位", "to whom it goes")]
-    reporter: Annotated[str, P("报告单位", "who reports and signs")]
+    addressee: Annotated[str, P("主送单位", "addressee")]
+    reporter: Annotated[str, P("报告单位", "body that reports and signs")]
     opinions: Annotated[int, P("征求意见件数", "opinions collected")] = 0
     problems: Annotated[int, P("问题总数", "problems raised")] = 0
     closed: Annotated[int, P("整改总数", "problems signed off")] = 0
-    kinds: Annotated[int, P("问题类数", "how many lines sum up all problems; 0 = they do not")] = 0
+    kinds: Annotated[int, P("问题类数", "number of problem categories; 0 = not categorised")] = 0
     main_problems: Annotated[tuple[str, ...], P("主要问题", "the main problems, one sentence each")] = ()
     deferred: Annotated[tuple[DeferredRow, ...], P("缓述代表", "who did not report and why")] = ()
-    next_steps: Annotated[tuple[str, ...], P("下步打算", "what comes next, one sentence each")] = ()
+    next_steps: Annotated[tuple[str, ...], P("下步打算", "next steps, one sentence each")] = ()
 
     @property
     def open_count(self) -> Annotated[int, P("未办结数", "problems still open")]:
@@ -101,12 +101,12 @@ class ArchiveRow:
     """One item (件) of the archive index, in the columns of DA/T 22-2015."""
 
     reference: Annotated[str, P("档号", "archival code: 全宗号-门类·年度-期限-机构(问题)代码-件号")]
-    responsible: Annotated[str, P("责任者", "who is responsible for the paper")]
+    responsible: Annotated[str, P("责任者", "who is responsible for the document")]
     title: Annotated[str, P("题名", "title")]
     on: Annotated[str, P("日期", "eight digits (20261128)")]
     pages: Annotated[int, P("页数", "pages; 0 = not counted")]
-    number: Annotated[str, P("文号", "number of the paper; may be empty")] = ""
-    secrecy: Annotated[str, P("密级", "degree of secrecy; may be empty")] = ""
+    number: Annotated[str, P("文号", "document number; may be empty")] = ""
+    secrecy: Annotated[str, P("密级", "security classification; may be empty")] = ""
     note: Annotated[str, P("备注", "note; may be empty")] = ""
 
 

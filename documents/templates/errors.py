@@ -24,21 +24,21 @@ class ErrorKind(Enum):
 
     def sentence(self, placeholder: str) -> str:
         sentences = {
-            ErrorKind.UNFINISHED: _("The braces of “%(mark)s” do not pair up: a placeholder is {{name}}."),
-            ErrorKind.UNKNOWN: _("This paper has no fact named “%(mark)s”."),
+            ErrorKind.UNFINISHED: _("The braces in “%(mark)s” do not match. Write placeholders as {{name}}."),
+            ErrorKind.UNKNOWN: _("This document has no field called “%(mark)s”."),
             ErrorKind.NOT_A_LIST: _("“%(mark)s” is not a list and cannot be repeated."),
-            ErrorKind.NOT_A_VALUE: _("“%(mark)s” is a list or a yes-or-no fact and cannot be printed by itself."),
-            ErrorKind.NEVER_CLOSED: _("The part that begins with “%(mark)s” is never closed."),
-            ErrorKind.NEVER_OPENED: _("“%(mark)s” closes a part that was never begun."),
+            ErrorKind.NOT_A_VALUE: _("“%(mark)s” is a list or a yes/no field and cannot be printed directly."),
+            ErrorKind.NEVER_CLOSED: _("The section starting with “%(mark)s” has no closing tag."),
+            ErrorKind.NEVER_OPENED: _("“%(mark)s” closes a section that has no opening tag."),
             ErrorKind.CROSSED: _(
-                "The part that begins with “%(mark)s” must begin and end in one paragraph, on two lines of"
-                " their own, or in rows of one table."
+                "The section starting with “%(mark)s” must have both its tags in one paragraph, on lines of their "
+                "own, or in rows of the same table."
             ),
-            ErrorKind.TRACKED: _("The file holds tracked changes; accept or reject all of them first."),
-            ErrorKind.ONE_BRACE: _("“%(mark)s” needs double braces, or it is printed as it stands."),
-            ErrorKind.MISSING: _("“%(mark)s” is missing; this kind of paper is of no use without it."),
+            ErrorKind.TRACKED: _("The file contains tracked changes. Accept or reject them all first."),
+            ErrorKind.ONE_BRACE: _("“%(mark)s” needs double braces, or it will be printed as typed."),
+            ErrorKind.MISSING: _("“%(mark)s” is missing. This type of document must include it."),
             ErrorKind.COLUMNS: _(
-                "“%(mark)s” repeats a column: it must stand in one cell, and the heading row must repeat it too."
+                "“%(mark)s” repeats a column. It must start and end in one cell, and the header row must repeat it too."
             ),
         }
         return sentences[self] % {"mark": placeholder}
@@ -94,16 +94,16 @@ class NotATemplate(Refusal):
     """The file is not a Word file that can be a template."""
 
     code = "template.not_a_template"
-    what = gettext_lazy("This file cannot serve as a template.")
-    now = gettext_lazy("Download the template again, change it in Word and save it as .docx.")
+    what = gettext_lazy("This file cannot be used as a template.")
+    now = gettext_lazy("Download the template again, edit it in Word and save it as .docx.")
 
 
 class InvalidTemplate(Refusal):
     """The template has `errors`."""
 
     code = "template.faulty"
-    what = gettext_lazy("The template was not taken over.")
-    now = gettext_lazy("Mend these places in Word and upload the file again.")
+    what = gettext_lazy("The template was not accepted.")
+    now = gettext_lazy("Fix these errors in Word and upload the file again.")
 
     def __init__(self, errors: list[TemplateError]) -> None:
         self.errors = sorted(errors, key=lambda error: error.place.reading_order)

@@ -35,19 +35,19 @@ def read_parts(data: bytes) -> dict[str, bytes]:
 def _other_kind(data: bytes) -> str:
     """A sentence that says what the file is, if its first bytes show that it is not a .docx; else ""."""
     if not data:
-        return _("The file is empty; the copy or the upload was probably cut off.")
+        return _("The file is empty. Copying or uploading was probably interrupted.")
     if data.startswith(SIGNATURE):
         if _ENCRYPTED in data:
-            return _("The file is protected with a password; take the password off in Word first.")
-        return _("The file is in the old format of Word (.doc).")
+            return _("The file is password protected. Remove the password in Word first.")
+        return _("The file is in the old Word format (.doc).")
     kind = other_kind(data)
-    return _("The file is of the kind %(kind)s, whatever its name says.") % {"kind": kind} if kind else ""
+    return _("The actual file type is %(kind)s, regardless of its name.") % {"kind": kind} if kind else ""
 
 
 def _unpacked(archive: zipfile.ZipFile) -> dict[str, bytes]:
     files = [info for info in archive.infolist() if not info.is_dir()]
     if len(files) > _MAX_PARTS or sum(info.file_size for info in files) > _MAX_UNPACKED:
-        raise NotATemplate(why=_("Unpacked it would be larger than a template can be."))
+        raise NotATemplate(why=_("Uncompressed, the file is too large for a template."))
     return {info.filename: archive.read(info) for info in files}  # zipfile reads no more than the listed size
 
 
@@ -55,17 +55,17 @@ def _refuse_active_content(parts: dict[str, bytes]) -> None:
     if MAIN not in parts or "[Content_Types].xml" not in parts:
         raise NotATemplate(why=_("It is not a Word file (.docx), or it is encrypted or damaged."))
     if any("vbaproject" in name.lower() or "activex" in name.lower() for name in parts):
-        raise NotATemplate(why=_("The file holds macros."))
+        raise NotATemplate(why=_("The file contains macros."))
     for part, data in parts.items():
         name = part.lower()  # Word ignores the case
         if name.endswith((".xml", ".rels")) and (
             b"<!DOCTYPE" in data or b"\0" in data
         ):  # NUL: UTF-16 could hide a DOCTYPE
-            raise NotATemplate(why=_("The file holds definitions that a Word file has no use for."))
+            raise NotATemplate(why=_("The file contains definitions that do not belong in a Word file."))
         if name.endswith(".rels") and _has_external_content(data):
-            raise NotATemplate(why=_("The file takes pictures or other parts from elsewhere."))
+            raise NotATemplate(why=_("The file loads images or other content from an external source."))
         if name.endswith(".xml") and _has_fetching_field(data):
-            raise NotATemplate(why=_("The file holds a field that fetches other files or starts a program."))
+            raise NotATemplate(why=_("The file contains a field that loads other files or runs a program."))
 
 
 _FETCHING = re.compile(rf"(?<![A-Z])(?:{'|'.join(FETCHING)})(?![A-Z])")

@@ -6,6 +6,6 @@ class CodeForm(forms.Form):
     code = forms.CharField(
         label=_("One-time code"),
         max_length=20,
-        help_text=_("Six digits from the app on your telephone."),
+        help_text=_("The 6 digits shown in the app on your phone."),
         widget=forms.TextInput(attrs={"autocomplete": "one-time-code", "spellcheck": "false", "autofocus": True}),
     )

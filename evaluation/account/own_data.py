@@ -14,7 +14,7 @@ LATELY = 5000  # events
 
 def sheets_of(user: User) -> Iterator[Sheet]:
     account: list[Value] = [user.username, user.name, user.phone, user.email, user.date_joined, user.last_login]
-    heading = [_("User name"), _("Name"), _("Telephone"), _("E-mail"), _("Account since"), _("Last sign-in")]
+    heading = [_("Username"), _("Name"), _("Phone"), _("Email"), _("Account created"), _("Last sign-in")]
     yield Sheet(_("Account"), heading, [account])
     lines: list[list[Value]]
     roles = user.memberships.select_related("congress").order_by("pk")
@@ -23,11 +23,11 @@ def sheets_of(user: User) -> Iterator[Sheet]:
     for deputy in Deputy.objects.filter(memberships__user=user).distinct():
         fields = [field for field in deputy._meta.concrete_fields if not field.is_relation]  # noqa: SLF001
         facts = [[str(field.verbose_name), str(field.value_from_object(deputy) or "")] for field in fields]
-        yield Sheet(_("Roster"), [_("Which fact"), _("Stored")], facts)
+        yield Sheet(_("Roster"), [_("Data item"), _("Value")], facts)
     notices = [
         [notice.made_at, format_message(notice.text, notice.facts), notice.read_at] for notice in user.notices.all()
     ]
-    yield Sheet(_("Notices"), [_("Notice given"), _("Text"), _("Read")], notices)
+    yield Sheet(_("Notifications"), [_("Notified on"), _("Text"), _("Read")], notices)
     events = AuditEvent.objects.filter(user=user).order_by("-pk")[:LATELY]
     did: list[list[Value]] = [[event.at, event.action, f"{event.target_type} {event.target_id}"] for event in events]
-    yield Sheet(_("What you did"), [_("Time"), _("Action"), _("Concerning")], did)
+    yield Sheet(_("Your activity"), [_("Time"), _("Action"), _("Relates to")], did)

@@ -17,7 +17,7 @@ PASSWORD_AT = "password_at"  # session: when the password was typed, in seconds 
 DEVICE = "device"  # session: browser and system in words
 A_MINUTE = 60
 NEW_DEVICE = gettext_noop(
-    "Your account was opened on a device that was not known: %(device)s. If that was not you, change your password."
+    "Someone signed in to your account on a new device: %(device)s. If this was not you, change your password."
 )
 
 

@@ -63,7 +63,7 @@ def end_session(request: MemberRequest) -> HttpResponse:
         if not shown.here and wanted in {shown.handle, "others"}:
             session.delete()
             log_event(request.membership, "account.end_session", request.user)
-    messages.success(request, _("Signed out there."))
+    messages.success(request, _("Device signed out."))
     return redirect("account")
 
 
@@ -78,7 +78,7 @@ def ask_code(request: MemberRequest) -> HttpResponse:
     if form.is_valid():
         if factor.accept(request, request.user, form.cleaned_data["code"]):
             return redirect(safe_path(request, request.GET.get("next", "/")))
-        form.add_error("code", _("This code is not valid now. Wait for the next one and type it."))
+        form.add_error("code", _("This code is not valid. Wait for the next one and enter it."))
     return render(request, "account/ask_code.html", {"form": form})
 
 
@@ -91,7 +91,7 @@ def second_factor(request: MemberRequest) -> HttpResponse:
     if form.is_valid():
         if codes := factor.begin(request, request.membership, form.cleaned_data["code"]):
             return render(request, "account/recovery_codes.html", {"codes": map(grouped, codes)})
-        form.add_error("code", _("This code is not correct. Scan the QR code again, then type the newest code."))
+        form.add_error("code", _("Incorrect code. Scan the QR code again, then enter the latest code."))
     offered = factor.offered(request, request.user)
     key = offered.config_url.partition("secret=")[2].partition("&")[0]
     return render(
@@ -105,5 +105,5 @@ def stop_second_factor(request: MemberRequest) -> HttpResponse:
         raise Http404
     factor.stop(request.user)
     log_event(request.membership, "account.stop_second_factor", request.user)
-    messages.success(request, _("From now on the password alone signs you in."))
+    messages.success(request, _("You can now sign in with just your password."))
     return redirect("account")

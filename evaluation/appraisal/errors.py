@@ -7,28 +7,28 @@ from documents.errors import Refusal
 
 class Settled(Refusal):
     code = "appraisal.settled"
-    what = _("The appraisal of this year is settled.")
-    why = _("Deputies have read what it came to.")
-    now = _("Corrections stand in next year's appraisal.")
+    what = _("This year's appraisal is final.")
+    why = _("Deputies have seen the results.")
+    now = _("Make any corrections in next year's appraisal.")
 
 
 class AppraisalExists(Refusal):
     code = "appraisal.exists"
-    what = _("There is an appraisal of %(year)s already.")
-    why = _("Each year has one.")
-    now = _("Open it in the list.")
+    what = _("There is already an appraisal for %(year)s.")
+    why = _("There is only one appraisal a year.")
+    now = _("Open it from the list.")
 
 
 class Incomplete(Refusal):
     code = "appraisal.incomplete"
-    what = _("The appraisal cannot be settled yet.")
-    why = _("These have no points from one of the sources: %(names)s.")
-    now = _("Take the missing points over from a table, then settle it.")
+    what = _("The appraisal cannot be finalised yet.")
+    why = _("These deputies are missing a score from one source: %(names)s.")
+    now = _("Import the missing scores from a spreadsheet, then finalise it.")
 
 
 class BadTable(Refusal):
     code = "appraisal.bad_table"
     status = 422
-    what = _("Nothing was taken over from the table.")
+    what = _("Nothing was imported from the spreadsheet.")
     why = _("%(findings)s")
-    now = _("Correct the table and choose it again.")
+    now = _("Correct the spreadsheet and choose it again.")

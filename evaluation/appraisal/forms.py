@@ -21,9 +21,7 @@ def scheme_choices() -> list[tuple[str, str]]:
 
 class BeginForm(forms.Form):
     year = forms.IntegerField(label=_("Year"), min_value=2000, max_value=2100)
-    scheme = forms.ChoiceField(
-        label=_("Who judges, and how much it weighs"), choices=scheme_choices, widget=forms.RadioSelect
-    )
+    scheme = forms.ChoiceField(label=_("Assessors and weightings"), choices=scheme_choices, widget=forms.RadioSelect)
 
 
 class AllowanceForm(forms.Form):
@@ -31,18 +29,18 @@ class AllowanceForm(forms.Form):
 
     year = forms.IntegerField(label=_("Year"), min_value=2000, max_value=2100)
     rate = forms.DecimalField(
-        label=_("Yuan for a half-day"),
+        label=_("Half-day rate (yuan)"),
         min_value=0,
         max_digits=6,
         decimal_places=2,
-        help_text=_("As your office has decided. Huangcheng town pays 60 yuan a day."),
+        help_text=_("Use your office's rate. Huangcheng town pays 60 yuan a day."),
     )
 
 
 class TableFileForm(forms.Form):
     table = forms.FileField(
-        label=_("Table"),
-        help_text=_("Excel, WPS or LibreOffice (.xlsx, .xls, .ods) or text (.csv), at most 10 MB."),
+        label=_("Spreadsheet"),
+        help_text=_("Excel, WPS or LibreOffice (.xlsx, .xls, .ods) or text (.csv), up to 10 MB."),
         widget=forms.ClearableFileInput(attrs={"accept": ".xlsx,.xls,.ods,.csv,.txt"}),
     )
 

@@ -3,5 +3,5 @@ from django.utils.translation import pgettext_lazy
 
 
 class AppraisalState(TextChoices):
-    OPEN = "open", pgettext_lazy("appraisal", "Under way")
-    SETTLED = "settled", pgettext_lazy("appraisal", "Settled")
+    OPEN = "open", pgettext_lazy("appraisal", "In progress")
+    SETTLED = "settled", pgettext_lazy("appraisal", "Finalised")

@@ -45,12 +45,12 @@ class StandingsTable(Table):
         linkify=("duty_file", [A("mandate_id")]),
     )  # fmt: skip
     group = Column(_("Group"), accessor="mandate__group__name", visible=False)
-    total = NumberColumn(_("Total"), order_by="total")
+    total = NumberColumn(_("Total score"), order_by="total")
     band = Column(_("Band"))
     talk = Column(_("Reminder"))
 
     def __init__(self, rows: QuerySet[Standing], appraisal: Appraisal) -> None:
-        self.scheme, self.title = appraisal.scheme, gettext("Appraisal of %(year)s") % {"year": appraisal.year}
+        self.scheme, self.title = appraisal.scheme, gettext("%(year)s appraisal") % {"year": appraisal.year}
         sources = [(f"source_{source.key}", SourceColumn(source)) for source in self.scheme.sources]
         names = [name for name, _column in sources]
         super().__init__(rows, extra_columns=sources, sequence=("name", "group", *names, "total", "band", "talk"))
@@ -63,7 +63,7 @@ class StandingsTable(Table):
 
     def render_talk(self, record: Standing) -> SafeString | str:
         if record.talk:
-            return format_html('<span class="state late">{}</span>', gettext("A talk is due"))
+            return format_html('<span class="state late">{}</span>', gettext("Formal talk needed"))
         missing = join_words(source.title for source in self.scheme.missing(record.scores))
         return gettext("missing: %(sources)s") % {"sources": missing} if missing else ""
 
@@ -83,7 +83,7 @@ class AllowancesTable(Table):
     signature = Column(_("Signature"), accessor="pk", visible=False)
 
     def __init__(self, rows: QuerySet[DutyYear], year: int, rate: Decimal) -> None:
-        self.rate, self.title = rate, gettext("Allowances of %(year)s") % {"year": year}
+        self.rate, self.title = rate, gettext("Allowances for %(year)s") % {"year": year}
         super().__init__(rows)
 
     def render_amount(self, value: int) -> str:

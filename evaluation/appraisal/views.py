@@ -129,7 +129,7 @@ def take_ratings(request: MemberRequest, code: str) -> HttpResponse:
         TableFileForm(request.POST, request.FILES),
         template="appraisal/take_ratings.html",
         facts={"appraisal": found},
-        message=_("The points are taken over."),
+        message=_("Scores imported."),
         then=redirect("appraisal", code),
     )
 
@@ -159,7 +159,7 @@ def take_earlier_years(request: MemberRequest) -> HttpResponse:
         TableFileForm(request.POST, request.FILES, prefix="earlier"),
         template="appraisal/take_earlier.html",
         facts={},
-        message=_("The earlier years are taken over."),
+        message=_("Past results imported."),
         then=redirect("appraisals"),
     )
 
@@ -196,7 +196,7 @@ def term_change(request: MemberRequest) -> HttpResponse:
     """What is to be done when a term ends, in order; `?format=xlsx` lists what is still open."""
     page = TermChange(request.membership)
     if wants_excel(request):
-        return as_excel(_("Open matters of the term"), *page.sheet())
+        return as_excel(_("End-of-term handover list"), *page.sheet())
     kit = FileKit.objects.filter(congress=request.membership.congress_id).first()
     return render(request, "appraisal/term_change.html", {"page": page, "kit": kit})
 

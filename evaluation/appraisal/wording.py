@@ -12,10 +12,10 @@ from evaluation.roster.parsing.rows import SHEET
 from evaluation.roster.wording import reason_of
 
 REASONS: dict[str, Promise] = {
-    "points_unreadable": _("“%(value)s” are no points; write a number."),
-    "rating_unreadable": _("“%(value)s” is no number between 0 and 100."),
-    "year_unreadable": _("“%(value)s” is no year; write it like 2025."),
-    "person_unknown": _("%(value)s is not on the roster, or several people are called so."),
+    "points_unreadable": _("“%(value)s” is not a score. Enter a number."),
+    "rating_unreadable": _("“%(value)s” is not a number between 0 and 100."),
+    "year_unreadable": _("“%(value)s” is not a year. Enter a year like 2025."),
+    "person_unknown": _("%(value)s is not on the roster, or several people have that name."),
 }
 MOST_NAMED = 5
 

@@ -13,7 +13,7 @@ from evaluation.roster.states import Role
 class SealForm(forms.Form):
     """`running`: what sealing would cut off; where there is something, whoever seals has to say so."""
 
-    cut_off = forms.BooleanField(label=_("I have read this and seal the year all the same"))
+    cut_off = forms.BooleanField(label=_("I have read this and still want to seal the year"))
 
     def __init__(self, data: object = None, *, running: list[str]) -> None:
         super().__init__(data)  # type: ignore[arg-type]  # Django's own signature
@@ -39,7 +39,7 @@ class LetterForm(forms.ModelForm):  # type: ignore[type-arg]  # as above
         model = Letter
         fields = (*(f"{step}_{what}" for step in STEPS for what in ("by", "on")), "copied_to", "printed_on")
         widgets = {f"{step}_on": DAY for step in (*STEPS, "printed")}
-        help_texts = {"countersigned_by": _("Only where another body has to agree.")}
+        help_texts = {"countersigned_by": _("Only if another body needs to countersign.")}
 
     def steps(self) -> list[tuple[forms.BoundField, forms.BoundField]]:
         """Each with its person and its day, as they stand side by side on the dispatch sheet."""
@@ -50,17 +50,17 @@ class IssueForm(LetterForm):
     """What a letter needs when it goes out; who signed it, and its number."""
 
     code = forms.CharField(
-        label=_("Code in document numbers"),
+        label=_("Document number prefix"),
         max_length=20,
-        help_text=_("The letters before the year, for example “青人发”."),
+        help_text=_("The characters before the year, for example “青人发”."),
     )
     year = forms.IntegerField(label=_("Year"), min_value=2000, max_value=2999)
     number = forms.IntegerField(label=_("Number"), min_value=1, max_value=9999)
     between = forms.CharField(
-        label=_("Numbers left out were used for"),
+        label=_("What skipped numbers were used for"),
         max_length=200,
         required=False,
-        help_text=_("Needed only where numbers before this one were given outside this site."),
+        help_text=_("Only needed if earlier numbers were used outside this site."),
     )
 
     def __init__(self, *args: object, **kwargs: object) -> None:
@@ -74,7 +74,7 @@ class WithdrawalForm(forms.Form):
 
 
 class TemplateForm(forms.Form):
-    file = forms.FileField(label=_("Changed Word file"), widget=forms.FileInput(attrs={"accept": ".docx"}))
+    file = forms.FileField(label=_("Edited Word file"), widget=forms.FileInput(attrs={"accept": ".docx"}))
 
 
 class CorrectionForm(forms.Form):

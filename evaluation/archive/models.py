@@ -119,7 +119,7 @@ class LetterNumber(models.Model):
     """A document number (发文字号) that is taken: by a letter of this site, or by what `used_for` names."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="letter_numbers")
-    code = models.CharField(_("Code in document numbers"), max_length=20)  # 机关代字
+    code = models.CharField(_("Document number prefix"), max_length=20)  # 机关代字
     year = models.PositiveSmallIntegerField(_("Year"))
     number = models.PositiveSmallIntegerField(_("Number"))
     used_for = models.CharField(_("Used for"), max_length=200, blank=True)

@@ -35,7 +35,7 @@ def _about_suggestions(congress: Congress, key: str) -> Entry | None:
         day = None
     if day is None:
         return None
-    about = _("handed over on %(day)s") % {"day": date_format(day)}
+    about = _("assigned on %(day)s") % {"day": date_format(day)}
     return Entry(key, "hand_over_notice", about, partial(hand_over_notice, congress, day))
 
 

@@ -46,4 +46,4 @@ def is_running(job: Job | None) -> bool:
 
 def job_label(job: Job) -> str:
     """The job in the words of its button."""
-    return _("Seal the year") if job.kind == "archive.seal_bundle" else _("Make all papers and keep them")
+    return _("Seal year") if job.kind == "archive.seal_bundle" else _("Create and file all documents")

@@ -35,8 +35,8 @@ class ArchivesTable(Table):
 class TemplatesTable(Table):
     """The papers that are made from a file of the office's own."""
 
-    title = _("Wording of the papers")
-    paper = Column(_("Paper"), linkify=("template", [A("kind")]), attrs=CHINESE)
+    title = _("Document templates")
+    paper = Column(_("Document"), linkify=("template", [A("kind")]), attrs=CHINESE)
     file_name = Column(_("File"), accessor="own__file_name")
     uploaded_at = Column(_("In use since"), accessor="own__uploaded_at")
     uploaded_by = Column(_("By"), accessor="own__uploaded_by__user__name")
@@ -46,7 +46,7 @@ class LetterNumbersTable(Table):
     """The register of document numbers: every one that is taken, and for what."""
 
     looks = "cards brief"
-    title = _("Register of letters")
+    title = _("Letter register")
     number = Column(_("Document number"), accessor="pk", order_by=("code", "year", "number"), attrs=CHINESE)
     letter = Column(_("Letter"), accessor="pk", attrs=CHINESE)
     signed = Column(_("Signed by"), accessor="pk")
@@ -104,10 +104,10 @@ class RetentionTable(Table):
     title = _("Retention")
     material = Column(_("Material"), accessor="retention__title", linkify=("archive", [A("plan__code")]), attrs=CHINESE)
     year = NumberColumn(_("Year"), accessor="plan__year")
-    years = Column(_("Kept for"), accessor="retention__years")
+    years = Column(_("Retention period"), accessor="retention__years")
     basis = Column(_("Basis"))
-    files = NumberColumn(_("Files kept here"))
-    first = Column(_("May be destroyed from"), visible=False)
+    files = NumberColumn(_("Files stored here"))
+    first = Column(_("Can be destroyed from"), visible=False)
     destroyed_at = Column(_("Destroyed on"), accessor="destroyed__at", visible=False)
     by = Column(_("By"), accessor="destroyed__by__user__name", visible=False)
     witness = Column(_("Witness"), accessor="destroyed__witnessed_by__user__name", visible=False)
@@ -115,7 +115,9 @@ class RetentionTable(Table):
     destruction = TemplateColumn(_("Destruction"), "archive/destruction.html")
 
     def render_years(self, value: int) -> str:
-        return ngettext("%(years)s year", "%(years)s years", value) % {"years": value} if value else gettext("for ever")
+        return (
+            ngettext("%(years)s year", "%(years)s years", value) % {"years": value} if value else gettext("permanent")
+        )
 
     def value_years(self, value: int) -> int | str:
-        return value or gettext("for ever")
+        return value or gettext("permanent")

@@ -39,14 +39,14 @@ def unfinished(plan: Plan) -> Unfinished:
         names[todo.kind][reporting[todo.subject_id]] = todo.expires_on
     first = [_line(kind, names[kind.name]) for kind in FIRST if kind.name in names]
     if missing := active.filter(result=None).count():
-        first.append(_("%(count)s deputies without a result") % {"count": missing})
+        first.append(_("Deputies without a result: %(count)s") % {"count": missing})
     return Unfinished(first, [_line(kind, names[kind.name]) for kind in RUNNING if kind.name in names])
 
 
 def _line(kind: Kind, people: dict[str, date | None]) -> str:
     who = join_words(list(people)[:NAMED])
     if len(people) > NAMED:
-        who = _("%(names)s and others, %(count)s people") % {"names": who, "count": len(people)}
+        who = _("%(names)s and others (%(count)s people in total)") % {"names": who, "count": len(people)}
     last = max((day for day in people.values() if day), default=None)
     if last is None:
         return _("%(what)s: %(who)s") % {"what": kind.title, "who": who}

@@ -50,10 +50,10 @@ class Promise(models.Model):
     """What will be done by a day. A day that is moved makes the promise a missed one, and the next row follows it."""
 
     case = models.ForeignKey(Case, models.CASCADE, related_name="promises", db_index=False)
-    text = models.CharField(_("What is promised"), max_length=200)
-    due_on = models.DateField(_("By when"))
+    text = models.CharField(_("Promised action"), max_length=200)
+    due_on = models.DateField(_("Complete by"))
     outcome = models.CharField(max_length=10, choices=Outcome, default=Outcome.OPEN)
-    note = models.CharField(_("What became of it"), max_length=300, blank=True)  # what was done, or why it was not
+    note = models.CharField(_("Delivery details"), max_length=300, blank=True)  # what was done, or why it was not
     made_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:

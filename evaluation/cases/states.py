@@ -8,4 +8,4 @@ class Outcome(TextChoices):
     OPEN = "open", _("Not due yet")
     KEPT = "kept", _("Kept")
     MISSED = "missed", _("Not kept")
-    REPLACED = "replaced", _("Replaced by a later answer")
+    REPLACED = "replaced", _("Replaced by a later reply")

@@ -89,7 +89,7 @@ class Call(models.Model):
     """A notice that somebody must say by telephone or SMS: its reader has no e-mail that works."""
 
     notice = models.OneToOneField(Notice, models.CASCADE, related_name="call")
-    phone = models.CharField(_("telephone"), max_length=30, blank=True)
+    phone = models.CharField(_("phone"), max_length=30, blank=True)
     made_at = models.DateTimeField(null=True, blank=True)
     made_by = models.ForeignKey("roster.Membership", models.PROTECT, null=True, blank=True, related_name="+")
 
@@ -111,9 +111,9 @@ class GroupChat(models.Model):
     """A robot in a work group of WeCom, DingTalk or Feishu, which repeats reminders there."""
 
     congress = models.ForeignKey("roster.Congress", models.PROTECT, related_name="group_chats")
-    name = models.CharField(_("Name of the group"), max_length=60)
+    name = models.CharField(_("Group chat name"), max_length=60)
     # the robot's address holds its secret: shown to administrators only, written into no log
-    address = models.CharField(_("Address of the robot"), max_length=300)
+    address = models.CharField(_("Bot address"), max_length=300)
     is_active = models.BooleanField(_("active"), default=True)
 
     class Meta:

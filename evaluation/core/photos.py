@@ -25,9 +25,9 @@ ACCEPTED = "image/jpeg,image/png,image/webp,image/heic"
 class NoPhotograph(Refusal):
     code = "no_photograph"
     status = 422
-    what = _("Nothing was saved: the file %(name)s is no photograph that can be read.")
-    why = _("Photographs are JPEG, PNG, WebP or HEIC of at most 20 MB.")
-    now = _("Choose another one, or leave it out.")
+    what = _("Nothing was saved. The file %(name)s could not be opened as a photo.")
+    why = _("Photos must be JPEG, PNG, WebP or HEIC, up to 20 MB each.")
+    now = _("Choose another photo, or leave it out.")
 
 
 class PhotosField(FilesField):
@@ -36,15 +36,15 @@ class PhotosField(FilesField):
     def __init__(self, *, most: int, **options: Any) -> None:
         self.most = most
         usual: dict[str, Any] = {
-            "label": _("Photographs"), "required": False, "widget": SeveralFiles(attrs={"accept": ACCEPTED}),
-            "help_text": _("Made small on arrival; the place and everything else that the phone noted is removed."),
+            "label": _("Photos"), "required": False, "widget": SeveralFiles(attrs={"accept": ACCEPTED}),
+            "help_text": _("Photos are resized on upload. Location and all other data added by the phone are removed."),
         }  # fmt: skip
         super().__init__(**(usual | options))
 
     def clean(self, data: Any, initial: Any = None) -> list[Any]:
         photos = super().clean(data, initial)
         if len(photos) > self.most:
-            words = ngettext("At most %d photograph.", "At most %d photographs.", self.most) % self.most
+            words = ngettext("Upload up to %d photo.", "Upload up to %d photos.", self.most) % self.most
             raise forms.ValidationError(words)
         return photos
 

@@ -8,7 +8,7 @@ from documents.errors import Refusal
 class TextTooLong(Refusal):
     code = "typed.too_long"
     what = _("Nothing was saved.")
-    why = _("The text has %(length)s characters, and there is room for %(room)s.")
+    why = _("The text has %(length)s characters. The limit is %(room)s.")
     now = _("Shorten it and save again.")
 
 

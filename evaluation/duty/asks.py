@@ -33,13 +33,11 @@ def _invited(who: Membership) -> Iterator[Ask]:
     for one in invitations_of(who).filter(unanswered | expected):
         activity, day = one.activity, timezone.localdate(one.activity.begins_at)
         if day == today:
-            yield Ask(
-                _("Sign in when you are there"), reverse("present_here", args=[activity.code]), str(activity), day
-            )
+            yield Ask(_("Check in on arrival"), reverse("present_here", args=[activity.code]), str(activity), day)
         else:
             page = reverse("answer_invitation", args=[activity.code])
-            reply = Reply(page, ("comes", "yes"), _("I am coming"), _("I cannot come"))
-            yield Ask(_("Reply to the invitation"), _page(activity.code), activity.title, day, reply)
+            reply = Reply(page, ("comes", "yes"), _("I will attend"), _("I cannot attend"))
+            yield Ask(_("Reply to invitation"), _page(activity.code), activity.title, day, reply)
 
 
 def _held_by(who: Membership) -> Iterator[Ask]:
@@ -50,13 +48,13 @@ def _held_by(who: Membership) -> Iterator[Ask]:
     planned = Q(state=ActivityState.PLANNED) & (Q(asked=True) | Q(ends_at__lt=timezone.now()))
     for activity in held.filter(planned | Q(objected=True)):
         if activity.state == ActivityState.HELD:
-            yield Ask(_("Answer an objection to the list"), _page(activity.code), activity.title)
+            yield Ask(_("Reply to attendance objection"), _page(activity.code), activity.title)
         elif activity.ends_at < timezone.now():
             page = reverse("attendance", args=[activity.code])
             yield Ask(_("Record attendance"), page, activity.title, timezone.localdate(activity.ends_at))
         else:
             day = timezone.localdate(activity.begins_at)
-            yield Ask(_("Decide about leave"), _page(activity.code), activity.title, day)
+            yield Ask(_("Review leave request"), _page(activity.code), activity.title, day)
 
 
 def _page(code: str) -> str:

@@ -30,15 +30,17 @@ USUAL_LENGTH = timedelta(hours=2)
 class ActivityForm(forms.Form):
     kind = forms.ChoiceField(label=_("Kind"), choices=[("", "—"), *((kind, kind.label) for kind in ACTIVITIES)])
     title = forms.CharField(label=_("Title"), max_length=120)
-    begins_at = forms.DateTimeField(label=_("Begins"), widget=DateTimeInput())
-    ends_at = forms.DateTimeField(label=_("Ends (if empty, after two hours)"), widget=DateTimeInput(), required=False)
+    begins_at = forms.DateTimeField(label=_("Starts"), widget=DateTimeInput())
+    ends_at = forms.DateTimeField(
+        label=_("Ends (after two hours if left blank)"), widget=DateTimeInput(), required=False
+    )
     place = forms.CharField(label=_("Place"), max_length=120)
     groups = forms.ModelMultipleChoiceField(
-        DeputyGroup.objects.none(), label=_("For whom"), required=False, widget=forms.CheckboxSelectMultiple,
-        help_text=_("Without a mark it is for every deputy."),
+        DeputyGroup.objects.none(), label=_("Who it is for"), required=False, widget=forms.CheckboxSelectMultiple,
+        help_text=_("Leave blank to invite all deputies."),
     )  # fmt: skip
-    notes = forms.CharField(label=_("To know before"), required=False, widget=forms.Textarea(attrs={"rows": 2}))
-    in_plan = forms.BooleanField(label=_("In the published plan of the year"), required=False, initial=True)
+    notes = forms.CharField(label=_("Joining instructions"), required=False, widget=forms.Textarea(attrs={"rows": 2}))
+    in_plan = forms.BooleanField(label=_("Included in the annual work plan"), required=False, initial=True)
 
     def __init__(self, *args: Any, member: Membership, activity: Activity | None = None, **options: Any) -> None:
         if activity:
@@ -61,7 +63,7 @@ class ActivityForm(forms.Form):
         if begins and not ends and "ends_at" not in self.errors:
             data["ends_at"] = begins + USUAL_LENGTH
         if isinstance(begins, datetime) and isinstance(ends, datetime) and ends < begins:
-            self.add_error("ends_at", _("It ends before it begins."))
+            self.add_error("ends_at", _("The end time is before the start time."))
         return data
 
 
@@ -70,15 +72,15 @@ class RecordForm(forms.Form):
 
     kind = forms.ChoiceField(label=_("What did you do?"), choices=[("", "—"), *((kind, kind.label) for kind in CLAIMS)])
     title = forms.CharField(
-        label=_("In one line"), max_length=120, help_text=_("Where and for whom, so that it can be checked.")
+        label=_("Short description"), max_length=120, help_text=_("Say where and who it was for, so it can be checked.")
     )
-    day = forms.DateField(label=_("Day"), widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"))
+    day = forms.DateField(label=_("Date"), widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"))
     quantity = forms.IntegerField(
-        label=_("How many opinions"),
+        label=_("Number of opinions"),
         min_value=1,
         max_value=999,
         initial=1,
-        help_text=_("Where you collected opinions; else leave it at 1."),
+        help_text=_("Leave as 1 unless you collected opinions."),
     )
     photos = PhotosField(most=9)
 
@@ -103,7 +105,7 @@ class RecordForm(forms.Form):
         named = {one.deputy_id: one for one in running.filter(deputy__name=name.partition("（")[0])}
         found = [one for one in named.values() if name in (one.deputy.name, one.deputy.distinct_name)]
         if name and len(found) != 1:
-            several = _("Several deputies have this name: write it as the list of deputies does.")
+            several = _("Several deputies have this name. Enter it as it appears on the roster.")
             self.add_error("name", several if found else _("No deputy has this name."))
         return data | {"mandate": found[0] if len(found) == 1 else None}
 
@@ -112,22 +114,23 @@ class RulesForm(forms.Form):
     """How an office checks and reminds."""
 
     one_check = forms.BooleanField(
-        label=_("One check is enough"), required=False,
-        help_text=_("Otherwise somebody else in the office looks at each entry a second time (复核)."),
+        label=_("Check entries only once"), required=False,
+        help_text=_("Otherwise someone else in the office does a second check (复核)."),
     )  # fmt: skip
     reminds = forms.BooleanField(
-        label=_("Deputies are reminded at the end of each month"), required=False,
-        help_text=_("To add what the office cannot know, three working days before the month ends."),
+        label=_("Remind deputies at the end of each month"), required=False,
+        help_text=_("Three working days before the month ends, deputies are asked to add anything the office does "
+                    "not know about."),
     )  # fmt: skip
     basis = forms.CharField(
-        label=_("Where the rule stands"), max_length=200, required=False,
-        help_text=_("Such as “代表履职积分管理办法第八条”."),
+        label=_("Rule source"), max_length=200, required=False,
+        help_text=_("For example, “代表履职积分管理办法第八条”."),
     )  # fmt: skip
 
 
 class RefuseForm(forms.Form):
     reason = forms.ChoiceField(label=_("Why does it not count?"), choices=Reason.choices, widget=forms.RadioSelect)
-    words = forms.CharField(label=_("In own words"), max_length=300, required=False)
+    words = forms.CharField(label=_("Further details"), max_length=300, required=False)
 
 
 class CountForm(forms.Form):
@@ -149,16 +152,16 @@ class AnswerForm(forms.Form):
 
 class LineForm(forms.Form):
     line = forms.CharField(
-        label=_("Who was there, in one line"),
+        label=_("Attendance in one sentence"),
         widget=forms.Textarea(attrs={"rows": 2}),
-        help_text=_("As you would say it: “All present but Wang Fang on leave; Li Na spoke”."),
+        help_text=_("Use everyday words, like “All present but Wang Fang on leave; Li Na spoke”."),
     )
 
 
 class TableForm(forms.Form):
     table = forms.FileField(
-        label=_("The attendance table"),
-        help_text=_("Excel, as your office keeps it, with a column of names (姓名)."),
+        label=_("Attendance spreadsheet"),
+        help_text=_("Your usual Excel file, with a name column (姓名)."),
     )
 
 

@@ -13,48 +13,48 @@ class Kind(TextChoices):
     STUDY_NOTE = "study_note", _("Study note")
     LECTURE = "lecture", _("Explaining the congress system")
     # meetings on time
-    SESSION = "session", _("Session of the congress")
-    COMMITTEE_SESSION = "committee_session", _("Sitting in on a committee or presidium meeting")
-    SESSION_LEAVE = "session_leave", _("Absent from the session with leave")  # some places take points for it alone
+    SESSION = "session", _("Congress session")
+    COMMITTEE_SESSION = "committee_session", _("Observing a standing committee or presidium meeting")
+    SESSION_LEAVE = "session_leave", _("Excused from congress session")  # some places take points for it alone
     LEAVE = "leave", _("Absent with leave")
     LATE = "late", _("Late or left early")
     ABSENT = "absent", _("Absent without leave")
     # active in activities
     RESEARCH = "research", _("Research")
     INSPECTION = "inspection", _("Inspection")
-    LAW_CHECK = "law_check", _("Law enforcement check")
-    GROUP_ACTIVITY = "group_activity", _("Activity of the deputies' group")
-    SUGGESTION_FOLLOW_UP = "suggestion_follow_up", _("Following up how suggestions are handled")
+    LAW_CHECK = "law_check", _("Law enforcement inspection")
+    GROUP_ACTIVITY = "group_activity", _("Group activity")
+    SUGGESTION_FOLLOW_UP = "suggestion_follow_up", _("Suggestion follow-up")
     FORUM = "forum", _("Hearing or forum")
     # speaks up
-    SPEECH = "speech", _("Speech in review")
+    SPEECH = "speech", _("Speech during deliberation")
     FORUM_SPEECH = "forum_speech", _("Speech at another activity")
     WRITTEN_SPEECH = "written_speech", _("Written contribution")
     # suggestions of substance
     MOTION = "motion", _("Motion")
     SUGGESTION = "suggestion", _("Suggestion")
-    KEY_SUGGESTION = "key_suggestion", _("Suggestion named key or excellent")
+    KEY_SUGGESTION = "key_suggestion", _("Key or outstanding suggestion")
     # close to voters
     VISIT_VOTERS = "visit_voters", _("Visit to voters")
-    STATION_DUTY = "station_duty", _("Duty at the deputies' station")
-    OPINION_COLLECTED = "opinion_collected", _("Opinion taken up from people")
+    STATION_DUTY = "station_duty", _("Liaison station duty")
+    OPINION_COLLECTED = "opinion_collected", _("Collecting public opinions")
     THEMED_ACTIVITY = "themed_activity", _("Themed activity")
     REPORT_TO_VOTERS = "report_to_voters", _("Report to voters")
     # good deeds
     VISIT_NEEDY = "visit_needy", _("Visit to people in need")
-    HELP_SCHOOLING = "help_schooling", _("Help with schooling")
+    HELP_SCHOOLING = "help_schooling", _("Education donation")
     VOLUNTEERING = "volunteering", _("Volunteering")
     DONATION = "donation", _("Donation")
     # an orderly life
     HONOUR = "honour", _("Honour")
-    BREACH = "breach", _("Named for a breach")
+    BREACH = "breach", _("Reprimand for a breach")
     OTHER = "other", _("Other")
 
 
 class Part(TextChoices):
     """Whose motion or suggestion it was: tables give the first signer more."""
 
-    LEAD = "lead", _("First signer")
+    LEAD = "lead", _("Lead signer")
     CO_SIGNER = "co_signer", _("Co-signer")
 
 

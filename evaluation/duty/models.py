@@ -33,21 +33,26 @@ class Activity(models.Model):
     kind = models.CharField(_("Kind"), max_length=24, choices=Kind)
     title = models.CharField(_("Title"), max_length=120)
     place = models.CharField(_("Place"), max_length=120, blank=True)
-    begins_at = models.DateTimeField(_("Begins"))
+    begins_at = models.DateTimeField(_("Starts"))
     ends_at = models.DateTimeField(_("Ends"))
     half_days = models.PositiveSmallIntegerField(_("Half days"), default=1)  # some tables count by them
-    notes = models.TextField(_("To know before"), blank=True)
+    notes = models.TextField(_("Joining instructions"), blank=True)
     group = models.ForeignKey(  # the group that holds it; without one the office does
-        DeputyGroup, models.PROTECT, null=True, blank=True, related_name="held_activities", verbose_name=_("Held by")
+        DeputyGroup,
+        models.PROTECT,
+        null=True,
+        blank=True,
+        related_name="held_activities",
+        verbose_name=_("Organised by"),
     )
-    groups = models.ManyToManyField(DeputyGroup, blank=True, related_name="activities", verbose_name=_("For whom"))
+    groups = models.ManyToManyField(DeputyGroup, blank=True, related_name="activities", verbose_name=_("Who it is for"))
     by_name = models.BooleanField(default=False)  # single deputies were invited: groups decide nothing
-    in_plan = models.BooleanField(_("In the published plan of the year"), default=True)
+    in_plan = models.BooleanField(_("Included in the annual work plan"), default=True)
     state = models.CharField(max_length=10, choices=ActivityState, default=ActivityState.PLANNED)
-    reason = models.CharField(_("Why it was cancelled"), max_length=200, blank=True)
+    reason = models.CharField(_("Reason for cancelling"), max_length=200, blank=True)
     # sums of its attendances, so that a list of activities need not read thousands of them for each
     invited = models.PositiveIntegerField(_("Invited"), default=0, editable=False)
-    came = models.PositiveIntegerField(_("Came"), default=0, editable=False)
+    came = models.PositiveIntegerField(_("Attended"), default=0, editable=False)
     made_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
     lock_version = models.PositiveIntegerField(default=0)
 
@@ -97,7 +102,7 @@ class DutyYear(models.Model):
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")  # of the mandate: lists begin with it
     year = models.PositiveSmallIntegerField()
     invited = models.PositiveSmallIntegerField(_("Invited"), default=0)
-    came = models.PositiveSmallIntegerField(_("Came"), default=0)
+    came = models.PositiveSmallIntegerField(_("Attended"), default=0)
     excused = models.PositiveSmallIntegerField(_("On leave"), default=0)
     spoke = models.PositiveSmallIntegerField(_("Spoke"), default=0)
     half_days = models.PositiveSmallIntegerField(_("Half days"), default=0)  # invited or not
@@ -115,9 +120,9 @@ class DutyRules(models.Model):
     """What an office has decided about entries of its deputies; without a row, two checks and a reminder a month."""
 
     congress = models.OneToOneField(Congress, models.CASCADE, related_name="duty_rules")
-    one_check = models.BooleanField(_("One check is enough"), default=False)
-    reminds = models.BooleanField(_("Deputies are reminded at the end of each month"), default=True)
-    basis = models.CharField(_("Where the rule stands"), max_length=200, blank=True)
+    one_check = models.BooleanField(_("Check entries only once"), default=False)
+    reminds = models.BooleanField(_("Remind deputies at the end of each month"), default=True)
+    basis = models.CharField(_("Rule source"), max_length=200, blank=True)
 
     class Meta:
         ordering = ["pk"]
@@ -153,10 +158,10 @@ class Record(models.Model):
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="+")  # of the mandate: lists begin with it
     month = models.ForeignKey(Month, models.PROTECT, related_name="records")
     kind = models.CharField(_("What"), max_length=24, choices=Kind)
-    day = models.DateField(_("Day"))
+    day = models.DateField(_("Date"))
     quantity = models.PositiveSmallIntegerField(_("Quantity"), default=1)
-    part = models.CharField(_("Part"), max_length=10, choices=Part, blank=True)
-    title = models.CharField(_("In one line"), max_length=120)
+    part = models.CharField(_("Signing role"), max_length=10, choices=Part, blank=True)
+    title = models.CharField(_("Short description"), max_length=120)
     origin = models.CharField(max_length=8, choices=Origin)
     source = models.CharField(max_length=60, null=True, unique=True)  # noqa: DJ001 - what a stage calls it; or none
     state = models.CharField(max_length=12, choices=RecordState, default=RecordState.CLAIMED)
@@ -183,7 +188,7 @@ class Decision(models.Model):
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
     state_after = models.CharField(max_length=12, choices=RecordState)
     reason = models.CharField(_("Reason"), max_length=12, choices=Reason, blank=True)
-    words = models.CharField(_("In own words"), max_length=300, blank=True)
+    words = models.CharField(_("Further details"), max_length=300, blank=True)
 
     class Meta:
         ordering = ["pk"]

@@ -11,18 +11,18 @@ class ActivityState(TextChoices):
 class Answer(TextChoices):
     """What an invited deputy answered; the office decides about leave."""
 
-    OPEN = "", _("No answer yet")
-    COMING = "coming", _("Coming")
-    LEAVE_ASKED = "leave_asked", _("Asks for leave")
+    OPEN = "", _("No reply yet")
+    COMING = "coming", _("Attending")
+    LEAVE_ASKED = "leave_asked", _("Leave requested")
     EXCUSED = "excused", _("Leave granted")
-    NOT_EXCUSED = "not_excused", _("Leave not granted")
+    NOT_EXCUSED = "not_excused", _("Leave refused")
 
 
 class Presence(TextChoices):
-    UNKNOWN = "", _("Not known")
+    UNKNOWN = "", _("Not recorded")
     PRESENT = "present", _("Present")
     PARTLY = "partly", _("Late or left early")
-    ABSENT = "absent", _("Not there")
+    ABSENT = "absent", _("Not present")
 
 
 THERE = (Presence.PRESENT, Presence.PARTLY)
@@ -33,17 +33,17 @@ class Origin(TextChoices):
 
     SELF = "self", _("The deputy")
     OFFICE = "office", _("The office")
-    SYSTEM = "system", _("Taken over from other work")
+    SYSTEM = "system", _("Recorded automatically")
 
 
 class RecordState(TextChoices):
     """What a deputy adds is checked twice before it counts (初审, 复核)."""
 
-    CLAIMED = "claimed", _("Waits for the first check")
-    CHECKED = "checked", _("Waits for the recheck")
-    VERIFIED = "verified", _("Counts")
+    CLAIMED = "claimed", _("Awaiting first check")
+    CHECKED = "checked", _("Awaiting second check")
+    VERIFIED = "verified", _("Verified and counted")
     NOT_COUNTED = "not_counted", _("Does not count")
-    DISPUTED = "disputed", _("The deputy objects")
+    DISPUTED = "disputed", _("Disputed by deputy")
     WITHDRAWN = "withdrawn", _("Withdrawn")
 
 
@@ -53,9 +53,9 @@ UNDECIDED = (RecordState.CLAIMED, RecordState.CHECKED, RecordState.DISPUTED)  # 
 class Reason(TextChoices):
     """Why a record does not count. The first is by far the most frequent (Shigu: 1,100 claimed, 630 verified)."""
 
-    OWN_JOB = "own_job", _("It belongs to the day job, not to the duty of a deputy")
-    TWICE = "twice", _("It is on record already")
-    NO_EVIDENCE = "no_evidence", _("Nothing shows that it took place")
-    OTHERS = "others", _("Others did it")
-    WRONG_KIND = "wrong_kind", _("It is of another kind: please enter it again")
+    OWN_JOB = "own_job", _("It is part of your day job, not your duty as a deputy")
+    TWICE = "twice", _("It has already been recorded")
+    NO_EVIDENCE = "no_evidence", _("There is no evidence")
+    OTHERS = "others", _("Someone else did it")
+    WRONG_KIND = "wrong_kind", _("It is in the wrong category. Enter it again")
     OTHER = "other", _("Another reason")

@@ -3,7 +3,7 @@
 from django import forms
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
-from django.utils.translation import gettext as _now
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
@@ -21,11 +21,11 @@ class ActivitiesTable(Table):
     looks = "cards brief"
     name = Column(_("Title"), accessor="title", linkify=("activity", [A("code")]))
     kind = Column(_("Kind"), order_by="kind")
-    begins_at = Column(_("Begins"), order_by="begins_at")
+    begins_at = Column(_("Starts"), order_by="begins_at")
     place = Column(_("Place"))
     invited = NumberColumn(_("Invited"))
-    came = NumberColumn(_("Came"))
-    state = StateColumn(_("State"), marks={ActivityState.HELD: "done"})
+    came = NumberColumn(_("Attended"))
+    state = StateColumn(_("Status"), marks={ActivityState.HELD: "done"})
 
     def render_came(self, record: Activity) -> str:
         return str(record.came) if record.state == ActivityState.HELD else ""
@@ -34,30 +34,30 @@ class ActivitiesTable(Table):
 class WorkPlanTable(Table):
     """All of a year on one page, as it is printed."""
 
-    title = _("Plan of deputy work")
+    title = _("Deputy work plan")
     looks = "cards brief"
     per_page = 1000
     name = Column(_("Title"), accessor="title")
-    begins_at = Column(_("Begins"))
+    begins_at = Column(_("Starts"))
     place = Column(_("Place"))
-    groups = Column(_("For whom"))
-    state = StateColumn(_("State"), marks={ActivityState.HELD: "done"})
-    reason = Column(_("Why it was cancelled"), visible=False)
+    groups = Column(_("Who it is for"))
+    state = StateColumn(_("Status"), marks={ActivityState.HELD: "done"})
+    reason = Column(_("Reason for cancelling"), visible=False)
 
     def render_groups(self, record: Activity) -> str:
-        return join_words(group.name for group in record.groups.all()) or _now("Every deputy")
+        return join_words(group.name for group in record.groups.all()) or gettext("All deputies")
 
 
 class PeopleTable(Table):
     """Everybody on the list of an activity."""
 
-    title = _("Who was there")
+    title = _("Who attended")
     search = by_name("mandate__deputy__")
     looks = "cards brief"
     per_page = 60
     name = Column(_("Name"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin")
     group = Column(_("Group"), accessor="mandate__group__name", order_by="mandate__group__order")
-    came = Column(_("State"), accessor="presence", order_by=("presence", "answer"))
+    came = Column(_("Status"), accessor="presence", order_by=("presence", "answer"))
     spoke = Column(_("Spoke"))
 
     def render_came(self, record: Attendance) -> SafeString:
@@ -67,13 +67,13 @@ class PeopleTable(Table):
         return str(state_of(record)[1])
 
     def render_spoke(self, value: bool) -> str:  # noqa: FBT001 - the library calls it
-        return _now("yes") if value else ""
+        return gettext("yes") if value else ""
 
 
 class TickTable(Table):
     """The same people with a choice for each; `forms.marked` reads it."""
 
-    title = _("Who was there")
+    title = _("Who attended")
     per_page = 100
     name = Column(_("Name"), accessor="mandate__deputy__distinct_name")
     group = Column(_("Group"), accessor="mandate__group__name")
@@ -85,10 +85,10 @@ class TickTable(Table):
         excused = record.answer == Answer.EXCUSED and record.presence in ("", Presence.ABSENT)
         choice = forms.Select(choices=[(value, label) for value, (label, _mark) in CHOICES.items()])
         chosen = "excused" if excused else record.presence
-        return choice.render(f"p{record.mandate_id}", chosen, _named(record, _now("Present")))
+        return choice.render(f"p{record.mandate_id}", chosen, _named(record, gettext("Present")))
 
     def render_spoke(self, record: Attendance) -> SafeString:
-        return forms.CheckboxInput().render(f"s{record.mandate_id}", record.spoke, _named(record, _now("Spoke")))
+        return forms.CheckboxInput().render(f"s{record.mandate_id}", record.spoke, _named(record, gettext("Spoke")))
 
 
 def _named(record: Attendance, what: str) -> dict[str, str]:
@@ -98,15 +98,15 @@ def _named(record: Attendance, what: str) -> dict[str, str]:
 class RecordsTable(Table):
     """What deputies added, and what was put down for them."""
 
-    title = _("Entries of deputies")
+    title = _("Deputies' entries")
     search = (*by_name("mandate__deputy__"), "title__contains")
     looks = "cards brief"
-    name = Column(_("In one line"), accessor="title", linkify=("record", [A("code")]))
+    name = Column(_("Short description"), accessor="title", linkify=("record", [A("code")]))
     deputy = Column(_("Deputy"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin")
     kind = Column(_("Kind"), order_by="kind")
-    day = Column(_("Day"), order_by="day")
+    day = Column(_("Date"), order_by="day")
     quantity = NumberColumn(_("Quantity"), visible=False)
-    state = StateColumn(_("State"), order_by="state", marks=MARKS)
+    state = StateColumn(_("Status"), order_by="state", marks=MARKS)
 
 
 class ParticipationTable(Table):
@@ -118,6 +118,6 @@ class ParticipationTable(Table):
     name = Column(_("Name"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin")
     group = Column(_("Group"), accessor="mandate__group__name", order_by="mandate__group__order")
     invited = NumberColumn(_("Invited"), order_by="invited")
-    came = NumberColumn(_("Came"), order_by="came")
+    came = NumberColumn(_("Attended"), order_by="came")
     excused = NumberColumn(_("On leave"), order_by="excused")
     spoke = NumberColumn(_("Spoke"), order_by="spoke")

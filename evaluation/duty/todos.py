@@ -18,8 +18,8 @@ from evaluation.duty.states import UNDECIDED, RecordState
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
-FIRST = Kind("duty.check_records", _("Check what deputies added"), "check_records", ("duty.check_record",))
-AGAIN = Kind("duty.recheck_records", _("Recheck what deputies added"), "check_records", ("duty.verify_record",))
+FIRST = Kind("duty.check_records", _("Check deputies' entries"), "check_records", ("duty.check_record",))
+AGAIN = Kind("duty.recheck_records", _("Recheck deputies' entries"), "check_records", ("duty.verify_record",))
 WORKING_DAYS = 5  # of the next month: house rule for 月初
 REMINDERS = (1,), (2, 5)  # working days before and after that day; on the day itself always
 LOOK = "duty.remind"  # the job that looks whether somebody is to be reminded

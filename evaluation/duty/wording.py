@@ -22,10 +22,10 @@ MARKS: dict[str, str] = {
 }
 # what a decision was, by the state that it led to
 STEPS = {
-    RecordState.CHECKED: _("Passed the first check"),
-    RecordState.VERIFIED: _("Verified"),
+    RecordState.CHECKED: _("Passed first check"),
+    RecordState.VERIFIED: _("Passed second check"),
     RecordState.NOT_COUNTED: RecordState.NOT_COUNTED.label,
-    RecordState.DISPUTED: _("The deputy objected"),
+    RecordState.DISPUTED: _("Deputy objected"),
     RecordState.WITHDRAWN: RecordState.WITHDRAWN.label,
 }
 

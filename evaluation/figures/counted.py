@@ -64,13 +64,13 @@ def _participation(congress: Congress, year: int) -> Iterator[Part]:
     invited, came, excused = (sums[f"sum_{name}"] for name in ("invited", "came", "excused"))
     if not invited:
         return
-    lines = ((_("Came"), came), (_("On leave"), excused), (_("Absent without leave"), invited - came - excused))
+    lines = ((_("Attended"), came), (_("On leave"), excused), (_("Absent without leave"), invited - came - excused))
     yield Part(_("Invitations: %(count)s") % {"count": invited}, _of_all(lines, invited))
     by_level = {name: (done, of) for name, done, of in _sums(found, "mandate__level")}
     levels = [(str(level.label), *by_level[level]) for level in Level if level in by_level]
-    yield _shares(_("Took part, by level"), levels)
+    yield _shares(_("Attendance by level"), levels)
     groups = _sums(found.order_by("mandate__group__order", "mandate__group__name"), "mandate__group__name")
-    yield _shares(_("Took part, by group"), [(name or _("Without a group"), done, of) for name, done, of in groups])
+    yield _shares(_("Attendance by group"), [(name or _("Not in a group"), done, of) for name, done, of in groups])
 
 
 def _sums(found: QuerySet[DutyYear], by: str) -> Iterator[tuple[Any, int, int]]:
@@ -103,12 +103,12 @@ def _stations(congress: Congress, year: int) -> Iterator[Part]:
     for row in heard.filter(state__in=COUNTED).values("station", "state").annotate(count=Count("station")):
         states[row["state"]] += row["count"]
     found = (
-        (_("Answered or referred"), sum(states[state] for state in OVER)),
-        (_("Solved, say the voters"), states[State.SOLVED]),
+        (_("Replied to or referred"), sum(states[state] for state in OVER)),
+        (_("Confirmed resolved by voters"), states[State.SOLVED]),
         (_("Taken up as suggestions"), heard.filter(taken_up_as__isnull=False).count()),
     )
     if states:
-        yield Part(_("What voters said: %(count)s") % {"count": states.total()}, _of_all(found, states.total()))
+        yield Part(_("Voters' opinions: %(count)s") % {"count": states.total()}, _of_all(found, states.total()))
 
 
 def _receptions(congress: Congress) -> QuerySet[Reception]:
@@ -120,14 +120,14 @@ def _years(congress: Congress, year: int) -> Iterator[Part]:
     last = range(year - YEARS + 1, year + 1)
     duty = DutyYear.objects.filter(congress=congress, year__in=last, invited__gt=0).order_by("year")
     if len(rows := [(str(one), done, of) for one, done, of in _sums(duty, "year")]) > 1:
-        yield _shares(_("Took part, by year"), rows)
+        yield _shares(_("Attendance by year"), rows)
     accepted = Suggestion.objects.filter(term__congress=congress, kind=Kind.SUGGESTION).exclude(
         state=Suggested.WITHDRAWN
     )
     made = accepted.annotate(year=ExtractYear("accepted_on")).order_by("year")
     suggested = made.values_list("year").annotate(count=Count("pk"))
     heard = list(zip(last, _heard_in(congress, last), strict=True))
-    for title, found in ((_("Suggestions, by year"), suggested), (_("What voters said, by year"), heard)):
+    for title, found in ((_("Suggestions by year"), suggested), (_("Voters' opinions by year"), heard)):
         lines = [Line(str(one), count, "") for one, count in found if count and one in last]
         if len(lines) > 1:
             yield Part(title, lines)
@@ -158,9 +158,9 @@ def _shares(title: str, rows: Iterable[tuple[str, int, int]]) -> Part:
 
 CHAPTERS = (
     Chapter("composition", gettext_lazy("Composition"), _composition),
-    Chapter("participation", gettext_lazy("Taking part in activities"), _participation),
+    Chapter("participation", gettext_lazy("Participation in activities"), _participation),
     Chapter("suggestions", gettext_lazy("Suggestions"), _suggestions),
-    Chapter("stations", gettext_lazy("Deputies' stations"), _stations),
+    Chapter("stations", gettext_lazy("Liaison stations"), _stations),
     Chapter("years", gettext_lazy("Year by year"), _years),
 )
 

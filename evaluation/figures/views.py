@@ -29,10 +29,10 @@ def figures(request: MemberRequest) -> HttpResponse:
         paper = annual_figures(by.congress, year)
         return send_word(to_word(paper), file_name(paper), pdf=request.GET["as"] == "pdf")
     if wants_excel(request):
-        heading = [_("Section"), _("Figure"), _("Count"), _("Share")]
+        heading = [_("Section"), _("Statistic"), _("Count"), _("Share")]
         parts = all_parts(by.congress, year)
         rows = [(part.title, line.words, line.count, line.share) for part in parts for line in part.lines]
-        return as_excel(_("Figures of deputy work in %(year)s") % {"year": year}, heading, rows)
+        return as_excel(_("Deputy work statistics for %(year)s") % {"year": year}, heading, rows)
     asked = request.GET.get("about")
     chapter = next((one for one in CHAPTERS if one.key == asked), CHAPTERS[0])
     facts = {"chapter": chapter, "chapters": CHAPTERS, "parts": list(chapter.count(by.congress, year))}

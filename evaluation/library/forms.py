@@ -9,24 +9,25 @@ from evaluation.library.states import Shelf
 
 
 class TextForm(forms.Form):
-    shelf = forms.ChoiceField(label=_("Where it belongs"), choices=Shelf.choices, widget=forms.RadioSelect)
+    shelf = forms.ChoiceField(label=_("Category"), choices=Shelf.choices, widget=forms.RadioSelect)
     file = forms.FileField(
         label=_("File"), required=False,
-        help_text=_("Word, Markdown or plain text. A template is kept as the file that it is."),
+        help_text=_("Word, Markdown or plain text. Templates are stored unchanged."),
     )  # fmt: skip
     text = forms.CharField(
-        label=_("Or the text itself"), required=False, widget=forms.Textarea(attrs={"rows": 8}), max_length=500_000,
-        help_text=_("Copy it from the official site, title first. Chapters (第一章) and articles (第一条) are found."),
+        label=_("Or paste the text"), required=False, widget=forms.Textarea(attrs={"rows": 8}), max_length=500_000,
+        help_text=_("Copy it from the official website, title first. Chapters (第一章) and articles (第一条) are "
+                    "detected automatically."),
     )  # fmt: skip
     title = forms.CharField(
-        label=_("Title"), max_length=150, required=False, help_text=_("Without one, the first line is the title.")
+        label=_("Title"), max_length=150, required=False, help_text=_("Leave blank to use the first line as the title.")
     )
     read_by = forms.DateField(
-        label=_("Every deputy reads it by"), required=False,
+        label=_("Reading deadline for all deputies"), required=False,
         widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
-        help_text=_("Then it stands among their to-dos, and whoever has read it has it on the duty record."),
+        help_text=_("It will appear in their to-dos and go on their duty record once read."),
     )  # fmt: skip
-    is_shared = forms.BooleanField(label=_("Congresses below read it, too"), required=False)
+    is_shared = forms.BooleanField(label=_("Share with lower-level congresses"), required=False)
 
     def clean(self) -> dict[str, Any]:
         data = super().clean() or {}

@@ -12,12 +12,12 @@ class Text(models.Model):
 
     code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="texts")
-    shelf = models.CharField(_("Where it belongs"), max_length=10, choices=Shelf)
+    shelf = models.CharField(_("Category"), max_length=10, choices=Shelf)
     title = models.CharField(_("Title"), max_length=150)
     history = models.TextField(_("History"), blank=True)  # passed and amended when, by whom
-    dated_on = models.DateField(_("Version of"), null=True, blank=True)
-    is_shared = models.BooleanField(_("Congresses below read it, too"), default=False)
-    read_by = models.DateField(_("Every deputy reads it by"), null=True, blank=True)
+    dated_on = models.DateField(_("Version date"), null=True, blank=True)
+    is_shared = models.BooleanField(_("Share with lower-level congresses"), default=False)
+    read_by = models.DateField(_("Reading deadline for all deputies"), null=True, blank=True)
     file = models.FileField(upload_to="library/%Y", blank=True)  # a template to fill in
     file_name = models.CharField(max_length=120, blank=True)
     is_current = models.BooleanField(default=True)  # an earlier version stays readable

@@ -14,9 +14,9 @@ class TextsTable(Table):
     title = _("Library")
     search = ("search_text",)
     name = Column(_("Title"), accessor="title", linkify=("text", [A("code")]), order_by="title")
-    shelf = Column(_("Where it belongs"), order_by="shelf")
-    dated_on = Column(_("Version of"), order_by="dated_on")
-    read_by = Column(_("Every deputy reads it by"), order_by="read_by")
+    shelf = Column(_("Category"), order_by="shelf")
+    dated_on = Column(_("Version date"), order_by="dated_on")
+    read_by = Column(_("Reading deadline for all deputies"), order_by="read_by")
 
     def found(self, typed: str) -> Q:
         return matching(TextWords, typed)
@@ -28,4 +28,4 @@ class ReadersTable(Table):
     per_page = 100
     name = Column(_("Name"), accessor="deputy__distinct_name", order_by="deputy__pinyin")
     group = Column(_("Group"), accessor="group__name", order_by="group__order")
-    read_on = Column(_("Read on"), order_by="read_on")
+    read_on = Column(_("Date read"), order_by="read_on")

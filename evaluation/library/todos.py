@@ -15,7 +15,7 @@ from evaluation.library.models import Reading, Text
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
-READ = Kind("library.read", _("Read for your training"), "text", ("library.read_text",))
+READ = Kind("library.read", _("Read training material"), "text", ("library.read_text",))
 
 
 def text_todos(texts: Sequence[Text]) -> Iterator[Todo]:

@@ -122,6 +122,6 @@ def text_file(request: MemberRequest, code: str) -> FileResponse:
 def good_suggestions(request: MemberRequest) -> HttpResponse:
     """Solved, say those who made them: with the answer, to learn from."""
     solved = visible_to(request.membership).filter(state=State.SOLVED, is_confidential=False)
-    title = _("Suggestions that were solved")
+    title = _("Resolved suggestions")
     found = solved.prefetch_related("replies").order_by("-pk")[:20]
     return render(request, "library/good_suggestions.html", {"suggestions": found, "title": title})

@@ -14,14 +14,14 @@ if TYPE_CHECKING:
 
 
 class EventsTable(Table):
-    title = _("Who did what")
+    title = _("Audit log")
     search = ("user__name__contains",)
     looks = "cards brief"
     what = Column(_("Action"), accessor="action")
     who = Column(_("Person"), accessor="user__name")
     role = Column(_("Role"))
     at = Column(_("Time"))
-    about = Column(_("Concerning"), accessor="target_type", visible=False)
+    about = Column(_("Relates to"), accessor="target_type", visible=False)
     facts = Column(_("Details"), visible=False)
 
     def found(self, typed: str) -> Q:

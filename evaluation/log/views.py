@@ -36,10 +36,12 @@ def event_log(request: MemberRequest) -> HttpResponse:
 @readers
 def check_event_log(request: MemberRequest) -> HttpResponse:
     if (seal := broken_seal(request.membership.congress)) is None:
-        messages.success(request, _("Nothing was changed or removed since it was sealed."))
+        messages.success(request, _("Nothing has been changed or removed since the log was sealed."))
     else:
         facts = {"number": seal.last_event, "digest": seal.digest[:12]}
-        messages.error(request, _("Something up to event %(number)s was changed after its seal %(digest)s.") % facts)
+        messages.error(
+            request, _("Event %(number)s or an earlier one was changed after sealing (checksum %(digest)s).") % facts
+        )
     return redirect("event_log")
 
 
@@ -57,7 +59,7 @@ def older_events(request: MemberRequest, number: int) -> HttpResponse:
 def save_event_log(request: MemberRequest) -> HttpResponse:
     """All sealed events with their seals, and the program that checks them anywhere."""
     congress = request.membership.congress
-    return _packed(pack(congress, congress.log_seals.filter(file="")), f"{_('Who did what')}.zip")
+    return _packed(pack(congress, congress.log_seals.filter(file="")), f"{_('Audit log')}.zip")
 
 
 def _packed(content: bytes, name: str) -> HttpResponse:

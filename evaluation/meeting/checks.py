@@ -64,14 +64,14 @@ def missing(meeting: Meeting, step: Step) -> list[str]:
 
 def _sign_in(meeting: Meeting, _step: Step) -> Iterator[Check]:
     people = attendance_of(meeting)
-    text = _("%(present)s of %(due)s have signed in, %(leave)s are on leave, %(missing)s are missing")
+    text = _("%(present)s of %(due)s checked in, %(leave)s excused, %(missing)s not yet here")
     yield Check(text % {**asdict(people), "missing": people.missing}, people.present > 0)
     yield Check(_("The vote is prepared"), bool(meeting.poll_code), blocks=False)
 
 
 def _quorum(meeting: Meeting, _step: Step) -> Iterator[Check]:
     quorum, people = rules_of(meeting).quorum, attendance_of(meeting)
-    text = _("Due %(due)s, present %(present)s; at least %(fewest)s must be present")
+    text = _("Expected %(due)s, present %(present)s; the quorum is %(fewest)s")
     yield Check(text % {**asdict(people), "fewest": quorum.fewest(people.due)}, people.enough(quorum))
 
 
@@ -79,7 +79,7 @@ def _scrutineers(meeting: Meeting, _step: Step) -> Iterator[Check]:
     poll = poll_of(meeting)
     yield Check(_("The vote is prepared"), poll is not None)
     if meeting.practice:
-        yield Check(_("In practice nobody is enrolled: name two people and go on"), met=True)
+        yield Check(_("No one is enrolled during practice. Name two people aloud and continue"), met=True)
         return
     enrolled = poll.officers.filter(role__in=WATCHING).count() if poll else 0
     text = _("Scrutineers enrolled: %(count)s; two are needed")
@@ -91,7 +91,7 @@ def _scrutineers(meeting: Meeting, _step: Step) -> Iterator[Check]:
 def _tellers(poll: Poll) -> Check:
     """A hint only: whoever is missing can still be enrolled at the count."""
     count = poll.officers.filter(role=Role.TELLER).count()
-    text = _("Tellers enrolled: %(count)s; paper ballots are typed in by two")
+    text = _("Tellers enrolled: %(count)s; two are needed to enter paper ballots")
     return Check(text % {"count": count}, met=count >= TWO_ENTRIES, blocks=False)
 
 
@@ -103,14 +103,14 @@ def tellers_missing(poll: Poll) -> bool:
 def _box(meeting: Meeting, _step: Step) -> Iterator[Check]:
     poll = poll_of(meeting)
     printed = poll is not None and poll.state == State.PRINTED
-    yield Check(_("Slips or paper ballots are printed, and their questions are frozen"), printed)
+    yield Check(_("Slips or paper ballots are printed and the questions are locked"), printed)
     if poll is not None and poll.state == State.TRIAL:
-        yield Check(_("The trial is over and its ballots are wiped"), met=False)
+        yield Check(_("The trial has ended and its ballots are deleted"), met=False)
     if poll is not None and poll.vote_rules.key_cards and not meeting.practice:
         page = reverse("key_cards", args=[poll.code])
-        yield Check(_("The key cards are made"), met=bool(poll.key_cards), page=page, way=_("Make them"))
+        yield Check(_("Key cards have been created"), met=bool(poll.key_cards), page=page, way=_("Create them now"))
     cast = turnout(poll).cast if poll else 0
-    yield Check(_("The box is empty: %(count)s ballots") % {"count": cast}, met=cast == 0)
+    yield Check(_("The ballot box is empty (ballots: %(count)s)") % {"count": cast}, met=cast == 0)
 
 
 def _speech(meeting: Meeting, step: Step) -> Iterator[Check]:
@@ -122,11 +122,11 @@ def _speech(meeting: Meeting, step: Step) -> Iterator[Check]:
         minutes, seconds = divmod(agenda_item.used_seconds, 60)
         used = {"name": agenda_item.deputy.distinct_name, "minutes": minutes, "seconds": seconds}
         spoken = _("%(name)s spoke for %(minutes)s min %(seconds)s s")
-        text = spoken if done else _("%(name)s: the speaking time is not on record yet")
+        text = spoken if done else _("%(name)s: speaking time not recorded yet")
         yield Check(text % used, met=done, blocks=False)
     if step.with_questions:
         count = agenda_item.remarks.count()
-        text = _("%(count)s questions and comments are written down")
+        text = _("Questions and comments recorded: %(count)s")
         yield Check(text % {"count": count}, met=count > 0, blocks=False)
 
 
@@ -135,12 +135,14 @@ def _slips(meeting: Meeting, _step: Step) -> Iterator[Check]:
     issued = turnout(poll).issued if poll else 0
     figures = {"issued": issued, "present": present, "left": max(present - issued, 0)}
     if not issued:
-        yield Check(_("Nobody has drawn one yet; present: %(present)s") % figures, met=False)
+        yield Check(_("No one has collected a ballot yet; present: %(present)s") % figures, met=False)
         return
-    yield Check(_("Issued %(issued)s, present %(present)s: not more than are present") % figures, issued <= present)
-    waiting = _("%(left)s of those present have not drawn one yet") % figures
+    yield Check(
+        _("Ballots issued (%(issued)s) do not exceed people present (%(present)s)") % figures, issued <= present
+    )
+    waiting = _("People present who have not collected a ballot: %(left)s") % figures
     done = not figures["left"]
-    yield Check(_("Everybody present has drawn one") if done else waiting, met=done, blocks=False)
+    yield Check(_("Everyone present has collected a ballot") if done else waiting, met=done, blocks=False)
 
 
 def _state_is(text: Callable[[], str], *states: State, trial: bool = False) -> Checker:
@@ -164,13 +166,16 @@ def _too_few(poll: Poll | None) -> Iterator[Check]:
     figures, k = turnout(poll), poll.vote_rules.k
     ballots = figures.cast + figures.paper_returned
     if ballots < k:
-        text = _("Ballots so far: %(ballots)s. With fewer than %(k)s the box is destroyed unread and the round is void")
+        text = _(
+            "Ballots so far: %(ballots)s. If there are fewer than %(k)s, they are destroyed unread and the round is "
+            "void"
+        )
         yield Check(text % {"ballots": ballots, "k": k}, met=False, blocks=False)
 
 
 def _close_vote(meeting: Meeting, step: Step) -> Iterator[Check]:
     yield from _too_few(poll_of(meeting))
-    yield from _state_is(lambda: _("Casting has ended"), *AFTER_OPENING[1:])(meeting, step)
+    yield from _state_is(lambda: _("Voting has ended"), *AFTER_OPENING[1:])(meeting, step)
 
 
 def _count(meeting: Meeting, step: Step) -> Iterator[Check]:
@@ -182,13 +187,13 @@ def _count(meeting: Meeting, step: Step) -> Iterator[Check]:
         entered = paper_progress(poll)
         twice = sum(entries >= TWO_ENTRIES for entries in entered.values())
         if TOTALS in entered:
-            text = _("The totals of the paper ballots are entered by two tellers; ballots in the box: %(returned)s")
+            text = _("Two tellers have entered the paper ballot totals; ballots in the box: %(returned)s")
         else:
             text = _("Paper ballots in the box: %(returned)s; entered by two tellers: %(twice)s")
         page = reverse("enter_paper", args=[poll.code])
         typed = twice >= (1 if TOTALS in entered else returned)
         yield Check(
-            text % {"returned": returned, "twice": twice}, met=typed, page="" if typed else page, way=_("Enter it")
+            text % {"returned": returned, "twice": twice}, met=typed, page="" if typed else page, way=_("Enter now")
         )
         if tellers_missing(poll):
             yield _tellers(poll)
@@ -200,14 +205,14 @@ def _printed(poll: Poll) -> Check:
     """Slips and paper ballots: what was printed went out or is destroyed, or a reason says why not."""
     paper, left = poll.printed_figures, surplus(poll)
     figures = {**asdict(paper), "issued": turnout(poll).issued, "left": left, "reason": poll.missing_reason}
-    text = _("Printed %(printed)s: handed out %(issued)s, destroyed %(destroyed)s") % figures
+    text = _("Printed %(printed)s: issued %(issued)s, destroyed %(destroyed)s") % figures
     if not left:
         return Check(text, met=True)
     if left == poll.missing:
-        return Check(text + _("; %(left)s missing, reason on record: %(reason)s") % figures, met=True)
-    text += _("; %(left)s left over: destroy them in public, or write why they are missing") % figures
+        return Check(text + _("; %(left)s missing, reason recorded: %(reason)s") % figures, met=True)
+    text += _("; %(left)s unaccounted for. Destroy them in public or record why they are missing") % figures
     page = reverse("print_slips", args=[poll.code])
-    return Check(text, met=False, page=f"{page}#surplus", way=_("Put it on record"))
+    return Check(text, met=False, page=f"{page}#surplus", way=_("Record now"))
 
 
 def _undecided(poll: Poll) -> Iterator[Check]:
@@ -219,11 +224,11 @@ def _undecided(poll: Poll) -> Iterator[Check]:
         yield Check(str(refusal), met=False)
         return
     if ballots.differing:
-        text = _("The two tellers differ at %(ballots)s: the chief scrutineer decides by the ballot itself")
-        yield Check(text % {"ballots": ballots.differing}, met=False, page=page, way=_("Decide it"))
+        text = _("The tellers' entries differ for %(ballots)s. The chief scrutineer must check the original and decide")
+        yield Check(text % {"ballots": ballots.differing}, met=False, page=page, way=_("Settle now"))
     if ballots.once:
         text = _("Only one teller has entered %(ballots)s")
-        yield Check(text % {"ballots": ballots.once}, met=False, page=page, way=_("Enter it"))
+        yield Check(text % {"ballots": ballots.once}, met=False, page=page, way=_("Enter now"))
 
 
 def _close(meeting: Meeting, _step: Step) -> Iterator[Check]:
@@ -231,7 +236,7 @@ def _close(meeting: Meeting, _step: Step) -> Iterator[Check]:
     over = (
         meeting.practice or poll is None or poll.state in {State.CERTIFIED, State.ANNOUNCED, State.PRIVATE, State.VOID}
     )
-    yield Check(_("The vote is certified, or void with its reason"), met=over)
+    yield Check(_("The vote is certified, or voided with a reason"), met=over)
 
 
 _CHECKS: dict[str, Checker] = {

@@ -28,7 +28,7 @@ LONGEST_TITLE = 120
 GUEST, VOTES, STAFF = "guest", "votes", "staff"
 KINDS = [
     (GUEST, Capacity.GUEST.label),
-    (VOTES, _("takes part in the vote")),
+    (VOTES, _("can vote")),
     (STAFF, Capacity.STAFF.label),
 ]
 # a name of two characters is often written with a blank between them, to be as wide as the others
@@ -43,14 +43,14 @@ class MeetingForm(forms.Form):
         DeputyGroup.objects.none(),
         label=_("Deputy group"),
         required=False,
-        help_text=_("Where each group holds its own meeting."),
+        help_text=_("Choose a group if groups meet separately."),
     )
-    title = forms.CharField(label=_("Name of the meeting"), max_length=120)
+    title = forms.CharField(label=_("Meeting name"), max_length=120)
     place = forms.CharField(label=_("Place"), max_length=120)
     starts_at = forms.DateTimeField(
-        label=_("Begins at"), widget=forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M")
+        label=_("Start time"), widget=forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M")
     )
-    host_name = forms.CharField(label=_("Host"), max_length=60, required=False)
+    host_name = forms.CharField(label=_("Chair"), max_length=60, required=False)
 
     def __init__(self, *args: Any, plans: Any, member: Membership, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -115,7 +115,7 @@ class AgendaForm(forms.Form):
         data = super().clean() or {}
         numbers = [number for number in data.values() if number]
         if len(numbers) != len(set(numbers)):
-            raise forms.ValidationError(_("Two deputies have the same place on the agenda."))
+            raise forms.ValidationError(_("Two deputies have the same agenda number."))
         return data
 
     def in_order(self) -> list[Assessment]:
@@ -129,9 +129,9 @@ class GuestForm(forms.Form):
     names = forms.CharField(
         label=_("People"),
         widget=forms.Textarea(attrs={"rows": 4}),
-        help_text=_("One person a line: the name, then, after a space, the post."),
+        help_text=_("One person per line: name, a space, then their post."),
     )
-    kind = forms.ChoiceField(label=_("In what capacity"), choices=KINDS, initial=GUEST)
+    kind = forms.ChoiceField(label=_("Attending as"), choices=KINDS, initial=GUEST)
 
     def clean_names(self) -> list[tuple[str, str]]:
         """Name and post of each line that is not empty."""
@@ -140,7 +140,7 @@ class GuestForm(forms.Form):
         for name, title in people:
             if len(name) > LONGEST_NAME or len(title) > LONGEST_TITLE:
                 raise forms.ValidationError(
-                    _("“%(name)s…” is too long: write a blank between name and post.") % {"name": name[:10]}
+                    _("“%(name)s…” is too long. Put a space between the name and post.") % {"name": name[:10]}
                 )
         return people
 
@@ -156,16 +156,16 @@ class ScrutineerForm(forms.Form):
 
     attendee = forms.ModelChoiceField(Attendee.objects.none(), label=_("Name"), required=False)
     office = forms.ChoiceField(
-        label=_("Office at the meeting"),
+        label=_("Acting as"),
         choices=[(o.value, o.label) for o in (Office.CHIEF, Office.SCRUTINEER, Office.TELLER)],
     )
     pin = forms.CharField(
-        label=_("PIN of one's own"),
+        label=_("PIN"),
         required=False,
         widget=forms.PasswordInput(attrs={"inputmode": "numeric", "autocomplete": "off", "maxlength": 12}),
-        help_text=_("Six to twelve digits, typed by the person; good for this meeting only."),
+        help_text=_("6 to 12 digits, entered by the holder. Valid for this meeting only."),
     )
-    no_relative = forms.BooleanField(label=_("Is no close relative of a deputy who is evaluated"), required=False)
+    no_relative = forms.BooleanField(label=_("I am not a close relative of any deputy being evaluated"), required=False)
 
     def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -176,7 +176,7 @@ class ScrutineerForm(forms.Form):
         """A row is filled in or left empty: half of one would be passed over without a word."""
         data = super().clean() or {}
         if data.get("attendee") and not data.get("pin"):
-            self.add_error("pin", _("This person has still to type a PIN."))
+            self.add_error("pin", _("This person must enter a PIN."))
         if data.get("pin") and not data.get("attendee"):
             self.add_error("attendee", _("Whose PIN is this?"))
         return data
@@ -185,11 +185,11 @@ class ScrutineerForm(forms.Form):
 class RemarkForm(forms.Form):
     """One line of the minutes."""
 
-    kind = forms.ChoiceField(label=_("Kind of remark"), choices=RemarkKind.choices, initial=RemarkKind.QUESTION)
-    raised_by = forms.CharField(label=_("Who spoke"), max_length=60, required=False)
-    text = forms.CharField(label=_("Words spoken"), widget=forms.Textarea(attrs={"rows": 2}))
+    kind = forms.ChoiceField(label=_("Remark type"), choices=RemarkKind.choices, initial=RemarkKind.QUESTION)
+    raised_by = forms.CharField(label=_("Speaker"), max_length=60, required=False)
+    text = forms.CharField(label=_("What was said"), widget=forms.Textarea(attrs={"rows": 2}))
     answer = forms.CharField(label=_("Answer"), required=False, widget=forms.Textarea(attrs={"rows": 2}))
-    is_problem = forms.BooleanField(label=_("A problem to be put right"), required=False)
+    is_problem = forms.BooleanField(label=_("Problem needing rectification"), required=False)
 
 
 class AnswerForm(forms.Form):
@@ -213,7 +213,7 @@ class SkipForm(forms.Form):
 class HallForm(forms.Form):
     """Under which address the phones in the hall reach this computer."""
 
-    address = forms.CharField(label=_("Address in the hall"), max_length=200, required=False)
+    address = forms.CharField(label=_("Hall network address"), max_length=200, required=False)
 
 
 class ReasonForm(forms.Form):

@@ -26,12 +26,12 @@ class Meeting(models.Model):
     code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="meetings")
     group = models.ForeignKey(DeputyGroup, models.PROTECT, null=True, blank=True, related_name="meetings")
-    title = models.CharField(_("Name of the meeting"), max_length=120)
+    title = models.CharField(_("Meeting name"), max_length=120)
     place = models.CharField(_("place"), max_length=120, blank=True)
-    starts_at = models.DateTimeField(_("starts at"))
-    host_name = models.CharField(_("host"), max_length=60, blank=True)
+    starts_at = models.DateTimeField(_("start time"))
+    host_name = models.CharField(_("chair"), max_length=60, blank=True)
     state = models.CharField(max_length=10, choices=MeetingState, default=MeetingState.PREPARING)
-    hall_address = models.CharField(_("address of this computer in the hall"), max_length=200, blank=True)
+    hall_address = models.CharField(_("this computer's address in the hall"), max_length=200, blank=True)
     # code of the voting poll of the present round; earlier rounds stay on the voting layer's record
     poll_code = models.CharField(max_length=40, blank=True)
     # this is the copy on which that meeting is practised
@@ -104,7 +104,7 @@ class Attendee(models.Model):
     meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="attendees")
     name = models.CharField(_("name"), max_length=60)  # as this list shows it: namesakes carry their unit
     title = models.CharField(_("post"), max_length=120, blank=True)
-    votes = models.BooleanField(_("They vote"), default=False)
+    votes = models.BooleanField(_("Can vote"), default=False)
     staff = models.BooleanField(_("Staff"), default=False)
     # who this is on the lists of the roster, as far as somebody has said so
     member = models.ForeignKey(StandingMember, models.SET_NULL, null=True, blank=True, related_name="+")

@@ -32,7 +32,7 @@ class OfficersForm(forms.Form):
                 label=label, max_length=30, widget=forms.TextInput(attrs={"autocomplete": "off", "spellcheck": "false"})
             )
 
-    card_labels = {"card1": _("Letters of one key card"), "card2": _("Letters of the other key card")}
+    card_labels = {"card1": _("First key card code"), "card2": _("Second key card code")}
 
     @property
     def cards(self) -> list[str]:
@@ -52,9 +52,9 @@ class OfficersForm(forms.Form):
     def labels(self) -> list[tuple[Any, Any]]:
         """Of each officer's name and PIN: two people stand at one keyboard and must not take the other's field."""
         if self.two:
-            first = (_("First scrutineer"), _("PIN of the first scrutineer"))
-            return [first, (_("Second scrutineer"), _("PIN of the second scrutineer"))]
-        return [(_("Scrutineer"), _("PIN of the scrutineer"))]
+            first = (_("First scrutineer"), _("First scrutineer's PIN"))
+            return [first, (_("Second scrutineer"), _("Second scrutineer's PIN"))]
+        return [(_("Scrutineer"), _("Scrutineer's PIN"))]
 
 
 class PaperCountForm(OfficersForm):
@@ -63,9 +63,12 @@ class PaperCountForm(OfficersForm):
     With two officers: paper ballots were too few, and these two have cast `moved` of them with slips.
     """
 
-    issued = forms.IntegerField(label=_("Paper ballots handed out"), min_value=0, initial=0)
+    issued = forms.IntegerField(label=_("Paper ballots issued"), min_value=0, initial=0)
     returned = forms.IntegerField(
-        label=_("Paper ballots in the box"), min_value=0, initial=0, help_text=_("Count them folded, without reading.")
+        label=_("Paper ballots in the box"),
+        min_value=0,
+        initial=0,
+        help_text=_("Count them without unfolding or reading them."),
     )
     moved = forms.IntegerField(min_value=0, initial=0, widget=forms.HiddenInput)
     cast = forms.IntegerField(min_value=0, initial=0, widget=forms.HiddenInput)

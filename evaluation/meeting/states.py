@@ -6,9 +6,9 @@ from django.utils.translation import gettext_lazy as _
 
 class MeetingState(TextChoices):
     PREPARING = "preparing", _("Being prepared")
-    READY = "ready", _("Ready to begin")
+    READY = "ready", _("Ready to start")
     UNDER_WAY = "under_way", _("Meeting under way")
-    CLOSED = "closed", _("Meeting over")
+    CLOSED = "closed", _("Meeting ended")
     CANCELLED = "cancelled", _("Cancelled")
 
 
@@ -24,14 +24,14 @@ class Capacity(TextChoices):
     VOTER = "voter", _("Voter representative")
     DEPUTY = "deputy", _("Reporting deputy")
     STAFF = "staff", _("Staff")
-    GUEST = "guest", _("Guest without a vote")
+    GUEST = "guest", _("Non-voting guest")
 
 
 class Presence(TextChoices):
     EXPECTED = "expected", _("Not yet here")
-    PRESENT = "present", _("Has signed in")
+    PRESENT = "present", _("Checked in")
     LEAVE = "leave", _("On leave")
-    ABSENT = "absent", _("Did not come")
+    ABSENT = "absent", _("Missed meeting")
 
 
 class ClockState(TextChoices):
@@ -44,10 +44,10 @@ class ClockState(TextChoices):
 class RemarkKind(TextChoices):
     QUESTION = "question", _("Question")
     COMMENT = "comment", _("Comment")
-    LEADERSHIP = "leadership", _("Remarks of the leadership")
+    LEADERSHIP = "leadership", _("Leaders' remarks")
 
 
 class SignInWay(TextChoices):
     LIST = "list", _("From the list")
-    CODE = "code", _("By the code of the invitation")
-    PAPER = "paper", _("Typed in from paper")
+    CODE = "code", _("By invitation code")
+    PAPER = "paper", _("Entered from paper")

@@ -16,11 +16,11 @@ class MeetingsTable(Table):
     looks = "cards brief"
     title = _("Meetings")
     name = Column(_("Meeting"), accessor="title", linkify=("meeting", [A("code")]))
-    starts_at = Column(_("Begins at"), order_by="starts_at")
+    starts_at = Column(_("Start time"), order_by="starts_at")
     place = Column(_("Place"))
-    state = StateColumn(_("State"), marks={MeetingState.CLOSED: "done", MeetingState.UNDER_WAY: "now"})
+    state = StateColumn(_("Status"), marks={MeetingState.CLOSED: "done", MeetingState.UNDER_WAY: "now"})
     reporting = NumberColumn(_("Reporting deputies"), visible=False)
-    due = NumberColumn(_("Voting members due"), visible=False)
+    due = NumberColumn(_("Voting members expected"), visible=False)
     present = NumberColumn(_("Voting members present"), visible=False)
 
     def value_reporting(self, record: Meeting) -> int:
@@ -40,13 +40,13 @@ class PeopleTable(Table):
     number = Column(_("Number"), visible=False)
     name = Column(_("Name"), accessor="person__name")
     post = Column(_("Post"), accessor="person__title")
-    capacity = Column(_("In what capacity"), accessor="person__capacity")
-    why = Column(_("Why"), exclude_from_export=True)
+    capacity = Column(_("Attending as"), accessor="person__capacity")
+    why = Column(_("Basis"), exclude_from_export=True)
     votes = Column(_("Votes"), accessor="person__votes", visible=False)
-    presence = Column(_("Presence"), accessor="person__get_presence_display", visible=False)
-    signed_in_at = Column(_("Signed in at"), accessor="person__signed_in_at", visible=False)
+    presence = Column(_("Attendance status"), accessor="person__get_presence_display", visible=False)
+    signed_in_at = Column(_("Check-in time"), accessor="person__signed_in_at", visible=False)
     late = Column(_("Late"), accessor="person__late", visible=False)
-    leave_reason = Column(_("Reason of leave"), accessor="person__leave_reason", visible=False)
+    leave_reason = Column(_("Reason for leave"), accessor="person__leave_reason", visible=False)
     change = TemplateColumn(_("Change"), "meeting/parts/person_buttons.html")
 
     def value_number(self, bound_row: Any) -> int:

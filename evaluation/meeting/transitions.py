@@ -91,7 +91,7 @@ def being_evaluated(transition: AtMeeting, meeting: Meeting) -> BeingEvaluated:
     names = join_words(dict.fromkeys(account.user.name for account in accounts_for(transition, meeting)))
     if names:
         return BeingEvaluated(others=names)
-    return BeingEvaluated(now=_("Nobody else may do this yet: give a colleague the role of an organiser."))
+    return BeingEvaluated(now=_("No one else can do this yet. Give a colleague the organiser role."))
 
 
 def accounts_for(transition: AtMeeting, meeting: Meeting) -> list[Membership]:

@@ -39,98 +39,98 @@ class Wording:
 
 WORDING = {
     steps.SIGN_IN: Wording(
-        _("Sign-in"),
-        _("End of sign-in: begin the meeting"),
-        _("Please sign in at the desk and take your seats. %(title)s begins shortly."),
-        _("Please sign in"),
+        _("Check-in"),
+        _("End check-in and start meeting"),
+        _("Check in at the desk and take your seats. %(title)s will start shortly."),
+        _("Check in now"),
     ),
     steps.QUORUM: Wording(
         _("Quorum"),
-        _("Declare that enough are present"),
+        _("Declare quorum"),
         _(
-            "Of %(due)s people entitled to vote %(present)s are present. That is enough, and the meeting can be held. "
-            "I declare %(title)s open."
+            "Of the %(due)s people entitled to vote, %(present)s are present. We have a quorum and can proceed. I "
+            "declare %(title)s open."
         ),
         _("Quorum"),
     ),
     steps.SCRUTINEERS: Wording(
         _("Scrutineers and tellers"),
-        _("Scrutineers agreed"),
-        _("%(names)s are proposed as scrutineers and tellers. Those in favour, please raise your hands. – Agreed."),
-        _("Agreeing on scrutineers and tellers"),
+        _("Scrutineers approved"),
+        _("%(names)s are proposed as scrutineers and tellers. All those in favour, raise your hands. – Carried."),
+        _("Approving scrutineers and tellers"),
     ),
     steps.BOX: Wording(
         _("Box inspected and sealed"),
         _("Box shown and sealed"),
-        _("The scrutineers now show the empty ballot box and seal it in front of everybody. The box stands at zero."),
+        _("The scrutineers will now inspect the ballot box and seal it in front of everyone. The box is empty."),
         _("Inspecting and sealing the box"),
     ),
     steps.REPORT: Wording(
-        _("A deputy's report"),
-        _("%(name)s is finished: go on"),
-        _("Deputy %(name)s now reports on the duty; please keep within %(minutes)s minutes."),
+        _("Deputy's report"),
+        _("%(name)s has finished: continue"),
+        _("I invite Deputy %(name)s to give their duty report, with a %(minutes)s-minute limit."),
     ),
     steps.QUESTIONS: Wording(
         _("Questions to a deputy"),
-        _("No more questions for %(name)s: go on"),
-        _("Who has a question or a comment for deputy %(name)s? Please."),
+        _("No more questions for %(name)s: continue"),
+        _("I now invite questions and comments for Deputy %(name)s."),
     ),
     steps.SLIPS: Wording(
-        _("Handing out slips"),
-        _("Slips are handed out"),
+        _("Issuing slips"),
+        _("Finish issuing slips"),
         _(
-            "The vote follows. Please sign and draw one slip each, and do not swap slips. Choose one grade for each "
-            "deputy. Nobody, the staff included, can find out who gave which grade."
+            "We now move to the vote. Sign and take one slip each at random. Do not swap slips. Choose one grade for "
+            "each deputy. No one, including staff, can find out how you voted."
         ),
-        _("Slips are being handed out"),
+        _("Slips are being issued"),
     ),
     steps.OPEN_VOTE: Wording(
         _("Vote opened"),
-        _("Open the vote"),
-        _("The box is empty and the secret vote begins. Please scan the code on your slip, or fill in your ballot."),
-        _("The vote is about to open. Keep your slip at hand."),
+        _("Open voting"),
+        _("The box is empty and the secret vote is now open. Scan the code on your slip, or fill in your ballot."),
+        _("Voting is about to open. Have your slip ready."),
     ),
     steps.CLOSE_VOTE: Wording(
-        _("Casting ended"),
-        _("End the vote"),
-        _("%(cast)s ballots have been cast by phone. Has everybody voted? – I declare the vote ended."),
+        _("Voting ended"),
+        _("End voting"),
+        _("Ballots cast by phone: %(cast)s. Has everyone voted? – Voting has now ended."),
     ),
     steps.COUNT: Wording(
         _("Box opened and counted"),
-        _("Open the box and count"),
-        _("The scrutineers now open the box, and the ballots are counted."),
-        _("The vote has ended. The ballots are being counted."),
+        _("Open box and count"),
+        _("The scrutineers will now open the box for the count."),
+        _("Voting has ended. Ballots are being counted."),
     ),
     steps.CERTIFY: Wording(
         _("Count certified"),
-        _("Certify the count"),
-        _("The ballots are counted. The scrutineers check the figures and certify them."),
+        _("Certify count"),
+        _("The count is complete. The scrutineers will now check and certify the figures."),
         _("The scrutineers are checking the count."),
     ),
     steps.ANNOUNCE: Wording(
         _("Result announced"),
-        _("The results are announced: go on"),
-        _("I now announce the results of the vote, in the order of the agenda."),
-        _("The count is certified. The results follow."),
+        _("Results announced: continue"),
+        _("I will now announce the results in agenda order."),
+        _("The count is certified. Results will follow."),
     ),
     steps.PRIVATE: Wording(
         _("Result kept for private feedback"),
-        _("Keep the results for private feedback"),
+        _("Hold results for private feedback"),
         _(
-            "The vote is valid. Under the plan its results are not announced here; each deputy is told after the "
-            "meeting."
+            "The vote is valid. Under the plan, the results will not be announced here. Each deputy will be told "
+            "after the meeting."
         ),
     ),
     steps.LEADERSHIP: Wording(
-        _("Remarks of the leadership"),
-        _("Remarks are finished: go on"),
-        _("The leadership now comments on the reports."),
-        _("Remarks of the leadership"),
+        _("Leaders' remarks"),
+        _("Remarks finished: continue"),
+        _("I now invite our leaders to comment."),
+        _("Leaders' remarks"),
     ),
     steps.CLOSE: Wording(
         _("Meeting closed"),
-        _("Close the meeting"),
-        _("%(count)s deputies have reported and been evaluated. The agenda is complete; the meeting is closed."),
+        _("Close meeting"),
+        _("%(count)s deputies have reported and been evaluated. That concludes the agenda. The meeting is closed."),
         _("The meeting is about to end."),
     ),
 }

@@ -8,63 +8,63 @@ from documents.errors import Refusal
 class NotCollected(Refusal):
     code = "opinion.not_collected"
     what = _("Opinions are not being collected for this deputy now.")
-    why = _("The plan does not collect opinions, it is not under way, or the deputy does not take part.")
-    now = _("Ask the organiser of the office who reports this year and how opinions are collected.")
+    why = _("The plan does not collect opinions or is not under way, or the deputy is not taking part.")
+    now = _("Contact the office to find out who is reporting this year and how opinions are collected.")
 
 
 class CollectionClosed(Refusal):
     code = "opinion.collection_closed"
-    what = _("The collection of opinions about %(name)s was closed on %(day)s.")
-    why = _("The meeting is prepared with what was collected until then; nothing is added behind its back.")
+    what = _("Opinion collection for %(name)s closed on %(day)s.")
+    why = _("The meeting uses the opinions collected up to that date. No more can be added.")
     now = _(
-        "Tell the office of the congress what still matters. Whoever leads the round can open the collection again."
+        "Contact the congress office about anything important. An organiser or group leader can reopen the collection."
     )
 
 
 class CollectionOpen(Refusal):
     code = "opinion.collection_open"
-    what = _("The collection of opinions about %(name)s is open.")
-    why = _("Nobody has closed it, or somebody has opened it again already.")
-    now = _("Nothing needs to be done; opinions can be written down.")
+    what = _("Opinion collection for %(name)s is open.")
+    why = _("It has not been closed, or someone has already reopened it.")
+    now = _("You do not need to do anything. You can still record opinions.")
 
 
 class CollectionPast(Refusal):
     code = "opinion.collection_past"
-    what = _("The collection of opinions about %(name)s cannot be opened again.")
-    why = _("The meeting at which this deputy reports is ready or has been held, with what was collected until then.")
+    what = _("Opinion collection for %(name)s cannot be reopened.")
+    why = _("This deputy's meeting is ready or has been held, using the opinions collected up to then.")
     now = _(
-        "Before the meeting begins it can be taken back into preparation; afterwards say it at the meeting, or put "
-        "the problem on the rectification list."
+        "If the meeting has not started, return it to preparation. Otherwise, raise the problem at the meeting or add"
+        " it to the rectification list."
     )
 
 
 class ChannelNotInPlan(Refusal):
     code = "opinion.channel_not_in_plan"
-    what = _("The plan does not collect opinions by this channel (%(channel)s).")
-    why = _("The implementation plan names the channels, and this is not one of them.")
+    what = _("The plan does not collect opinions through this channel (%(channel)s).")
+    why = _("This is not one of the channels set in the plan.")
     now = _("Choose one of the plan's channels, or have the plan amended.")
 
 
 class NothingSaid(Refusal):
     code = "opinion.nothing_said"
-    what = _("There is no opinion to keep: the text is empty.")
-    why = _("Only the words of the opinion are kept, no name; without them nothing is left.")
-    now = _("Write what was said, in one or more sentences.")
+    what = _("There is no opinion to save because the text is empty.")
+    why = _("Only the text of an opinion is recorded, not a name, so it cannot be empty.")
+    now = _("Enter the opinion in one or more sentences.")
 
 
 class TooLong(Refusal):
     code = "opinion.too_long"
-    what = _("The opinion has %(length)s characters; at most %(limit)s are kept.")
-    why = _("An opinion is a few sentences; longer papers are handed to the office.")
+    what = _("The opinion has %(length)s characters. The limit is %(limit)s.")
+    why = _("An opinion should be a few sentences. Send longer documents to the office.")
     now = _("Shorten it, or split it into several opinions.")
 
 
 class FaultyRows(Refusal):
     code = "opinion.faulty_rows"
     status = 422
-    what = _("Nothing was taken over: %(count)s rows have faults.")
-    why = _("A list is taken over as a whole or not at all.")
-    now = _("Correct the rows named below and upload the list again.")
+    what = _("Nothing was imported. Rows with errors: %(count)s.")
+    why = _("A spreadsheet is imported in full or not at all.")
+    now = _("Correct the rows below and upload the spreadsheet again.")
 
     def __init__(self, faults: list[tuple[int, str, str]]) -> None:
         self.faults = faults  # (row number, column, reason) of every fault
@@ -73,13 +73,13 @@ class FaultyRows(Refusal):
 
 class YearOver(Refusal):
     code = "opinion.year_over"
-    what = _("Your answer was not kept.")
-    why = _("The year in which you raised this is closed and changes no more.")
-    now = _("If it is still not resolved, tell the office of the congress, or raise it again this year.")
+    what = _("Your answer could not be saved.")
+    why = _("The year in which you raised this is closed and cannot be changed.")
+    now = _("If it is still not resolved, contact the congress office or raise it again this year.")
 
 
 class UnknownCode(Refusal):
     code = "opinion.unknown_code"
-    what = _("No opinion belongs to this code.")
-    why = _("The code was mistyped, or the time for looking it up has passed.")
-    now = _("Type it again as it was shown when the opinion was handed in; nobody else can look it up.")
+    what = _("No opinion matches this code.")
+    why = _("The look-up code is incorrect or has expired.")
+    now = _("Enter the code exactly as shown when you submitted your opinion. No one else can look it up.")

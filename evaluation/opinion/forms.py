@@ -15,8 +15,8 @@ from evaluation.plan.queries import rules_of
 from evaluation.roster.models import Membership
 
 NO_LONGER = _(
-    "Opinions about this deputy are no longer collected; what you wrote is still here. Choose another deputy, or "
-    "tell the office of the congress."
+    "Opinion collection for this deputy has closed. Your text is still below. Choose another deputy or contact the "
+    "congress office."
 )
 
 
@@ -26,17 +26,20 @@ class OpinionForm(forms.Form):
     assessment = forms.ModelChoiceField(
         label=_("About"), queryset=Assessment.objects.none(), error_messages={"invalid_choice": NO_LONGER}
     )
-    channel = forms.ChoiceField(label=_("How it was heard"), widget=forms.RadioSelect)
+    channel = forms.ChoiceField(label=_("Collection channel"), widget=forms.RadioSelect)
     heard_on = forms.DateField(label=_("Date"), widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"))
     place = forms.CharField(label=_("Place"), required=False, max_length=80)
     text = forms.CharField(
         label=_("Opinion"), max_length=LONGEST, widget=forms.Textarea(attrs={"rows": 5}),
-        help_text=_("In the words that were used. Do not write down who said it."),
+        help_text=_("Use the person's own words. Do not record who said it."),
     )  # fmt: skip
     tags = forms.CharField(
-        label=_("Topics"), required=False, max_length=100, help_text=_("Separated by blanks or commas, for the charts.")
+        label=_("Topics"),
+        required=False,
+        max_length=100,
+        help_text=_("Separate with spaces or commas. Used in charts."),
     )
-    is_problem = forms.BooleanField(label=_("It names a problem"), required=False)
+    is_problem = forms.BooleanField(label=_("This raises a problem"), required=False)
 
     def __init__(self, *args: object, by: Membership, **kwargs: object) -> None:
         super().__init__(*args, **kwargs)  # type: ignore[arg-type]  # Django's own signature
@@ -58,14 +61,16 @@ class OpinionForm(forms.Form):
     def clean_heard_on(self) -> object:
         day = self.cleaned_data["heard_on"]
         if day > timezone.localdate():
-            raise forms.ValidationError(_("This day is still to come."))
+            raise forms.ValidationError(_("This date has not been reached yet."))
         return day
 
 
 class ListForm(forms.Form):
     file = forms.FileField(
         label=_("Excel or CSV file"),
-        help_text=_("Its columns: 代表 (deputy), 方式 (channel), 日期 (date), 意见 (opinion); 地点 (place) if wanted."),
+        help_text=_(
+            "Columns: 代表 (deputy), 方式 (channel), 日期 (date), 意见 (opinion) and, optionally, 地点 (place)."
+        ),
     )
 
 
@@ -79,9 +84,9 @@ class PostForm(forms.Form):
         label=_("Your opinion"),
         max_length=LONGEST,
         widget=forms.Textarea(attrs={"rows": 6}),
-        help_text=_("You are not asked who you are. Do not write your name or telephone number."),
+        help_text=_("We do not ask who you are. Do not include your name or phone number."),
     )
-    is_problem = forms.BooleanField(label=_("I name something that should be put right"), required=False)
+    is_problem = forms.BooleanField(label=_("I am raising a problem that needs fixing"), required=False)
 
     def __init__(self, *args: object, about: list[Assessment], **kwargs: object) -> None:
         super().__init__(*args, **kwargs)  # type: ignore[arg-type]  # Django's own signature
@@ -94,7 +99,7 @@ class PostForm(forms.Form):
 
 
 class TopicForm(forms.Form):
-    title = forms.CharField(label=_("Said once"), max_length=200)
+    title = forms.CharField(label=_("Summarise as"), max_length=200)
     opinions = forms.TypedMultipleChoiceField(coerce=int)
 
     def __init__(self, *args: object, assessment: Assessment, **kwargs: object) -> None:

@@ -34,7 +34,7 @@ class Opinion(models.Model):
     place = models.CharField(_("place"), max_length=80, blank=True)
     text = models.TextField(_("opinion"))
     tags = models.JSONField(_("tags"), default=list)
-    is_problem = models.BooleanField(_("names a problem"), default=False)
+    is_problem = models.BooleanField(_("raises a problem"), default=False)
     state = models.CharField(max_length=12, choices=OpinionState, default=OpinionState.KEPT)
     state_reason = models.CharField(max_length=200, blank=True)
     topic = models.ForeignKey(OpinionTopic, models.SET_NULL, null=True, blank=True, related_name="opinions")

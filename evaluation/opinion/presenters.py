@@ -102,7 +102,10 @@ def topics_chart(counted: Counter[str]) -> dict[str, object]:
     """What opinions are about, the most frequent first."""
     rows = counted.most_common(MOST_TOPICS)
     if len(rows) > 1:
-        title = _("People speak most about “%(first)s” and “%(second)s”") % {"first": rows[0][0], "second": rows[1][0]}
+        title = _("The most common topics are “%(first)s” and “%(second)s”") % {
+            "first": rows[0][0],
+            "second": rows[1][0],
+        }
     else:
         title = _("Opinions by topic")
     return {"title": title, "head": _("Topic"), "rows": rows}

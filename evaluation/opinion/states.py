@@ -7,7 +7,7 @@ class Channel(TextChoices):
     VISIT = "visit", _("Visit")
     FORUM = "forum", _("Forum")
     STATION = "station", _("Liaison station")
-    TELEPHONE = "telephone", _("Telephone")
+    TELEPHONE = "telephone", _("Phone")
     WEB = "web", _("Anonymous web form")
     MEETING = "meeting", _("At the meeting")
 

@@ -19,12 +19,12 @@ class OpinionsTable(Table):
         accessor="assessment__mandate__deputy__distinct_name",
         order_by="assessment__mandate__deputy__pinyin",
     )
-    channel = Column(_("How it was heard"), order_by="channel")
+    channel = Column(_("Collection channel"), order_by="channel")
     heard_on = Column(_("Date"), order_by="heard_on")
     place = Column(_("Place"), visible=False)
     text = Column(_("Opinion"))
     tags = Column(_("Topics"), visible=False)
-    state = Column(_("State"), order_by="state")
+    state = Column(_("Status"), order_by="state")
 
     def render_text(self, value: str) -> str:
         return Truncator(value).chars(80)
@@ -39,5 +39,5 @@ class OpinionsTable(Table):
 class SummaryTable(Table):
     """What was said of one deputy (征求意见汇总表); rows are (words, times)."""
 
-    words = Column(_("What was said"), accessor="0")
+    words = Column(_("Opinion text"), accessor="0")
     times = NumberColumn(_("How often"), accessor="1")

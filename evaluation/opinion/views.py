@@ -67,7 +67,7 @@ def add_opinion(request: MemberRequest) -> HttpResponse:
         except Refusal as refused:
             refusal = refused
         else:
-            messages.success(request, _("Written down. The next one?"))
+            messages.success(request, _("Opinion recorded. Add another?"))
             kept = f"?assessment={opinion.assessment_id}&channel={opinion.channel}&heard_on={opinion.heard_on}"
             return redirect(f"{request.path}{kept}&place={opinion.place}")
     is_open = request.method == "POST" or collectable(request.membership).exists()
@@ -91,7 +91,7 @@ def import_opinions(request: MemberRequest) -> HttpResponse:
         except UnreadableFile:
             rows = None
         if rows is None:
-            form.add_error("file", _("No table with the columns 代表, 方式, 日期 and 意见 was found in this file."))
+            form.add_error("file", _("This file has no table with the columns 代表, 方式, 日期 and 意见."))
         else:
             try:
                 made = actions.import_opinions(plan=plan, rows=rows, by=request.membership)
@@ -100,7 +100,7 @@ def import_opinions(request: MemberRequest) -> HttpResponse:
             else:
                 messages.success(
                     request,
-                    _("%(made)s opinions taken over; %(known)s were there already.")
+                    _("Opinions imported: %(made)s. Already recorded: %(known)s.")
                     % {"made": len(made), "known": len(rows) - len(made)},
                 )
                 return redirect("list_opinions")
@@ -130,7 +130,7 @@ def my_opinions(request: MemberRequest) -> HttpResponse:
     by_year = summaries(list(own.select_related("plan").order_by("-plan__year"))).items()
     if wants_excel(request):
         rows = [(assessment.plan.year, words, times) for assessment, lines in by_year for words, times in lines]
-        return as_excel(_("What people said"), [_("Year"), _("What was said"), _("How often")], rows)
+        return as_excel(_("What people said"), [_("Year"), _("Opinion text"), _("How often")], rows)
     return render(request, "opinion/my_opinions.html", {"told": by_year})
 
 
@@ -141,7 +141,7 @@ def _opinion(request: MemberRequest, number: int) -> Opinion:
 @require_POST
 def keep_opinion(request: MemberRequest, number: int) -> HttpResponse:
     opinion = actions.keep_opinion(opinion=_opinion(request, number), by=request.membership)
-    messages.success(request, _("The opinion counts."))
+    messages.success(request, _("Opinion counted."))
     return redirect("moderate_opinions", opinion.assessment.code)
 
 
@@ -151,7 +151,7 @@ def set_aside_opinion(request: MemberRequest, number: int) -> HttpResponse:
     form = SetAsideForm(request.POST)
     if form.is_valid():
         actions.set_aside_opinion(opinion=opinion, reason=form.cleaned_data["reason"], by=request.membership)
-        messages.success(request, _("The opinion is set aside and stays on record."))
+        messages.success(request, _("Opinion set aside. It stays on record."))
     else:
         messages.error(request, _("Give a reason in one sentence."))
     return redirect("moderate_opinions", opinion.assessment.code)
@@ -168,12 +168,12 @@ def gather_topic(request: MemberRequest, code: str) -> HttpResponse:
             with transaction.atomic():  # all that were ticked, or none
                 for opinion in chosen:
                     actions.set_aside_opinion(opinion=opinion, reason=title, by=request.membership)
-            messages.success(request, _("The opinion is set aside and stays on record."))
+            messages.success(request, _("Opinion set aside. It stays on record."))
         else:
             actions.gather_topic(assessment=assessment, title=title, opinions=list(chosen), by=request.membership)
-            messages.success(request, _("These opinions are now one line of the summary."))
+            messages.success(request, _("Opinions merged into one summary entry."))
     else:
-        messages.error(request, _("Tick the opinions that belong together and say in one line what they say."))
+        messages.error(request, _("Tick similar opinions and summarise them in one sentence."))
     return redirect("moderate_opinions", code)
 
 
@@ -233,7 +233,7 @@ def close_collections(request: MemberRequest) -> HttpResponse:
         closed = [
             actions.close_collection(assessment=one, by=request.membership) for one in closable(request.membership)
         ]
-    message = _("Nothing more is collected about %(count)s deputies.") % {"count": len(closed)}
+    message = _("Deputies whose collection was closed: %(count)s.") % {"count": len(closed)}
     messages.success(request, message)
     return redirect("list_opinions")
 
@@ -245,7 +245,7 @@ def reopen_collection(request: MemberRequest, code: str) -> HttpResponse:
     if form.is_valid():
         reason = form.cleaned_data["reason"]
         actions.reopen_collection(assessment=assessment, reason=reason, by=request.membership)
-        messages.success(request, _("The collection is open again; the record shows both."))
+        messages.success(request, _("Collection reopened. Both actions are on record."))
     else:
         messages.error(request, _("Give a reason in one sentence."))
     return redirect("moderate_opinions", code)

@@ -63,10 +63,10 @@ class Choosing:
     def proposed(self) -> str:
         """Why these are ticked."""
         if self.plan.assessments.exists():
-            return _("Ticked is who stands on the list that was saved.")
+            return _("Deputies on the saved list are ticked.")
         if self.proposal is None:
-            return _("Ticked is who has not reported in this term yet.")
-        return _("Ticked is whose turn it is by the plan's promise that everybody reports.")
+            return _("Deputies who have not yet reported this term are ticked.")
+        return _("Deputies due to report under the plan's coverage rule are ticked.")
 
     @property
     def count(self) -> int:
@@ -123,7 +123,9 @@ class Choosing:
             return []
         early = sorted({year for years in self.reported.values() for year in years if year < term.started_on.year})
         facts = {"years": join_words(early), "since": date_format(term.started_on)}
-        words = _("The roster has reports of %(years)s, before this term began (%(since)s): they count for this term.")
+        words = _(
+            "The roster has reports from %(years)s, before this term started (%(since)s). They count towards this term."
+        )
         return [words % facts] if early else []
 
     def ticked(self, keys: list[str]) -> list[Mandate]:
@@ -144,7 +146,7 @@ def _history(mandate: Mandate, years: set[int]) -> str:
 def _about(group: GroupProposal | None) -> str:
     if group is None:
         return ""
-    return _("%(size)s deputies, %(reported)s have reported in this term; proposed this year: %(chosen)s") % {
+    return _("Deputies: %(size)s; reported this term: %(reported)s; proposed this year: %(chosen)s") % {
         "size": group.size,
         "reported": group.reported,
         "chosen": len(group.chosen),
@@ -154,10 +156,10 @@ def _about(group: GroupProposal | None) -> str:
 def caution_words(caution: Caution) -> str:
     """A warning of the coverage rule in a sentence."""
     words = {
-        "takes_all_the_rest": _("This year must take all of the %(count)s who have not reported yet."),
-        "promise_broken": _("For %(count)s deputies the promise can no longer be kept."),
-        "leave_breaks_promise": _("%(count)s deputies are on leave in the last year in which they could report."),
-        "must_missing": _("%(count)s deputies who must report this year are not on the list."),
+        "takes_all_the_rest": _("Everyone who has not yet reported (%(count)s) must report this year."),
+        "promise_broken": _("Deputies who can no longer report in time: %(count)s."),
+        "leave_breaks_promise": _("Deputies on leave in the last year they can report: %(count)s."),
+        "must_missing": _("Deputies who must report this year but are not on the list: %(count)s."),
     }
     return words.get(caution.code, caution.code) % {"count": caution.count}
 
@@ -178,9 +180,9 @@ def _left_off_words(missing: LeftOff, year: int) -> str:
     elif missing.last < year:
         why = _("should have reported by %(last)s")
     elif missing.reported:
-        why = _("reported in %(when)s; %(last)s is the last year for the next time")
+        why = _("reported in %(when)s; must report again by %(last)s")
     else:
-        why = _("has not reported in this term; %(last)s is the last year")
+        why = _("has not reported this term; must report by %(last)s")
     facts = {
         "name": missing.mandate.deputy.distinct_name,
         "group": missing.mandate.group,

@@ -16,57 +16,59 @@ class ListedErrors(Refusal):
 class UnknownScheme(Refusal):
     code = "plan.unknown_scheme"
     what = _("There is no scheme named “%(scheme)s”.")
-    why = _("A plan starts from one of the schemes that are kept in this product.")
-    now = _("Choose one of the schemes in the list.")
+    why = _("A plan must start from one of the saved schemes.")
+    now = _("Choose a scheme from the list.")
 
 
 class NotADraft(Refusal):
     code = "plan.not_a_draft"
     what = _("This plan can no longer be edited.")
-    why = _("It was published; what was published is frozen so that everybody works by the same rules.")
+    why = _("Published plans are frozen so that everyone follows the same rules.")
     now = _("Record an amendment with a reason instead.")
 
 
 class NotUnderWay(Refusal):
     code = "plan.not_under_way"
-    what = _("This cannot be done with this plan now.")
-    why = _("The plan is not under way: it is still being drawn up, or its year was sealed, finished or cancelled.")
-    now = _("Look at the plan's page: it says in which state the plan is. A sealed year is only corrected.")
+    what = _("You cannot do this to the plan at the moment.")
+    why = _("The plan is not under way. It is still a draft, or its year has been sealed, completed or cancelled.")
+    now = _("Check the status on the plan page. Once a year is sealed, you can only add corrections.")
 
 
 class VoteOpen(Refusal):
     code = "plan.vote_open"
     what = _("The plan was not cancelled.")
-    why = _("A meeting of this plan is voting at this moment: phones can vote, or ballots wait to be counted.")
-    now = _("On the meeting's run sheet, end the practice or void the vote with its reason. Then cancel the plan.")
+    why = _(
+        "A vote is in progress at one of this plan's meetings. Phone voting is open or ballots are still to be counted."
+    )
+    now = _("On the meeting's run sheet, end the practice or void the vote, giving a reason. Then cancel the plan.")
 
 
 class NotSealed(Refusal):
     code = "plan.not_sealed"
     what = _("The year cannot be ended now.")
-    why = _("Only a sealed year is reported upward, and only once; that ends it.")
-    now = _("Open the archive of the year: it says what comes next.")
+    why = _("A year must be sealed before it is reported to the higher level. This is done once and ends the year.")
+    now = _("Open the year's archive to see the next step.")
 
 
 class NobodyReviews(Refusal):
     code = "plan.nobody_reviews"
-    what = _("Nobody can review the reports of: %(names)s.")
-    why = _("Nobody reviews themselves or, by this plan, whoever is evaluated together with them.")
-    now = _("Name a substitute for them first.")
+    what = _("No reviewer is available for: %(names)s.")
+    why = _("No one can review their own report or, under this plan, that of anyone evaluated at the same meeting.")
+    now = _("Appoint a substitute for them first.")
 
 
 class ChangedMeanwhile(Refusal):
     code = "plan.changed_meanwhile"
     what = _("Nothing was changed.")
-    why = _("Somebody else changed this plan after you opened the page; it no longer says what you see.")
-    now = _("Open the page again, look at what changed, and do it once more.")
+    why = _("Someone else changed this plan after you opened the page, so what you see is out of date.")
+    now = _("Reload the page, check what changed and try again.")
 
 
 class InvalidPlan(ListedErrors):
     code = "plan.invalid"
     status = 422
     what = _("The plan was not saved.")
-    now = _("Correct what is named and save again.")
+    now = _("Fix the problems shown and save again.")
 
 
 class NobodyReports(Refusal):
@@ -79,106 +81,106 @@ class NobodyReports(Refusal):
 class NoScheme(Refusal):
     code = "plan.no_scheme"
     status = 422
-    what = _("No plan was begun.")
-    why = _("The text names neither content items nor rules of duty reports: it seems not to be such a plan.")
-    now = _("Choose the file of last year's 实施方案, or begin with one of the schemes below.")
+    what = _("The plan was not created.")
+    why = _("This does not look like a duty report plan. No content items or rules were found.")
+    now = _("Choose last year's plan (实施方案) or start from one of the schemes below.")
 
 
 class NotConfirmed(Refusal):
     code = "plan.not_confirmed"
     what = _("The plan cannot be published yet.")
-    why = _("Its rules were read from a text, and nobody has compared them with it.")
-    now = _("Open the page that shows both side by side, and confirm.")
+    why = _("Its rules were taken from an uploaded document and have not been checked.")
+    now = _("Open “Check rules against original” and confirm each one.")
 
 
 class NotApproved(Refusal):
     code = "plan.not_approved"
     what = _("The plan cannot be published yet.")
-    why = _("By its own rules it has to be approved first, and no approval of this draft is on record.")
-    now = _("Take the draft to the meeting as a Word file, then record on which day it was approved.")
+    why = _("The plan's rules require approval first. No approval has been recorded for this draft.")
+    now = _("Submit the draft to the meeting as a Word file, then record the approval date.")
 
 
 class NotDecidedYet(Refusal):
     code = "plan.not_decided_yet"
     status = 422
     what = _("The approval was not recorded.")
-    why = _("The day of the meeting lies in the future.")
+    why = _("The meeting date is in the future.")
     now = _("Record it when the meeting has approved the plan.")
 
 
 class LeftOffWithoutReason(Refusal):
     code = "plan.left_off_without_reason"
     what = _("The plan was not published.")
-    why = _("These deputies must report this year and are not on the list: %(names)s.")
-    now = _("Put them on the list, note their leave on the roster, or write the reason why they do not report.")
+    why = _("These deputies must report this year but are not on the list: %(names)s.")
+    now = _("Add them to the list, record their leave on the roster or explain why they are not reporting.")
 
 
 class WrongDeputies(ListedErrors):
     code = "plan.wrong_deputies"
-    what = _("The choice of deputies was not saved.")
-    now = _("Take these deputies off the list, or correct the roster.")
+    what = _("The list of reporting deputies was not saved.")
+    now = _("Remove these deputies from the list or correct the roster.")
 
 
 class ReportsTwice(ListedErrors):
     code = "plan.reports_twice"
-    what = _("Nothing was changed: nobody reports twice in a year.")
-    now = _("Take them off one of the lists, or cancel the other plan.")
+    what = _("Nothing was changed. A deputy can only report once a year.")
+    now = _("Remove them from one of the lists or cancel the other plan.")
 
 
 class FrozenRule(Refusal):
     code = "plan.frozen_rule"
     what = _("“%(names)s” cannot be amended.")
-    why = _("Publishing froze it: who votes, on what scale and by which rule must not change once a round has begun.")
-    now = _("If it is truly wrong, cancel this plan and publish a new one.")
+    why = _("It was frozen on publication. The voters, grades and rules cannot change once a round has started.")
+    now = _("If it is wrong, cancel this plan and publish a new one.")
 
 
 class ReasonMissing(Refusal):
     code = "plan.reason_missing"
     what = _("Nothing was changed.")
-    why = _("This goes on the record, and a record needs a reason.")
-    now = _("Write the reason in a sentence.")
+    why = _("This will go on record, so you must give a reason.")
+    now = _("Enter the reason in one sentence.")
 
 
 class NothingAmended(Refusal):
     code = "plan.nothing_amended"
     what = _("No amendment was recorded.")
-    why = _("What you entered is what the plan already says.")
+    why = _("What you entered is the same as the current plan.")
     now = _("Change a date or a rule first.")
 
 
 class NotAway(Refusal):
     code = "plan.not_away"
-    what = _("%(name)s cannot take part again.")
-    why = _("Only a deputy who was deferred or taken out comes back, and only with a mandate that runs.")
-    now = _("Look at the page of the deputy in this round; end or resume the mandate on the roster.")
+    what = _("%(name)s cannot be reinstated.")
+    why = _("Only a deferred or withdrawn deputy with a current mandate can be reinstated.")
+    now = _("Check the deputy's page for this round. Use the roster to end or resume a mandate.")
 
 
 class RoundVoted(Refusal):
     code = "plan.round_voted"
-    what = _("%(name)s cannot take part in this round any more.")
-    why = _("The vote of this round was prepared without this deputy.")
-    now = _("Choose the deputy for next year's plan.")
+    what = _("%(name)s can no longer take part in this round.")
+    why = _("The vote has already been prepared without this deputy.")
+    now = _("Add the deputy to next year's plan.")
 
 
 class NotTakingPart(Refusal):
     code = "plan.not_taking_part"
-    what = _("The deputy no longer takes part in this round.")
-    why = _("The deputy was deferred, replaced or withdrawn before.")
-    now = _("Look at the plan's list of deputies.")
+    what = _("The deputy is no longer taking part in this round.")
+    why = _("The deputy has already been deferred, replaced or withdrawn.")
+    now = _("Check the plan's list of deputies.")
 
 
 class UnfitReviewer(Refusal):
     code = "plan.unfit_reviewer"
-    what = _("%(name)s cannot be named for this.")
+    what = _("%(name)s cannot be appointed to do this.")
     why = _(
-        "Organisers and group leaders of this congress review and inform, nobody for themselves and, unless the plan "
-        "allows it, nobody for those who are evaluated together with them."
+        "This congress's organisers and group leaders review and give feedback. They cannot do so for themselves or, "
+        "unless the plan allows it, for anyone evaluated at the same meeting."
     )
-    now = _("Name somebody else.")
+    now = _("Appoint someone else.")
 
 
 class NothingToHandOver(Refusal):
     code = "plan.nothing_to_hand_over"
     what = _("This role cannot be handed over.")
-    why = _("It has ended, or it belongs to one person, as that of a deputy does.")
-    now = _("Look at the person's roles again.")
+    why = _("It has ended or is personal to its holder, like the deputy role.")
+    now = _("Check the person's roles again.")

@@ -44,10 +44,10 @@ class Simulation:
         """Why these votes have no result."""
         trial = self.trial
         if trial is None:
-            return _("Fill in the rule and the votes, and the result stands here.")
+            return _("Enter the rule and votes to see the result here.")
         if trial.lacking:
             facts = {"present": trial.votes.ballots, "needed": trial.lacking}
-            return _("No vote can be held: %(present)s people are present, at least %(needed)s must be.") % facts
+            return _("The vote cannot be held: %(present)s present, at least %(needed)s needed.") % facts
         return ""
 
     @property
@@ -120,9 +120,9 @@ class GradingPage:
         return [
             form.line("scale"),
             joined("steps", _("Threshold"), self._steps, ["grading"], form.conditions()),
-            joined("base", _("What it is a share of"), self._base, ["grading"], ["grading__base"], clause=False),
-            joined("marks", _("No mark, or too many"), self._marks, MARKS, MARKS),
-            joined("quorum", _("Who must be there"), self._quorum, ["quorum"], form.names("quorum")),
+            joined("base", _("Calculated out of"), self._base, ["grading"], ["grading__base"], clause=False),
+            joined("marks", _("Missing or extra marks"), self._marks, MARKS, MARKS),
+            joined("quorum", _("Required attendance"), self._quorum, ["quorum"], form.names("quorum")),
             form.line("warnings"),
         ]
 

@@ -43,21 +43,21 @@ class Section(StrEnum):
 
 SECTIONS: dict[Section, Promise] = {
     Section.WHO: pgettext_lazy("section of rules", "Who reports"),
-    Section.REPORT: pgettext_lazy("section of rules", "The report"),
-    Section.MEETING: pgettext_lazy("section of rules", "The meeting"),
-    Section.GRADES: pgettext_lazy("section of rules", "The grade"),
+    Section.REPORT: pgettext_lazy("section of rules", "Duty report"),
+    Section.MEETING: pgettext_lazy("section of rules", "Meeting"),
+    Section.GRADES: pgettext_lazy("section of rules", "Grades"),
     Section.AFTER: pgettext_lazy("section of rules", "After the meeting"),
-    Section.OFFICE: pgettext_lazy("section of rules", "Reminders and files"),
+    Section.OFFICE: pgettext_lazy("section of rules", "Reminders and archiving"),
 }
 
 
 OPERATORS: dict[str, Promise] = {">": _("more than"), ">=": _("at least")}
 BASES: dict[str, Promise] = {
     "returned": _("the ballots returned"),
-    "valid": _("the valid lines about this deputy"),
+    "valid": _("the valid votes on this deputy"),
     "marks": _("the marks given to this deputy"),
     "present": _("the people present"),
-    "due": _("the people due"),
+    "due": _("the people due to attend"),
     "members": _("all members"),
 }
 

@@ -52,13 +52,13 @@ MAJORITY = (Condition(alone=False, op=">", share="1/2"),)
 KNOWN = {
     "majority": KnownRule(
         pgettext_lazy("a known rule", "More than half"),
-        _("Of the ballots returned; exactly half is not enough"),
+        _("Based on ballots returned; exactly half is not enough"),
         "returned",
         MAJORITY,
         repeated=True,
     ),
     "zhenhai": KnownRule(
-        pgettext_lazy("a known rule", "Half of everybody"),
+        pgettext_lazy("a known rule", "Majority of all members"),
         _("Zhenhai 2022: more than half of all members, present or not"),
         "members",
         MAJORITY,
@@ -76,9 +76,9 @@ CARDS: dict[str, tuple[Promise, Promise]] = {
     **{key: (rule.title, rule.words) for key, rule in KNOWN.items()},
     VOTES_ONLY: (
         pgettext_lazy("a known rule", "Votes only"),
-        _("No grade is given; for schemes that do not speak of one"),
+        _("No grade is given; use if the scheme does not set one"),
     ),
-    OWN: (pgettext_lazy("a known rule", "Our own"), _("Clause by clause, as our own rules say")),
+    OWN: (pgettext_lazy("a known rule", "Custom"), _("Enter your own rules clause by clause")),
 }
 
 

@@ -95,7 +95,7 @@ class Approval(models.Model):
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="approvals")
     body = models.CharField(_("approved by"), max_length=120)  # 云岚县人大常委会主任会议
-    number = models.PositiveSmallIntegerField(_("number of the meeting"), null=True, blank=True)
+    number = models.PositiveSmallIntegerField(_("meeting number"), null=True, blank=True)
     decided_on = models.DateField(_("date"))
     draft = models.CharField(max_length=80)  # `queries.draft_fingerprint` of what was approved
     recorded_at = models.DateTimeField(auto_now_add=True)

@@ -25,8 +25,8 @@ class Rules:
         Section.MEETING,
         _("Who evaluates"),
         choices={
-            "committee": _("The members of the standing committee"),
-            "voters": _("Voters of the constituency"),
+            "committee": _("Standing committee members"),
+            "voters": _("Constituency voter representatives"),
         },
         frozen=True,
         edited=False,
@@ -34,15 +34,15 @@ class Rules:
     reporting_level: tuple[str, ...] = rule(
         Kind.SOME_OF,
         Section.WHO,
-        _("Deputies of which level report"),
+        _("Level of reporting deputies"),
         choices=dict(zip(Level.values, Level.labels, strict=True)),
         frozen=True,
     )
     legal_basis: str = rule(
         Kind.TEXT,
         Section.WHO,
-        _("On what the plan rests"),
-        _("It follows “根据” in the plan's paper: laws and own rules, with their numbers."),
+        _("Basis for the plan"),
+        _("This follows “根据” in the plan document. List the laws and local rules with their reference numbers."),
         default="有关法律法规和上级人大关于代表述职的规定，按照年度工作安排",
     )
     approved_by: Literal["chairs", "committee", "presidium", "nobody"] = rule(
@@ -53,7 +53,7 @@ class Rules:
             "chairs": _("The chairpersons' meeting"),
             "committee": _("The standing committee"),
             "presidium": _("The presidium"),
-            "nobody": _("Nobody has to"),
+            "nobody": _("No approval needed"),
         },
         default="nobody",
         frozen=True,
@@ -61,78 +61,85 @@ class Rules:
     coverage: Coverage = rule(
         Kind.COVERAGE,
         Section.WHO,
-        _("How often everybody reports"),
+        _("How often each deputy reports"),
         default={"every_years": 0, "once_a_term": False, "share_a_year": ""},
     )
     period: Literal["since_elected", "year"] = rule(
         Kind.ONE_OF,
         Section.REPORT,
-        _("Period reported on"),
+        _("Reporting period"),
         choices={"since_elected": _("The term so far"), "year": _("The year")},
         frozen=True,
     )
     word_limit: int = rule(
         Kind.NUMBER,
         Section.REPORT,
-        _("Most words of a report"),
-        _("0: no limit. Counted as Word counts."),
+        _("Report word limit"),
+        _("0 means no limit. Counted as in Word."),
         default=0,
         nothing=_("no limit"),
     )
     minutes_limit: int = rule(
-        Kind.NUMBER, Section.REPORT, _("Most minutes of a report"), _("0: no limit."), default=0, nothing=_("no limit")
+        Kind.NUMBER,
+        Section.REPORT,
+        _("Report time limit (minutes)"),
+        _("0 means no limit."),
+        default=0,
+        nothing=_("no limit"),
     )
     meeting_name: str = rule(
         Kind.TEXT,
         Section.MEETING,
         _("What the meeting is called"),
-        _("It stands in the titles of meetings and on papers."),
+        _("Used in meeting titles and documents."),
         default="述职评议会",
     )
     sequence: tuple[str, ...] = rule(
         Kind.SOME_OF,
         Section.MEETING,
-        _("Order of the meeting"),
+        _("Meeting procedure"),
         choices={
             "report": _("Reports"),
             "questions": _("Comments or questions"),
             "vote": _("Secret vote"),
-            "leadership": _("Remarks of the leadership"),
+            "leadership": _("Leaders' remarks"),
         },
         edited=False,
     )
     invited: str = rule(
         Kind.TEXT,
         Section.MEETING,
-        _("Who is invited without a vote"),
-        _("It stands in the plan's paper."),
+        _("Non-voting invitees"),
+        _("This appears in the plan document."),
         default="",
     )
-    voters_about: int = rule(Kind.NUMBER, Section.MEETING, _("About how many voters"), _("0: not stated."), default=0)
-    leadership_remarks: bool = rule(Kind.SWITCH, Section.MEETING, _("Remarks of the leadership"), default=False)
+    voters_about: int = rule(
+        Kind.NUMBER, Section.MEETING, _("Approximate number of voters"), _("0 means not stated."), default=0
+    )
+    leadership_remarks: bool = rule(Kind.SWITCH, Section.MEETING, _("Leaders' remarks"), default=False)
     scale: tuple[str, ...] = rule(
-        Kind.GRADES, Section.GRADES, _("Grades, best first"), _("One grade a line."), frozen=True
+        Kind.GRADES, Section.GRADES, _("Grades, best first"), _("One grade per line."), frozen=True
     )
     grading: GradingRule | None = rule(
         Kind.GRADING,
         Section.GRADES,
         _("Grading rule"),
-        _("The steps are asked in order; the first that is met gives the grade."),
+        _("Conditions are checked in order. The first one met decides the grade."),
         default={},
         frozen=True,
     )
     warnings: tuple[ResultWarning, ...] = rule(
         Kind.WARNINGS,
         Section.GRADES,
-        _("Warnings beside the result"),
-        _("Said in words; nothing follows by itself."),
+        _("Warnings shown with results"),
+        _("For information only. Nothing happens automatically."),
         default=[],
         frozen=True,
     )
     blank_is: Literal["abstain", "invalid"] = rule(
         Kind.ONE_OF,
         Section.GRADES,
-        _("A row without a mark counts as"),
+        _("An unmarked row counts as"),
         choices={"abstain": _("an abstention"), "invalid": _("an invalid row")},
         default="abstain",
         frozen=True,
@@ -155,130 +162,131 @@ class Rules:
     own_line: Literal["filled", "blank", "recused"] = rule(  # `recused`: in no base of that line
         Kind.ONE_OF,
         Section.MEETING,
-        _("A deputy who votes as well"),
-        _("Read out and printed, never enforced. A paper ballot with one blank line may tell whose it is."),
+        _("A reporting deputy who also votes"),
+        _(
+            "This is read out and printed, but not enforced. A paper ballot with one blank row could identify the "
+            "voter."
+        ),
         choices={
-            "filled": _("fills in every line"),
-            "blank": _("leaves their own line blank and is counted there all the same"),
-            "recused": _("leaves their own line blank and is not counted there"),
+            "filled": _("fills in every row"),
+            "blank": _("leaves their own row blank but still counts in its totals"),
+            "recused": _("leaves their own row blank and does not count in its totals"),
         },
         default="filled",
         frozen=True,
     )
     ballot_remarks: bool = rule(
-        Kind.SWITCH, Section.MEETING, _("Voters may write a sentence"), default=True, frozen=True
+        Kind.SWITCH, Section.MEETING, _("Voters can add a short comment"), default=True, frozen=True
     )
-    receipts: bool = rule(Kind.SWITCH, Section.MEETING, _("Voters may keep a receipt"), default=True, frozen=True)
+    receipts: bool = rule(Kind.SWITCH, Section.MEETING, _("Voters can keep a receipt"), default=True, frozen=True)
     key_cards: bool = rule(
-        Kind.SWITCH, Section.MEETING, _("The ballot box opens only with two key cards"), default=False, frozen=True
+        Kind.SWITCH, Section.MEETING, _("Two key cards are needed to open the ballot box"), default=False, frozen=True
     )
     smallest_group: int = rule(
         Kind.NUMBER,
         Section.MEETING,
-        _("Fewest people in any figure"),
-        _("Smaller groups are never shown by themselves."),
+        _("Minimum group size in figures"),
+        _("Smaller groups are never shown separately."),
         default=5,
         frozen=True,
     )
     announce: Literal["on_the_spot", "private"] = rule(
         Kind.ONE_OF,
         Section.AFTER,
-        _("How the result is told"),
-        choices={"on_the_spot": _("Announced on the spot"), "private": _("Told in private after the meeting")},
+        _("How results are shared"),
+        choices={"on_the_spot": _("Announced at the meeting"), "private": _("Shared privately after the meeting")},
         frozen=True,
     )
     reviewed_by: Literal["office", "group_leader", "person"] = rule(
         Kind.ONE_OF,
         Section.REPORT,
-        _("Who reviews, informs, answers and signs off"),
-        _("The same for reports, results, objections and rectification. Nobody does it for themselves."),
+        _("Who reviews, gives feedback, answers objections and signs off"),
+        _("The same person handles reports, results, objections and rectification. No one handles their own."),
         choices={
-            "office": _("The office of the congress"),
-            "group_leader": _("The leader of the deputy's group"),
-            "person": _("People who are named before publishing"),
+            "office": _("The congress office"),
+            "group_leader": _("The deputy's group leader"),
+            "person": _("People appointed before publishing"),
         },
         frozen=True,
     )
     peers_review: bool = rule(
         Kind.SWITCH,
         Section.REPORT,
-        _("Whoever is evaluated may do it for others evaluated at the same meeting"),
-        _("Otherwise the office or a substitute does it; who it is stands beside each deputy before publishing."),
+        _("People evaluated at the same meeting can do this for each other"),
+        _("Otherwise the office or a substitute does it. You can see who next to each deputy before publishing."),
         default=False,
         frozen=True,
     )
     stages: tuple[str, ...] = rule(
         Kind.SOME_OF,
         Section.AFTER,
-        _("Further stages"),
-        _("A stage that is off leaves no to-dos and no papers."),
+        _("Additional stages"),
+        _("Unused stages create no to-dos or documents."),
         choices={stage.value: stage.label for stage in Stage if stage in OPTIONAL},
         default=[],
     )
     channels: tuple[str, ...] = rule(
         Kind.SOME_OF,
         Section.REPORT,
-        _("Channels of opinions"),
+        _("Opinion channels"),
         choices={
             "visit": pgettext_lazy("a channel", "Visits"),
             "forum": pgettext_lazy("a channel", "Forums"),
             "station": pgettext_lazy("a channel", "Liaison station"),
-            "telephone": pgettext_lazy("a channel", "Telephone"),
+            "telephone": pgettext_lazy("a channel", "Phone"),
             "web": pgettext_lazy("a channel", "Anonymous web form"),
         },
         default=["visit", "forum", "station", "telephone"],
     )
-    use_of_result: str = rule(Kind.TEXT, Section.AFTER, _("What the result is used for"), default="")
+    use_of_result: str = rule(Kind.TEXT, Section.AFTER, _("How results are used"), default="")
     report_to: Literal["committee", "presidium"] = rule(
         Kind.ONE_OF,
         Section.AFTER,
-        _("Reported upward to"),
+        _("Higher body to report to"),
         choices={"committee": _("The standing committee"), "presidium": _("The presidium")},
         default="committee",
     )
     objection_days: int = rule(
         Kind.NUMBER,
         Section.AFTER,
-        _("Days in which a deputy may object to the result"),
-        _("From the day the deputy is told; who says nothing has taken note. 0: no last day."),
+        _("Days allowed to object to a result"),
+        _("Counted from when the deputy is notified. No response counts as acknowledgement. 0 means no deadline."),
         default=5,
     )
     measures_days: int = rule(
         Kind.NUMBER,
         Section.AFTER,
-        _("Days for planning the measures of rectification"),
-        _("From the day the deputy is told, within the stage. 0: until the last day of the stage."),
+        _("Days allowed to plan rectification measures"),
+        _("Counted from when the deputy is notified, up to the end of the stage. 0 means until the stage ends."),
         default=0,
     )
     escalate_after_days: int = rule(
         Kind.NUMBER,
         Section.AFTER,
-        _("Days after which overdue rectification is escalated"),
-        _("To the organiser and whoever signs off; 0: never."),
+        _("Days before overdue rectification is escalated"),
+        _("Goes to the organiser and the person who signs off. 0 means never."),
         default=7,
     )
     remind_before: tuple[int, ...] = rule(  # on the day itself there is always a reminder
         Kind.WORKING_DAYS,
         Section.OFFICE,
         _("Reminders before a deadline"),
-        _("So many working days before, e.g. 5, 3, 1. On the day itself there is always one. Empty: none."),
+        _("Working days before, for example 5, 3, 1. Leave blank for none. A reminder is always sent on the day."),
         default=[3],
     )
     remind_after: tuple[int, ...] = rule(
         Kind.WORKING_DAYS,
         Section.OFFICE,
         _("Reminders after a deadline"),
-        _("So many working days after, e.g. 1, 5. Empty: none."),
+        _("Working days after, for example 1, 5. Leave blank for none."),
         default=[1, 5],
     )
-    anonymous_lookup_days: int = rule(
-        Kind.NUMBER, Section.OFFICE, _("Days for which an opinion can be looked up"), default=365
-    )
+    anonymous_lookup_days: int = rule(Kind.NUMBER, Section.OFFICE, _("Days allowed to look up an opinion"), default=365)
     retention: Mapping[str, int] = rule(  # class of papers (documents.bundle.RETAINED) → years
         Kind.RETENTION,
         Section.OFFICE,
-        _("How long it is kept"),
-        _("In years, from the year after. 0: for ever."),
+        _("Retention period"),
+        _("In years, starting the following year. 0 means permanently."),
         default=KEPT_YEARS,
     )
 

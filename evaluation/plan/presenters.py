@@ -170,9 +170,9 @@ class PlanPage:
         chosen, year = self.reporting.paginator.count, self.plan.year
         lines = {
             "edit_grading": f"{words_for('scale', self.plan.parameters['scale']['value'])}\n{self.grading_words}",
-            "edit_plan": "\n".join(labelled(line.label, line.words) for line in local) or _("As the scheme says"),
+            "edit_plan": "\n".join(labelled(line.label, line.words) for line in local) or _("As in the scheme"),
             "edit_schedule": "\n".join(labelled(days.stage.label, _days_words(days, year)) for days in self.schedule),
-            "choose_deputies": ngettext("%(count)s deputy reports", "%(count)s deputies report", chosen)
+            "choose_deputies": ngettext("%(count)s reporting deputy", "%(count)s reporting deputies", chosen)
             % {"count": chosen},
         }
         return [{"address": name, "title": str(STEPS[name]), "words": words} for name, words in lines.items()]
@@ -258,7 +258,7 @@ class PlanPage:
 
 def history_of_closings(rows: Iterable[Closing]) -> list[dict[str, object]]:
     """What was closed and perhaps opened again, for the tag `timeline`."""
-    closed, opened = pgettext("collection or list", "Closed"), pgettext("collection or list", "Opened again")
+    closed, opened = pgettext("collection or list", "Closed"), pgettext("collection or list", "Reopened")
     events: list[dict[str, object]] = []
     for row in rows:
         events.append({"at": row.closed_at, "what": closed, "who": row.closed_by.user.name})

@@ -50,7 +50,7 @@ class ScheduleTable:
         for stage, *fields in self.form.rows():
             pair = (fields[0], fields[1])
             if (days := self.days.get(stage)) is None:
-                yield StageLine(stage, pair, _("no days of its own"), "", moved=False)
+                yield StageLine(stage, pair, _("no separate dates"), "", moved=False)
                 continue
             x = self._place(days[0])
             width = self._place(days[1] + ONE_DAY) - x
@@ -85,11 +85,11 @@ def _days_words(first: date, last: date) -> str:
     found = (holiday_on(first + number * ONE_DAY) for number in range((last - first).days + 1))
     chinese = (get_language() or "").startswith("zh")
     holidays = dict.fromkeys((day.chinese if chinese else day.value) for day in found if day)
-    return words + _(", with %(holidays)s") % {"holidays": join_words(holidays)} if holidays else words
+    return words + _(", including %(holidays)s") % {"holidays": join_words(holidays)} if holidays else words
 
 
 def _closed(last: date) -> str:
     """What to mind where the last day is none on which offices work."""
     if is_working_day(last):
         return ""
-    return _("The last day is a %(day)s on which offices are closed.") % {"day": date_format(last, "l")}
+    return _("The end date falls on a non-working %(day)s.") % {"day": date_format(last, "l")}

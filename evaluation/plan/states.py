@@ -6,9 +6,9 @@ from django.utils.translation import pgettext_lazy
 
 
 class PlanState(TextChoices):
-    DRAFT = "draft", _("Being drawn up")
+    DRAFT = "draft", _("Being drafted")
     RUNNING = "running", pgettext_lazy("a plan", "Under way")
-    SEALED = "sealed", pgettext_lazy("a plan", "Sealed, to be reported upward")  # changes no more
+    SEALED = "sealed", pgettext_lazy("a plan", "Sealed, to be reported to higher level")  # changes no more
     FINISHED = "finished", _("Archived and reported")
     CANCELLED = "cancelled", pgettext_lazy("a plan", "Cancelled")
 
@@ -16,15 +16,15 @@ class PlanState(TextChoices):
 class Stage(TextChoices):
     """The stages of a year that have dates of their own (domain: 部署 … 上报)."""
 
-    DEPLOYMENT = "deployment", _("Deployment")
-    DRAFTING = "drafting", _("Drafting of reports")
-    REVIEW = "review", _("Review of reports")
-    OPINIONS = "opinions", _("Collection of opinions")
+    DEPLOYMENT = "deployment", _("Launch")
+    DRAFTING = "drafting", _("Report writing")
+    REVIEW = "review", _("Report review")
+    OPINIONS = "opinions", _("Opinion collection")
     MEETING = "meeting", _("Report and evaluation meeting")
     FEEDBACK = "feedback", _("Feedback")
     RECTIFICATION = "rectification", _("Rectification")
     ARCHIVE = "archive", _("Archiving")
-    REPORTING = "reporting", _("Report upward")
+    REPORTING = "reporting", _("Report to higher level")
 
 
 OPTIONAL = (Stage.OPINIONS, Stage.FEEDBACK, Stage.RECTIFICATION)  # the others are part of every year
@@ -42,6 +42,6 @@ class Participation(TextChoices):
 class Source(TextChoices):
     """Where a parameter comes from; a default is never shown as the scheme's own rule."""
 
-    SCHEME = "scheme", _("Stated by the scheme")
-    DEFAULT = "default", _("Default; the scheme does not say")
+    SCHEME = "scheme", _("Set by the scheme")
+    DEFAULT = "default", _("Default (not set by the scheme)")
     LOCAL = "local", _("Set by this office")

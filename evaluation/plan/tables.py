@@ -13,6 +13,6 @@ class PlansTable(Table):
     plan = Column(_("Plan"), accessor="title", linkify=("plan", [A("code")]))
     year = Column(_("Year"), order_by="year")
     congress = Column(_("Congress"), accessor="congress__name", order_by="congress__code")
-    state = StateColumn(_("State"), order_by="state", marks={PlanState.RUNNING: "now", PlanState.FINISHED: "done"})
+    state = StateColumn(_("Status"), order_by="state", marks={PlanState.RUNNING: "now", PlanState.FINISHED: "done"})
     reporting = NumberColumn(_("Reporting deputies"))
     published_at = Column(_("Published on"), visible=False)

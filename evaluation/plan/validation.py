@@ -52,7 +52,7 @@ def find_errors(
     try:
         rules = Rules.of(parameters)
     except (KeyError, TypeError, ValueError, ZeroDivisionError) as fault:
-        return [_("A parameter is missing or cannot be read: %(fault)s.") % {"fault": fault}]
+        return [_("A rule is missing or not recognised: %(fault)s.") % {"fault": fault}]
     missing = undated(rules, schedule) if dated else []
     return [*rule_errors(rules), *_items(items), *_undated(missing), *_feedback_errors(rules), *_order(schedule)]
 
@@ -61,17 +61,20 @@ def rule_errors(rules: Rules) -> list[str]:
     """What the rules of the vote contradict, with an example where one helps."""
     errors = []
     if len(rules.scale) < 2 or len(set(rules.scale)) != len(rules.scale):  # noqa: PLR2004 - a scale of one grade asks nothing
-        errors.append(_("The scale needs at least two grades, each named once."))
+        errors.append(_("The scale needs at least two grades, with no duplicates."))
     if long := [grade for grade in rules.scale if len(grade) > LONGEST_GRADE]:
         facts = {"grade": long[0][:LONGEST_GRADE], "most": LONGEST_GRADE}
-        errors.append(_("The grade “%(grade)s…” is too long: at most %(most)s characters.") % facts)
+        errors.append(_("The grade “%(grade)s…” must be %(most)s characters or fewer.") % facts)
     if rules.word_limit < 0 or rules.minutes_limit < 0:
-        errors.append(_("A limit cannot be below 0; 0 means no limit."))
+        errors.append(_("A limit cannot be negative. 0 means no limit."))
     if not rules.reporting_level:
-        errors.append(_("The plan must say deputies of which level report."))
+        errors.append(_("The plan must state the level of the reporting deputies."))
     if rules.own_line != "filled" and (rules.blank_is, rules.void_scope) == ("invalid", "ballot"):
         errors.append(
-            _("Whoever leaves their own line blank would spoil the whole ballot: a blank line is invalid here.")
+            _(
+                "Blank rows are invalid under this plan, so anyone leaving their own row blank would spoil their "
+                "whole ballot."
+            )
         )
     errors += _threshold(_("quorum"), rules.quorum)
     if rules.grading:
@@ -83,9 +86,9 @@ def rule_errors(rules: Rules) -> list[str]:
 
 def _threshold(name: str, threshold: Threshold) -> list[str]:
     if not Fraction(0) <= threshold.share <= Fraction(1):
-        return [_("The threshold of “%(name)s” must be a share between 0 and 1.") % {"name": name}]
+        return [_("The threshold for “%(name)s” must be between 0 and 1.") % {"name": name}]
     if threshold.fewest(1) > 1:
-        return [_("“%(name)s” can never be reached: it asks for more than all.") % {"name": name}]
+        return [_("“%(name)s” can never be reached because it needs more than the total.") % {"name": name}]
     return []
 
 
@@ -103,15 +106,15 @@ def _grading(rule: GradingRule, scale: Sequence[str]) -> list[str]:
 def _warning(warning: ResultWarning, scale: Sequence[str]) -> list[str]:
     errors = [*_unknown(warning.counts, scale), *_threshold(warning.words, warning.threshold)]
     if not warning.words.strip() or not warning.counts:
-        errors.append(_("A warning needs words and the votes that bring it about."))
+        errors.append(_("A warning needs wording and the votes that trigger it."))
     if warning.threshold.fewest(1) == 0:
-        errors.append(_("“%(name)s” would stand beside every result.") % {"name": warning.words})
+        errors.append(_("“%(name)s” would appear next to every result. Increase the share.") % {"name": warning.words})
     return errors
 
 
 def _unknown(names: Sequence[str], scale: Sequence[str]) -> list[str]:
     return [
-        _("The rules name the grade “%(grade)s”, which is not on the scale.") % {"grade": name}
+        _("The rules use the grade “%(grade)s”, which is not on the scale.") % {"grade": name}
         for name in dict.fromkeys(names)
         if name not in scale
     ]
@@ -121,30 +124,30 @@ def _items(items: Sequence[str]) -> list[str]:
     if not items or not all(item.strip() for item in items):
         return [_("A plan needs at least one content item, and none may be empty.")]
     return [
-        _("Content item %(number)s is too long: at most %(most)s characters.") % {"number": n, "most": LONGEST_ITEM}
+        _("Content item %(number)s must be %(most)s characters or fewer.") % {"number": n, "most": LONGEST_ITEM}
         for n, item in enumerate(items, 1)
         if len(item.strip()) > LONGEST_ITEM
     ]
 
 
 def _undated(stages: Sequence[Stage]) -> list[str]:
-    return [_("The stage “%(stage)s” has no dates.") % {"stage": stage.label} for stage in stages]
+    return [_("The “%(stage)s” stage has no dates.") % {"stage": stage.label} for stage in stages]
 
 
 def _feedback_errors(rules: Rules) -> list[str]:
     if rules.announce != "private" or Stage.FEEDBACK in rules.stages:
         return []
-    return [_("Results that are not announced need the stage “%(stage)s”.") % {"stage": Stage.FEEDBACK.label}]
+    return [_("If results are not announced, the “%(stage)s” stage is required.") % {"stage": Stage.FEEDBACK.label}]
 
 
 def _order(schedule: Schedule) -> list[str]:
     errors = [
-        _("“%(stage)s” ends before it begins.") % {"stage": Stage(stage).label}
+        _("“%(stage)s” ends before it starts.") % {"stage": Stage(stage).label}
         for stage, (first, last) in schedule.items()
         if last < first
     ]
     return errors + [
-        _("“%(later)s” is due before “%(earlier)s” begins.") % {"later": later.label, "earlier": earlier.label}
+        _("“%(later)s” is due before “%(earlier)s” starts.") % {"later": later.label, "earlier": earlier.label}
         for earlier, later in IN_ORDER
         if earlier in schedule and later in schedule and schedule[later][1] < schedule[earlier][0]
     ]

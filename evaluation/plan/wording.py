@@ -29,7 +29,7 @@ def base_words(base: Base) -> str:
 
 def share_words(share: Fraction) -> str:
     """A share exactly, as an office says it: one half, two thirds, 80%, 2/7."""
-    named = {Fraction(1, 2): _("one half"), Fraction(2, 3): _("two thirds"), Fraction(1, 3): _("one third")}
+    named = {Fraction(1, 2): _("half"), Fraction(2, 3): _("two thirds"), Fraction(1, 3): _("one third")}
     if share in named:
         return named[share]
     for digits in range(DECIMALS + 1):
@@ -49,13 +49,13 @@ def threshold_words(threshold: Threshold) -> str:
 def own_line_words(rules: Rules) -> str:
     """What is read out to deputies who vote as well."""
     return {
-        "filled": _("Whoever reports and votes as well fills in their own line like all the others."),
+        "filled": _("Reporting deputies who also vote fill in their own row like any other."),
         "blank": _(
-            "Whoever reports and votes as well leaves their own line blank; the numbers of people and ballots stay."
+            "Reporting deputies who also vote leave their own row blank. Voter and ballot totals do not change."
         ),
         "recused": _(
-            "Whoever reports and votes as well leaves their own line blank; "
-            "its numbers of people and ballots do not include them."
+            "Reporting deputies who also vote leave their own row blank and are not included in its voter and ballot "
+            "totals."
         ),
     }[rules.own_line]
 
@@ -63,7 +63,7 @@ def own_line_words(rules: Rules) -> str:
 def rule_words(rule: GradingRule) -> str:
     """The whole rule: each step in order, then what is given when none passes."""
     lines = [
-        _("%(votes)s with %(threshold)s: %(grade)s")
+        _("%(votes)s make up %(threshold)s: %(grade)s")
         % {"votes": votes_for(step.counts), "threshold": threshold_words(step.threshold), "grade": step.grade}
         for step in rule.steps
     ]
@@ -73,7 +73,7 @@ def rule_words(rule: GradingRule) -> str:
 def warnings_words(warnings: Sequence[ResultWarning]) -> str:
     """What is said beside a grade, each with the votes that bring it about; empty without warnings."""
     lines = [
-        _("%(votes)s with %(threshold)s: %(words)s")
+        _("%(votes)s make up %(threshold)s: %(words)s")
         % {"votes": votes_for(warning.counts), "threshold": threshold_words(warning.threshold), "words": warning.words}
         for warning in warnings
     ]
@@ -89,7 +89,7 @@ def votes_for(grades: Sequence[str]) -> str:
     named = [f"“{name}”" for name in grades]
     if len(named) == 1:
         return _("votes for %(grade)s") % {"grade": named[0]}
-    return _("votes for %(grades)s together") % {"grades": _side_by_side(named)}
+    return _("votes for %(grades)s combined") % {"grades": _side_by_side(named)}
 
 
 def _side_by_side(named: Sequence[str]) -> str:
@@ -110,8 +110,8 @@ def asked_words(asked: Asked) -> str:
         "of": asked.of,
     }
     if asked.met:
-        return _("%(votes)s: %(count)s; “%(threshold)s” (%(of)s) takes %(needed)s: enough.") % facts
-    return _("%(votes)s: %(count)s; “%(threshold)s” (%(of)s) takes %(needed)s: not enough.") % facts
+        return _("%(votes)s: %(count)s; “%(threshold)s” (%(of)s) requires %(needed)s: met.") % facts
+    return _("%(votes)s: %(count)s; “%(threshold)s” (%(of)s) requires %(needed)s: not met.") % facts
 
 
 def verdict_words(verdict: Verdict) -> list[str]:
@@ -121,11 +121,11 @@ def verdict_words(verdict: Verdict) -> list[str]:
 
 def change_words(change: Change) -> str:
     """The smallest change of votes that gives another grade."""
-    givers = [f"“{giver}”" if giver else _("rows without a mark") for giver in change.givers]
+    givers = [f"“{giver}”" if giver else _("unmarked rows") for giver in change.givers]
     facts = {"count": change.count, "givers": _side_by_side(givers), "taker": change.taker, "grade": change.grade}
     words = ngettext(
-        "If %(count)s vote went from %(givers)s to “%(taker)s”, the grade would be “%(grade)s”.",
-        "If %(count)s votes went from %(givers)s to “%(taker)s”, the grade would be “%(grade)s”.",
+        "If %(count)s vote moved from %(givers)s to “%(taker)s”, the grade would be “%(grade)s”.",
+        "If %(count)s votes moved from %(givers)s to “%(taker)s”, the grade would be “%(grade)s”.",
         change.count,
     )
     return words % facts
@@ -165,11 +165,11 @@ def contradiction_words(contradiction: Contradiction) -> str:
         "after": contradiction.after,
     }
     if contradiction.changed is None:
-        return _("The rule never gives “%(grade)s”: even %(counts)s are graded “%(given)s”.") % facts
+        return _("No one can get “%(grade)s” under this rule. Even %(counts)s give “%(given)s”.") % facts
     better, worse = contradiction.changed
     return _(
-        "The conditions for “%(grade)s” contradict the others: %(counts)s are graded “%(given)s”; "
-        "with one vote changed from “%(better)s” to “%(worse)s” the grade is “%(after)s”."
+        "The conditions for “%(grade)s” conflict with the others: %(counts)s give “%(given)s”, but changing one vote "
+        "from “%(better)s” to “%(worse)s” gives “%(after)s”."
     ) % {**facts, "better": better, "worse": worse}
 
 
@@ -198,7 +198,7 @@ def _retention(value: dict[str, int]) -> str:
     kept_for: dict[int, list[str]] = {}
     for key, years in sorted(value.items(), key=lambda item: (item[1] > 0, -item[1])):
         kept_for.setdefault(years, []).append(RETAINED[key])
-    periods = {years: _("%(years)s years") % {"years": years} if years else _("for ever") for years in kept_for}
+    periods = {years: _("%(years)s years") % {"years": years} if years else _("permanent") for years in kept_for}
     return join_clauses(labelled(periods[years], join_words(titles)) for years, titles in kept_for.items())
 
 
@@ -211,7 +211,7 @@ def _coverage(coverage: Coverage) -> str:
     else:
         words = _("every deputy once within %(years)s years") % years
     if coverage.share_a_year:
-        words += _(", %(share)s of each group a year") % {"share": share_words(coverage.share_a_year)}
+        words += _(", %(share)s of each group per year") % {"share": share_words(coverage.share_a_year)}
     return words
 
 
@@ -219,7 +219,7 @@ _WORDS_BY_KIND: dict[Kind, Callable[[Any], str]] = {
     Kind.SWITCH: lambda value: _("yes") if value else _("no"),
     Kind.GRADES: join_words,
     Kind.THRESHOLD: lambda facts: threshold_words(Threshold.of(facts)),
-    Kind.GRADING: lambda facts: rule_words(GradingRule.of(facts)) if facts else _("No grade: the votes are told"),
+    Kind.GRADING: lambda facts: rule_words(GradingRule.of(facts)) if facts else _("No grade: vote counts only"),
     Kind.WARNINGS: lambda rows: warnings_words([ResultWarning.of(each) for each in rows]) or _("none"),
     Kind.COVERAGE: lambda facts: _coverage(Coverage.of(facts)),
     Kind.RETENTION: _retention,

@@ -7,55 +7,55 @@ from documents.errors import Refusal
 
 class NotADraft(Refusal):
     code = "points.not_a_draft"
-    what = _("This table of points can no longer be changed.")
-    why = _("It is in force or was discarded, and what was counted by it must stay explicable.")
-    now = _("Draw up a new table from it, try it out and adopt it.")
+    what = _("This points table can no longer be changed.")
+    why = _("It is in force or has been discarded, and points awarded under it must remain traceable.")
+    now = _("Draft a new table based on it, then test and adopt that.")
 
 
 class ChangedElsewhere(Refusal):
     code = "points.changed_elsewhere"
-    what = _("Somebody changed this table after you opened it; your changes were not saved over theirs.")
-    why = _("Two people are working on the same table.")
-    now = _("Open the table in a second window, compare, and save once more.")
+    what = _("Someone changed this table after you opened it. Your changes have not overwritten theirs.")
+    why = _("Two people are editing the same table.")
+    now = _("Open the table in another window, compare the two and save again.")
 
 
 class DraftExists(Refusal):
     code = "points.draft_exists"
-    what = _("There is a draft already.")
-    why = _("An office works on one new table at a time.")
-    now = _("Go on with the draft, or discard it first.")
+    what = _("A draft already exists.")
+    why = _("An office can only draft one table at a time.")
+    now = _("Continue with the draft, or discard it first.")
 
 
 class NoTable(Refusal):
     code = "points.no_table"
-    what = _("No table of points is in force for %(year)s.")
-    why = _("Without one nothing counts.")
+    what = _("No points table is in force for %(year)s.")
+    why = _("Points cannot be awarded without one.")
     now = _("Adopt a table first.")
 
 
 class QuarterNotOver(Refusal):
     code = "points.quarter_not_over"
-    what = _("This quarter ends on %(day)s only.")
-    why = _("What is published must not change the next day.")
-    now = _("Choose a quarter that is over.")
+    what = _("This quarter does not end until %(day)s.")
+    why = _("Published points must not change the next day.")
+    now = _("Choose a quarter that has ended.")
 
 
 class StillChecking(Refusal):
     code = "points.still_checking"
-    what = _("The points can be published from %(day)s on.")
-    why = _("Until then the deputies check their own line.")
-    now = _("Come back on that day; it stands among your to-dos.")
+    what = _("You can publish the points from %(day)s.")
+    why = _("Until then, deputies are checking their points.")
+    now = _("Come back then. It will be on your to-do list.")
 
 
 class QuarterPublished(Refusal):
     code = "points.quarter_published"
-    what = _("The points of this quarter are published already.")
-    why = _("The sheet that hangs on the wall must stay true.")
-    now = _("Corrections come into the next quarter, as entries that everybody concerned can read.")
+    what = _("This quarter's points have already been published.")
+    why = _("The sheet cannot change once it is on display.")
+    now = _("Corrections go into the next quarter, where those affected can see them.")
 
 
 class QuarterShown(Refusal):
     code = "points.quarter_shown"
-    what = _("The deputies were asked to check this quarter already.")
+    what = _("Deputies have already been asked to check this quarter.")
     why = _("Each quarter is published once.")
-    now = _("Open it in the list, and publish it when the day has passed.")
+    now = _("Open it from the list and publish it after the deadline.")

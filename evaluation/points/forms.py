@@ -14,7 +14,7 @@ from evaluation.points.rules import Band, Heading, Line, Table
 from evaluation.points.wording import ONCE, ORIGINS, words_of
 from evaluation.roster.forms.tables import TableForm
 
-ONCE_CHOICES = [("", _("as often as it is done")), *ONCE.items()]
+ONCE_CHOICES = [("", _("every time")), *ONCE.items()]
 LINE = ("title", "points", "cap", "once", "basis")
 MORE_BANDS = 1  # empty rows
 
@@ -48,8 +48,8 @@ class RulesForm(forms.Form):
 
     lock_version = forms.IntegerField(widget=forms.HiddenInput)
     new_kind = forms.ChoiceField(label=_("What counts"), choices=[("", "—"), *Kind.choices], required=False)
-    new_heading = forms.CharField(label=_("Under the heading"), max_length=40, required=False)
-    new_title = forms.CharField(label=_("In the words of your rules"), max_length=60, required=False)
+    new_heading = forms.CharField(label=_("Points category"), max_length=40, required=False)
+    new_title = forms.CharField(label=_("Wording in your rules"), max_length=60, required=False)
     new_points = points_field(_("Points"), required=False)
 
     def __init__(self, data: Any = None, *, rules: Table, lock_version: int) -> None:
@@ -63,17 +63,17 @@ class RulesForm(forms.Form):
             self._add_band(number, band)
         self.band_count = len(bands)
         self.fields["ranks"] = forms.BooleanField(
-            label=_("The published sheet shows ranks (名次), too"), required=False, initial=rules.ranks
+            label=_("Show ranks (名次) on the published sheet"), required=False, initial=rules.ranks
         )
 
     def _add_line(self, line: Line) -> None:
         fields = {
-            "title": forms.CharField(label=_("In the words of your rules"), max_length=60),
+            "title": forms.CharField(label=_("Wording in your rules"), max_length=60),
             "points": points_field(_("Points")),
-            "cap": points_field(_("At most in a year"), required=False),
+            "cap": points_field(_("Yearly maximum"), required=False),
             "once": forms.ChoiceField(label=_("How often it counts"), choices=ONCE_CHOICES, required=False),
-            "basis": forms.CharField(label=_("Where the rule stands"), max_length=100, required=False),
-            "gone": forms.BooleanField(label=_("Take this line out"), required=False),
+            "basis": forms.CharField(label=_("Rule source"), max_length=100, required=False),
+            "gone": forms.BooleanField(label=_("Remove this item"), required=False),
         }
         for name, field in fields.items():
             field.initial = getattr(line, name, None)
@@ -82,13 +82,13 @@ class RulesForm(forms.Form):
             self.fields[f"{line.code}-role-{place}"] = points_field(role, initial=worth)
 
     def _add_band(self, number: int, band: Band | None) -> None:
-        label, first = _("Band"), _("From so many points on; blank for the lowest")
+        label, first = _("Band"), _("Minimum points (blank for the lowest band)")
         self.fields[f"band-{number}-title"] = forms.CharField(
             label=label, max_length=20, required=False, initial=band and band.title
         )
         self.fields[f"band-{number}-at_least"] = points_field(first, required=False, initial=band and band.at_least)
         self.fields[f"band-{number}-talk"] = forms.BooleanField(
-            label=_("Talk to whoever is in it"), required=False, initial=band and band.talk
+            label=_("Hold a reminder talk with deputies in this band"), required=False, initial=band and band.talk
         )
 
     @property
@@ -113,9 +113,9 @@ class RulesForm(forms.Form):
         for number in range(self.band_count):
             title, first = typed.get(f"band-{number}-title"), typed.get(f"band-{number}-at_least")
             if first is not None and not title:
-                self.add_error(f"band-{number}-title", _("Name the band."))
+                self.add_error(f"band-{number}-title", _("Enter a band name."))
         if typed.get("new_kind") and typed.get("new_points") is None:
-            self.add_error("new_points", _("Say how many points it is worth."))
+            self.add_error("new_points", _("Enter the number of points."))
         if self.errors:
             return {}
         return {"rules": self._edited(typed), "lock_version": typed["lock_version"]}
@@ -147,11 +147,11 @@ class RulesForm(forms.Form):
 
 
 class AdoptForm(forms.Form):
-    year = forms.IntegerField(label=_("Counts from the year"), min_value=2000, max_value=2100)
+    year = forms.IntegerField(label=_("First year in force"), min_value=2000, max_value=2100)
     basis = forms.CharField(
         label=_("Who adopted it, and when"),
         max_length=200,
-        help_text=_("As the printed table will say it, such as “区人大常委会2026年3月25日通过”."),
+        help_text=_("This appears on the printed table. For example, “区人大常委会2026年3月25日通过”."),
     )
 
 
@@ -163,6 +163,6 @@ class QuarterForm(forms.Form):
     year = forms.IntegerField(label=_("Year"), min_value=2000, max_value=2100)
     number = forms.TypedChoiceField(label=_("Quarter"), choices=[(n, n) for n in range(1, 5)], coerce=int)
     check_until = forms.DateField(
-        label=_("Deputies check their line until"),
+        label=_("Deadline for deputies to check"),
         widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
     )

@@ -16,7 +16,7 @@ class PointsTable(models.Model):
 
     code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="points_tables")
-    year = models.PositiveSmallIntegerField(_("Counts from the year"))
+    year = models.PositiveSmallIntegerField(_("First year in force"))
     data = models.JSONField()  # as `schemes.table_from` reads it
     state = models.CharField(max_length=10, choices=TableState, default=TableState.DRAFT)
     basis = models.CharField(_("Adopted by"), max_length=200, blank=True)
@@ -110,7 +110,7 @@ class Quarter(models.Model):
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="points_quarters")
     year = models.PositiveSmallIntegerField(_("year"))
     number = models.PositiveSmallIntegerField(_("Quarter"))
-    check_until = models.DateField(_("Deputies check their line until"))
+    check_until = models.DateField(_("Deadline for deputies to check"))
     state = models.CharField(max_length=10, choices=QuarterState, default=QuarterState.SHOWN)
     published_at = models.DateTimeField(null=True, blank=True)
     published_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")

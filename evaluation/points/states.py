@@ -10,5 +10,5 @@ class TableState(TextChoices):
 
 
 class QuarterState(TextChoices):
-    SHOWN = "shown", _("Deputies check their own line")
+    SHOWN = "shown", _("Deputies checking their points")
     PUBLISHED = "published", pgettext_lazy("points", "Published")

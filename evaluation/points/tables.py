@@ -31,14 +31,14 @@ class ScoresTable(Table):
     looks = "cards brief"
     name = Column(_("Deputy"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin")
     group = Column(_("Group"), accessor="mandate__group__name")
-    attended = Column(_("Came to"), accessor="attended__came", exclude_from_export=True)
+    attended = Column(_("Activities attended"), accessor="attended__came", exclude_from_export=True)
     invited = NumberColumn(_("Invited"), accessor="attended__invited", visible=False)
-    present = NumberColumn(_("Came"), accessor="attended__came", visible=False)
+    present = NumberColumn(_("Attended"), accessor="attended__came", visible=False)
     excused = NumberColumn(_("Excused"), accessor="attended__excused", visible=False)
     points = NumberColumn(_("Points"), order_by="points")
     claimed = NumberColumn(_("Claimed"), visible=False)
     band = Column(_("Band"))
-    talk = Column(_("A reason to talk"))
+    talk = Column(_("Reminder talk"))
 
     def __init__(self, rows: QuerySet[YearScore], year: int) -> None:
         super().__init__(rows)
@@ -79,7 +79,7 @@ class SheetTable(Table):
     per_page = 100
     name = Column(_("Deputy"), accessor="mandate__deputy__distinct_name")
     group = Column(_("Group"), accessor="mandate__group__name")
-    attended = Column(_("Came to"), accessor="came")
+    attended = Column(_("Activities attended"), accessor="came")
     points = NumberColumn(_("Points"))
     band = Column(_("Band"))
     rank = NumberColumn(_("Rank"))

@@ -12,7 +12,7 @@ from evaluation.points.presenters.quarters import title_of
 from evaluation.points.states import QuarterState
 from evaluation.roster.states import Role
 
-PUBLISH = Kind("points.publish_quarter", _("Publish the points"), "quarter", ("points.publish_quarter",))
+PUBLISH = Kind("points.publish_quarter", _("Publish points"), "quarter", ("points.publish_quarter",))
 
 
 def quarter_todos(quarters: Sequence[Quarter]) -> list[Todo]:

@@ -17,21 +17,21 @@ from evaluation.roster.parsing.rows import SHEET
 from evaluation.roster.wording import reason_of as reason_of_roster
 
 REASONS: dict[str, Promise] = {
-    "item_unknown": _("“%(value)s” is no line of the table of points; write a line as the table does, or its code."),
-    "day_unreadable": _("“%(value)s” is no day; write it like 2026-03-27."),
-    "quantity_unreadable": _("“%(value)s” is no quantity; write a number, or nothing for one."),
+    "item_unknown": _("“%(value)s” is not in the points table. Enter an item name or code from the table."),
+    "day_unreadable": _("“%(value)s” is not a date. Use the format 2026-03-27."),
+    "quantity_unreadable": _("“%(value)s” is not a quantity. Enter a number, or leave blank for 1."),
 }
 LIMITS: dict[Limit, Promise] = {
-    "own_job": _("own job"),
-    "refused": _("did not pass the check"),
+    "own_job": _("day job"),
+    "refused": _("failed verification"),
     "once": _("counts once"),
-    "cap": _("limit of the line"),
-    "heading": _("limit of the heading"),
-    "total": _("limit of the table"),
-    "floor": _("no lower than this"),
+    "cap": _("item cap"),
+    "heading": _("category cap"),
+    "total": _("overall cap"),
+    "floor": _("deduction limit"),
 }
 UNITS: dict[Unit, Promise] = {
-    "time": pgettext_lazy("unit", "time"),
+    "time": pgettext_lazy("unit", "occasion"),
     "half_day": pgettext_lazy("unit", "half-day"),
     "day": pgettext_lazy("unit", "day"),
     "item": pgettext_lazy("unit", "item"),
@@ -39,19 +39,19 @@ UNITS: dict[Unit, Promise] = {
 ONCE: dict[Period, Promise] = {
     "month": _("once a month"),
     "quarter": _("once a quarter"),
-    "half_year": _("once in half a year"),
+    "half_year": _("once every half-year"),
     "year": _("once a year"),
 }
 ORIGINS: dict[Origin, Promise] = {
     "scheme": _("as published"),
-    "ours": _("proposed by this product"),
+    "ours": _("suggested by the system"),
     "local": _("set by this office"),
 }
 COMPLETENESS: dict[Completeness, Promise] = {
     "complete": _("Complete, as published"),
-    "partial": _("As published; a part is missing"),
+    "partial": _("As published, but incomplete"),
     "reconstructed": _("Reconstructed: only some values are published"),
-    "ours": _("Proposed by this product"),
+    "ours": _("Suggested by the system"),
 }
 
 
@@ -104,11 +104,11 @@ def _worth(line: Line) -> Iterator[str]:
     if line.expected:
         yield gettext("%(points)s points for %(expected)s %(unit)s") % facts
         if line.per_extra:
-            yield gettext("%(points)s more for each further one") % {"points": number(line.per_extra)}
+            yield gettext("plus %(points)s for each extra one") % {"points": number(line.per_extra)}
         if line.per_missing:
-            yield gettext("%(points)s less for each one missing") % {"points": number(line.per_missing)}
+            yield gettext("minus %(points)s for each one short") % {"points": number(line.per_missing)}
     elif line.granted:
-        yield gettext("%(points)s points from the start") % facts
+        yield gettext("starts at %(points)s") % facts
     else:
         if line.points not in line.by_role.values() and (line.points or not (line.veto or line.empties)):
             yield _each(line) % facts
@@ -118,25 +118,21 @@ def _worth(line: Line) -> Iterator[str]:
 
 def _each(line: Line) -> str:
     if not line.points:
-        return gettext("on record, without points")
-    return (
-        gettext("%(points)s points each %(unit)s")
-        if line.points > 0
-        else gettext("%(points)s points less each %(unit)s")
-    )
+        return gettext("recorded but not scored")
+    return gettext("%(points)s per %(unit)s") if line.points > 0 else gettext("minus %(points)s per %(unit)s")
 
 
 def _limits(line: Line) -> Iterator[str]:
     if line.once:
         yield str(ONCE[line.once])
     if line.cap is not None:
-        yield gettext("at most %(points)s a year") % {"points": number(line.cap)}
+        yield gettext("up to %(points)s a year") % {"points": number(line.cap)}
     if line.veto:
-        yield gettext("a reason to talk")
+        yield gettext("prompts a reminder talk")
     if line.empties:
-        yield gettext("leaves nothing under this heading")
+        yield gettext("sets this category to zero")
     if line.least:
-        yield gettext("a reason to talk if there are fewer than %(least)s a year") % {"least": line.least}
+        yield gettext("prompts a reminder talk if fewer than %(least)s a year") % {"least": line.least}
 
 
 def total_of(outcome: Outcome) -> str:

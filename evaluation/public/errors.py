@@ -8,6 +8,6 @@ from documents.errors import Refusal
 class NoPhotograph(Refusal):
     code = "public.no_photograph"
     status = 422
-    what = _("Nothing was saved: the file %(name)s is no photograph that can be read.")
-    why = _("Photographs are JPEG, PNG, WebP or HEIC of at most 20 MB.")
-    now = _("Choose another one, or leave it out.")
+    what = _("Nothing was saved. The file %(name)s could not be opened as a photo.")
+    why = _("Photos must be JPEG, PNG, WebP or HEIC, up to 20 MB each.")
+    now = _("Choose another photo, or leave it out.")

@@ -67,7 +67,7 @@ class AnswersFeed(PublicFeed):
         return answered.select_related("suggestion__congress").order_by("-pk")[:LATEST]
 
     def item_title(self, item: Reply) -> str:
-        return _("Answered: %(title)s") % {"title": item.suggestion.title}
+        return _("Replied: %(title)s") % {"title": item.suggestion.title}
 
     def item_link(self, item: Reply) -> str:
         return reverse("public_suggestion", args=[item.suggestion.congress.code, item.suggestion.code])

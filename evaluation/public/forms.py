@@ -16,7 +16,7 @@ from evaluation.roster.office import signature_of
 
 class PartsForm(forms.Form):
     parts = forms.MultipleChoiceField(
-        label=_("Everybody sees"), choices=Part.choices, widget=forms.CheckboxSelectMultiple, required=False
+        label=_("What the public can see"), choices=Part.choices, widget=forms.CheckboxSelectMultiple, required=False
     )
 
 
@@ -28,12 +28,12 @@ class ArticleForm(forms.Form):
     document_number = forms.CharField(label=_("Document number"), max_length=40, required=False)
     index_number = forms.CharField(label=_("Index number"), max_length=40, required=False)
     dated_on = forms.DateField(
-        label=_("Date of the document"), required=False,
+        label=_("Document date"), required=False,
         widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
     )  # fmt: skip
     in_force = forms.BooleanField(label=pgettext_lazy("document", "In force"), required=False, initial=True)
-    fulfils = forms.ChoiceField(label=_("It is what has to be public each year:"), choices=REPORTS, required=False)
-    is_public = forms.BooleanField(label=_("Everybody may read it"), required=False)
+    fulfils = forms.ChoiceField(label=_("Required annual publication:"), choices=REPORTS, required=False)
+    is_public = forms.BooleanField(label=_("Publish for everyone"), required=False)
 
     def __init__(self, *args: Any, congress: Congress, article: Article | None = None, **options: Any) -> None:
         usual: dict[str, Any] = {"issuer": signature_of(congress), "dated_on": timezone.localdate()}
@@ -45,13 +45,13 @@ class ArticleForm(forms.Form):
 
 class ProfileForm(forms.Form):
     photo = forms.FileField(
-        label=_("Photograph"), required=False, widget=forms.FileInput(attrs={"accept": "image/*"}),
-        help_text=_("Made small on arrival; the place and everything else that the phone noted is removed."),
+        label=_("Photo"), required=False, widget=forms.FileInput(attrs={"accept": "image/*"}),
+        help_text=_("Photos are resized on upload. Location and all other data added by the phone are removed."),
     )  # fmt: skip
     words = forms.CharField(
         label=_("About me"), max_length=300, required=False, widget=forms.Textarea(attrs={"rows": 3})
     )
-    shows_post = forms.BooleanField(label=_("Show my work unit and post"), required=False)
+    shows_post = forms.BooleanField(label=_("Show my employer and job title"), required=False)
 
     def __init__(self, *args: Any, profile: Profile | None, **options: Any) -> None:
         initial = {"words": profile.words, "shows_post": profile.shows_post} if profile else {}

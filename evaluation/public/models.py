@@ -26,9 +26,9 @@ class Profile(models.Model):
     """What a deputy agreed to show beyond what has to be public."""
 
     deputy = models.OneToOneField(Deputy, models.CASCADE, related_name="profile")
-    photo = models.FileField(_("Photograph"), upload_to="public/%Y", blank=True)
+    photo = models.FileField(_("Photo"), upload_to="public/%Y", blank=True)
     words = models.CharField(_("About me"), max_length=300, blank=True)
-    shows_post = models.BooleanField(_("Show my work unit and post"), default=False)
+    shows_post = models.BooleanField(_("Show my employer and job title"), default=False)
     agreed_on = models.DateField()
     agreed_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")  # the deputy, or the office for them
 
@@ -49,7 +49,7 @@ class Article(models.Model):
     index_number = models.CharField(_("Index number"), max_length=40, blank=True)  # 索引号
     issuer = models.CharField(_("Issued by"), max_length=80, blank=True)  # 发文单位
     document_number = models.CharField(_("Document number"), max_length=40, blank=True)  # 发文字号
-    dated_on = models.DateField(_("Date of the document"), null=True, blank=True)  # 成文日期
+    dated_on = models.DateField(_("Document date"), null=True, blank=True)  # 成文日期
     in_force = models.BooleanField(default=True)  # 效力状态
     fulfils = models.CharField(max_length=20, blank=True)  # what has to be public each year: `obligations`
     published_at = models.DateTimeField(null=True, blank=True)  # none: only the office sees it

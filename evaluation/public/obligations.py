@@ -51,14 +51,14 @@ def _rota(congress: Congress, year: int) -> date | None:
 
 
 OBLIGATIONS = (
-    Obligation("deputies", _("Who the deputies are"), "代表法第五十八条", Part.DEPUTIES),
-    Obligation("duty", _("What the deputies do"), "代表法第五十八条", Part.DUTY),
-    Obligation("plan", _("The year's plan of deputy work"), "代表法第四十三条", Part.PLAN, _plan, of_towns=False),
+    Obligation("deputies", _("About the deputies"), "代表法第五十八条", Part.DEPUTIES),
+    Obligation("duty", _("What deputies do"), "代表法第五十八条", Part.DUTY),
+    Obligation("plan", _("Annual deputy work plan"), "代表法第四十三条", Part.PLAN, _plan, of_towns=False),
     Obligation(
         "suggestions", _("Report on how suggestions were handled"), "代表法第五十一条、地方组织法第四十二条", Part.NEWS,
         _report,
     ),
-    Obligation("rota", _("Reception days of the stations"), "", Part.STATIONS, _rota),
+    Obligation("rota", _("Station reception days"), "", Part.STATIONS, _rota),
 )  # fmt: skip
 REPORTS = [("", "—"), ("suggestions", OBLIGATIONS[3].title)]  # what an article can be
 

@@ -7,17 +7,17 @@ class Part(TextChoices):
 
     NEWS = "news", _("News and notices")
     DEPUTIES = "deputies", _("Deputies: name, level, group and constituency")
-    POSTS = "posts", _("Work unit and post of deputies who agreed")
-    PHOTOGRAPHS = "photographs", _("Photograph and introduction of deputies who agreed")
-    DUTY = "duty", _("What each deputy did in the year")
-    ATTENDED = "attended", _("Whole term of each deputy: activities by year")
-    PROPOSED = "proposed", _("Whole term of each deputy: suggestions and motions by year")
-    HONOURS = "honours", _("Whole term of each deputy: honours")
-    STATIONS = "stations", _("Stations with their reception days, and writing to a deputy there")
-    PLAN = "plan", _("The year's plan of deputy work, once it is published")
-    SUGGESTIONS = "suggestions", _("Suggestions with their answers")
-    PROMISES = "promises", _("What was promised in answers, kept and missed")
-    RESULTS = "results", _("Results of duty reports, where the plan has them announced")
+    POSTS = "posts", _("Employer and job title (with the deputy's consent)")
+    PHOTOGRAPHS = "photographs", _("Photo and profile (with the deputy's consent)")
+    DUTY = "duty", _("Each deputy's work during the year")
+    ATTENDED = "attended", _("Each deputy's term: activities by year")
+    PROPOSED = "proposed", _("Each deputy's term: suggestions and motions by year")
+    HONOURS = "honours", _("Each deputy's term: honours")
+    STATIONS = "stations", _("Stations, reception days and writing to a deputy")
+    PLAN = "plan", _("Annual deputy work plan, once published")
+    SUGGESTIONS = "suggestions", _("Suggestions and replies")
+    PROMISES = "promises", _("Promises made in replies and whether they were kept")
+    RESULTS = "results", _("Evaluation results, if the plan says they are announced")
 
 
 OF_TERM = (Part.ATTENDED, Part.PROPOSED, Part.HONOURS)  # the columns of the public duty file
@@ -26,4 +26,4 @@ OF_TERM = (Part.ATTENDED, Part.PROPOSED, Part.HONOURS)  # the columns of the pub
 class Kind(TextChoices):
     NEWS = "news", _("News")
     NOTICE = "notice", _("Notice")
-    REPORT = "report", _("Yearly report")
+    REPORT = "report", _("Annual report")

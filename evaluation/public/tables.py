@@ -44,22 +44,22 @@ class SuggestionsTable(Table):
     title = _("Suggestions")
     search = ("title__contains", "first_signer__contains", "lead__contains")
     name = Column(_("Title"), accessor="title", order_by="title")
-    number = Column(_("Number of the suggestion"), order_by=("term", "series", "number"))
+    number = Column(_("Suggestion number"), order_by=("term", "series", "number"))
     first_signer = Column(_("Deputy"))
-    lead = Column(_("Department"), order_by="lead")
-    state = StateColumn(_("State"), marks=MARKS)
+    lead = Column(_("Handling unit"), order_by="lead")
+    state = StateColumn(_("Status"), marks=MARKS)
 
     def render_name(self, record: Suggestion) -> SafeString:
         return _link("public_suggestion", record.congress.code, record.code, record.title)
 
 
 class PromisesTable(Table):
-    title = _("What was promised")
+    title = _("Promises made")
     search = ("text__contains", "case__title__contains")
-    text = Column(_("What is promised"))
+    text = Column(_("Promised action"))
     of = Column(_("Suggestion"), accessor="case__title")
-    due_on = Column(_("By when"), order_by="due_on")
-    outcome = Column(_("State"), order_by="outcome")
+    due_on = Column(_("Complete by"), order_by="due_on")
+    outcome = Column(_("Status"), order_by="outcome")
 
     def __init__(self, rows: QuerySet[Promise], site: Site) -> None:
         super().__init__(rows)
@@ -77,7 +77,7 @@ class PromisesTable(Table):
 class ResultsTable(Table):
     """As they were announced at the meeting: the grade, in the order of the agenda."""
 
-    title = _("Results of duty reports")
+    title = _("Duty report results")
     search = by_name("assessment__mandate__deputy__")
     name = Column(_("Name"), accessor="assessment__mandate__deputy__distinct_name")
     year = Column(_("Year"), accessor="assessment__plan__year", order_by="assessment__plan__year")
@@ -93,8 +93,8 @@ class ResultsTable(Table):
 
 SHOWN_AS = {  # the menu of the pages: part → (address, words)
     Part.DEPUTIES: ("public_deputies", _("Deputies")),
-    Part.PLAN: ("public_plan", _("Plan of the year")),
+    Part.PLAN: ("public_plan", _("Annual work plan")),
     Part.SUGGESTIONS: ("public_suggestions", _("Suggestions")),
-    Part.PROMISES: ("public_promises", _("What was promised")),
-    Part.RESULTS: ("public_results", _("Results of duty reports")),
+    Part.PROMISES: ("public_promises", _("Promises made")),
+    Part.RESULTS: ("public_results", _("Duty report results")),
 }

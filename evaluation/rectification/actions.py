@@ -205,7 +205,7 @@ def hand_in_item(*, item: Item, text: str, by: Membership) -> Logged[Item]:
 def _words(text: str) -> Facts:
     """What a step of the item's history says. Raises WordsNeeded for nothing."""
     if not text.strip():
-        raise WordsNeeded(field=gettext("In words"))
+        raise WordsNeeded(field=gettext("Written details"))
     return {"words": text.strip()}
 
 
@@ -234,7 +234,7 @@ def reopen_item(*, item: Item, reason: str, by: Membership) -> Logged[Item]:
     return Logged(item, words)
 
 
-NOT_SOLVED = gettext_noop("A voter says that this is not solved: %(problem)s (%(name)s)")
+NOT_SOLVED = gettext_noop("A voter says this is not resolved: %(problem)s (%(name)s)")
 
 
 @atomic_action

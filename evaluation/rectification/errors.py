@@ -7,62 +7,62 @@ from documents.errors import Refusal
 
 class NotNow(Refusal):
     code = "rectification.not_now"
-    what = _("This cannot be done with the item now: it is %(state)s.")
-    why = _("An item is planned, worked on, handed in, and then signed off or returned.")
-    now = _("Reload the page to see where the item stands.")
+    what = _("You cannot do this while the item's status is “%(state)s”.")
+    why = _("An item is planned, worked on, submitted and then signed off or returned.")
+    now = _("Reload the page to see the item's status.")
 
 
 class DayPassed(Refusal):
     code = "rectification.day_passed"
-    what = _("The day was not moved.")
-    why = _("It was %(day)s and has passed; an overdue problem is not put off by whoever is to solve it.")
-    now = _("Ask the organiser for more time, or report what was done and hand the item in.")
+    what = _("The deadline was not changed.")
+    why = _("The deadline was %(day)s. The person responsible cannot extend it once it has passed.")
+    now = _("Ask the organiser for more time, or record your progress and submit the item.")
 
 
 class EditedElsewhere(Refusal):
     code = "rectification.edited_elsewhere"
-    what = _("Somebody changed this item after you opened it; your change was not saved over theirs.")
+    what = _("Someone changed this item after you opened it, so your change was not saved.")
     why = _("Two people are working on the same item.")
-    now = _("Reload the page, look at the present wording, and enter your change again.")
+    now = _("Reload the page, check the current text and enter your change again.")
 
 
 class WordsNeeded(Refusal):
     code = "rectification.words_needed"
-    what = _("Something is not filled in: %(field)s.")
-    why = _("Whoever reads the item later has to understand what was meant and done.")
-    now = _("Write at least one sentence.")
+    what = _("You need to fill in: %(field)s.")
+    why = _("Anyone reading this later needs to understand the problem and the action taken.")
+    now = _("Enter at least one sentence.")
 
 
 class NotRectified(Refusal):
     code = "rectification.not_in_plan"
     what = _("This plan has no rectification stage.")
-    why = _("The implementation plan does not provide for it; it is off unless switched on.")
-    now = _("Have the plan amended if problems are to be followed up.")
+    why = _("The plan does not include this stage. It can be turned on if needed.")
+    now = _("To follow up problems, have the plan amended.")
 
 
 class ListClosed(Refusal):
     code = "rectification.list_closed"
-    what = _("The rectification list of %(name)s was closed on %(day)s.")
-    why = _("Nobody is asked to work on a list that is closed; a new problem on it would lie there unseen.")
-    now = _("Let whoever signs off open the list again first, or keep the problem for next year's list.")
+    what = _("%(name)s's rectification list was closed on %(day)s.")
+    why = _("No one works on a closed list, so a new problem would be missed.")
+    now = _("Ask the person who signs off to reopen the list, or keep the problem for next year's list.")
 
 
 class ListOpen(Refusal):
     code = "rectification.list_open"
-    what = _("The rectification list of %(name)s is open.")
-    why = _("Nobody has closed it, or somebody has opened it again already.")
-    now = _("Reload the page: the list can be worked on.")
+    what = _("%(name)s's rectification list is open.")
+    why = _("It has not been closed, or someone has already reopened it.")
+    now = _("Reload the page to continue working on the list.")
 
 
 class StillOpen(Refusal):
     code = "rectification.still_open"
-    what = _("%(count)s items are still open.")
-    why = _("A list is closed when every item is signed off or carried over to next year.")
-    now = _("Sign the items off, or carry them over with a reason.")
+    what = _("Items still open: %(count)s.")
+    why = _("You can close a list once every item is signed off or carried over to next year.")
+    now = _("Sign off the items or carry them over with a reason.")
 
 
 class BadEvidence(Refusal):
     code = "rectification.bad_evidence"
-    what = _("The file was not kept.")
-    why = _("Evidence is a picture (JPEG, PNG), a PDF or a Word or Excel file of at most 10 MB.")
-    now = _("Choose another file, or describe in words what was done.")
+    what = _("The file was not saved.")
+    why = _("Evidence must be an image (JPEG, PNG), PDF, Word or Excel file of up to 10 MB.")
+    now = _("Choose another file or describe what was done.")

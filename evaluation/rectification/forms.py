@@ -14,34 +14,34 @@ class ProblemForm(forms.Form):
 class MeasureForm(forms.Form):
     """What will be done, by whom, by when; and the version that the writer saw."""
 
-    measure = forms.CharField(label=_("What will be done"), widget=forms.Textarea(attrs={"rows": 4}))
-    responsible = forms.CharField(label=_("Who is responsible"), max_length=60)
-    due_on = forms.DateField(label=_("By when"), widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"))
+    measure = forms.CharField(label=_("Measure"), widget=forms.Textarea(attrs={"rows": 4}))
+    responsible = forms.CharField(label=_("Person responsible"), max_length=60)
+    due_on = forms.DateField(label=_("Complete by"), widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"))
     lock_version = forms.IntegerField(widget=forms.HiddenInput, min_value=0)
 
     def clean_due_on(self) -> date:
         day: date = self.cleaned_data["due_on"]
         if day < timezone.localdate() and day != self.initial.get("due_on"):
-            raise forms.ValidationError(_("This day has passed. Choose a day still to come."))
+            raise forms.ValidationError(_("This date has passed. Choose a future date."))
         return day
 
 
 class ProgressForm(forms.Form):
-    text = forms.CharField(label=_("What was done"), widget=forms.Textarea(attrs={"rows": 4}))
+    text = forms.CharField(label=_("Progress so far"), widget=forms.Textarea(attrs={"rows": 4}))
     evidence = forms.FileField(
-        label=_("Evidence"), required=False, help_text=_("A picture, PDF, Word or Excel file, at most 10 MB.")
+        label=_("Evidence"), required=False, help_text=_("An image, PDF, Word or Excel file, up to 10 MB.")
     )
 
 
 class SuggestForm(forms.Form):
-    title = forms.CharField(label=_("Title of the suggestion"), max_length=100)
+    title = forms.CharField(label=_("Suggestion title"), max_length=100)
     proposal = forms.CharField(
         label=_("What the department should do"), widget=forms.Textarea(attrs={"rows": 3}), max_length=10_000
     )
 
 
 class WordsForm(forms.Form):
-    words = forms.CharField(label=_("In words"), widget=forms.Textarea(attrs={"rows": 3}))
+    words = forms.CharField(label=_("Written details"), widget=forms.Textarea(attrs={"rows": 3}))
 
 
 class ReopenForm(forms.Form):
@@ -50,10 +50,10 @@ class ReopenForm(forms.Form):
 
 class LookUpForm(forms.Form):
     code = forms.CharField(
-        label=_("Your code"),
+        label=_("Look-up code"),
         max_length=40,
         widget=forms.TextInput(attrs={"autocomplete": "off", "autocapitalize": "characters", "spellcheck": "false"}),
-        help_text=_("16 letters and figures, as they were shown when you handed your opinion in."),
+        help_text=_("The 16 letters and numbers shown when you submitted your opinion."),
     )
 
 
@@ -64,4 +64,4 @@ class ResolvedForm(LookUpForm):
         coerce=lambda value: value == "yes",
         widget=forms.RadioSelect,
     )
-    note = forms.CharField(label=_("A word about it"), required=False, max_length=300)
+    note = forms.CharField(label=_("Further details"), required=False, max_length=300)

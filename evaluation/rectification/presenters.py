@@ -73,22 +73,22 @@ class ItemPage:
         """One sentence for this reader: what is expected now, and of whom."""
         mine = self.workable or self.decidable
         working = (
-            _("Now: record what has been done; when it is finished, hand the item in for sign-off."),
+            _("Record your progress. When you have finished, submit the item for sign-off."),
             _("The deputy is working on it."),
         )
         sentences = {
             ItemState.OPEN: (
-                _("Now: say what will be done, by whom and by when."),
-                _("The deputy has still to say what will be done."),
+                _("Say what will be done, by whom and by when."),
+                _("Waiting for the deputy to enter a measure."),
             ),
             ItemState.UNDER_WAY: working,
             ItemState.RETURNED: working,
             ItemState.HANDED_IN: (
-                _("Now: look at what was done, then sign the item off or return it."),
-                _("The item waits for its sign-off."),
+                _("Check the action taken, then sign off or return the item."),
+                _("The item is awaiting sign-off."),
             ),
         }
-        to_me, to_others = sentences.get(ItemState(self.item.state), (_("Nothing more is to be done here."),) * 2)
+        to_me, to_others = sentences.get(ItemState(self.item.state), (_("This item needs no further action."),) * 2)
         return to_me if mine else to_others
 
     @property
@@ -100,10 +100,10 @@ class ItemPage:
     def facts(self) -> list[tuple[str, object]]:
         return [
             (_("Deputy"), self.deputy.distinct_name),
-            (_("Where it came from"), self.item.get_source_display()),
-            (_("State"), self.item.get_state_display()),
-            (_("What will be done"), self.item.measure or "—"),
-            (_("Who is responsible"), self.item.responsible or "—"),
+            (_("Source"), self.item.get_source_display()),
+            (_("Status"), self.item.get_state_display()),
+            (_("Measure"), self.item.measure or "—"),
+            (_("Person responsible"), self.item.responsible or "—"),
         ]
 
     @property
@@ -130,7 +130,7 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
     for step in item.steps.select_related("by__user"):
         what, note = labels.get(step.action, _("Progress")), step.words
         if step.action == PLAN.name and step.due_on:
-            what = _("Measure and day set") if former in {None, step.due_on} else _("Day moved")
+            what = _("Measure and deadline set") if former in {None, step.due_on} else _("Deadline changed")
             note, former = f"{note}（{_span(former, step.due_on)}）", step.due_on
         if outside and step.action == RETURN.name:
             note = ""

@@ -7,10 +7,10 @@ class ItemState(TextChoices):
 
     OPEN = "open", _("To be planned")
     UNDER_WAY = "under_way", _("Under way")
-    HANDED_IN = "handed_in", _("Handed in for sign-off")
+    HANDED_IN = "handed_in", _("Submitted for sign-off")
     RETURNED = "returned", _("Returned")
     CLOSED = "closed", _("Signed off")
-    CARRIED_OVER = "carried_over", _("Carried over to the next year")
+    CARRIED_OVER = "carried_over", _("Carried over to next year")
 
 
 # the deputy has to move next
@@ -20,6 +20,6 @@ WITH_THE_DEPUTY = (ItemState.OPEN, ItemState.UNDER_WAY, ItemState.RETURNED)
 class ItemSource(TextChoices):
     OPINION = "opinion", _("Opinion collected")
     QUESTION = "question", _("Question or comment at the meeting")
-    REMARK = "remark", _("Remark on a ballot")
-    SELF = "self", _("The deputy's own finding")
+    REMARK = "remark", _("Ballot comment")
+    SELF = "self", _("Identified by the deputy")
     LAST_YEAR = "last_year", _("Left open last year")

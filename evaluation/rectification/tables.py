@@ -19,10 +19,10 @@ class ItemsTable(Table):
         order_by="assessment__mandate__deputy__pinyin",
         linkify=("list_of_items", [A("assessment__code")]),
     )
-    source = Column(_("Where it came from"), visible=False)
-    measure = Column(_("What will be done"), visible=False)
-    responsible = Column(_("Who is responsible"), visible=False)
-    state = TemplateColumn(_("State"), "rectification/state.html", exclude_from_export=False)
+    source = Column(_("Source"), visible=False)
+    measure = Column(_("Measure"), visible=False)
+    responsible = Column(_("Person responsible"), visible=False)
+    state = TemplateColumn(_("Status"), "rectification/state.html", exclude_from_export=False)
     due_on = TemplateColumn(_("Due"), "rectification/due.html", exclude_from_export=False)
 
     def render_problem(self, record: Item) -> str:

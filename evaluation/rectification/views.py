@@ -110,7 +110,7 @@ def add_item(request: MemberRequest, code: str) -> HttpResponse:
     known = {found.key: found.origin for found in candidates(assessment)}
     raised = known.get(request.POST.get("raised", ""))
     actions.add_item(assessment=assessment, problem=form.cleaned_data["problem"], raised=raised, by=request.membership)
-    messages.success(request, _("The problem is on the list."))
+    messages.success(request, _("Problem added to the list."))
     return redirect("list_of_items", code)
 
 
@@ -128,7 +128,7 @@ def close_lists(request: MemberRequest) -> HttpResponse:
         closed = [
             actions.close_list(assessment=one, by=request.membership) for one in lists_to_close(request.membership)
         ]
-    messages.success(request, _("%(count)s lists are closed.") % {"count": len(closed)})
+    messages.success(request, _("Lists closed: %(count)s.") % {"count": len(closed)})
     return redirect("list_items")
 
 
@@ -147,7 +147,7 @@ def reopen_list(request: MemberRequest, code: str) -> HttpResponse:
     form = ReopenForm(request.POST)
     if form.is_valid():
         actions.reopen_list(assessment=assessment, reason=form.cleaned_data["reason"], by=request.membership)
-        messages.success(request, _("The list is open again; the record shows both."))
+        messages.success(request, _("List reopened. Both actions are on record."))
     else:
         messages.error(request, _("Give a reason in one sentence."))
     return redirect("list_of_items", code)
@@ -193,41 +193,41 @@ def _step(
 def plan_item(request: MemberRequest, code: str) -> HttpResponse:
     kept = visible_to(request.membership).filter(code=code).values_list("due_on", flat=True).first()
     form = MeasureForm(request.POST, prefix="measure", initial={"due_on": kept})
-    return _step(request, code, PLAN, actions.plan_item, "measure", form, _("The measure is on record."))
+    return _step(request, code, PLAN, actions.plan_item, "measure", form, _("Measure recorded."))
 
 
 @require_POST
 def suggest_item(request: MemberRequest, code: str) -> HttpResponse:
     form = SuggestForm(request.POST, prefix="suggest")
-    message = _("The suggestion is written. Read it once more, then submit it.")
+    message = _("Suggestion drafted. Check it, then submit it.")
     return _step(request, code, SUGGEST, actions.suggest_item, "suggest", form, message)
 
 
 @require_POST
 def report_progress(request: MemberRequest, code: str) -> HttpResponse:
     form = ProgressForm(request.POST, request.FILES, prefix="progress")
-    return _step(request, code, REPORT, actions.report_progress, "progress", form, _("The progress is on record."))
+    return _step(request, code, REPORT, actions.report_progress, "progress", form, _("Progress recorded."))
 
 
 @require_POST
 def hand_in_item(request: MemberRequest, code: str) -> HttpResponse:
-    return _worded(request, code, HAND_IN, actions.hand_in_item, "text", _("The item is handed in for sign-off."))
+    return _worded(request, code, HAND_IN, actions.hand_in_item, "text", _("Item submitted for sign-off."))
 
 
 @require_POST
 def return_item(request: MemberRequest, code: str) -> HttpResponse:
-    return _worded(request, code, RETURN, actions.return_item, "remarks", _("The item went back with your words."))
+    return _worded(request, code, RETURN, actions.return_item, "remarks", _("Item returned with your comments."))
 
 
 @require_POST
 def sign_off_item(request: MemberRequest, code: str) -> HttpResponse:
-    return _worded(request, code, SIGN_OFF, actions.sign_off_item, "remarks", _("The item is signed off."))
+    return _worded(request, code, SIGN_OFF, actions.sign_off_item, "remarks", _("Item signed off."))
 
 
 @require_POST
 def reopen_item(request: MemberRequest, code: str) -> HttpResponse:
     return _worded(
-        request, code, REOPEN, actions.reopen_item, "reason", _("The item is open again; the record shows both.")
+        request, code, REOPEN, actions.reopen_item, "reason", _("Item reopened. Both actions are on record.")
     )
 
 

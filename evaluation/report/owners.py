@@ -19,11 +19,11 @@ if TYPE_CHECKING:
 
 DOUBTS = {
     Doubt.NO_NAME: gettext_lazy("No deputy's name was found in the file."),
-    Doubt.SEVERAL: gettext_lazy("The title or the file name has several deputies' names."),
+    Doubt.SEVERAL: gettext_lazy("The title or file name mentions more than one deputy."),
     Doubt.NAMESAKES: gettext_lazy("Several deputies have this name."),
-    Doubt.CONTRADICTION: gettext_lazy("The file name and the text name different people."),
-    Doubt.ONLY_MENTIONED: gettext_lazy("The name stands in the text only, not in the title or the signature."),
-    Doubt.TWO_FILES: gettext_lazy("Two files are by this deputy."),
+    Doubt.CONTRADICTION: gettext_lazy("The file name and the text give different authors."),
+    Doubt.ONLY_MENTIONED: gettext_lazy("The name appears only in the text, not in the title or signature."),
+    Doubt.TWO_FILES: gettext_lazy("There are two files for this deputy."),
 }
 
 
@@ -48,14 +48,14 @@ class FileLine:
     def reason(self) -> str:
         """What the person should know before choosing."""
         if self.closed:
-            return _("%(name)s's report is not open for writing: %(state)s.") % {
+            return _("%(name)s's report cannot be edited: %(state)s.") % {
                 "name": self.likely[0].assessment.mandate.deputy.distinct_name,
                 "state": self.likely[0].get_state_display(),
             }
         if self.doubt is not None:
             return str(DOUBTS[self.doubt])
         if self.likely[0].text.strip():
-            return _("There is a text already; it is kept as an earlier version.")
+            return _("The existing text will be kept as an earlier version.")
         return ""
 
 

@@ -21,7 +21,7 @@ class ReportsTable(Table):
     year = Column(_("Year"), accessor="assessment__plan__year", order_by="assessment__plan__year")
     group = Column(_("Group"), accessor="assessment__group__name", order_by="assessment__group__order")
     state = StateColumn(
-        _("State"), order_by="state", marks={ReportState.ACCEPTED: "done", ReportState.SUBMITTED: "now"}
+        _("Status"), order_by="state", marks={ReportState.ACCEPTED: "done", ReportState.SUBMITTED: "now"}
     )
     due_on = TemplateColumn(_("Due"), "report/due.html", exclude_from_export=False)
     words = NumberColumn(_("Words"), accessor="accepted__words_low", visible=False)

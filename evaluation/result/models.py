@@ -7,9 +7,9 @@ from evaluation.roster.models import Membership
 
 
 class RemarkState(models.TextChoices):
-    PASSED_ON = "passed_on", _("Told to the deputy")
-    QUARANTINED = "quarantined", _("Names somebody: to be looked at")
-    WITHHELD = "withheld", _("Not told to the deputy")
+    PASSED_ON = "passed_on", _("Shared with the deputy")
+    QUARANTINED = "quarantined", _("Names someone: needs checking")
+    WITHHELD = "withheld", _("Not shared with the deputy")
 
 
 class VoterRemark(models.Model):

@@ -7,8 +7,8 @@ class ResultState(TextChoices):
     """How far a result has come to its deputy (当场宣布 or 会后反馈, acknowledged, disputed, answered)."""
 
     GRADED = "graded", _("Counted and graded")
-    ANNOUNCED = "announced", pgettext_lazy("result", "Announced on the spot")
-    FED_BACK = "fed_back", _("Fed back in private")
+    ANNOUNCED = "announced", pgettext_lazy("result", "Announced at the meeting")
+    FED_BACK = "fed_back", _("Feedback given privately")
     ACKNOWLEDGED = "acknowledged", _("Acknowledged by the deputy")
     DISPUTED = "disputed", _("Objection raised")
     ANSWERED = "answered", _("Objection answered")

@@ -31,8 +31,8 @@ class ResultsTable(Table):
     )
     year = Column(_("Year"), accessor="assessment__plan__year", order_by="assessment__plan__year")
     grade = Column(_("Grade"))
-    state = StateColumn(_("State"), order_by="state", marks={})
-    told_at = Column(_("Told on"), visible=False)
+    state = StateColumn(_("Status"), order_by="state", marks={})
+    told_at = Column(_("Date notified"), visible=False)
 
     def value_told_at(self, record: Result) -> date | None:
         return told_on(record)
@@ -41,7 +41,7 @@ class ResultsTable(Table):
 def figures_of(result: Result) -> list[list[Value]]:
     """A line for each grade, then what was not given to one, then the ballots of the meeting."""
     lines: list[list[Value]] = [[grade, count, _number(share)] for grade, count, share in Row(result).cells]
-    others = [(gettext("abstentions"), result.abstained), (gettext("invalid lines"), result.invalid_rows)]
+    others = [(gettext("abstentions"), result.abstained), (gettext("invalid rows"), result.invalid_rows)]
     return lines + [[label, figure, None] for label, figure in [*others, *totals_of(result)]]
 
 
@@ -51,9 +51,9 @@ def result_sheet(results: Sequence[Result]) -> tuple[list[str], list[list[Value]
     if results:
         grades = [name for grade, _count, _share in Row(results[0]).cells for name in (grade, f"{grade} (%)")]
         totals = [label for label, _figure in totals_of(results[0])]
-        heading = [*grades, gettext("abstentions"), gettext("invalid lines"), *totals]
+        heading = [*grades, gettext("abstentions"), gettext("invalid rows"), *totals]
     rows = [[number, *_line(result)] for number, result in enumerate(results, 1)]
-    return [gettext("No."), gettext("Deputy"), *heading, gettext("Grade"), gettext("State")], rows
+    return [gettext("No."), gettext("Deputy"), *heading, gettext("Grade"), gettext("Status")], rows
 
 
 def _line(result: Result) -> list[Value]:

@@ -28,14 +28,14 @@ class Role(TextChoices):
     ADMINISTRATOR = "administrator", _("Administrator")
     ORGANISER = "organiser", _("Organiser")
     GROUP_LEADER = "group_leader", _("Group leader")
-    COLLECTOR = "collector", _("Collecting voter representative")
+    COLLECTOR = "collector", _("Opinion collector")
     DEPUTY = "deputy", _("Deputy")
     TELLER = "teller", _("Teller or scrutineer")
     PRESIDIUM = "presidium", _("Presidium member")
-    DEPARTMENT = "department", _("Department that answers suggestions")
-    KEEPER = "keeper", _("Keeper of a deputies' station")
+    DEPARTMENT = "department", _("Suggestion handling unit")
+    KEEPER = "keeper", _("Station liaison officer")
     AUDITOR = "auditor", _("Auditor")
-    SYSTEM = "system", _("The system itself")
+    SYSTEM = "system", _("System (automatic)")
 
 
 OFFICE_ROLES = (Role.ADMINISTRATOR, Role.ORGANISER)
@@ -44,19 +44,26 @@ HANDED_OVER = (*OFFICE_ROLES, Role.GROUP_LEADER)  # work that somebody else can 
 
 # what a clerk reads beside each role
 ROLE_SENTENCES = {
-    Role.ADMINISTRATOR: _("Makes accounts, gives and ends roles, sets up terms and congresses, takes rosters over."),
-    Role.ORGANISER: _("Leads the year: plan, deputies, meetings, results, archive; keeps the roster, prints cards."),
-    Role.GROUP_LEADER: _("Leads the round of one group: chooses deputies, receives drafts, tells results, archives."),
-    Role.COLLECTOR: _(
-        "Enters the opinions that voters gave; sees the deputies of their own group (or all), not their drafts."
+    Role.ADMINISTRATOR: _(
+        "Creates accounts, grants and ends roles, sets up terms and congresses, and imports rosters."
     ),
-    Role.DEPUTY: _("Writes their own duty report, reads their own result, carries out their own rectification."),
-    Role.TELLER: _("Counts and certifies the ballots at a meeting; sees nothing else."),
-    Role.PRESIDIUM: _("Reads everything of the congress, changes nothing."),
-    Role.DEPARTMENT: _("Answers the suggestions handed over to their own department; sees nothing else."),
-    Role.KEEPER: _("Writes down what voters say at the station, and sees to it that they are answered."),
-    Role.AUDITOR: _("Reads the record of who did what, changes nothing, sees nothing else."),
-    Role.SYSTEM: _("What is due by the clock is done in this role; nobody signs in with it."),
+    Role.ORGANISER: _(
+        "Runs the year's work: plan, deputies, meetings, results and archive. Manages the roster and prints cards."
+    ),
+    Role.GROUP_LEADER: _(
+        "Runs one group's evaluation. Chooses deputies, receives reports, feeds back results and archives records."
+    ),
+    Role.COLLECTOR: _(
+        "Enters voters' opinions. Can see their group's reporting deputies (all, if not in a group) but not draft "
+        "reports."
+    ),
+    Role.DEPUTY: _("Writes their own duty report, views their result and carries out their rectification."),
+    Role.TELLER: _("Counts and certifies ballots at a meeting. Cannot see anything else."),
+    Role.PRESIDIUM: _("Can view everything in the congress but cannot make changes."),
+    Role.DEPARTMENT: _("Handles and replies to suggestions assigned to their unit. Cannot see anything else."),
+    Role.KEEPER: _("Records voters' opinions at the station and makes sure they get a reply."),
+    Role.AUDITOR: _("Can view the audit log. Cannot make changes or see anything else."),
+    Role.SYSTEM: _("Used for scheduled automatic tasks. No one can sign in with this role."),
 }
 
 
@@ -67,5 +74,5 @@ class Sex(TextChoices):
 
 class GroupRole(TextChoices):
     LEADER = "leader", _("Group leader")
-    DEPUTY_LEADER = "deputy_leader", _("Deputy group leader")
+    DEPUTY_LEADER = "deputy_leader", _("Assistant group leader")
     MEMBER = "member", _("Member")

@@ -44,14 +44,14 @@ class ListedTable(RosterTable):
     looks = "cards brief"
 
     def render_votes(self, value: bool) -> str:  # noqa: FBT001
-        return gettext("votes") if value else gettext("guest, does not vote")
+        return gettext("votes") if value else gettext("non-voting guest")
 
     def value_remark(self, record: ListedPerson) -> str | None:
         return None if record.votes else "列席"
 
 
 class StandingMembersTable(ListedTable):
-    title = _("People due at a meeting")
+    title = _("Expected attendees")
     name = Column(_("Name"), order_by="pinyin")
     post = Column(_("Post"), accessor="title")
     votes = Column(_("Vote"), order_by="votes", exclude_from_export=True)
@@ -65,9 +65,9 @@ class VoterRepsTable(ListedTable):
     sex = Column("性别", visible=False)
     birth_month = Column("出生年月", visible=False)
     group = Column(_("Group"), accessor="group__name", order_by="group__order")
-    trade = Column(_("Trade"), order_by="trade")
+    trade = Column(_("Occupation"), order_by="trade")
     village = Column(_("Village"), order_by="village")
-    phone = Column(_("Telephone"))
+    phone = Column(_("Phone"))
     votes = Column(_("Vote"), order_by="votes", exclude_from_export=True)
     remark = Column("备注", visible=False)
     change = TemplateColumn(_("Change"), "roster/listed_buttons.html", extra_context={"listed": "voters"})
@@ -130,9 +130,9 @@ class UsersTable(Table):
     search = "name__contains", "username__istartswith"
     looks = "cards brief"
     name = Column(_("Name"), order_by="username", linkify=("user", [A("pk")]))
-    username = Column(_("User name"))
+    username = Column(_("Username"))
     roles = Column(_("Roles"))
-    is_active = Column(_("Open"), visible=False)
+    is_active = Column(_("Can sign in"), visible=False)
     last_login = Column(_("Last sign-in"), order_by="last_login")
 
     def __init__(self, people: QuerySet[User], names: Mapping[int, str]) -> None:
@@ -159,10 +159,10 @@ class UsersTable(Table):
 class PersonalLinksTable(Table):
     """Who holds a card that is valid now; never what stands on it, which would open the account."""
 
-    title = _("Personal cards")
+    title = _("Sign-in cards")
     search = "user__name__contains", "user__username__istartswith"
     name = Column(_("Name"), order_by="user__username")
-    made_at = Column(_("Made"), order_by="made_at")
+    made_at = Column(_("Date created"), order_by="made_at")
     expires_at = Column(_("Valid until"), order_by="expires_at")
     lost = TemplateColumn(_("Lost?"), "roster/revoke_button.html")
 
@@ -177,8 +177,8 @@ class PersonalLinksTable(Table):
 class TermsTable(Table):
     title = _("Terms")
     number = Column(_("Term"))
-    started_on = Column(_("First day"))
-    ended_on = Column(_("Last day"))
+    started_on = Column(_("Start date"))
+    ended_on = Column(_("End date"))
     change = TemplateColumn(_("Change"), "roster/term_links.html")
 
 
@@ -187,15 +187,15 @@ class CongressesTable(Table):
     name = Column(_("Name"), order_by="name")
     code = Column(_("Code"), order_by="code")
     level = Column(_("Level"))
-    parent = Column(_("Superior"), accessor="parent__name", order_by="parent__name")
+    parent = Column(_("Higher-level congress"), accessor="parent__name", order_by="parent__name")
 
 
 class DepartmentsTable(Table):
     """Departments with the people who answer for them."""
 
-    title = _("Departments")
+    title = _("Handling units")
     search = ("name__contains",)
-    name = Column(_("Department"), order_by="name")
+    name = Column(_("Handling unit"), order_by="name")
     people = Column(_("People"), accessor="people")
 
     def render_people(self, record: Any) -> str:

@@ -7,53 +7,56 @@ from evaluation.roster.parsing import Entitlement, Finding
 from evaluation.roster.states import Level
 
 REASONS: dict[str, Promise] = {
-    "no_header": _("No line was found that names the columns; one of them must be 姓名."),
-    "kind_unknown": _(
-        "It cannot be told whether these are deputies, voter representatives or people due at a meeting."
+    "no_header": _("No header row was found. One column must be headed “姓名”."),
+    "kind_unknown": _("It is not clear whether these are deputies, voter representatives or expected attendees."),
+    "columns_missing": _("No header row was found. It must include %(columns)s."),
+    "no_people": _("No one is listed below the header row."),
+    "sheet_unread": _("The “%(sheet)s” sheet was skipped because it has no list of these people."),
+    "rows_hidden": _("These rows are hidden in the spreadsheet but were still read: %(rows)s."),
+    "column_unread": _("The “%(word)s” column will not be imported."),
+    "remark_unread": _("This text was not recognised and will not be imported: %(words)s"),
+    "group_missing": _(
+        "People with no group in the spreadsheet: %(people)s. They will not be invited to group meetings."
     ),
-    "columns_missing": _("No line was found that names the columns %(columns)s."),
-    "no_people": _("There are no people below the header."),
-    "sheet_unread": _("The sheet “%(sheet)s” was not read; it has no list of these people."),
-    "rows_hidden": _("These rows are hidden in the table, and read all the same: %(rows)s."),
-    "column_unread": _("The column “%(word)s” is not taken over."),
-    "remark_unread": _("These words are not taken over: %(words)s"),
-    "group_missing": _("The table names no group for %(people)s people: the meeting of a group will not invite them."),
-    "name_missing": _("The line has no name."),
-    "unreadable": _("“%(value)s” cannot be read here."),
+    "name_missing": _("This row has no name."),
+    "unreadable": _("“%(value)s” was not recognised."),
     "too_long": _("The text is longer than %(longest)s characters."),
     "filled_down": _(
-        "The column is filled in beside the first of several people only; it is read for those below, too."
+        "This column is only filled in for the first row of each group. The rows below will use the same value."
     ),
     "formula_unsaved": _(
-        "Here stands a formula without a result: %(value)s. Type the value, or save the table in Excel once more."
+        "This cell has a formula with no result: %(value)s. Enter the value, or save the file in Excel and upload it "
+        "again."
     ),
-    "character_lost": _("A rare character of this name was lost in the file: “%(value)s”. Type the name."),
-    "month_missing": _("“%(value)s” names no month; type it, or the month of birth stays blank."),
-    "month_unclear": _("%(value)s may be January or October; type the month."),
-    "phone_lost": _("Excel saved the number as %(value)s and lost its last digits; type it."),
-    "level_unsaid": _("The table does not say of which congress they are deputies; they are taken for your own."),
-    "level_elsewhere": _("By the title these are deputies of another congress: %(level)s. Yours is: %(home)s."),
-    "term_elsewhere": _("By the title this is a table of term %(term)s; term %(running)s is running."),
-    "level_missing": _("Neither the line nor the title says of which congress this person is a deputy."),
-    "phone_missing": _("%(name)s has no telephone number."),
-    "phone_odd": _("“%(value)s” does not look like a telephone number; it is kept as it is."),
+    "character_lost": _("A rare character in this name was not saved in the file: “%(value)s”. Enter the name again."),
+    "month_missing": _("“%(value)s” has no month. Enter one, or the birth date will be left blank."),
+    "month_unclear": _("%(value)s could be January or October. Enter the month."),
+    "phone_lost": _("Excel saved the number as %(value)s and lost the last digits. Enter it again."),
+    "level_unsaid": _("The spreadsheet does not give a congress level. These deputies will be imported at your level."),
+    "level_elsewhere": _(
+        "The title suggests these deputies are at %(level)s level. Your congress is at %(home)s level."
+    ),
+    "term_elsewhere": _("The title suggests this roster is for term %(term)s. The current term is %(running)s."),
+    "level_missing": _("Neither the row nor the title shows this deputy's congress level."),
+    "phone_missing": _("%(name)s has no phone number."),
+    "phone_odd": _("“%(value)s” does not look like a phone number. It will be kept as it is."),
     "repeat_identical": _(
-        "%(name)s is listed twice with the same data (first in row %(first)s); the repeat is left out."
+        "%(name)s is listed twice with the same details (first in row %(first)s). The duplicate will be skipped."
     ),
     "repeat_conflicting": _(
-        "%(name)s is listed twice (first in row %(first)s) with the same telephone or birth date and different data: "
-        "%(columns)s. Correct or remove one of the two lines."
+        "%(name)s is listed twice (first in row %(first)s) with the same phone number or birth date, but these "
+        "details differ: %(columns)s. Correct or remove one of the rows."
     ),
-    "end_undated": _("“%(words)s”: no date is given, so the mandate of %(name)s stays open unless you type one."),
-    "mandate_ended": _("The mandate of %(name)s in this term has ended; it is left as it is."),
-    "second_mandate": _("%(name)s already has a mandate of another level in this term; a second one is added."),
+    "end_undated": _("“%(words)s” has no date. %(name)s's mandate will continue unless you enter an end date."),
+    "mandate_ended": _("%(name)s's mandate for this term has ended and will not be changed."),
+    "second_mandate": _("%(name)s already has a mandate at another level this term. A second will be added."),
 }
 
 
 DOUBTS: dict[str, Promise] = {
-    "unsaid": _("The table says of others that they vote, and nothing of this person. %(words)s"),
-    "unclear": _("This leaves open whether they vote: %(words)s"),
-    "conflicting": _("The table contradicts itself: %(words)s"),
+    "unsaid": _("The spreadsheet marks others as voting, but not this person. %(words)s"),
+    "unclear": _("It is not clear from this whether they vote: %(words)s"),
+    "conflicting": _("The spreadsheet has conflicting details: %(words)s"),
 }
 
 

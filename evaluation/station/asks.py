@@ -33,12 +33,12 @@ def at_stations(who: Membership) -> Iterator[Ask]:
         yield from _to_sort(who, Station.objects.filter(congress=who.congress_id, keeper=None))
     if who.role == Role.DEPARTMENT:
         waiting = Concern.objects.filter(department=who.department_id, state=State.PASSED_ON)
-        yield from _counted(who, waiting, _("Answer what voters said"), "answer_days")
+        yield from _counted(who, waiting, _("Reply to voters' concerns"), "answer_days")
 
 
 def _to_sort(who: Membership, stations: QuerySet[Station]) -> Iterator[Ask]:
     heard = Concern.objects.filter(station__in=stations.values("pk"), state=State.HEARD)
-    yield from _counted(who, heard, _("Sort what voters said"), "sort_days")
+    yield from _counted(who, heard, _("Triage voters' concerns"), "sort_days")
 
 
 def _counted(who: Membership, waiting: QuerySet[Concern], title: str, limit: str) -> Iterator[Ask]:

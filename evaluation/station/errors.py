@@ -7,52 +7,52 @@ from documents.errors import Refusal
 
 class NotNow(Refusal):
     code = "station.not_now"
-    what = _("This cannot be done now: the concern stands at “%(state)s”.")
-    why = _("Somebody else may have answered it or passed it on in the meantime.")
-    now = _("Reload the page to see where it stands.")
+    what = _("You cannot do this now. The concern's status is “%(state)s”.")
+    why = _("Someone else may have already replied or forwarded it.")
+    now = _("Reload the page to see its current status.")
 
 
 class NobodyAssigned(Refusal):
     code = "station.nobody_assigned"
     status = 422
-    what = _("No reception day was planned.")
-    why = _("No deputy is assigned to this station.")
+    what = _("No reception days were scheduled.")
+    why = _("No deputies are assigned to this station.")
     now = _("Choose its deputies first.")
 
 
 class NothingToAnnounce(Refusal):
     code = "station.nothing_to_announce"
     what = _("Nothing was announced.")
-    why = _("No further reception day is planned, or all of them are public.")
-    now = _("Plan the next reception days first.")
+    why = _("There are no new reception days, or all have been announced.")
+    now = _("Schedule more reception days first.")
 
 
 class NoReception(Refusal):
     code = "station.no_reception"
-    what = _("You were not signed in.")
+    what = _("You have not been checked in.")
     why = _("There is no reception at this station today.")
-    now = _("Look at the rota, or ask the keeper of the station.")
+    now = _("Check the rota or ask the liaison officer.")
 
 
 class NothingSaid(Refusal):
     code = "station.nothing_said"
     status = 422
-    what = _("Nothing was sent: the text is empty.")
+    what = _("Nothing was sent. The message is empty.")
     why = _("The station needs to know what it is about.")
-    now = _("Write it in one or two sentences.")
+    now = _("Describe it in one or two sentences.")
 
 
 class TooMany(Refusal):
     code = "station.too_many"
     status = 429
-    what = _("This was not sent.")
-    why = _("Very many messages came from your connection today.")
-    now = _("Please telephone the station or come by; your text is still here, so that you can copy it.")
+    what = _("Your message was not sent.")
+    why = _("Too many messages have come from your network today.")
+    now = _("Phone or visit the station. Your text is still here for you to copy.")
 
 
 class UnknownSlip(Refusal):
     code = "station.unknown_slip"
     status = 404
-    what = _("No slip has this code.")
-    why = _("A letter was mistyped, or the station has given you a new slip since.")
-    now = _("Compare it with your slip, or ask the station by telephone with your number.")
+    what = _("That look-up code was not found.")
+    why = _("It may be mistyped, or the station may have given you a new receipt.")
+    now = _("Check your receipt and try again, or phone the station and quote your receipt number.")

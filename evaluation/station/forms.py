@@ -27,19 +27,21 @@ BETWEEN_NAMES = re.compile(r"[\s,，、;；]+")
 class StationForm(forms.Form):
     """The deputies by name, or a whole group at once."""
 
-    name = forms.CharField(label=_("Name of the station"), max_length=60)
+    name = forms.CharField(label=_("Station name"), max_length=60)
     address = forms.CharField(label=_("Address"), max_length=120)
-    phone = forms.CharField(label=_("Telephone"), max_length=40, required=False)
-    hours = forms.CharField(label=_("When it is open"), max_length=80, required=False)
+    phone = forms.CharField(label=_("Phone"), max_length=40, required=False)
+    hours = forms.CharField(label=_("Opening hours"), max_length=80, required=False)
     keeper = forms.ModelChoiceField(
-        Membership.objects.none(), label=_("Keeper"), required=False,
-        help_text=_("Whoever has the role “keeper”; without one the office does the work."),
+        Membership.objects.none(), label=_("Liaison officer"), required=False,
+        help_text=_("Choose someone with the “Station liaison officer” role. If left blank, the office does the work."),
     )  # fmt: skip
     names = forms.CharField(
         label=_("Deputies"), required=False, widget=forms.Textarea(attrs={"rows": 3}),
-        help_text=_("Names as the list of deputies writes them, with a blank or 、 between them."),
+        help_text=_("Enter names as they appear on the roster, separated by spaces or 、."),
     )  # fmt: skip
-    group = forms.ModelChoiceField(DeputyGroup.objects.none(), label=_("And everybody of this group"), required=False)
+    group = forms.ModelChoiceField(
+        DeputyGroup.objects.none(), label=_("Also add everyone in this group"), required=False
+    )
 
     def __init__(self, *args: Any, by: Membership, station: Station | None = None, **options: Any) -> None:
         if station:
@@ -59,9 +61,7 @@ class StationForm(forms.Form):
         known = list(_running(self.by).filter(deputy__name__in=bare).order_by("pk"))
         alike = {name: [one for one in known if name in (one.deputy.name, one.deputy.distinct_name)] for name in names}
         if unknown := sorted(name for name, found in alike.items() if len({one.deputy_id for one in found}) != 1):
-            words = _(
-                "Not found, or not the only one of this name: %(names)s. Write names as the list of deputies does."
-            )
+            words = _("Not found, or shared by several deputies: %(names)s. Enter names as they appear on the roster.")
             raise forms.ValidationError(words, params={"names": join_words(unknown)})
         return [found[0] for found in alike.values()]
 
@@ -78,31 +78,32 @@ def _running(by: Membership) -> Any:
 
 
 class RotaForm(forms.Form):
-    first = forms.DateField(label=_("First day"), widget=DAY)
+    first = forms.DateField(label=_("Start date"), widget=DAY)
     every = forms.ChoiceField(
-        label=_("Repeated"), initial=Every.MONTH, widget=forms.RadioSelect,
+        label=_("Repeats"), initial=Every.MONTH, widget=forms.RadioSelect,
         choices=[
             (Every.WEEK, _("every week")), (Every.TWO_WEEKS, _("every two weeks")),
-            (Every.MONTH, _("every month on the same day")), (Every.TWO_MONTHS, _("every two months on the same day")),
+            (Every.MONTH, _("every month on the same date")),
+            (Every.TWO_MONTHS, _("every two months on the same date")),
         ],
-        help_text=_("A day that falls on a public holiday moves to the next working day."),
+        help_text=_("Dates that fall on a public holiday move to the next working day."),
     )  # fmt: skip
-    times = forms.IntegerField(label=_("How many days"), min_value=1, max_value=53, initial=12)
+    times = forms.IntegerField(label=_("Number of receptions"), min_value=1, max_value=53, initial=12)
     begins = forms.TimeField(label=_("From"), widget=TIME, initial="09:00")
     ends = forms.TimeField(label=_("To"), widget=TIME, initial="11:00")
     people = forms.IntegerField(
-        label=_("Deputies at a time"), min_value=1, max_value=20, initial=2, help_text=_("They take turns.")
+        label=_("Deputies per reception"), min_value=1, max_value=20, initial=2, help_text=_("They take turns.")
     )
 
     def clean_first(self) -> Any:
         if self.cleaned_data["first"] < timezone.localdate():
-            raise forms.ValidationError(_("This day has passed."))
+            raise forms.ValidationError(_("This date is in the past."))
         return self.cleaned_data["first"]
 
     def clean(self) -> dict[str, Any]:
         data = super().clean() or {}
         if data.get("begins") and data.get("ends") and data["ends"] <= data["begins"]:
-            self.add_error("ends", _("It ends before it begins."))
+            self.add_error("ends", _("The end time is before the start time."))
         return data
 
 
@@ -111,15 +112,18 @@ class HearForm(forms.Form):
 
     text = forms.CharField(
         label=_("What is it about?"), max_length=LONGEST, widget=forms.Textarea(attrs={"rows": 5}),
-        help_text=_("What, where, since when. No name is needed."),
+        help_text=_("Say what, where and since when. You do not need to give your name."),
     )  # fmt: skip
     photos = PhotosField(most=3)
     phone = forms.CharField(
-        label=_("Telephone, if you want to be called"), max_length=40, required=False,
-        widget=forms.TextInput(attrs={"inputmode": "tel"}), help_text=_("Only the station reads it."),
+        label=_("Phone number, if you want a call back"), max_length=40, required=False,
+        widget=forms.TextInput(attrs={"inputmode": "tel"}), help_text=_("Only station staff can see this."),
     )  # fmt: skip
     to = forms.ModelChoiceField(
-        Mandate.objects.none(), label=_("To a certain deputy"), required=False, empty_label=_("to all at the station")
+        Mandate.objects.none(),
+        label=_("For a particular deputy"),
+        required=False,
+        empty_label=_("all deputies at the station"),
     )
     sent_once = forms.CharField(max_length=32, widget=forms.HiddenInput, initial=lambda: token_hex(16))
 
@@ -138,16 +142,16 @@ class MoveForm(forms.Form):
 
 
 class WordsForm(MoveForm):
-    words = forms.CharField(label=_("What the voter reads"), max_length=1000, widget=forms.Textarea(attrs={"rows": 4}))
+    words = forms.CharField(label=_("Reply for the voter"), max_length=1000, widget=forms.Textarea(attrs={"rows": 4}))
 
 
 class PassOnForm(MoveForm):
-    department = forms.ModelChoiceField(Department.objects.none(), label=_("Department"), required=False)
+    department = forms.ModelChoiceField(Department.objects.none(), label=_("Handling unit"), required=False)
     passed_to = forms.CharField(
-        label=_("Or another body"), max_length=60, required=False,
-        help_text=_("A village committee, a street office: you write its answer down here."),
+        label=_("Or another organisation"), max_length=60, required=False,
+        help_text=_("For example, a village committee or subdistrict office. You record its reply here."),
     )  # fmt: skip
-    words = forms.CharField(label=_("What else they should know"), max_length=500, required=False)
+    words = forms.CharField(label=_("Further details"), max_length=500, required=False)
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -157,7 +161,7 @@ class PassOnForm(MoveForm):
     def clean(self) -> dict[str, Any]:
         data = super().clean() or {}
         if not data.get("department") and not data.get("passed_to", "").strip():
-            self.add_error("department", _("Say who answers."))
+            self.add_error("department", _("Say who will reply."))
         return data
 
 
@@ -165,7 +169,7 @@ class TakeUpForm(MoveForm):
     title = forms.CharField(label=_("Title"), max_length=100)
     proposal = forms.CharField(
         label=_("What you suggest"), max_length=10_000, widget=forms.Textarea(attrs={"rows": 4}),
-        help_text=_("You can still change everything before you submit it."),
+        help_text=_("You can change anything before you submit it."),
     )  # fmt: skip
 
     def __init__(self, *args: Any, **options: Any) -> None:
@@ -175,7 +179,7 @@ class TakeUpForm(MoveForm):
 
 class RulesForm(forms.Form):
     basis = forms.CharField(
-        label=_("Where they stand"), max_length=200, help_text=_("It is named beside everything that you change.")
+        label=_("Basis"), max_length=200, help_text=_("This is shown next to each rule you change.")
     )
 
     def __init__(self, *args: Any, rules: Rules, **options: Any) -> None:

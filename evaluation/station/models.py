@@ -15,12 +15,17 @@ class Station(models.Model):
 
     code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="stations")
-    name = models.CharField(_("Name of the station"), max_length=60)
+    name = models.CharField(_("Station name"), max_length=60)
     address = models.CharField(_("Address"), max_length=120)
-    phone = models.CharField(_("Telephone"), max_length=40, blank=True)
-    hours = models.CharField(_("When it is open"), max_length=80, blank=True)
+    phone = models.CharField(_("Phone"), max_length=40, blank=True)
+    hours = models.CharField(_("Opening hours"), max_length=80, blank=True)
     keeper = models.ForeignKey(
-        Membership, models.PROTECT, null=True, blank=True, related_name="kept_stations", verbose_name=_("Keeper")
+        Membership,
+        models.PROTECT,
+        null=True,
+        blank=True,
+        related_name="kept_stations",
+        verbose_name=_("Liaison officer"),
     )
     deputies = models.ManyToManyField(Mandate, related_name="stations", verbose_name=_("Deputies"))
     heard = models.PositiveIntegerField(default=0, editable=False)  # the last number that was given
@@ -53,7 +58,7 @@ class Concern(Case):
     station = models.ForeignKey(
         Station, models.PROTECT, related_name="concerns", db_index=False
     )  # others begin with it
-    number = models.PositiveIntegerField(_("Number on the slip"))  # runs in the station; it stands on the slip
+    number = models.PositiveIntegerField(_("Receipt number"))  # runs in the station; it stands on the slip
     way = models.CharField(max_length=10, choices=Way)
     state = models.CharField(max_length=10, choices=State, default=State.HEARD)
     made_on = models.DateField(auto_now_add=True)  # as `made_at`, for the sums of a year
@@ -64,14 +69,14 @@ class Concern(Case):
     department = models.ForeignKey(Department, models.PROTECT, null=True, blank=True, related_name="concerns")
     passed_to = models.CharField(max_length=60, blank=True)  # a village committee, a street office: no account
     taken_up_as = models.ForeignKey(Suggestion, models.PROTECT, null=True, blank=True, related_name="concerns")
-    phone = models.CharField(_("Telephone"), max_length=40, blank=True)
+    phone = models.CharField(_("Phone"), max_length=40, blank=True)
     # why somebody should look twice before anything is done: an address in it, a flood
     doubt = models.CharField(max_length=12, blank=True)
     # SHA-256 of the code on the slip; the code itself is told once and not kept
     code_digest = models.CharField(max_length=64, db_index=True)
     sent_once = models.CharField(max_length=32, null=True, unique=True)  # noqa: DJ001 - of the form that was sent
     sender = models.CharField(max_length=16, blank=True)  # of one day and unreadable: to see a flood
-    text = models.TextField(_("What was said"))
+    text = models.TextField(_("Opinion text"))
 
     class Meta:
         ordering = ["-pk"]

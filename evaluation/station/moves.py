@@ -6,29 +6,29 @@ from evaluation.core.moves import Move
 from evaluation.station import actions, forms, transitions
 
 _ALL = (
-    Move("answer", transitions.ANSWER, actions.answer, forms.WordsForm, _("Answer the voter")),
+    Move("answer", transitions.ANSWER, actions.answer, forms.WordsForm, _("Reply to voter")),
     Move(
-        "pass-on", transitions.PASS_ON, actions.pass_on, forms.PassOnForm, _("Pass it on"),
-        _("The voter reads who answers, and by when."),
+        "pass-on", transitions.PASS_ON, actions.pass_on, forms.PassOnForm, _("Forward concern"),
+        _("The voter will see who will reply and by when."),
     ),
     Move(
-        "take-up", transitions.TAKE_UP, actions.take_up, forms.TakeUpForm, _("Make a suggestion of it"),
-        _("For what a department of your level has to solve for many people."),
+        "take-up", transitions.TAKE_UP, actions.take_up, forms.TakeUpForm, _("Turn into a suggestion"),
+        _("For issues that affect many people and need action from a department at your level."),
     ),
     Move(
-        "refer", transitions.REFER, actions.refer, forms.WordsForm, _("Refer to the petition office"),
+        "refer", transitions.REFER, actions.refer, forms.WordsForm, _("Refer to petition office"),
         _(
-            "For what is in court, review or arbitration, and for personal complaints. Say where the office is and "
-            "when it is open."
+            "For personal complaints and matters in court, review or arbitration. Give the office's address and "
+            "opening hours."
         ),
     ),
     Move(
-        "set-aside", transitions.SET_ASIDE_IT, actions.set_aside, forms.WordsForm, _("Do not take it up"),
-        _("For abuse, advertising and what says nothing. The reason stays on record."),
+        "set-aside", transitions.SET_ASIDE_IT, actions.set_aside, forms.WordsForm, _("Decline concern"),
+        _("For abuse, advertising or meaningless messages. The reason is kept on record."),
     ),
     Move(
-        "longer", transitions.LENGTHEN, actions.lengthen, forms.WordsForm, _("It takes longer"),
-        _("Once only. The voter reads the reason."),
+        "longer", transitions.LENGTHEN, actions.lengthen, forms.WordsForm, _("Extend reply deadline"),
+        _("You can only extend once. The voter will see the reason."),
     ),
 )  # fmt: skip
 MOVES = {move.name: move for move in _ALL}

@@ -91,10 +91,10 @@ class StationPage:
 
         sums = self.station.concerns.aggregate(waiting=of(*WAITING), over=of(*OVER), solved=of(State.SOLVED))
         return [
-            {"label": _("Heard"), "value": self.station.heard},
-            {"label": _("Waiting for an answer"), "value": sums["waiting"]},
+            {"label": _("Concerns received"), "value": self.station.heard},
+            {"label": _("Awaiting reply"), "value": sums["waiting"]},
             {"label": State.ANSWERED.label, "value": sums["over"]},
-            {"label": _("Solved, say the voters"), "value": sums["solved"]},
+            {"label": _("Confirmed resolved by voters"), "value": sums["solved"]},
         ]
 
     @property
@@ -102,12 +102,12 @@ class StationPage:
         one = self.station
         yield _("Address"), one.address
         if one.hours:
-            yield _("When it is open"), one.hours
+            yield _("Opening hours"), one.hours
         if one.phone:
-            yield _("Telephone"), one.phone
-        yield _("Keeper"), one.keeper.user if one.keeper else _("The office")
+            yield _("Phone"), one.phone
+        yield _("Liaison officer"), one.keeper.user if one.keeper else _("The office")
         deputies = one.deputies.select_related("deputy").order_by("deputy__pinyin", "pk")
-        yield _("Deputies"), join_words(each.deputy.distinct_name for each in deputies) or _("Nobody yet")
+        yield _("Deputies"), join_words(each.deputy.distinct_name for each in deputies) or _("No one yet")
 
 
 class ConcernPage:
@@ -137,16 +137,16 @@ class ConcernPage:
     def facts(self) -> Iterator[tuple[str, object]]:
         one = self.concern
         yield _("Station"), one.station
-        yield _("Number on the slip"), one.number
-        yield _("How it came"), one.get_way_display()
+        yield _("Receipt number"), one.number
+        yield _("How it was raised"), one.get_way_display()
         if one.addressed_to:
-            yield _("To a certain deputy"), one.addressed_to.deputy.distinct_name
+            yield _("For a particular deputy"), one.addressed_to.deputy.distinct_name
         if one.passed_to:
-            yield _("Who answers"), one.passed_to
+            yield _("Who will reply"), one.passed_to
         if self.due_on:
             yield _("Due"), self.due_on
         if one.phone:
-            yield _("The voter wants to be called"), one.phone
+            yield _("Call back requested"), one.phone
 
     @property
     def steps(self) -> list[dict[str, object]]:
@@ -183,13 +183,13 @@ class SlipPage:
     @property
     def facts(self) -> Iterator[tuple[str, object]]:
         one = self.concern
-        yield _("Number on the slip"), one.number
+        yield _("Receipt number"), one.number
         if one.passed_to:
-            yield _("Who answers"), one.passed_to
+            yield _("Who will reply"), one.passed_to
         if self.due_on:
-            yield _("Answer by"), self.due_on
+            yield _("Reply by"), self.due_on
         if one.taken_up_as:
-            yield _("The suggestion"), one.taken_up_as.get_state_display()
+            yield _("Suggestion"), one.taken_up_as.get_state_display()
 
     @property
     def steps(self) -> list[dict[str, object]]:
@@ -199,4 +199,4 @@ class SlipPage:
         ]
         events += public_history(self.concern.taken_up_as)
         events.sort(key=lambda step: step["at"], reverse=True)  # type: ignore[arg-type, return-value]  # moments
-        return [*events, {"at": self.concern.made_at, "what": _("Heard at the station"), "who": "", "note": ""}]
+        return [*events, {"at": self.concern.made_at, "what": _("Received by station"), "who": "", "note": ""}]

@@ -26,27 +26,27 @@ class StationsTable(Table):
     """Of stations `with_sums`."""
 
     looks = "cards brief"
-    title = _("Deputies' stations")
+    title = _("Liaison stations")
     search = ("name__contains", "address__contains")
-    name = Column(_("Name of the station"), linkify=("station", [A("code")]), order_by="name")
+    name = Column(_("Station name"), linkify=("station", [A("code")]), order_by="name")
     address = Column(_("Address"))
-    keeper = Column(_("Keeper"), accessor="keeper__user__name")
+    keeper = Column(_("Liaison officer"), accessor="keeper__user__name")
     people = NumberColumn(_("Deputies"), order_by="people")
-    heard = NumberColumn(_("Heard"), order_by="heard")
-    waiting = NumberColumn(_("Waiting for an answer"), order_by="waiting")
+    heard = NumberColumn(_("Concerns received"), order_by="heard")
+    waiting = NumberColumn(_("Awaiting reply"), order_by="waiting")
 
 
 class ConcernsTable(Table):
-    title = _("What voters said")
+    title = _("Voter opinions")
     looks = "cards brief named"
     search = ("search_text",)
-    name = Column(_("In one line"), accessor="title", linkify=("concern", [A("code")]))
-    number = NumberColumn(_("Number on the slip"), order_by="number")
+    name = Column(_("Short description"), accessor="title", linkify=("concern", [A("code")]))
+    number = NumberColumn(_("Receipt number"), order_by="number")
     station = Column(_("Station"), accessor="station__name", order_by="station__name")
-    with_whom = Column(_("Who answers"), accessor="passed_to", order_by="passed_to")
-    made_at = Column(_("Day"), order_by="pk")
+    with_whom = Column(_("Who will reply"), accessor="passed_to", order_by="passed_to")
+    made_at = Column(_("Date"), order_by="pk")
     due = Column(_("Due"), accessor="clock_from")
-    state = Column(_("State"), order_by="state")
+    state = Column(_("Status"), order_by="state")
 
     def __init__(self, rows: QuerySet[Concern], by: Membership) -> None:
         super().__init__(rows)
@@ -80,10 +80,10 @@ class ConcernsTable(Table):
 class StarsTable(Table):
     """Stations; what a year is worth is counted for those on the page."""
 
-    title = _("Stars of the stations")
-    name = Column(_("Name of the station"), linkify=("station_stars", [A("code")]))
+    title = _("Station star ratings")
+    name = Column(_("Station name"), linkify=("station_stars", [A("code")]))
     stars = Column(_("Stars"), accessor="pk")
-    total = NumberColumn(_("Points reached"), accessor="pk")
+    total = NumberColumn(_("Points scored"), accessor="pk")
 
     def __init__(self, rows: QuerySet[Station], year: int) -> None:
         super().__init__(rows)

@@ -12,7 +12,7 @@ from evaluation.station.models import Concern
 from evaluation.station.queries import RuleBook, due_on
 from evaluation.station.states import State
 
-WRITTEN = Kind("station.written", _("A voter wrote to you"), "concern", ("station.answer", "station.take_up"))
+WRITTEN = Kind("station.written", _("A voter has sent you a message"), "concern", ("station.answer", "station.take_up"))
 
 
 def concern_todos(concerns: Sequence[Concern]) -> Iterator[Todo]:

@@ -6,20 +6,20 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.station.states import State
 
 STEPS = {
-    "station.answer": _("Answered"),
-    "station.pass_on": _("Passed on"),
-    "station.refer": _("Referred to the petition office"),
-    "station.set_aside": _("Not taken up"),
+    "station.answer": _("Replied"),
+    "station.pass_on": _("Forwarded"),
+    "station.refer": _("Referred to petition office"),
+    "station.set_aside": _("Declined"),
     "station.take_up": _("Taken up by a deputy as a suggestion"),
-    "station.lengthen": _("It takes longer"),
-    "station.new_slip": _("A new slip was given"),
-    "station.confirm_solved": _("The voter says: solved"),
-    "station.reopen": _("The voter says: not solved"),
+    "station.lengthen": _("Extend reply deadline"),
+    "station.new_slip": _("New receipt issued"),
+    "station.confirm_solved": _("Voter feedback: resolved"),
+    "station.reopen": _("Voter feedback: not resolved"),
 }
 # how it stands, for the voter who holds the slip
 FOR_VOTERS: dict[str, str | Promise] = {
-    State.HEARD: _("Received; the station looks into it"),
-    State.PASSED_ON: _("Passed on to those who can answer it"),
+    State.HEARD: _("Received. The station is looking into it"),
+    State.PASSED_ON: _("Forwarded to the relevant organisation"),
 }
 MARKS: dict[str, str] = {
     State.HEARD: "now",
@@ -31,15 +31,15 @@ MARKS: dict[str, str] = {
     State.SOLVED: "done",
 }
 DOUBTS = {
-    "address": _("It holds an address of the internet."),
-    "repetition": _("It repeats one sign many times."),
-    "no words": _("It holds no words."),
-    "flood": _("Many messages came from the same connection on that day."),
+    "address": _("It contains a web address."),
+    "repetition": _("It repeats one character many times."),
+    "no words": _("It contains no words."),
+    "flood": _("Many messages came from the same network that day."),
 }
 LIMIT_WORDS = {
-    "announce_days": _("A reception day is public, in working days before"),
-    "receptions": _("Receptions of each deputy in a year, at least"),
-    "sort_days": _("Sorted, in working days"),
-    "answer_days": _("Answered, in working days"),
-    "longest_days": _("Answered if it takes longer, in working days"),
+    "announce_days": _("Notice of a reception day (working days)"),
+    "receptions": _("Minimum receptions per deputy per year"),
+    "sort_days": _("Time to triage (working days)"),
+    "answer_days": _("Time to reply (working days)"),
+    "longest_days": _("Extended time to reply (working days)"),
 }

@@ -13,21 +13,30 @@ A_SENTENCE = 20  # characters
 SEVERAL = ("以及", "、", "；")
 REQUESTS = ("请", "建议", "希望", "应", "增", "修", "改", "设", "建", "加强", "完善", "尽快")
 NO_SUGGESTION: tuple[tuple[tuple[str, ...], Promise], ...] = (
-    (("我家", "我本人", "我的亲属"), _("It seems to be about yourself or your family: that is no suggestion.")),
-    (("我单位", "我公司", "我厂"), _("It seems to be about your own unit: that is no suggestion.")),
-    (("判决", "起诉", "上诉", "执行庭"), _("It seems to be about a court case: deputies do not settle cases.")),
-    (("举报", "控告", "申诉"), _("It seems to be an accusation or appeal: the petition office takes those.")),
-    (("中标", "招标"), _("It seems to be about a tender: nobody may be recommended in one.")),
+    (
+        ("我家", "我本人", "我的亲属"),
+        _("This seems to be about you or your family, which does not qualify as a suggestion."),
+    ),
+    (
+        ("我单位", "我公司", "我厂"),
+        _("This seems to be about your own employer, which does not qualify as a suggestion."),
+    ),
+    (
+        ("判决", "起诉", "上诉", "执行庭"),
+        _("This seems to be about a court case. Deputies do not handle individual cases."),
+    ),
+    (("举报", "控告", "申诉"), _("This seems to be an accusation or appeal. Send it to the petition office.")),
+    (("中标", "招标"), _("This seems to be about a tender. You cannot recommend a bidder.")),
 )
 
 
 def reminders(title: str, situation: str, proposal: str) -> Iterator[str | Promise]:
     """What may be wrong with it, in the order of reading."""
     if any(sign in title for sign in SEVERAL):
-        yield _("Several matters? Each of them goes to its own department: write one suggestion for each.")
+        yield _("More than one issue? Write a suggestion for each, as they go to different units.")
     if len(situation) < A_SENTENCE:
-        yield _("The situation is told in one short sentence: place, time and numbers help the department.")
+        yield _("The background is only one sentence. Places, dates and figures will help the handling unit.")
     if not any(word in proposal for word in REQUESTS):
-        yield _("There is no clear request: what should be done?")
+        yield _("There is no clear request. What should be done?")
     text = title + situation + proposal
     yield from (words for signs, words in NO_SUGGESTION if any(sign in text for sign in signs))

@@ -45,11 +45,11 @@ def proposals(congress: Congress, waiting: Iterable[Suggestion]) -> Iterator[Pro
         wish = one.wished.strip()
         wished = next((each for each in departments if wish in each.name), None) if wish else None
         if wished:
-            yield Proposal(one, wished.pk, _("as the deputy wishes"))
+            yield Proposal(one, wished.pk, _("deputy's preference"))
             continue
         found = titles.likest(subject_of(one.title))
         if found and found[0][0] >= ALIKE:
             title, department = earlier[found[0][1]]
-            yield Proposal(one, department, _("as “%(title)s”") % {"title": title})
+            yield Proposal(one, department, _("based on “%(title)s”") % {"title": title})
         else:
             yield Proposal(one)

@@ -7,96 +7,96 @@ from documents.errors import Refusal
 
 class NotNow(Refusal):
     code = "suggestion.not_now"
-    what = _("This cannot be done now: “%(name)s” stands at “%(state)s”.")
-    why = _("A suggestion is checked, handed over, answered, and then rated by those who made it.")
-    now = _("Reload the page to see where it stands.")
+    what = _("You cannot do this while “%(name)s” has the status “%(state)s”.")
+    why = _("A suggestion is checked, assigned and replied to. The deputies who raised it then rate the reply.")
+    now = _("Reload the page to see its current status.")
 
 
 class EditedElsewhere(Refusal):
     code = "suggestion.edited_elsewhere"
-    what = _("The text was changed after you opened it; your change was not saved over it.")
-    why = _("It is open in two windows, or on two devices.")
-    now = _("Copy what you wrote, open the suggestion again, and put it in there.")
+    what = _("The text changed after you opened it. Your changes have not overwritten it.")
+    why = _("It is open in two windows or on two devices.")
+    now = _("Copy your text, reopen the suggestion and paste it in.")
 
 
 class NumberTaken(Refusal):
     code = "suggestion.number_taken"
     status = 422
-    what = _("The suggestion was not accepted yet.")
-    why = _("Number %(number)s of this session is taken.")
-    now = _("Take the next free number.")
+    what = _("The suggestion has not been accepted yet.")
+    why = _("Number %(number)s is already in use for this session.")
+    now = _("Use the next available number.")
 
 
 class TooFewSigned(Refusal):
     code = "suggestion.too_few_signed"
     what = _("The motion was not submitted.")
-    why = _("The law asks for the signatures of at least %(count)s deputies on a motion.")
-    now = _("Ask more deputies to sign it, or change the text and raise it as a suggestion.")
+    why = _("By law, at least %(count)s deputies must sign a motion.")
+    now = _("Ask more deputies to co-sign, or edit it and submit it as a suggestion.")
 
 
 class NotTogether(Refusal):
     code = "suggestion.not_together"
     status = 422
-    what = _("The two were not put together.")
-    why = _("No. %(number)s is no other suggestion of this session that still waits for its answer.")
-    now = _("Look up the number in the list of suggestions.")
+    what = _("The suggestions were not merged.")
+    why = _("No other suggestion numbered %(number)s is awaiting a reply in this session.")
+    now = _("Check the number in the suggestions list.")
 
 
 class OthersSigned(Refusal):
     code = "suggestion.others_signed"
     what = _("The suggestion was not withdrawn.")
-    why = _("Others signed it, and all who signed have to want it.")
-    now = _("Let all of them ask the office in writing; it then withdraws the suggestion.")
+    why = _("It has co-signers, who must all agree to withdraw it.")
+    now = _("Everyone who signed must write to the office, which will then withdraw it.")
 
 
 class TooLateToReturn(Refusal):
     code = "suggestion.too_late_to_return"
     what = _("The suggestion was not returned.")
-    why = _("It could be returned until %(day)s.")
-    now = _("Answer it, or telephone the office of the congress.")
+    why = _("The deadline for returning it was %(day)s.")
+    now = _("Reply to it, or phone the congress office.")
 
 
 class DayNeeded(Refusal):
     code = "suggestion.day_needed"
     status = 422
-    what = _("The answer was not sent.")
-    why = _("An answer of this class says what will be done, and by when.")
-    now = _("Fill in both; the deputies are told on that day whether it was done.")
+    what = _("The reply was not sent.")
+    why = _("A reply in this category must say what will be done and by when.")
+    now = _("Enter both. Deputies will be notified on that date whether it has been done.")
 
 
 class DayPast(Refusal):
     code = "suggestion.day_past"
     status = 422
     what = _("Nothing was saved.")
-    why = _("The day has passed.")
-    now = _("Choose a day that is still to come.")
+    why = _("This date has passed.")
+    now = _("Choose a date after today.")
 
 
 class LongerThanAllowed(Refusal):
     code = "suggestion.longer_than_allowed"
     status = 422
-    what = _("The time was not extended.")
-    why = _("It can be extended once, and at most to %(day)s.")
-    now = _("Choose an earlier day.")
+    what = _("The handling deadline was not extended.")
+    why = _("It can be extended once, to %(day)s at the latest.")
+    now = _("Choose an earlier date.")
 
 
 class NoMoreTime(Refusal):
     code = "suggestion.no_more_time"
-    what = _("The time was not extended.")
-    why = _("It was extended once already, or nothing is due.")
-    now = _("Answer what is known by now.")
+    what = _("The handling deadline was not extended.")
+    why = _("It has already been extended, or there is no deadline.")
+    now = _("Reply with the progress so far.")
 
 
 class ReasonNeeded(Refusal):
     code = "suggestion.reason_needed"
     status = 422
-    what = _("Nothing was saved: the reason is missing.")
-    why = _("Whoever has to make it better needs to know what is missing.")
-    now = _("Write it in a few words.")
+    what = _("Nothing was saved. A reason is needed.")
+    why = _("The person handling it needs to know what is missing.")
+    now = _("Give brief details.")
 
 
 class NobodyRated(Refusal):
     code = "suggestion.nobody_rated"
-    what = _("The suggestion stays where it is.")
-    why = _("None of those who signed has rated the answer yet, and it is solved only when they say so.")
-    now = _("Telephone them, or wait for the first rating.")
+    what = _("The suggestion's status has not changed.")
+    why = _("No one who signed has rated the reply yet. It is only resolved when they say so.")
+    now = _("Phone them, or wait for the first rating.")

@@ -129,8 +129,8 @@ class Figures:
 
     def _fields(self) -> Block:
         found = sorted(self.fields.items(), key=lambda one: (-one[1], one[0]))
-        lines = (Line(name or _("Not said"), count, self.total) for name, count in found)
-        return Block(_("By field"), tuple(lines))
+        lines = (Line(name or _("Not specified"), count, self.total) for name, count in found)
+        return Block(_("By policy area"), tuple(lines))
 
     def _departments(self) -> Iterator[Block]:
         """How many departments took part, whose they are, and in which classes they answered."""
@@ -139,10 +139,10 @@ class Figures:
         systems: Counter[str] = Counter()
         for name, leads, count in found:
             systems[system_of(name)] += count if leads else 0
-        yield Block(_("Departments"), (
-            Line(_("Departments"), len({name for name, _leads, _count in found})),
-            Line(_("of these, answering"), sum(leads for _name, leads, _count in found)),
-            self._line(_("Suggestions for several departments"), "for_several"),
+        yield Block(_("Handling units"), (
+            Line(_("Handling units"), len({name for name, _leads, _count in found})),
+            Line(_("of which lead units"), sum(leads for _name, leads, _count in found)),
+            self._line(_("Involving several units"), "for_several"),
             *(Line(str(SYSTEM_WORDS[key]), count, self.total) for key, count in systems.most_common() if count),
         ))  # fmt: skip
         yield from self._classes()
@@ -156,7 +156,7 @@ class Figures:
         for letter, words, department, count in lead.values_list("letter", "class_words", name).annotate(Count("pk")):
             found[system_of(department)][f"{letter}　{words}".strip()] += count
         for key, classes in found.items():
-            title = _("Answers: %(whose)s") % {"whose": SYSTEM_WORDS[key]}
+            title = _("Replies: %(whose)s") % {"whose": SYSTEM_WORDS[key]}
             yield Block(title, tuple(Line(words, count, classes.total()) for words, count in classes.items()))
 
     def _handled(self) -> Block:
@@ -165,14 +165,14 @@ class Figures:
         in_time = Q(due_on=None) | Q(made_at__date__lte=F("due_on"))
         replies = first.aggregate(all=Count("pk"), in_time=Count("pk", filter=in_time))
         return Block(_("Handled"), (
-            self._line(_("Handled together with another one"), "together"),
-            Line(_("Answered"), replies["all"], self.total - self.counts["together"], leads=True),
-            Line(_("Answered in time"), replies["in_time"], replies["all"], leads=True),
-            self._line(_("Talked in person"), "in_person"),
-            self._line(_("Answer published"), "published"),
+            self._line(_("Merged with another suggestion"), "together"),
+            Line(_("Replied"), replies["all"], self.total - self.counts["together"], leads=True),
+            Line(_("Replied on time"), replies["in_time"], replies["all"], leads=True),
+            self._line(_("Discussed in person"), "in_person"),
+            self._line(_("Reply published"), "published"),
             self._line(_("Handled again"), "handled_again"),
-            self._line(_("Key ones, supervised by chairpersons"), "chair"),
-            self._line(_("Key ones, supervised by committees"), "committee"),
+            self._line(_("Key suggestions supervised by chairpersons"), "chair"),
+            self._line(_("Key suggestions supervised by committees"), "committee"),
         ))  # fmt: skip
 
     def _ratings(self) -> Iterator[Block]:
@@ -181,9 +181,9 @@ class Figures:
         sides = [(asked, sign) for sign in (-1, 1) for asked in ("process", "result")]  # the first turn, then the last
         worst = {f"{asked}{sign}": _least_content(asked, sign * F("turn")) for asked, sign in sides}
         pairs = given.annotate(**worst).values_list(*worst)
-        for title, at in ((_("Satisfied with the first answer"), 0), (_("Satisfied in the end"), 2)):
+        for title, at in ((_("Satisfied with first reply"), 0), (_("Satisfied with final outcome"), 2)):
             lines = []
-            for asked, words in enumerate((_("How it was handled"), _("What came of it"))):
+            for asked, words in enumerate((_("How it was handled"), _("What was achieved"))):
                 counts = Counter(one[at + asked] % 10 for one in pairs)
                 lines += [
                     Line(f"{words}：{label}", counts[number], len(pairs))
@@ -201,6 +201,6 @@ class Figures:
         return Block(_("Promises"), (
             Line(_("Promised"), found["all"]),
             Line(_("Kept"), found["kept"], found["all"], leads=True),
-            Line(_("Not kept in time"), found["missed"], found["all"]),
+            Line(_("Not delivered on time"), found["missed"], found["all"]),
             Line(_("Not due yet"), found["all"] - found["kept"] - found["missed"], found["all"]),
         ))  # fmt: skip

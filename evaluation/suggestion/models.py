@@ -14,28 +14,30 @@ class Suggestion(Case):
     """
 
     term = models.ForeignKey(Term, models.PROTECT, related_name="suggestions")
-    kind = models.CharField(_("What it is"), max_length=10, choices=Kind, default=Kind.SUGGESTION)
+    kind = models.CharField(_("Submission type"), max_length=10, choices=Kind, default=Kind.SUGGESTION)
     delegation = models.ForeignKey(
-        DeputyGroup, models.PROTECT, null=True, blank=True, related_name="+", verbose_name=_("In the name of")
+        DeputyGroup, models.PROTECT, null=True, blank=True, related_name="+", verbose_name=_("On behalf of")
     )
     delegation_signed_at = models.DateTimeField(null=True, blank=True)  # its leader says that it agrees
-    wished = models.CharField(_("Department that should answer"), max_length=100, blank=True)
+    wished = models.CharField(_("Preferred handling unit"), max_length=100, blank=True)
     state = models.CharField(max_length=14, choices=State, default=State.DRAFT)
     series = models.CharField(
         _("Session"), max_length=60, blank=True
     )  # 十五届人大三次会议, 闭会期间: numbers run in it
     number = models.PositiveIntegerField(_("Number"), null=True, blank=True)
     accepted_on = models.DateField(null=True, blank=True)  # in whose year it is counted
-    field = models.CharField(_("Field"), max_length=20, blank=True)  # 财政经济, 农业农村: as the rules name it then
+    field = models.CharField(
+        _("Policy area"), max_length=20, blank=True
+    )  # 财政经济, 农业农村: as the rules name it then
     was_motion = models.BooleanField(default=False)
     from_voters = models.BooleanField(default=False)  # what voters told at a station or before the evaluation
     met_on = models.DateField(null=True, blank=True)  # the department talked with the deputies in person
-    is_confidential = models.BooleanField(_("Only for those who handle it"), default=False)
+    is_confidential = models.BooleanField(_("Only visible to those handling it"), default=False)
     clock_from = models.DateField(
         null=True, blank=True
     )  # submission, hand-over, answer: what is due now counts from it
     extended_to = models.DateField(_("Extended to"), null=True, blank=True)
-    longer_until = models.DateField(_("Asked until"), null=True, blank=True)  # the department asks for more time
+    longer_until = models.DateField(_("Requested deadline"), null=True, blank=True)  # the department asks for more time
     turn = models.PositiveSmallIntegerField(default=0)  # the answer that is rated; a promise that was kept is one, too
     merged_into = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="merged", db_index=False
@@ -45,7 +47,7 @@ class Suggestion(Case):
     published_on = models.DateField(null=True, blank=True)  # the answer
     lock_version = models.PositiveIntegerField(default=0)
     # last in the row: lists of ten years read past no long text
-    situation = models.TextField(_("Situation and problem"))
+    situation = models.TextField(_("Background and problem"))
     proposal = models.TextField(_("What you suggest"))
 
     class Meta:
@@ -110,7 +112,7 @@ class Handling(models.Model):
     suggestion = models.ForeignKey(Suggestion, models.CASCADE, related_name="handlings", db_index=False)
     department = models.ForeignKey(Department, models.PROTECT, related_name="handlings")
     leads = models.BooleanField(default=False)
-    opinion = models.TextField(_("Opinion for the leading department"), blank=True)
+    opinion = models.TextField(_("Comments for lead unit"), blank=True)
 
     class Meta:
         ordering = ["-leads", "pk"]
@@ -133,7 +135,7 @@ class Reply(models.Model):
     answer_class = models.CharField(max_length=20, blank=True)
     letter = models.CharField(max_length=4, blank=True)
     class_words = models.CharField(max_length=100, blank=True)
-    contact = models.CharField(_("Person to ask, and telephone"), max_length=80)
+    contact = models.CharField(_("Contact name and phone number"), max_length=80)
     document_number = models.CharField(_("Document number"), max_length=60, blank=True)  # of the department's register
     due_on = models.DateField(null=True, blank=True)  # the last day for it, as it was then
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
@@ -153,8 +155,8 @@ class Rating(models.Model):
     signer = models.ForeignKey(Signer, models.CASCADE, related_name="ratings")
     turn = models.PositiveSmallIntegerField()
     process = models.CharField(_("How it was handled"), max_length=10, choices=Satisfaction)
-    result = models.CharField(_("What came of it"), max_length=10, choices=Satisfaction)
-    reason = models.CharField(_("What is missing"), max_length=300, blank=True)
+    result = models.CharField(_("What was achieved"), max_length=10, choices=Satisfaction)
+    reason = models.CharField(_("Specific comments"), max_length=300, blank=True)
     made_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:

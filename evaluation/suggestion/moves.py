@@ -13,130 +13,132 @@ NOTHING, REASON, TEXT = forms.MoveForm, forms.ReasonForm, forms.TextForm
 _ALL = (
     # those who raise it
     Move(
-        "sign", transitions.SIGN, actions.sign, NOTHING, _("Sign it"),
+        "sign", transitions.SIGN, actions.sign, NOTHING, _("Co-sign"),
     ),
     Move(
-        "submit", transitions.SUBMIT, actions.submit, NOTHING, _("Submit the suggestion"),
+        "submit", transitions.SUBMIT, actions.submit, NOTHING, _("Submit suggestion"),
     ),
     Move(
-        "rate", transitions.RATE, actions.rate, forms.RateForm, _("Say whether you are satisfied"),
-        _("It is over when those who made it say that it is solved."),
+        "rate", transitions.RATE, actions.rate, forms.RateForm, _("Rate the handling"),
+        _("It is only complete when the deputies who raised it say it is resolved."),
     ),
     Move(
-        "reopen", transitions.REOPEN, actions.reopen, REASON, _("It is not solved after all"),
-        _("The office looks into it and has it handled again."), is_aside=True,
+        "reopen", transitions.REOPEN, actions.reopen, REASON, _("Reopen as unresolved"),
+        _("The office will look into it and return it for further handling."), is_aside=True,
     ),
     Move(
         "agree", transitions.SIGN_AS_DELEGATION, actions.sign_as_delegation, NOTHING, _("The delegation agrees"),
-        _("You say that the delegation talked about it and raises it together."),
+        _("You confirm that the delegation has discussed this and agreed to raise it."),
     ),
     Move(
-        "take-name-off", transitions.TAKE_NAME_OFF, actions.take_name_off, NOTHING, _("Take back your signature"),
-        _("If too few deputies are left, the handling of the motion ends."), is_aside=True,
+        "take-name-off", transitions.TAKE_NAME_OFF, actions.take_name_off, NOTHING, _("Withdraw signature"),
+        _("If too few signatures remain, the motion will go no further."), is_aside=True,
     ),
     # the office
     Move(
-        "register", transitions.REGISTER, actions.register, forms.RegisterForm, _("Register the motion"),
+        "register", transitions.REGISTER, actions.register, forms.RegisterForm, _("Register motion"),
     ),
     Move(
-        "decide", transitions.DECIDE, actions.decide, forms.DecideForm, _("Record the presidium's decision"),
+        "decide", transitions.DECIDE, actions.decide, forms.DecideForm, _("Record presidium's decision"),
     ),
     Move(
-        "advise", transitions.ADVISE, actions.advise, TEXT, _("Record the committee's opinion"),
+        "advise", transitions.ADVISE, actions.advise, TEXT, _("Record committee's opinion"),
     ),
     Move(
-        "conclude", transitions.CONCLUDE, actions.conclude, TEXT, _("Record the resolution"),
-        _("What the congress or its standing committee resolved, with the day."),
+        "conclude", transitions.CONCLUDE, actions.conclude, TEXT, _("Record resolution"),
+        _("The resolution or decision of the congress or its standing committee, with the date."),
     ),
     Move(
-        "accept", transitions.ACCEPT, actions.accept, forms.AcceptForm, _("Accept and number it"),
+        "accept", transitions.ACCEPT, actions.accept, forms.AcceptForm, _("Accept and number"),
     ),
     Move(
-        "return", transitions.RETURN, actions.return_to_change, REASON, _("Return it to be changed"),
-        _("Say what is unclear: several matters in one, no request, no place."),
+        "return", transitions.RETURN, actions.return_to_change, REASON, _("Return for changes"),
+        _("Say what is unclear, such as several issues in one, no specific request or no location."),
     ),
     Move(
-        "letter", transitions.TREAT_AS_LETTER, actions.treat_as_letter, REASON, _("Treat it as a letter"),
+        "letter", transitions.TREAT_AS_LETTER, actions.treat_as_letter, REASON, _("Treat as a letter"),
         _(
-            "For what is no suggestion: the deputy's own affairs or unit, a pending court case, a letter passed on, an "
-            "accusation, a question, a product, a bidder."
+            "For matters that do not qualify: the affairs of the deputy, their family or employer, pending court "
+            "cases, forwarded letters, accusations, enquiries, product promotion or views on a tender."
         ),
     ),
     Move(
-        "hand-over", transitions.HAND_OVER, actions.hand_over, forms.HandOverForm, _("Hand it over"),
-        _("The time for the answer begins today."),
+        "hand-over", transitions.HAND_OVER, actions.hand_over, forms.HandOverForm, _("Assign"),
+        _("The reply period starts today."),
     ),
     Move(
-        "extend", transitions.EXTEND, actions.extend, forms.UntilForm, _("Grant more time"),
-        _("Once only. Those who signed are told."), is_aside=True,
+        "extend", transitions.EXTEND, actions.extend, forms.UntilForm, _("Grant extension"),
+        _("You can only extend once. The deputies will be notified."), is_aside=True,
     ),
     Move(
-        "take-back", transitions.TAKE_BACK, actions.take_back, REASON, _("Take it back from the department"),
-        _("It can then be handed over to another one."), is_aside=True,
+        "take-back", transitions.TAKE_BACK, actions.take_back, REASON, _("Recall for reassignment"),
+        _("You can then assign it to another unit."), is_aside=True,
     ),
     Move(
-        "merge", transitions.MERGE, actions.merge, forms.MergeForm, _("Handle it together with another one"),
-        _("Those who signed it are answered there, and rate that answer."), is_aside=True,
+        "merge", transitions.MERGE, actions.merge, forms.MergeForm, _("Merge with another suggestion"),
+        _("Those who signed will receive and rate the reply to the other suggestion."), is_aside=True,
     ),
     Move(
-        "key", transitions.NAME_KEY, actions.name_key, forms.KeyForm, _("Name it a key suggestion"),
-        _("Somebody of the congress sees to it that it is handled."), is_aside=True,
+        "key", transitions.NAME_KEY, actions.name_key, forms.KeyForm, _("Mark as key suggestion"),
+        _("A congress leader or committee will supervise its handling."), is_aside=True,
     ),
     Move(
-        "confidential", transitions.CONFINE, actions.confine, forms.ConfineForm, _("Change who may read it"),
+        "confidential", transitions.CONFINE, actions.confine, forms.ConfineForm, _("Change visibility"),
         is_aside=True,
     ),
     Move(
-        "publish", transitions.PUBLISH, actions.publish, NOTHING, _("The answer is published"),
-        _("Put it down when the answer stands on the public page, without telephones and addresses."), is_aside=True,
+        "publish", transitions.PUBLISH, actions.publish, NOTHING, _("Mark reply as published"),
+        _("Record this once the reply is on the public website, with phone numbers and addresses removed."),
+        is_aside=True,
     ),
     Move(
-        "again", transitions.HANDLE_AGAIN, actions.handle_again, REASON, _("Have it handled again"),
-        _("Say what is missing; the department answers once more."),
+        "again", transitions.HANDLE_AGAIN, actions.handle_again, REASON, _("Return for further handling"),
+        _("Say what is missing. The unit will reply again."),
     ),
     Move(
-        "explain", transitions.EXPLAIN, actions.explain, REASON, _("End it with an explanation"),
-        _("For what cannot be done. It does not count as solved."),
+        "explain", transitions.EXPLAIN, actions.explain, REASON, _("Close with an explanation"),
+        _("For requests that cannot be met. This does not count as resolved."),
     ),
     Move(
-        "close-rating", transitions.CLOSE_RATING, actions.close_rating, NOTHING, _("Go on without the missing ratings"),
-        _("The ratings that are there decide."), is_aside=True,
+        "close-rating", transitions.CLOSE_RATING, actions.close_rating, NOTHING,
+        _("Continue without remaining ratings"),
+        _("Only the ratings received will count."), is_aside=True,
     ),
     # departments
     Move(
-        "receive", transitions.RECEIVE, actions.receive, NOTHING, _("Receive it"),
+        "receive", transitions.RECEIVE, actions.receive, NOTHING, _("Acknowledge receipt"),
     ),
     Move(
-        "give-back", transitions.GIVE_BACK, actions.give_back, REASON, _("It is not our business"),
-        _("Say why, and who should answer it."),
+        "give-back", transitions.GIVE_BACK, actions.give_back, REASON, _("Return as outside our remit"),
+        _("Say why, and which unit should handle it."),
     ),
     Move(
-        "answer", transitions.ANSWER, actions.answer, forms.AnswerForm, _("Answer the suggestion"),
+        "answer", transitions.ANSWER, actions.answer, forms.AnswerForm, _("Reply to suggestion"),
     ),
     Move(
         "opinion", transitions.GIVE_OPINION, actions.give_opinion, TEXT,
-        _("Tell the leading department what you think"),
+        _("Send comments to lead unit"),
     ),
     Move(
         "contact", transitions.TELL_CONTACT, actions.tell_contact, forms.ContactForm,
-        _("Record a talk with the deputy"),
-        _("When and how you talked, and what was said."), is_aside=True,
+        _("Record contact with deputy"),
+        _("Say when and how you spoke, and what was said."), is_aside=True,
     ),
     Move(
         "ask-for-time", transitions.ASK_FOR_TIME, actions.ask_for_time, forms.AskForTimeForm,
-        _("Ask for more time"), is_aside=True,
+        _("Request extension"), is_aside=True,
     ),
     Move(
-        "keep", transitions.KEEP_PROMISE, actions.keep_promise, forms.KeepForm, _("It is done"),
-        _("Say what was done, so that the deputies can go and look."),
+        "keep", transitions.KEEP_PROMISE, actions.keep_promise, forms.KeepForm, _("Mark promise as kept"),
+        _("Say what was done, so deputies can see it for themselves."),
     ),
     Move(
-        "new-day", transitions.MOVE_PROMISE, actions.move_promise, forms.NewDayForm, _("It is not done yet"),
-        _("Give the reason and a new day. Both days stay on record."),
+        "new-day", transitions.MOVE_PROMISE, actions.move_promise, forms.NewDayForm, _("Report a delay"),
+        _("Give the reason and a new date. Both dates stay on record."),
     ),
     Move(
-        "withdraw", transitions.WITHDRAW, actions.withdraw, forms.WithdrawForm, _("Withdraw it"),
-        _("Handling ends. This cannot be undone."), is_aside=True,
+        "withdraw", transitions.WITHDRAW, actions.withdraw, forms.WithdrawForm, _("Withdraw"),
+        _("Handling will stop. You cannot undo this."), is_aside=True,
     ),
 )  # fmt: skip
 MOVES = {move.name: move for move in _ALL}

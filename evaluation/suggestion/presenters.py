@@ -30,8 +30,8 @@ from evaluation.suggestion.wording import MARKS, STEPS, TOLD_OUTSIDE
 LINE = (
     ((State.DRAFT,), gettext_lazy("Written")),
     ((State.SUBMITTED,), gettext_lazy("Checked")),
-    ((State.NUMBERED,), gettext_lazy("Handed over")),
-    ((State.HANDED_OVER, State.HANDLING), gettext_lazy("Answered")),
+    ((State.NUMBERED,), gettext_lazy("Assigned to unit")),
+    ((State.HANDED_OVER, State.HANDLING), gettext_lazy("Replied")),
     ((State.ANSWERED, State.NOT_SATISFIED), gettext_lazy("Rated")),
     ((State.PROMISED,), gettext_lazy("Promise kept")),
 )
@@ -40,7 +40,7 @@ LINE = (
 OF_MOTIONS = (
     ((State.DRAFT,), gettext_lazy("Written")),
     ((State.SUBMITTED,), gettext_lazy("Registered")),
-    ((State.REGISTERED,), gettext_lazy("Decision of the presidium")),
+    ((State.REGISTERED,), gettext_lazy("Presidium's decision")),
     ((State.ON_AGENDA, State.STUDIED), gettext_lazy("Resolution")),
 )
 
@@ -199,13 +199,13 @@ class SuggestionPage:
         """With what it is handled, who supervises it, and whether the answer is public."""
         one = self.suggestion
         if one.merged_into:
-            yield _("Handled together with"), one.merged_into
+            yield _("Merged into"), one.merged_into
         elif merged := list(one.merged.all()):
-            yield _("Handled with it"), join_words(merged)
+            yield _("Merged suggestions"), join_words(merged)
         if one.supervision:
-            yield _("Key suggestion, supervised by"), one.supervisor
+            yield _("Key suggestion supervisor"), one.supervisor
         if one.published_on:
-            yield _("Answer published"), one.published_on
+            yield _("Reply published"), one.published_on
 
     @property
     def facts(self) -> Iterator[tuple[str, object]]:
@@ -216,15 +216,15 @@ class SuggestionPage:
         yield _("Raised by"), join_words(signer.mandate.deputy.distinct_name for signer in self.signers)
         yield from self._marks()
         if one.delegation:
-            yield _("In the name of"), one.delegation
+            yield _("On behalf of"), one.delegation
         if self.handlings and one.kind == Kind.MOTION:
-            yield _("Committee that studies it"), join_words(h.department for h in self.handlings)
+            yield _("Reviewing committee"), join_words(h.department for h in self.handlings)
         elif self.handlings:
-            yield _("Department that answers"), join_words(h.department for h in self.handlings if h.leads)
+            yield _("Lead unit"), join_words(h.department for h in self.handlings if h.leads)
         if helping := [h.department for h in self.handlings if not h.leads]:
-            yield _("Departments that help"), join_words(helping)
+            yield _("Supporting units"), join_words(helping)
         elif one.wished and not self.handlings:
-            yield _("Department that should answer"), one.wished
+            yield _("Preferred handling unit"), one.wished
         if self.due_on:
             yield _("Due"), self.due_on
 

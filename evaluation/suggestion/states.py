@@ -15,21 +15,21 @@ class State(TextChoices):
 
     DRAFT = "draft", _("Being written")
     SUBMITTED = "submitted", _("Being checked by the office")
-    NUMBERED = "numbered", _("Accepted, to be handed over")
-    HANDED_OVER = "handed_over", _("Handed over to the department")
+    NUMBERED = "numbered", _("Accepted, awaiting assignment")
+    HANDED_OVER = "handed_over", _("Assigned, awaiting acknowledgement")
     HANDLING = "handling", _("Being handled")
-    ANSWERED = "answered", _("Answered, to be rated")
-    NOT_SATISFIED = "not_satisfied", _("Not satisfied, being looked into")
-    PROMISED = "promised", _("Promised, not done yet")
-    SOLVED = "solved", pgettext_lazy("suggestion", "Solved")
-    EXPLAINED = "explained", _("Ended with an explanation")
+    ANSWERED = "answered", _("Replied, awaiting rating")
+    NOT_SATISFIED = "not_satisfied", _("Not satisfied, under review")
+    PROMISED = "promised", _("Promised, awaiting action")
+    SOLVED = "solved", pgettext_lazy("suggestion", "Resolved")
+    EXPLAINED = "explained", _("Closed with an explanation")
     LETTER = "letter", _("Treated as a letter")
     WITHDRAWN = "withdrawn", pgettext_lazy("suggestion", "Withdrawn")
-    MERGED = "merged", _("Handled together with another one")
+    MERGED = "merged", _("Merged with another suggestion")
     # motions alone
-    REGISTERED = "registered", _("Registered, to be decided by the presidium")
-    ON_AGENDA = "on_agenda", _("On the agenda of the session")
-    STUDIED = "studied", _("Being studied after the session")
+    REGISTERED = "registered", _("Registered, awaiting presidium decision")
+    ON_AGENDA = "on_agenda", _("On the session agenda")
+    STUDIED = "studied", _("Under review after the session")
     CONCLUDED = "concluded", _("Decided")
 
 
@@ -44,15 +44,15 @@ class Supervision(TextChoices):
     """Whose member sees to it that a key suggestion (重点督办建议) is handled."""
 
     CHAIR = "chair", _("Chairpersons' meeting or presidium")
-    COMMITTEE = "committee", _("Committee of the congress")
+    COMMITTEE = "committee", _("Congress committee")
 
 
 class Decision(TextChoices):
     """What the presidium decides about a motion."""
 
-    AGENDA = "agenda", _("On the agenda of this session")
-    STUDY = "study", _("A committee studies it after the session")
-    SUGGESTION = "suggestion", _("No motion: it goes on as a suggestion")
+    AGENDA = "agenda", _("On this session's agenda")
+    STUDY = "study", _("Referred to a committee for review after the session")
+    SUGGESTION = "suggestion", _("Treated as a suggestion, not a motion")
 
 
 class Satisfaction(TextChoices):

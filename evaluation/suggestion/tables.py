@@ -26,12 +26,12 @@ class SuggestionsTable(Table):
     search = ("search_text",)
     looks = "cards brief named"
     name = Column(_("Title"), accessor="title", linkify=("suggestion", [A("code")]))
-    kind = Column(_("What it is"), accessor="kind", visible=False)
+    kind = Column(_("Submission type"), accessor="kind", visible=False)
     series = Column(_("Session"), visible=False)
-    number = Column(_("Number of the suggestion"), order_by=("term", "series", "number"))
+    number = Column(_("Suggestion number"), order_by=("term", "series", "number"))
     first_signer = Column(_("Deputy"))
-    lead = Column(_("Department"), order_by="lead")
-    state = Column(_("State"), order_by="state")
+    lead = Column(_("Handling unit"), order_by="lead")
+    state = Column(_("Status"), order_by="state")
     due = Column(_("Due"), accessor="clock_from")
 
     def __init__(self, rows: QuerySet[Suggestion], book: RuleBook) -> None:
@@ -61,12 +61,12 @@ class PromisesTable(Table):
 
     title = _("Promises")
     search = ("text__contains", "case__title__contains", "lead__contains")
-    text = Column(_("What is promised"), linkify=("suggestion", [A("case__code")]))
+    text = Column(_("Promised action"), linkify=("suggestion", [A("case__code")]))
     of = Column(_("Suggestion"), accessor="case__title")
-    lead = Column(_("Department"), order_by="lead")
-    due_on = Column(_("By when"), order_by="due_on")
-    outcome = Column(_("State"), order_by="outcome")
-    note = Column(_("What became of it"))
+    lead = Column(_("Handling unit"), order_by="lead")
+    due_on = Column(_("Complete by"), order_by="due_on")
+    outcome = Column(_("Status"), order_by="outcome")
+    note = Column(_("Delivery details"))
 
     def render_outcome(self, record: Promise, value: str) -> SafeString:
         late = record.outcome == Outcome.OPEN and record.due_on < timezone.localdate()

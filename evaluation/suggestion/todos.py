@@ -18,26 +18,22 @@ from evaluation.suggestion.queries import RuleBook, open_promises
 from evaluation.suggestion.states import Kind as CaseKind
 from evaluation.suggestion.states import State
 
-SIGN = Kind("suggestion.sign", _("Read a suggestion and sign it"), "suggestion", ("suggestion.sign",))
-REWRITE = Kind(
-    "suggestion.rewrite", _("Change your suggestion and submit it again"), "suggestion", ("suggestion.submit",)
-)
+SIGN = Kind("suggestion.sign", _("Read and co-sign a suggestion"), "suggestion", ("suggestion.sign",))
+REWRITE = Kind("suggestion.rewrite", _("Edit and resubmit your suggestion"), "suggestion", ("suggestion.submit",))
 CHECK = Kind(
     "suggestion.check",
     _("Check a suggestion"),
     "suggestion",
     ("suggestion.accept", "suggestion.return", "suggestion.treat_as_letter"),
 )
-HAND_OVER = Kind("suggestion.hand_over", _("Hand a suggestion over"), "suggestion", ("suggestion.hand_over",))
+HAND_OVER = Kind("suggestion.hand_over", _("Assign a suggestion"), "suggestion", ("suggestion.hand_over",))
 RECEIVE = Kind(
-    "suggestion.receive", _("Receive a suggestion"), "suggestion", ("suggestion.receive", "suggestion.give_back")
+    "suggestion.receive", _("Acknowledge a suggestion"), "suggestion", ("suggestion.receive", "suggestion.give_back")
 )
-OPINION = Kind(
-    "suggestion.opinion", _("Tell the leading department what you think"), "suggestion", ("suggestion.give_opinion",)
-)
-ANSWER = Kind("suggestion.answer", _("Answer a suggestion"), "suggestion", ("suggestion.answer",))
-GRANT = Kind("suggestion.grant", _("Decide about more time"), "suggestion", ("suggestion.extend",))
-RATE = Kind("suggestion.rate", _("Say whether you are satisfied"), "suggestion", ("suggestion.rate",))
+OPINION = Kind("suggestion.opinion", _("Send comments to lead unit"), "suggestion", ("suggestion.give_opinion",))
+ANSWER = Kind("suggestion.answer", _("Reply to a suggestion"), "suggestion", ("suggestion.answer",))
+GRANT = Kind("suggestion.grant", _("Decide on an extension"), "suggestion", ("suggestion.extend",))
+RATE = Kind("suggestion.rate", _("Rate the handling"), "suggestion", ("suggestion.rate",))
 STUDY = Kind(
     "suggestion.study",
     _("Look into why deputies are not satisfied"),
@@ -46,20 +42,20 @@ STUDY = Kind(
 )
 KEEP = Kind(
     "suggestion.keep",
-    _("Do what was promised, and say so"),
+    _("Deliver a promise and notify deputies"),
     "suggestion",
     ("suggestion.keep_promise", "suggestion.move_promise"),
 )
 
 REGISTER = Kind("suggestion.register", _("Check a motion"), "suggestion", ("suggestion.register", "suggestion.return"))
 AGREE = Kind(
-    "suggestion.agree", _("Say whether your delegation agrees"), "suggestion", ("suggestion.sign_as_delegation",)
+    "suggestion.agree", _("Confirm whether your delegation agrees"), "suggestion", ("suggestion.sign_as_delegation",)
 )
-ADVISE = Kind("suggestion.advise", _("Say what you think of a motion"), "suggestion", ("suggestion.advise",))
-DECIDE = Kind("suggestion.decide", _("Record what the presidium decides"), "suggestion", ("suggestion.decide",))
-CONCLUDE = Kind(
-    "suggestion.conclude", _("Record what was resolved about a motion"), "suggestion", ("suggestion.conclude",)
+ADVISE = Kind("suggestion.advise", _("Comment on a motion"), "suggestion", ("suggestion.advise",))
+DECIDE = Kind(
+    "suggestion.decide", _("Record the presidium's decision on a motion"), "suggestion", ("suggestion.decide",)
 )
+CONCLUDE = Kind("suggestion.conclude", _("Record the resolution on a motion"), "suggestion", ("suggestion.conclude",))
 
 OFFICE = {
     State.SUBMITTED: CHECK,

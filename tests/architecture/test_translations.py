@@ -69,10 +69,12 @@ def _chinese(entry: polib.POEntry) -> str:
     return str(entry.msgstr_plural.get(0, "") if entry.msgid_plural else entry.msgstr)
 
 
-def test_everything_that_is_asked_for_has_its_chinese() -> None:
+def test_catalogues_hold_exactly_the_texts_that_are_asked_for() -> None:
     have = {(entry.msgctxt or "", entry.msgid) for _, entry in _entries() if _chinese(entry)}
-    missing = sorted({f"{where}: {key[1]!r}" for key, where in _asked() if key not in have})
+    asked = dict(_asked())
+    missing = sorted(f"{where}: {key[1]!r}" for key, where in asked.items() if key not in have)
     assert not missing, "\n".join(missing)
+    assert not {key for key in have - asked.keys() if key[0] != "placeholder"}  # those are fields of documents.facts
 
 
 def _translated_at_once(file: Path) -> Iterator[int]:

@@ -71,7 +71,7 @@ def close_poll(*, poll: Poll, by: Actor, second: Second, cards: Sequence[str] = 
     _check_slips_accounted(poll)
     check_box_key(poll)
     if not is_frozen(poll):
-        raise FrozenDataChanged(what=_("The box was not opened; all ballots are still sealed."))
+        raise FrozenDataChanged(what=_("The box was not opened. All ballots are still sealed."))
     enable_secure_delete()
     contents = _open_box(poll, cards)
     poll.box_faults = max(contents.rejected, abs(contents.returned - slips[SlipStatus.SPENT]))
@@ -93,7 +93,7 @@ def close_poll(*, poll: Poll, by: Actor, second: Second, cards: Sequence[str] = 
 
 def too_few_reason(ballots: int, k: int) -> str:
     """Why a round with so few ballots is void, for the log."""
-    text = _("Only %(ballots)s ballots came in, and a secret vote needs %(k)s. They were destroyed unread.")
+    text = _("Too few ballots were returned (%(ballots)s), so they were destroyed unread. A secret vote needs %(k)s.")
     return text % {"ballots": ballots, "k": k}
 
 

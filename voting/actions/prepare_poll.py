@@ -66,7 +66,7 @@ def new_round(*, poll: Poll, by: Actor) -> Poll:
     The void one remains as `previous`. Raises InvalidRules when there is a next round already.
     """
     if Poll.objects.filter(previous=poll).exists():
-        raise InvalidRules(error=_("There is a new round already."))
+        raise InvalidRules(error=_("There is already a new round."))
     following = Poll.objects.create(
         title=poll.title,
         hall_address=poll.hall_address,
@@ -89,17 +89,20 @@ def new_round(*, poll: Poll, by: Actor) -> Poll:
 
 def _create_questions_and_roll(poll: Poll, questions: Sequence[QuestionSpec], roll: Sequence[RollSpec]) -> None:
     if not 0 < len(questions) <= MAX_QUESTIONS:
-        raise InvalidRules(error=_("A vote has 1 to 99 questions."))
+        raise InvalidRules(error=_("A vote must have 1 to 99 questions."))
     if [q.number for q in questions] != list(range(1, len(questions) + 1)):
-        raise InvalidRules(error=_("Questions are numbered 1, 2, 3 and so on."))
+        raise InvalidRules(error=_("Questions must be numbered 1, 2, 3 and so on."))
     rules = poll.vote_rules
     if rules.blank_is == "invalid" and rules.void_scope == "ballot" and any(q.recused for q in questions):
         raise InvalidRules(
-            error=_("Whoever must leave a line blank would void the whole ballot. Let a blank line be an abstention.")
+            error=_(
+                "Anyone required to leave a row blank would spoil their whole ballot. Count blank rows as abstentions"
+                " instead."
+            )
         )
     refs = [person.ref for person in roll if person.ref]
     if len(refs) != len(set(refs)):
-        raise InvalidRules(error=_("The same person stands twice on the list."))
+        raise InvalidRules(error=_("The same person is on the list twice."))
     Question.objects.bulk_create(Question(poll=poll, **asdict(question)) for question in questions)
     RollEntry.objects.bulk_create(
         RollEntry(poll=poll, order=order, **asdict(person)) for order, person in enumerate(roll, start=1)

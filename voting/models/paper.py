@@ -18,7 +18,7 @@ class PaperEntry(models.Model):
 
     pk = models.CompositePrimaryKey("poll_id", "number", "turn")
     poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="+", db_index=False)
-    number = models.PositiveIntegerField(_("place in the pile"))
+    number = models.PositiveIntegerField(_("position in pile"))
     turn = models.PositiveSmallIntegerField(_("entry"))
     officer = models.ForeignKey(Officer, on_delete=models.PROTECT, related_name="+")
     sealed = models.BinaryField()

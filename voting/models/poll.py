@@ -21,7 +21,7 @@ def new_code() -> str:
 class Poll(models.Model):
     code = models.CharField(max_length=10, unique=True, default=new_code, editable=False)
     title = models.CharField(_("title"), max_length=200)
-    hall_address = models.CharField(_("address in the hall"), max_length=200, blank=True)
+    hall_address = models.CharField(_("hall web address"), max_length=200, blank=True)
     state = models.CharField(_("state"), max_length=10, choices=State.choices, default=State.PREPARED)
     rules = models.JSONField(_("rules"))
     round = models.PositiveSmallIntegerField(_("round"), default=1)
@@ -37,18 +37,18 @@ class Poll(models.Model):
     # from which the server's parts of the trackers follow; empty where voters get none
     tracker_key = models.CharField(max_length=64, blank=True)
     printed_paper = models.PositiveIntegerField(_("paper ballots printed"), default=0)
-    destroyed = models.PositiveIntegerField(_("surplus destroyed"), default=0)
+    destroyed = models.PositiveIntegerField(_("spares destroyed"), default=0)
     # entered once, when casting has ended: a count that grows during the vote would identify people
-    paper_issued = models.PositiveIntegerField(_("paper ballots handed out"), default=0)
+    paper_issued = models.PositiveIntegerField(_("paper ballots issued"), default=0)
     paper_returned = models.PositiveIntegerField(_("paper ballots in the box"), default=0)
     paper_moved = models.PositiveIntegerField(_("paper ballots cast with unused slips"), default=0)
     # neither drawn nor destroyed when the reason was written; negative: more drawn than printed
     missing = models.IntegerField(_("missing"), default=0)
     missing_reason = models.CharField(_("why they are missing"), max_length=300, blank=True)
     # written at closing
-    due = models.PositiveIntegerField(pgettext_lazy("vote", "due"), default=0)
+    due = models.PositiveIntegerField(pgettext_lazy("vote", "expected"), default=0)
     present = models.PositiveIntegerField(_("present"), default=0)
-    box_faults = models.PositiveIntegerField(_("unreadable or missing envelopes"), default=0)
+    box_faults = models.PositiveIntegerField(_("unreadable or missing ballots"), default=0)
     # written at counting: the sheet as JSON, and the digest of the ballot book
     totals = PackedText(blank=True)
     book_sha256 = models.CharField(max_length=64, blank=True)
@@ -98,7 +98,7 @@ class Question(models.Model):
     title = models.CharField(_("title"), max_length=200)
     subtitle = models.CharField(_("subtitle"), max_length=200, blank=True)
     ref = models.CharField(max_length=100, blank=True)
-    recused = models.PositiveSmallIntegerField(_("leave the line blank by rule"), default=0)
+    recused = models.PositiveSmallIntegerField(_("voters who must leave the row blank"), default=0)
     recused_ref = models.CharField(max_length=100, blank=True)  # that person on the roll
     recused_absent = models.PositiveSmallIntegerField(default=0)  # written at closing
 
@@ -117,7 +117,7 @@ class Officer(models.Model):
 
     poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="officers")
     name = models.CharField(_("name"), max_length=60)
-    role = models.CharField(_("office"), max_length=20, choices=Role.choices)
+    role = models.CharField(_("role in the vote"), max_length=20, choices=Role.choices)
     ref = models.CharField(max_length=100, blank=True)
     pin_hash = models.CharField(max_length=200, blank=True)
     wrong_pins = models.PositiveSmallIntegerField(default=0)

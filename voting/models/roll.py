@@ -17,9 +17,9 @@ class RollEntry(models.Model):
     kind = models.CharField(_("kind"), max_length=50, blank=True)
     group = models.CharField(_("group"), max_length=50, blank=True)
     ref = models.CharField(max_length=100, blank=True)
-    may_vote = models.BooleanField(_("may vote"), default=True)
+    may_vote = models.BooleanField(_("eligible to vote"), default=True)
     attendance = models.CharField(_("attendance"), max_length=10, choices=Attendance.choices, default=Attendance.ABSENT)
-    drawn = models.BooleanField(_("drawn"), default=False)
+    drawn = models.BooleanField(_("collection status"), default=False)
 
     class Meta:
         ordering = ["order"]

@@ -11,7 +11,7 @@ class SlipBatch(models.Model):
     poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="batches")
     count = models.PositiveIntegerField(_("slips"))
     trial = models.BooleanField(default=False)
-    confirmed = models.BooleanField(_("came out whole"), default=False)
+    confirmed = models.BooleanField(_("printed in full"), default=False)
     voided = models.BooleanField(_("void"), default=False)
 
     class Meta:

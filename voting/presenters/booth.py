@@ -131,7 +131,7 @@ def _page(poll: Poll, questions: list[Question]) -> BallotPage:
         phase=phase_of(poll.state),
         questions=tuple(BallotQuestion(q.number, q.title, q.subtitle, q.recused > 0) for q in questions),
         grades=tuple((str(index), label) for index, label in enumerate(rules.grades)),
-        blank=_("invalid line") if blank_is_invalid else _("abstention"),
+        blank=_("invalid row") if blank_is_invalid else _("abstention"),
         blank_is_invalid=blank_is_invalid,
         blank_voids_ballot=blank_is_invalid and rules.void_scope == "ballot",
         remark_chars=rules.remark_chars if rules.remarks else 0,

@@ -24,22 +24,22 @@ def slip_wording(poll: Poll, *, trial: bool = False) -> Wording:
     hall = poll.hall_address.rstrip("/")
     return Wording(
         title=poll.title,
-        lead=_("Scan with a phone and vote"),
+        lead=_("Scan with your phone to vote"),
         steps=(
-            _("1. Scan the code; WeChat will do."),
-            _("2. Choose a grade for each name, check, and send."),
-            _("3. One slip, one ballot. Nobody can find out whose it is."),
+            _("1. Scan the code. WeChat works too."),
+            _("2. Choose a grade for each name, check and submit."),
+            _("3. One slip, one ballot. No one can trace it to you."),
         ),
-        typing=_("No scanner? Open %(address)s and type these letters:") % {"address": hall + reverse("find_vote")},
+        typing=_("Cannot scan? Go to %(address)s and enter this code:") % {"address": hall + reverse("find_vote")},
         scan=hall + reverse("vote", args=[poll.code]) + "#",
-        foot=_("One each · do not swap or photograph it · a lost slip is not replaced"),
+        foot=_("One each · do not swap or photograph · lost slips are not replaced"),
         mark=_("TRIAL") if trial else "",
     )
 
 
 def entitled_groups(poll: Poll) -> list[tuple[str, str]]:
     """How many people of each kind may vote or not."""
-    texts = {True: _("%(people)s, may vote"), False: _("%(people)s, without a vote")}
+    texts = {True: _("%(people)s, voting"), False: _("%(people)s, not voting")}
     groups = poll.roll.values_list("kind", "may_vote").annotate(people=Count("pk"))
     rows = groups.order_by("-may_vote", "-people", "kind")
     return [(kind, texts[may_vote] % {"people": people}) for kind, may_vote, people in rows]
@@ -50,10 +50,10 @@ def address_errors(address: str) -> list[str]:
     parts = urlsplit(address)
     host = parts.hostname or ""
     if parts.scheme not in ("http", "https") or not host:
-        return [_("No address of the hall has been chosen. Slips would lead nowhere.")]
+        return [_("No hall address has been chosen, so slips will not work.")]
     if _is_local(host):
         return [
-            _("The address %(host)s means “this computer” on every phone: no phone will reach the vote.")
+            _("On a phone, the address %(host)s means the phone itself, so no phone can open the ballot.")
             % {"host": host}
         ]
     return []

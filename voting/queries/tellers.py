@@ -62,7 +62,7 @@ def _numbers_text(found: Iterable[Difference]) -> str:
     numbers = [d.number for d in found]
     if numbers == [TOTALS]:
         return _("the totals")
-    return _("ballot %(numbers)s of the pile") % {"numbers": _(", ").join(map(str, numbers))} if numbers else ""
+    return _("ballot %(numbers)s") % {"numbers": _(", ").join(map(str, numbers))} if numbers else ""
 
 
 def has_entered(poll: Poll, officer_id: int, number: int) -> bool:

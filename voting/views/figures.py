@@ -67,7 +67,7 @@ def _excel_of(poll: Poll) -> HttpResponse:
     channels = results.tally(poll).channels if poll.channels.exists() else []
     rows = [(str(Channel(row.name).label), *_columns(row)) for row in channels]
     if channels:
-        rows.append((_("Together"), *_columns(total_of(channels))))
+        rows.append((_("Total"), *_columns(total_of(channels))))
     heading = [
         pgettext("vote", "Channel"), _("Issued"), pgettext("vote", "Returned"), _("Valid"), _("Invalid"),
     ]  # fmt: skip
@@ -75,13 +75,13 @@ def _excel_of(poll: Poll) -> HttpResponse:
         [
             Sheet(_("Ballots by channel"), heading, rows),
             Sheet(
-                _("Figures of the vote"),
-                [pgettext("vote", "Figure"), pgettext("vote", "How many")],
+                _("Vote reconciliation"),
+                [pgettext("vote", "Item"), pgettext("vote", "Count")],
                 _people_and_paper(turnout(poll)),
             ),
         ]
     )
-    disposition = content_disposition_header(as_attachment=True, filename=f"{_('Figures of the vote')}.xlsx")
+    disposition = content_disposition_header(as_attachment=True, filename=f"{_('Vote reconciliation')}.xlsx")
     headers = {"Content-Disposition": disposition or "attachment"}
     return HttpResponse(workbook, content_type=MEDIA_TYPE, headers=headers)
 
@@ -92,12 +92,12 @@ def _columns(row: ChannelFigures) -> tuple[int, int, int, int]:
 
 def _people_and_paper(figures: Turnout) -> list[tuple[str, int]]:
     return [
-        (pgettext("vote", "Due"), figures.due),
+        (pgettext("vote", "Expected"), figures.due),
         (pgettext("vote", "Present"), figures.present),
-        (_("Printed slips"), figures.printed_slips),
-        (_("Printed paper ballots"), figures.printed_paper),
-        (_("Handed out"), figures.issued),
-        (_("Cast with a slip"), figures.cast),
+        (_("Slips printed"), figures.printed_slips),
+        (_("Paper ballots printed"), figures.printed_paper),
+        (_("Issued"), figures.issued),
+        (_("Cast by phone"), figures.cast),
         (_("Paper ballots in the box"), figures.paper_returned),
         (_("Destroyed in public"), figures.destroyed),
     ]
@@ -136,7 +136,7 @@ def void_poll(request: HttpRequest, code: str) -> HttpResponse:
         void(poll=poll, by=by, second=form.second_person, reason=typed["reason"])
     except Refusal as refusal:
         return render(request, "voting/void_poll.html", {**facts, "refusal": refusal}, status=refusal.status)
-    messages.success(request, _("This round is void. It stays on record; prepare a new round on the run sheet."))
+    messages.success(request, _("This round is void and stays on record. Prepare a new round on the run sheet."))
     return redirect("reconciliation", code)
 
 

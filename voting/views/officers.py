@@ -37,7 +37,7 @@ def officers(request: HttpRequest, code: str) -> HttpResponse:
         except Refusal as error:
             refusal = error
         else:
-            messages.success(request, _("The new PIN is valid and on record."))
+            messages.success(request, _("The new PIN is active and the change is recorded."))
             return redirect("officers", code)
     facts = {
         "poll": poll,

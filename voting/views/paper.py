@@ -118,7 +118,7 @@ def enter_totals(request: HttpRequest, code: str) -> HttpResponse:
         except Refusal as error:
             refusal = error
         else:
-            messages.success(request, _("The totals are entered. The other teller enters them as well."))
+            messages.success(request, _("Totals entered. The other teller must enter them too."))
             return redirect("enter_paper", code)
     facts = {**_common_facts(poll, access, by), "form": form, "refusal": refusal}
     return render(request, "voting/enter_totals.html", facts, status=_status(form, refusal))
@@ -152,7 +152,7 @@ def resolve_paper(request: HttpRequest, code: str) -> HttpResponse:
     entering.resolve_paper_difference(
         poll=poll, by=by, number=difference.number, content=content, reason=typed["reason"]
     )
-    messages.success(request, _("The difference is settled and on record."))
+    messages.success(request, _("Difference settled and recorded."))
     return redirect("enter_paper", code)
 
 
@@ -169,7 +169,7 @@ def correct_paper(request: HttpRequest, code: str) -> HttpResponse:
         facts = {**_common_facts(poll, access, by), "correct_form": form}
         return render(request, "voting/resolve_paper.html", facts, status=422)
     correcting.correct_paper(poll=poll, by=by, **form.cleaned_data)
-    messages.success(request, _("The entry is corrected and on record. Count again on the run sheet."))
+    messages.success(request, _("Entry corrected and recorded. Count again on the run sheet."))
     return redirect("enter_paper", code)
 
 

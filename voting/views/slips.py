@@ -62,7 +62,7 @@ def print_slips(request: HttpRequest, code: str) -> HttpResponseBase:
         facts = {**_page(poll, access, form), "refusal": refusal}
         return render(request, "voting/print_slips.html", facts, status=409)
     if not typed["count"]:
-        messages.success(request, _("%(count)s paper ballots are noted.") % {"count": typed["paper"]})
+        messages.success(request, _("Paper ballots recorded: %(count)s.") % {"count": typed["paper"]})
         return redirect("print_slips", code)
     return _pdf(poll, by, printed, slip_wording(poll), "slips")
 
@@ -94,7 +94,7 @@ def paper_ballot(request: HttpRequest, code: str) -> HttpResponse:
 def confirm_batch(request: HttpRequest, code: str) -> HttpResponse:
     poll, _access, by = get_poll_for_organiser(request, code)
     confirm(poll=poll, by=by, batch_id=_number(request))
-    messages.success(request, _("The batch is confirmed: these slips count once the vote is open."))
+    messages.success(request, _("Batch confirmed. These slips can be used once voting opens."))
     return redirect("print_slips", code)
 
 
@@ -102,7 +102,7 @@ def confirm_batch(request: HttpRequest, code: str) -> HttpResponse:
 def void_batch(request: HttpRequest, code: str) -> HttpResponse:
     poll, _access, by = get_poll_for_organiser(request, code)
     void(poll=poll, by=by, batch_id=_number(request))
-    messages.success(request, _("The batch is void: none of its slips will ever count. Print another one."))
+    messages.success(request, _("Batch voided. Its slips will never count. Print a new batch."))
     return redirect("print_slips", code)
 
 
@@ -116,10 +116,10 @@ def destroy_surplus(request: HttpRequest, code: str) -> HttpResponse:
     typed = form.cleaned_data
     if typed["count"]:
         destroy(poll=poll, by=by, count=typed["count"])
-        messages.success(request, _("The destruction of the surplus is on record."))
+        messages.success(request, _("Spares recorded as destroyed."))
     if typed["reason"]:
         explain_missing_slips(poll=poll, by=by, reason=typed["reason"])
-        messages.success(request, _("The reason is on record."))
+        messages.success(request, _("Reason recorded."))
     return redirect("print_slips", code)
 
 
@@ -162,9 +162,9 @@ def _page(poll: Poll, access: StaffAccess, form: PrintForm) -> dict[str, object]
         "entitled": entitled_groups(poll),
         "refusal": access.print_refusal,
         "facts": [
-            (_("Printed slips"), figures.printed_slips),
-            (_("Printed paper ballots"), figures.printed_paper),
-            (_("Handed out"), figures.issued),
+            (_("Slips printed"), figures.printed_slips),
+            (_("Paper ballots printed"), figures.printed_paper),
+            (_("Issued"), figures.issued),
             (_("Destroyed in public"), figures.destroyed),
         ],
         "surplus_form": SurplusForm() if poll.state in (State.OPEN, State.ENDED) else None,

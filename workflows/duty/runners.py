@@ -16,7 +16,9 @@ from workflows.jobs.registry import Ending, runner
 from workflows.jobs.sweeper import on_sweep
 from workflows.jobs.work import Work
 
-ADD = gettext_noop("What did you do this month as a deputy that the office cannot know? Please add it by %(date)s.")
+ADD = gettext_noop(
+    "Have you carried out any duties this month that the office does not know about? Add them by %(date)s."
+)
 BEFORE = 3  # working days before the next month
 LIVING = timedelta(days=180)  # a congress without any activity for so long keeps no record here
 

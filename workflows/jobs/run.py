@@ -16,16 +16,14 @@ from workflows.jobs.work import Work, heartbeat
 logger = logging.getLogger(__name__)
 
 # kept as written here and translated when shown
-UNKNOWN = gettext_noop("This version of the product does not know this kind of work. Ask your administrator.")
-PROGRAM_ERROR = gettext_noop(
-    "A fault in the program stopped this work. Your administrator finds the details in the log."
-)
-DISK_FULL = gettext_noop("The disk of the server is full. The work goes on by itself once there is room.")
+UNKNOWN = gettext_noop("This version of the system cannot run this type of job. Contact your administrator.")
+PROGRAM_ERROR = gettext_noop("A system error stopped this job. Your administrator can find the details in the log.")
+DISK_FULL = gettext_noop("The server disk is full. The job will resume automatically when there is space.")
 NOT_SENT = gettext_noop(
-    "Nothing was sent: the other side did not answer or refused. Check the address and the network."
+    "Nothing was sent. The receiving server did not respond or rejected it. Check the address and the network."
 )
 INTERRUPTED = gettext_noop(
-    "It was interrupted while sending, and nobody knows whether it arrived. Ask the receiver before sending again."
+    "Sending was interrupted and the message may not have arrived. Check with the recipient before sending it again."
 )
 
 

@@ -26,10 +26,10 @@ def message(notice: Notice, address: str) -> EmailMultiAlternatives:
         facts = {
             "notice": notice,
             "subject": text if len(text) <= SUBJECT_LONGEST else text[: SUBJECT_LONGEST - 1] + "…",
-            "greeting": gettext("%(name)s, good day.") % {"name": notice.user.name},
+            "greeting": gettext("Dear %(name)s,") % {"name": notice.user.name},
             "text": text,
             "address": settings.PUBLIC_URL + notice.link if notice.link else "",
-            "footer": gettext("This mail was sent by the system. Please do not answer it."),
+            "footer": gettext("This is an automated email. Do not reply."),
         }
         letter = render_to_string("notices/mail.html", facts)
     lines = [facts["greeting"], "", text, *(["", facts["address"]] if notice.link else [])]

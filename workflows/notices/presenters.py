@@ -11,9 +11,9 @@ from evaluation.core.models import Call, GroupChat, Job, Notice
 from evaluation.core.wording import format_message
 
 KINDS: dict[str, Promise] = {
-    "notice.mail": _("E-mail to %(whom)s"),
-    "notice.group": _("Message to the group %(whom)s"),
-    "notices.deliver": _("Delivery of notices"),
+    "notice.mail": _("Email to %(whom)s"),
+    "notice.group": _("Message to group chat %(whom)s"),
+    "notices.deliver": _("Notification delivery"),
 }
 
 
@@ -54,7 +54,7 @@ class StuckLine:
     @property
     def what(self) -> str:
         words = KINDS.get(self.job.kind)
-        return str(words) % {"whom": self.whom} if words else gettext("Work in the background")
+        return str(words) % {"whom": self.whom} if words else gettext("Background job")
 
     @property
     def error(self) -> str:

@@ -11,11 +11,11 @@ from evaluation.core.tables import Column, Table, TemplateColumn
 class CallsTable(Table):
     """Whom to call and what to say; printed as a whole. A number stays text, so that no zero is lost."""
 
-    title = _("List of calls")
+    title = _("Call list")
     per_page = 1000
     whom = Column(_("Name"))
     phone = Column(
-        _("Telephone"),
+        _("Phone"),
         accessor="call__phone",
         linkify=lambda value: f"tel:{value}" if value else None,
     )
@@ -29,7 +29,7 @@ class CallsTable(Table):
         return value
 
     def render_phone(self, value: str) -> str:
-        return value or gettext("no number known")
+        return value or gettext("no number on record")
 
     def value_phone(self, value: str) -> str:
         return value

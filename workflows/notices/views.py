@@ -86,7 +86,7 @@ def list_stuck(request: MemberRequest) -> HttpResponse:
 def send_again(request: MemberRequest, number: int) -> HttpResponse:
     job = get_object_or_404(stuck_work(request.membership), pk=number)
     actions.send_again(job=job, by=request.membership)
-    messages.success(request, _("It is tried again."))
+    messages.success(request, _("The job will be retried."))
     return redirect("list_stuck")
 
 

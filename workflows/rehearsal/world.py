@@ -159,7 +159,7 @@ def _chosen(world: World, plan: "Plan") -> "list[Mandate]":
     groups = {m.group_id: m.group.name for m in proposed if m.group}
     heard = {pk for pk in groups if voters[pk] >= rules.smallest_group}
     world.left_out = [
-        _("%(group)s: %(voters)s voter representatives, %(needed)s are needed")
+        _("Voter representatives in %(group)s: %(voters)s (%(needed)s needed)")
         % {"group": name, "voters": voters[pk], "needed": rules.smallest_group}
         for pk, name in groups.items()
         if pk not in heard

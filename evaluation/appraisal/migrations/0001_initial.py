@@ -24,7 +24,7 @@ class Migration(migrations.Migration):
                 ('code', models.CharField(default=evaluation.core.codes.public_code, editable=False, max_length=12, unique=True)),
                 ('year', models.PositiveSmallIntegerField(verbose_name='Year')),
                 ('data', models.JSONField()),
-                ('state', models.CharField(choices=[('open', 'Under way'), ('settled', 'Settled')], default='open', max_length=10)),
+                ('state', models.CharField(choices=[('open', 'In progress'), ('settled', 'Finalised')], default='open', max_length=10)),
                 ('worked_out_at', models.DateTimeField(null=True)),
                 ('settled_at', models.DateTimeField(blank=True, null=True)),
                 ('congress', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='appraisals', to='roster.congress')),

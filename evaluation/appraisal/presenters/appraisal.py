@@ -30,4 +30,4 @@ class AppraisalPage:
             for band in self.scheme.bands
         ]
         talks = sum(count for _band, talk, count in rows if talk)
-        return [*bands, {"label": _("A talk is due"), "value": talks, "late": talks > 0}]
+        return [*bands, {"label": _("Formal talk needed"), "value": talks, "late": talks > 0}]

@@ -60,8 +60,8 @@ class FileYear:
     @property
     def attended(self) -> str:
         if not self.invited:
-            return _("No activity on record")
-        words = _("Invited %(invited)s times, came %(present)s times")
+            return _("No activities recorded")
+        words = _("Invitations: %(invited)s, attended: %(present)s")
         return words % {"invited": self.invited, "present": self.came}
 
     @property
@@ -72,18 +72,18 @@ class FileYear:
         if self.reports and not self.is_now:
             return Summary(_("Reported that year"))
         if self.reports:
-            return Summary(_("Reports this year"), pgettext("duty file", "Under way"), "wait")
-        return Summary(_("Nothing on record") if self.reports is None else _("Does not report this year"))
+            return Summary(_("Reporting this year"), pgettext("duty file", "In progress"), "wait")
+        return Summary(_("Nothing on record") if self.reports is None else _("Not reporting this year"))
 
     @property
     def rectification(self) -> Summary:
         if not self.items:
-            return Summary(_("No problem on the list") if self.reports else "—")
+            return Summary(_("No problems to rectify") if self.reports else "—")
         open_items = [item for item in self.items if item.state not in DONE]
         words = self.items[0].problem
         if open_items:
             return Summary(words, _("%(count)s still open") % {"count": len(open_items)}, "wait")
-        return Summary(words, _("All solved"), "ok")
+        return Summary(words, _("All completed"), "ok")
 
     @property
     def handling(self) -> Summary:
@@ -91,8 +91,8 @@ class FileYear:
         if not self.followed:
             return Summary("")
         if self.solved == self.followed:
-            return Summary("", _("All done"), "ok")
-        words = ngettext("%(count)s is done", "%(count)s are done", self.solved) % {"count": self.solved}
+            return Summary("", _("All achieved"), "ok")
+        words = ngettext("%(count)s achieved", "%(count)s achieved", self.solved) % {"count": self.solved}
         return Summary("", words if self.solved else _("Being handled"), "wait")
 
     @property
@@ -175,14 +175,14 @@ class DutyFile:
         invited, came = sum(year.invited for year in years), sum(year.came for year in years)
         items = [item for year in years for item in year.items]
         solved = sum(item.state in DONE for item in items)
-        yield _("Invited %(count)s times in the term") % {"count": invited}, _("came"), came, _("times")
-        yield _("Problems to solve: %(count)s") % {"count": len(items)}, _("solved"), solved, ""
+        yield _("Invitations this term: %(count)s") % {"count": invited}, _("attended"), came, _("times")
+        yield _("Problems to rectify: %(count)s") % {"count": len(items)}, _("completed"), solved, ""
         proposals = sum(len(year.proposals) for year in years)
         if any(year.followed for year in years):
             solved = sum(year.solved for year in years)
             yield (
                 _("Suggestions and motions: %(count)s") % {"count": proposals},
-                pgettext("duty file", "done"),
+                pgettext("duty file", "achieved"),
                 solved,
                 "",
             )

@@ -47,7 +47,7 @@ class TermChange:
 
     def sheet(self) -> tuple[list[str], list[list[Value]]]:
         """Everything that the next term takes over, to hand on and to sign."""
-        heading = [_("Deputy"), _("What"), _("Matter"), _("State"), _("Due"), _("Taken over by")]
+        heading = [_("Deputy"), _("What"), _("Matter"), _("Status"), _("Due"), _("Handed over to")]
         items: list[list[Value]] = [
             [one.assessment.mandate.deputy.distinct_name, _("Rectification"), one.problem, one.get_state_display(),
              one.due_on, ""]

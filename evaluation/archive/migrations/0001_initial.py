@@ -66,7 +66,7 @@ class Migration(migrations.Migration):
             name='LetterNumber',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('code', models.CharField(max_length=20, verbose_name='Code in document numbers')),
+                ('code', models.CharField(max_length=20, verbose_name='Document number prefix')),
                 ('year', models.PositiveSmallIntegerField(verbose_name='Year')),
                 ('number', models.PositiveSmallIntegerField(verbose_name='Number')),
                 ('used_for', models.CharField(blank=True, max_length=200, verbose_name='Used for')),

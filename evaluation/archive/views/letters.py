@@ -82,7 +82,7 @@ def issue_letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
             sheet=sheet, by=by,
         )  # fmt: skip
 
-    message = _("The letter is issued. From now on this paper is the file that was kept.")
+    message = _("Letter issued. Future downloads will be the filed copy.")
     return _answer(request, issue, IssueForm(request.POST, instance=draft.letter), draft, message)
 
 
@@ -93,7 +93,7 @@ def withdraw_letter(request: MemberRequest, code: str, key: str) -> HttpResponse
     def withdraw(*, by: Membership, reason: str) -> None:
         actions.withdraw_letter(congress=by.congress, plan=draft.plan, key=key, reason=reason, by=by)
 
-    return _answer(request, withdraw, WithdrawalForm(request.POST), draft, _("The letter is withdrawn."))
+    return _answer(request, withdraw, WithdrawalForm(request.POST), draft, _("Letter withdrawn."))
 
 
 def _answer(

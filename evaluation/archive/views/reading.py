@@ -136,7 +136,7 @@ def export_archive_index(request: MemberRequest, code: str) -> HttpResponse:
 def export_kept_papers(request: MemberRequest, code: str) -> HttpResponse:
     """The papers of one year that are kept: what, about whom, of which day, how long, with their digests."""
     plan = plan_of(request, code)
-    heading = [_("Paper"), _("Deputy"), _("File"), _("Dated"), _("Kept since"), _("By"), _("Bytes"), "SHA-256"]
+    heading = [_("Document"), _("Deputy"), _("File"), _("Dated"), _("Filed on"), _("By"), _("Bytes"), "SHA-256"]
     rows = [
         [
             NAMES[paper.kind],
@@ -150,7 +150,7 @@ def export_kept_papers(request: MemberRequest, code: str) -> HttpResponse:
         ]
         for paper in plan.papers.order_by("pk").select_related("assessment__mandate__deputy", "made_by__user")
     ]
-    return as_excel(_("Papers kept of %(year)s") % {"year": plan.year}, heading, rows)
+    return as_excel(_("Documents filed for %(year)s") % {"year": plan.year}, heading, rows)
 
 
 @require_safe

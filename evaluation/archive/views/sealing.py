@@ -37,7 +37,7 @@ def seal_bundle(request: MemberRequest, code: str) -> HttpResponse:
         SealForm(posted(request), running=left.running),
         template="archive/seal_bundle.html",
         facts={"plan": plan, "left": left},
-        message=_("The year is being sealed. This page shows how far the work is."),
+        message=_("The year is being sealed. This page shows the progress."),
         then=redirect("archive", code),
     )
 
@@ -54,7 +54,7 @@ def report_upward(request: MemberRequest, code: str) -> HttpResponse:
         UpwardForm(posted(request), initial=proposed),
         template="archive/report_upward.html",
         facts={"plan": plan},
-        message=_("The report upward is on record. The year has ended."),
+        message=_("Report to the higher level recorded. The year's work is complete."),
         then=redirect("archive", code),
     )
 
@@ -70,7 +70,7 @@ def correct_bundle(request: MemberRequest, number: int) -> HttpResponse:
         form,
         template="archive/archive.html",
         facts=lambda: archive_facts(request, bundle.plan, correction=form),
-        message=_("The correction is sealed; the first bundle stays as it is."),
+        message=_("Correction sealed. The original bundle is unchanged."),
         then=redirect("archive", bundle.plan.code),
     )
 
@@ -86,6 +86,6 @@ def destroy_material(request: MemberRequest, code: str) -> HttpResponse:
         form,
         template="archive/archive.html",
         facts=lambda: archive_facts(request, plan, destruction=form),
-        message=_("The destruction is on record."),
+        message=_("Destruction recorded."),
         then=redirect("archive", code),
     )

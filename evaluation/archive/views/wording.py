@@ -101,7 +101,7 @@ def take_template(request: MemberRequest, kind: str) -> HttpResponse:
         TemplateForm(request.POST, request.FILES),
         template="archive/template.html",
         facts=lambda: _facts(request, kind),
-        message=_("From now on this paper is made in your wording."),
+        message=_("This document will now use your wording."),
         then=redirect("template", kind),
     )
 
@@ -110,5 +110,5 @@ def take_template(request: MemberRequest, kind: str) -> HttpResponse:
 def give_up_template(request: MemberRequest, kind: str) -> HttpResponse:
     _check(request, kind)
     actions.give_up_template(congress=request.membership.congress, kind=kind, by=request.membership)
-    messages.success(request, _("The standard wording is used again."))
+    messages.success(request, _("Standard wording restored."))
     return redirect("template", kind)

@@ -18,8 +18,8 @@ class Migration(migrations.Migration):
             name='GroupChat',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('name', models.CharField(max_length=60, verbose_name='Name of the group')),
-                ('address', models.CharField(max_length=300, verbose_name='Address of the robot')),
+                ('name', models.CharField(max_length=60, verbose_name='Group chat name')),
+                ('address', models.CharField(max_length=300, verbose_name='Bot address')),
                 ('is_active', models.BooleanField(default=True, verbose_name='active')),
                 ('congress', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='group_chats', to='roster.congress')),
             ],
@@ -50,7 +50,7 @@ class Migration(migrations.Migration):
             name='Call',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('phone', models.CharField(blank=True, max_length=30, verbose_name='telephone')),
+                ('phone', models.CharField(blank=True, max_length=30, verbose_name='phone')),
                 ('made_at', models.DateTimeField(blank=True, null=True)),
                 ('made_by', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
                 ('notice', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='call', to='core.notice')),

@@ -23,7 +23,7 @@ from evaluation.roster.states import Role
 
 NOON = 12
 PLANNED = gettext_noop("New activity: %(title)s, %(when)s, %(place)s")
-ASKED_AGAIN = gettext_noop("Please tell us whether you will attend: %(title)s, %(when)s, %(place)s")
+ASKED_AGAIN = gettext_noop("Tell us whether you will attend: %(title)s, %(when)s, %(place)s")
 
 
 class What(TypedDict):

@@ -26,8 +26,8 @@ from evaluation.roster.queries import system_membership
 from evaluation.roster.states import Role
 
 MOST_FAULTS = 10  # named at once
-CORRECTED = gettext_noop("Corrected after your objection: you were at “%(title)s”")
-KEPT = gettext_noop("The list of “%(title)s” stays as it is after your objection")
+CORRECTED = gettext_noop("Following your objection, you are now marked present at “%(title)s”")
+KEPT = gettext_noop("The office has checked your objection. Attendance for “%(title)s” is unchanged")
 
 
 @action(PUT_DOWN)
@@ -71,16 +71,16 @@ def put_down_table(*, activity: Activity, by: Membership, data: bytes) -> Activi
     except UnreadableFile:
         listed = None
     if listed is None:
-        raise NotUnderstood(faults=_("the file holds no table with a column of names (姓名)"))
+        raise NotUnderstood(faults=_("the file has no table with a name column (姓名)"))
     if faults := _faults(listed):
         more = len(faults) - MOST_FAULTS
-        also = [_("and %(count)s more rows") % {"count": more}] if more > 0 else []
+        also = [_("More rows: %(count)s") % {"count": more}] if more > 0 else []
         raise NotUnderstood(faults=join_clauses([*faults[:MOST_FAULTS], *also]))
     return put_down_attendance(activity=activity, by=by, marks=listed.marks)
 
 
 def _faults(listed: Listed) -> list[str]:
-    unknown = _("row %(row)s: %(name)s is no deputy here")
+    unknown = _("row %(row)s: %(name)s is not a deputy to this congress")
     several = _("row %(row)s: there are several deputies called %(name)s")
     found = [(row, name, unknown) for row, name in listed.unknown] + [(r, name, several) for r, name in listed.doubtful]
     return [words % {"row": row, "name": name} for row, name, words in sorted(found)]

@@ -12,7 +12,7 @@ from evaluation.duty.queries import planned_in
 from evaluation.duty.transitions import PUBLISH
 from evaluation.roster.models import Congress, Membership
 
-PUBLISHED = gettext_noop("The plan of deputy work for %(year)s is published: %(count)s activities")
+PUBLISHED = gettext_noop("The %(year)s deputy work plan has been published. Activities: %(count)s")
 
 
 @action(PUBLISH)

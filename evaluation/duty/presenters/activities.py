@@ -17,15 +17,15 @@ from evaluation.roster.models import Membership
 
 def facts_of(activity: Activity) -> list[tuple[str, object]]:
     groups = [] if activity.by_name else [group.name for group in activity.groups.all()]
-    everybody = _("Deputies on the list") if activity.by_name else _("Every deputy")
+    everybody = _("Listed deputies") if activity.by_name else _("All deputies")
     found: list[tuple[str, object]] = [
         (_("Kind"), activity.get_kind_display()),
-        (_("Begins"), activity.begins_at),
+        (_("Starts"), activity.begins_at),
         (_("Ends"), activity.ends_at),
         (_("Place"), activity.place),
-        (_("For whom"), join_words(groups) if groups else everybody),
+        (_("Who it is for"), join_words(groups) if groups else everybody),
     ]
-    return found + ([(_("To know before"), activity.notes)] if activity.notes else [])
+    return found + ([(_("Joining instructions"), activity.notes)] if activity.notes else [])
 
 
 class ActivityPage:
@@ -42,11 +42,11 @@ class ActivityPage:
     def figures(self) -> list[dict[str, object]]:
         """Before it who comes, afterwards who came."""
         before = (
-            (_("Invited"), "invited"), (_("Coming"), "coming"), (_("On leave"), "excused"),
-            (_("No answer yet"), "unanswered"),
+            (_("Invited"), "invited"), (_("Attending"), "coming"), (_("On leave"), "excused"),
+            (_("No reply yet"), "unanswered"),
         )  # fmt: skip
         after = (
-            (_("Invited"), "invited"), (_("Came"), "came"), (_("On leave"), "excused"),
+            (_("Invited"), "invited"), (_("Attended"), "came"), (_("On leave"), "excused"),
             (_("Absent without leave"), "absent"), (_("Spoke"), "spoke"),
         )  # fmt: skip
         return [{"label": label, "value": self.sums[name]} for label, name in (after if self.held else before)]
@@ -106,7 +106,7 @@ class ActivityPage:
     @property
     def open_ends(self) -> str:
         count = self.unknown
-        return ngettext("Nothing is known of %d deputy", "Nothing is known of %d deputies", count) % count
+        return ngettext("%d deputy not yet recorded", "%d deputies not yet recorded", count) % count
 
 
 class InvitationPage:
@@ -139,11 +139,11 @@ class InvitationPage:
         if self.attendance.presence:
             return self.attendance.get_presence_display()
         return {
-            Answer.OPEN: _("Please tell us whether you will attend."),
-            Answer.COMING: _("You are coming."),
-            Answer.LEAVE_ASKED: _("You asked for leave; the office decides."),
-            Answer.EXCUSED: _("You have leave and need not come."),
-            Answer.NOT_EXCUSED: _("Your leave was not granted: you are expected."),
+            Answer.OPEN: _("Tell us whether you will attend."),
+            Answer.COMING: _("You are attending."),
+            Answer.LEAVE_ASKED: _("Your leave request is with the office."),
+            Answer.EXCUSED: _("You are excused and do not need to attend."),
+            Answer.NOT_EXCUSED: _("Leave was refused. You are expected to attend."),
         }[Answer(self.attendance.answer)]
 
 

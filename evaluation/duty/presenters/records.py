@@ -76,9 +76,9 @@ class MyDuty:
     def headline(self) -> str:
         """“今年受邀16次，参加15次”."""
         if not self.invited:
-            return _("Your duty in %(year)s") % {"year": self.year}
+            return _("Your %(year)s duty record") % {"year": self.year}
         return ngettext(
-            "Invited once, came %(came)s times", "Invited %(invited)s times, came %(came)s times", self.invited
+            "Invited to one, attended %(came)s", "Invited to %(invited)s, attended %(came)s", self.invited
         ) % {"invited": self.invited, "came": self.came}
 
     @cached_property
@@ -135,7 +135,7 @@ class RecordPage:
         found: list[tuple[str, object]] = [
             (_("Deputy"), record.mandate.deputy.distinct_name),
             (_("What"), record.get_kind_display()),
-            (_("Day"), record.day),
+            (_("Date"), record.day),
         ]
         if record.quantity > 1:
             found.append((_("Quantity"), record.quantity))
@@ -156,9 +156,7 @@ class RecordPage:
 
     @property
     def history(self) -> list[dict[str, object]]:
-        events: list[dict[str, object]] = [
-            {"at": self.record.made_at, "what": _("Put on record"), "who": "", "note": ""}
-        ]
+        events: list[dict[str, object]] = [{"at": self.record.made_at, "what": _("Record"), "who": "", "note": ""}]
         for step in self.record.decisions.select_related("by__user"):
             reason = step.get_reason_display()
             note = _("%(what)s: %(words)s") % {"what": reason, "words": step.words} if reason and step.words else ""

@@ -53,7 +53,7 @@ class Participation:
         absent = self.total("invited") - self.total("came") - self.total("excused")
         return [
             {"label": _("Invitations"), "value": self.total("invited")},
-            {"label": _("Came"), "value": self.total("came")},
+            {"label": _("Attended"), "value": self.total("came")},
             {"label": _("On leave"), "value": self.total("excused")},
             {"label": _("Absent without leave"), "value": absent},
             {"label": _("Spoke"), "value": self.total("spoke")},
@@ -82,7 +82,7 @@ def _chart(title: str, head: str, rows: Sequence[tuple[str, dict[str, Any]]]) ->
     return {
         "title": title,
         "head": head,
-        "series": [_("Came"), _("On leave"), _("Absent without leave")],
+        "series": [_("Attended"), _("On leave"), _("Absent without leave")],
         "whole": True,
-        "rows": [(name or _("Without a group"), parts(row)) for name, row in rows],
+        "rows": [(name or _("Not in a group"), parts(row)) for name, row in rows],
     }

@@ -75,7 +75,7 @@ def plan_activity(request: MemberRequest) -> HttpResponse:
         ActivityForm(posted(request), member=by),
         template="duty/plan_activity.html",
         facts={},
-        message=_("The activity is planned; it stands in the calendar of everybody invited."),
+        message=_("Activity planned. Everyone invited can see it in their calendar."),
         then=lambda planned: redirect("activity", planned.code),
     )
 
@@ -90,7 +90,7 @@ def edit_activity(request: MemberRequest, code: str) -> HttpResponse:
         ActivityForm(posted(request), member=by, activity=found),
         template="duty/plan_activity.html",
         facts={"activity": found},
-        message=_("The change is saved."),
+        message=_("Change saved."),
         then=redirect("activity", code),
     )
 
@@ -105,7 +105,7 @@ def cancel_activity(request: MemberRequest, code: str) -> HttpResponse:
         ReasonForm(posted(request)),
         template="duty/cancel_activity.html",
         facts={"activity": found},
-        message=_("The activity is cancelled; the reason stands in everybody's calendar."),
+        message=_("Activity cancelled. Deputies can see the reason in their calendars."),
         then=redirect("activity", code),
     )
 
@@ -115,5 +115,7 @@ def remind_invited(request: MemberRequest, code: str) -> HttpResponse:
     found = activity_of(request.membership, code)
     REMIND.permit(request.membership, found)
     actions.remind_invited(activity=found, by=request.membership)
-    messages.success(request, _("Whoever has not answered is reminded, once a day at most."))
+    messages.success(
+        request, _("Deputies who have not replied have been reminded. No one gets more than one reminder a day.")
+    )
     return redirect("activity", code)

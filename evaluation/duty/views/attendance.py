@@ -59,7 +59,7 @@ def _answer_as_invited(
 
 @require_POST
 def answer_invitation(request: MemberRequest, code: str) -> HttpResponse:
-    form, message = AnswerForm(request.POST), _("Your answer is saved.")
+    form, message = AnswerForm(request.POST), _("Your reply has been saved.")
     return _answer_as_invited(request, code, ANSWER, actions.answer_invitation, form, message)
 
 
@@ -75,7 +75,7 @@ def decide_leave(request: MemberRequest, code: str, number: int) -> HttpResponse
 
 @require_POST
 def object_to_attendance(request: MemberRequest, code: str) -> HttpResponse:
-    form, message = WordsForm(request.POST), _("The office looks at it and answers you.")
+    form, message = WordsForm(request.POST), _("The office will check and reply to you.")
     return _answer_as_invited(request, code, OBJECT_TO_LIST, actions.object_to_attendance, form, message)
 
 
@@ -117,7 +117,7 @@ def tick_attendance(request: MemberRequest, code: str) -> HttpResponse:
         rest = request.POST.get("rest", "")
         marks = marked(request.POST)
         actions.put_down_attendance(activity=found, by=by, marks=marks, rest=rest if rest in Presence.values else "")
-        messages.success(request, _("The list is saved."))
+        messages.success(request, _("List saved."))
         return redirect("activity", code)
     table = TickTable(people_of(found))
     return render_list(request, table, "duty/tick_attendance.html", {"activity": found}, excel=False)
@@ -131,7 +131,7 @@ def sign_in_desk(request: MemberRequest, code: str) -> HttpResponse:
     if request.method == "POST":
         chosen = get_object_or_404(deputies_here(by), pk=request.POST.get("mandate") or 0)
         actions.sign_in_at_desk(activity=found, mandate=chosen.pk, by=by)
-        messages.success(request, _("%(name)s is signed in.") % {"name": chosen.deputy.distinct_name})
+        messages.success(request, _("%(name)s has checked in.") % {"name": chosen.deputy.distinct_name})
         return redirect("sign_in_desk", code)
     arrived = set(found.attendances.filter(presence__in=THERE).values_list("mandate__deputy", flat=True))
     facts = {
@@ -158,7 +158,7 @@ def present_here(request: MemberRequest, code: str) -> HttpResponse:
     SIGN_IN.permit(request.membership, found)
     if request.method == "POST":
         actions.sign_in(activity=found, by=request.membership)
-        messages.success(request, _("You are signed in."))
+        messages.success(request, _("You have checked in."))
     own = found.attendances.filter(mandate__deputy=request.membership.deputy_id, presence__in=THERE)
     return render(request, "duty/present_here.html", {"activity": found, "signed": own.exists()})
 
@@ -179,6 +179,6 @@ def _put_down(
         form,
         template=ATTENDANCE,
         facts=_sign_in_facts(found, request.membership) | {name: form},
-        message=_("Who was there is on record."),
+        message=_("Attendance recorded."),
         then=redirect("activity", code),
     )

@@ -39,7 +39,7 @@ def calendar_file(request: HttpRequest, secret: str) -> HttpResponse:
     known = get_object_or_404(running.select_related("member__user", "member__congress"), secret=secret)
     with translation.override(known.member.user.language):
         events = [_event(request, activity) for activity in activities_visible_to(known.member)]
-        name = _("Activities of %(congress)s") % {"congress": known.member.congress}
+        name = _("%(congress)s activities") % {"congress": known.member.congress}
     return HttpResponse(to_ics(name, events, timezone.now()), content_type=MEDIA_TYPE)
 
 

@@ -49,7 +49,9 @@ def add_record(request: MemberRequest) -> HttpResponse:
     own = by.role == Role.DEPUTY
     if own and request.method == "GET" and request.GET.get("is") != "duty":
         return render(request, "duty/job_or_duty.html", {"job": request.GET.get("is") == "job"})
-    message = _("It is on your record. It counts once the office has checked it.") if own else _("It is on record.")
+    message = (
+        _("Added to your duty record. It will count once the office has checked it.") if own else _("Entry recorded.")
+    )
     return answer(
         request,
         actions.add_record,
@@ -82,27 +84,27 @@ def count_record(request: MemberRequest, code: str) -> HttpResponse:
     """It was duty, and it took place: the first check or the second, as it stands."""
     found = record_of(request.membership, code)
     do = actions.check_record if found.state == RecordState.CLAIMED else actions.verify_record
-    return _step(request, found, do, "count", CountForm(request.POST), _("The entry passed."))
+    return _step(request, found, do, "count", CountForm(request.POST), _("Entry approved."))
 
 
 @require_POST
 def refuse_record(request: MemberRequest, code: str) -> HttpResponse:
     found = record_of(request.membership, code)
     do = actions.refuse_record if found.state == RecordState.CLAIMED else actions.reject_record
-    return _step(request, found, do, "refuse", RefuseForm(request.POST), _("The deputy reads your reason."))
+    return _step(request, found, do, "refuse", RefuseForm(request.POST), _("The deputy will see your reason."))
 
 
 @require_POST
 def object_to_record(request: MemberRequest, code: str) -> HttpResponse:
     found = record_of(request.membership, code)
-    message = _("Somebody else in the office looks at it again.")
+    message = _("Someone else in the office will review it.")
     return _step(request, found, actions.object_to_record, "objection", WordsForm(request.POST), message)
 
 
 @require_POST
 def withdraw_record(request: MemberRequest, code: str) -> HttpResponse:
     actions.withdraw_record(record=record_of(request.membership, code), by=request.membership)
-    messages.success(request, _("The entry is withdrawn."))
+    messages.success(request, _("Entry withdrawn."))
     return redirect("my_duty")
 
 
@@ -128,7 +130,7 @@ def record_rules(request: MemberRequest) -> HttpResponse:
         RulesForm(posted(request), initial=vars(known)),
         template="duty/record_rules.html",
         facts={},
-        message=_("The rules are saved."),
+        message=_("Entry rules saved."),
         then=redirect("records"),
     )
 
@@ -145,7 +147,7 @@ def check_records(request: MemberRequest, month: str) -> HttpResponse:
     found = _waiting(by).filter(month=of).order_by("mandate__deputy__pinyin", "mandate", "day", "pk")
     if request.method == "POST":
         passed = _pass(found.filter(pk__in=[pk for pk in request.POST.getlist("record") if pk.isdecimal()]), by)
-        messages.success(request, ngettext("%d entry passed.", "%d entries passed.", passed) % passed)
+        messages.success(request, ngettext("%d entry approved.", "%d entries approved.", passed) % passed)
         return redirect("check_records", month)
     return render(request, "duty/check_records.html", {"month": of, "records": found.prefetch_related("photos")[:100]})
 

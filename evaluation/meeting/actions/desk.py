@@ -109,9 +109,9 @@ def _errors(number: int, row: SheetRow, rows: Sequence[SheetRow], listed: dict[s
     if not people:
         errors.append(_("row %(row)s, name: “%(name)s” is not on the list") % where)
     if people > 1:
-        errors.append(_("row %(row)s, name: %(name)s is on the list more than once; sign in at the desk") % where)
+        errors.append(_("row %(row)s, name: %(name)s is on the list more than once; check them in at the desk") % where)
     if any(other.name.strip() == name for other in rows[: number - 1]):
-        errors.append(_("row %(row)s, name: %(name)s stands on the sheet twice") % where)
+        errors.append(_("row %(row)s, name: %(name)s appears twice on the sheet") % where)
     if row.presence == Presence.LEAVE and not row.reason.strip():
-        errors.append(_("row %(row)s, reason: the leave of %(name)s needs a reason") % where)
+        errors.append(_("row %(row)s, reason: enter why %(name)s is excused") % where)
     return errors

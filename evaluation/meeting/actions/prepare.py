@@ -105,12 +105,12 @@ def missing_for(meeting: Meeting) -> list[str]:
     smallest, voters = rules_of(meeting).smallest_group, attendance_of(meeting).due
     missing = []
     if not meeting.deputies.exists():
-        missing.append(_("the agenda names no deputy"))
+        missing.append(_("deputies on the agenda"))
     if voters < smallest:
         figures = {"voters": voters, "smallest": smallest}
-        missing.append(_("%(voters)s people may vote, and a secret vote needs %(smallest)s") % figures)
+        missing.append(_("enough voters (%(voters)s can vote, and a secret vote needs %(smallest)s)") % figures)
     missing += [
-        _("whether %(name)s, who stands on the list twice, is one person") % {"name": one.plain_name}
+        _("whether the two entries for %(name)s are the same person") % {"name": one.plain_name}
         for one, _other in namesakes_to_tell(meeting)
     ]
     return missing

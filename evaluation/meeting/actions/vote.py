@@ -174,6 +174,8 @@ def _refuse_unfit(person: Agreed) -> None:
     if person.attendee.reports:
         raise ScrutineersUnfit(fault=_("%(name)s is being evaluated.") % who)
     if person.attendee.presence != Presence.PRESENT:
-        raise ScrutineersUnfit(fault=_("%(name)s has not signed in.") % who)
+        raise ScrutineersUnfit(fault=_("%(name)s has not checked in.") % who)
     if not person.no_relative:
-        raise ScrutineersUnfit(fault=_("%(name)s has not said to be no close relative of a deputy evaluated.") % who)
+        raise ScrutineersUnfit(
+            fault=_("%(name)s has not declared that they are not a close relative of a deputy being evaluated.") % who
+        )

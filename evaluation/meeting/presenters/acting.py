@@ -27,12 +27,12 @@ def acting_at(meeting: Meeting, poll: Poll | None) -> list[Acting]:
 
 
 def _officers(poll: Poll | None) -> Iterator[Acting]:
-    watching = _("With a PIN: opens, ends, closes and certifies the vote, together with a second one")
+    watching = _("With a PIN and a second scrutineer: opens and ends voting, opens the box and certifies the count")
     may = {
-        Office.HOST: _("With a PIN: opens, ends, closes and voids the vote, together with a scrutineer"),
-        Office.CHIEF: watching + _("; decides where two typed paper ballots differ; voids the vote"),
+        Office.HOST: _("With a PIN and a scrutineer: opens and ends voting, opens the box and can void the round"),
+        Office.CHIEF: watching + _("; settles differences between paper ballot entries; can void the round"),
         Office.SCRUTINEER: watching,
-        Office.TELLER: _("With a PIN: types in the paper ballots"),
+        Office.TELLER: _("With a PIN: enters paper ballots"),
     }
     for officer in poll.officers.all() if poll else ():
         yield Acting(officer.name, officer.get_role_display(), may[Office(officer.role)])
@@ -40,8 +40,13 @@ def _officers(poll: Poll | None) -> Iterator[Acting]:
 
 def _accounts(meeting: Meeting) -> Iterator[Acting]:
     may = {
-        True: _("With their own account: leads the meeting, enrols, prints slips; opens and counts nothing"),
-        False: _("With their own account: sign-in, slips, clock, minutes, steps; in the vote only once enrolled here"),
+        True: _(
+            "With their own account: runs the meeting, enrols people and prints slips; cannot open the box or count"
+        ),
+        False: _(
+            "With their own account: check-in, slips, timer, minutes and steps; must be enrolled here to scrutinise "
+            "or count"
+        ),
     }
     for account in accounts_for(DO_STEP, meeting):
         yield Acting(account.user.name, account.get_role_display(), may[account.role != Role.TELLER])

@@ -38,7 +38,7 @@ class ResultPage:
     def columns(self) -> list[tuple[str, str]]:
         """Name and pattern of every column of figures; invalid lines only where there are any."""
         grades = [(part.grade, part.pattern) for part in self.outcomes[0].parts]
-        invalid = [(_("invalid line"), INVALID)] if any(outcome.invalid for outcome in self.outcomes) else []
+        invalid = [(_("invalid row"), INVALID)] if any(outcome.invalid for outcome in self.outcomes) else []
         return [*grades, (_("abstained"), ABSTAINED), *invalid]
 
     @property
@@ -79,7 +79,7 @@ def announcement_of(meeting: Meeting) -> Announcement | None:
     pages = pages_of(outcomes)
     people, ballots = attendance_of(meeting), ballots_of(meeting, outcomes)
     words = _(
-        "Due %(due)s, present %(present)s. Ballots handed out %(issued)s, returned %(returned)s: valid %(valid)s, "
+        "Expected %(due)s, present %(present)s. Ballots issued %(issued)s, returned %(returned)s: valid %(valid)s, "
         "invalid %(invalid)s."
     )
     return Announcement(

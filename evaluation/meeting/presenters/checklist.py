@@ -48,18 +48,23 @@ def checklist_of(meeting: Meeting) -> Checklist:
     declared = meeting.state != MeetingState.PREPARING
     unready, late = [] if declared else missing_for(meeting), unaccepted_words(meeting)
     printed = poll is not None and poll.state not in {State.PREPARED, State.VOID}
-    slips = _("Codes to vote by phone, and paper ballots where they are wanted")
+    slips = _("Slips for voting by phone, and paper ballots if needed")
     reports = _("%(accepted)s of %(agenda)s accepted") % {"accepted": agenda - len(late), "agenda": agenda}
     return Checklist(
         [
-            Item(PEOPLE, _("Agenda and people"), people_words(attendance_of(meeting)), not unready, unready),
+            Item(PEOPLE, _("Agenda and attendees"), people_words(attendance_of(meeting)), not unready, unready),
             # whoever declares the meeting ready lets those report whose papers are late
             Item(REPORTS, _("Duty reports"), reports, declared or bool(agenda and not late), late),
-            Item(PAPERS, _("Papers"), _("Notice, agenda, host's words, sign-in sheet, name cards"), declared),
+            Item(
+                PAPERS,
+                _("Meeting materials"),
+                _("Notice, agenda, chair's script, check-in sheet, name cards"),
+                declared,
+            ),
             # slips carry the address of the hall
-            Item(HALL, _("Hall"), _("Wall, network for phones, sign-in desk"), bool(meeting.hall_address)),
+            Item(HALL, _("Hall"), _("Hall screen, phone network, check-in desk"), bool(meeting.hall_address)),
             Item(SLIPS, _("Slips and ballots"), poll.get_state_display() if poll else slips, printed),
-            Item(PRACTICE, _("Practice"), _("Ten minutes with trial ballots; the meeting itself stays as it is")),
+            Item(PRACTICE, _("Practice"), _("About 10 minutes with trial ballots; the real meeting is not affected")),
         ],
         poll,
     )
@@ -68,7 +73,7 @@ def checklist_of(meeting: Meeting) -> Checklist:
 def headline(meeting: Meeting, left: int) -> str:
     """How long there is, and how much is left to do: 明天开会 还差三步."""
     days = (timezone.localdate(meeting.starts_at) - timezone.localdate()).days
-    later = _("%(days)s days until the meeting") if days > 0 else _("The day of the meeting is past")
+    later = _("%(days)s days until the meeting") if days > 0 else _("The meeting date has passed")
     when = {0: _("The meeting is today"), 1: _("The meeting is tomorrow")}.get(days, later) % {"days": days}
-    todo = _("things to do: %(left)s") % {"left": left} if left else _("all is ready")
+    todo = _("steps left: %(left)s") % {"left": left} if left else _("everything is ready")
     return f"{when} {todo}"

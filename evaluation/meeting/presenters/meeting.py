@@ -10,13 +10,13 @@ from evaluation.meeting.queries import attendance_of, rules_of, unsettled
 def facts_of(meeting: Meeting) -> list[tuple[str, object]]:
     """When, where, who presides, who votes, and how many must be there."""
     rules, figures = rules_of(meeting), attendance_of(meeting)
-    quorum = _("at least %(fewest)s of those who vote") % {"fewest": rules.quorum.fewest(figures.due)}
-    outcome = _("announced at the meeting") if rules.announce == "on_the_spot" else _("told to each deputy in private")
+    quorum = _("at least %(fewest)s voters") % {"fewest": rules.quorum.fewest(figures.due)}
+    outcome = _("announced at the meeting") if rules.announce == "on_the_spot" else _("given to each deputy in private")
     pairs = [
-        (_("State"), meeting.get_state_display()),
-        (_("Begins at"), meeting.starts_at),
+        (_("Status"), meeting.get_state_display()),
+        (_("Start time"), meeting.starts_at),
         (_("Place"), meeting.place or "—"),
-        (_("Host"), meeting.host_name or "—"),
+        (_("Chair"), meeting.host_name or "—"),
         (_("People"), people_words(figures)),
         (_("Quorum"), quorum),
         (_("Results"), outcome),
@@ -33,6 +33,6 @@ def unaccepted_words(meeting: Meeting) -> list[str]:
     words = []
     for agenda_item in unsettled(meeting):
         report = getattr(agenda_item.assessment, "report", None)
-        state = report.get_state_display() if report else _("not begun")
+        state = report.get_state_display() if report else _("not started")
         words.append(_("%(name)s: %(state)s") % {"name": agenda_item.deputy.distinct_name, "state": state})
     return words

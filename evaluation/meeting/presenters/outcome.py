@@ -59,7 +59,7 @@ def outcome(
     name: str, counts: dict[str, int], grade_given: str, abstained: int = 0, invalid: int = 0, title: str = ""
 ) -> Outcome:
     """The bar is as long as all ballots together."""
-    others = {_("abstained"): (abstained, ABSTAINED), _("invalid line"): (invalid, INVALID)}
+    others = {_("abstained"): (abstained, ABSTAINED), _("invalid row"): (invalid, INVALID)}
     lines = [
         (label, count, pattern)
         for pattern, (label, count) in zip(patterns_of(len(counts)), counts.items(), strict=True)

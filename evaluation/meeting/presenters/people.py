@@ -23,22 +23,22 @@ class Line:
 def people_words(figures: Attendance) -> str:
     """Who votes and who does not: 参加测评31人，述职代表12人（其中1人同时参加测评），列席6人."""
     return pgettext("between clauses", ", ").join(
-        filter(None, [_("%(due)s vote") % {"due": figures.due}, others_words(figures)])
+        filter(None, [_("%(due)s voting") % {"due": figures.due}, others_words(figures)])
     )
 
 
 def others_words(figures: Attendance) -> str:
     """Everybody on the list beside those who vote."""
-    reporting = _("%(count)s report") % {"count": figures.reporting}
+    reporting = _("%(count)s reporting") % {"count": figures.reporting}
     if figures.reporting_due:
-        reporting = _("%(reporting)s (%(count)s of them vote as well)") % {
+        reporting = _("%(reporting)s (%(count)s also voting)") % {
             "reporting": reporting,
             "count": figures.reporting_due,
         }
     parts = (
         (figures.reporting, reporting),
-        (figures.guests, _("%(count)s attend without a vote") % {"count": figures.guests}),
-        (figures.staff, _("%(count)s work here") % {"count": figures.staff}),
+        (figures.guests, _("%(count)s attending without a vote") % {"count": figures.guests}),
+        (figures.staff, _("%(count)s staff") % {"count": figures.staff}),
     )
     return pgettext("between clauses", ", ").join(words for count, words in parts if count)
 
@@ -62,9 +62,9 @@ def missing_words(meeting: Meeting) -> str:
 def _why(person: Attendee) -> str:
     listed = person.member or person.voter
     if listed is None:
-        return _("reports at this meeting") if person.reports and not person.votes else _("added by hand")
+        return _("reporting at this meeting") if person.reports and not person.votes else _("added manually")
     if listed.votes != person.votes:
         return _("changed for this meeting")
     if not listed.votes:
-        return _("marked as a guest in the list")
-    return _("list of voter representatives") if person.member is None else _("the committee's list")
+        return _("listed as a guest")
+    return _("voter representative list") if person.member is None else _("committee member list")

@@ -28,7 +28,8 @@ def sentence(meeting: Meeting, step: Step) -> str:
     facts = _FACTS[step.kind](meeting, step) if step.kind in _FACTS else {}
     if step.kind == steps.QUORUM and not attendance_of(meeting).enough(rules_of(meeting).quorum):
         text = _(
-            "Of %(due)s people entitled to vote %(present)s are present. That is not enough yet; please be patient."
+            "Of the %(due)s people entitled to vote, %(present)s are present. We do not yet have a quorum. Thank you "
+            "for waiting."
         )
         return text % facts
     if void := void_words(meeting, step):
@@ -43,24 +44,24 @@ def void_words(meeting: Meeting, step: Step) -> str:
     poll = poll_of(meeting) if step.kind in VOTING else None
     if poll is None or poll.state != State.VOID:
         return ""
-    return _("This round of the vote is void, and no ballot of it is read. The vote is held once more.")
+    return _("This round is void and its ballots will not be read. We will now vote again.")
 
 
 def _default(meeting: Meeting, step: Step, facts: Facts) -> str:
     """The default sentence in this situation."""
     if step.kind == steps.SCRUTINEERS and not facts["names"]:
         return _(
-            "We now agree on scrutineers and tellers. Deputies who report today and their close relatives "
-            "are not eligible."
+            "We will now approve the scrutineers and tellers. Deputies reporting today and their close relatives are "
+            "not eligible."
         )
     if step.kind == steps.SCRUTINEERS and not facts["tellers"]:
-        return _("%(names)s are proposed as scrutineers. Those in favour, please raise your hands. – Agreed.")
+        return _("%(names)s are proposed as scrutineers. All those in favour, raise your hands. – Carried.")
     if step.kind == steps.REPORT and not facts["minutes"]:
-        return _("Deputy %(name)s now reports on the duty.")
+        return _("I invite Deputy %(name)s to give their duty report.")
     if step.kind == steps.PRIVATE and _leaders_tell(meeting):
         return _(
-            "The vote is valid. Under the plan its results are not announced here; the leader of the deputy group "
-            "tells each deputy after the meeting."
+            "The vote is valid. Under the plan, the results will not be announced here. The group leader will tell "
+            "each deputy after the meeting."
         )
     return str(WORDING[step.kind].host)
 

@@ -93,7 +93,7 @@ def scene_of(meeting: Meeting) -> Scene:
 
 def _attending(meeting: Meeting) -> list[tuple[str, str]]:
     figures = attendance_of(meeting)
-    return [(_("People due"), str(figures.due)), (_("People present"), str(figures.present))]
+    return [(_("People expected"), str(figures.due)), (_("People present"), str(figures.present))]
 
 
 def _words(meeting: Meeting, step: Step) -> Scene:

@@ -64,7 +64,7 @@ def sign_in(request: MemberRequest, code: str) -> HttpResponse:
     person = fitting[0]
     way = SignInWay.CODE if person.code in typed.upper() else SignInWay.LIST
     do = partial(actions.sign_in, attendee=person, way=way)
-    return DESK.press(request, code, do, message=_("%(name)s has signed in.") % {"name": person.name})
+    return DESK.press(request, code, do, message=_("%(name)s has checked in.") % {"name": person.name})
 
 
 @require_POST
@@ -91,7 +91,7 @@ def type_in_sheet(request: MemberRequest, code: str) -> HttpResponse:
     signed = [row for _person, row in lines if row.presence != Presence.EXPECTED]
 
     def report(present: int) -> HttpResponse:
-        messages.success(request, _("%(count)s people are entered as present.") % {"count": present})
+        messages.success(request, _("People recorded as present: %(count)s.") % {"count": present})
         return redirect("desk", code)
 
     return answer(

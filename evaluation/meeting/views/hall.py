@@ -32,7 +32,7 @@ def set_hall_address(request: MemberRequest, code: str) -> HttpResponse:
         form,
         template="meeting/set_hall_address.html",
         facts=_facts(request, meeting),
-        message=_("The address of the hall is saved."),
+        message=_("Hall address saved."),
         then=redirect("print_slips", meeting.poll_code) if to_printing else redirect("set_hall_address", code),
     )
 

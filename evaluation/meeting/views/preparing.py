@@ -87,7 +87,7 @@ def word_host(request: MemberRequest) -> HttpResponse:
         HostWordsForm(posted, lines=lines, own=host_words(congress.pk)),
         template="meeting/word_host.html",
         facts={},
-        message=_("The host's sentences are saved; the run sheet shows them from now on."),
+        message=_("Chair's lines saved. The run sheet now uses them."),
         then=redirect("word_host"),
     )
 
@@ -146,7 +146,7 @@ def set_agenda(request: MemberRequest, code: str) -> HttpResponse:
         form,
         template="meeting/set_agenda.html",
         facts={"meeting": meeting, "deputies": deputies},
-        message=_("The order is drawn by lot and saved.") if by_lot else _("The agenda is saved."),
+        message=_("Order drawn by lot and saved.") if by_lot else _("Agenda saved."),
         then=redirect("set_agenda" if by_lot else "meeting", code),
     )
 

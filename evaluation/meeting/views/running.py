@@ -74,7 +74,7 @@ def do_step(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def undo_step(request: MemberRequest, code: str) -> HttpResponse:
     do = partial(actions.undo_step, meeting=meeting_of(request, code, UNDO_STEP), step=request.POST.get("step", ""))
-    return SHEET.press(request, code, do, message=_("The step is taken back. Both stay on record."))
+    return SHEET.press(request, code, do, message=_("Step undone. Both actions stay on record."))
 
 
 @require_POST
@@ -179,7 +179,7 @@ def open_trial(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def end_trial(request: MemberRequest, code: str) -> HttpResponse:
     def report(zero: ZeroReport) -> HttpResponse:
-        text = _("%(count)s trial ballots were counted and wiped. The box stands at zero.")
+        text = _("Trial ballots counted and deleted: %(count)s. The box is empty.")
         messages.success(request, text % {"count": zero.trial_cast})
         return redirect("run_sheet", code)
 

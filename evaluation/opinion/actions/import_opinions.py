@@ -58,14 +58,14 @@ def _read(
                 row.row,
                 "代表",
                 _(
-                    "No deputy of this name reports this year in your group. "
-                    "Of namesakes write the unit too: 张伟（石桥村）."
+                    "No deputy with this name is reporting in your group this year. If deputies share a name, add the"
+                    " unit: 张伟（石桥村）."
                 ),
             )
         )
         return None
     if row.heard_on is None:
-        faults.append((row.row, "日期", _("The date cannot be read; write it like 2026-11-08.")))
+        faults.append((row.row, "日期", _("The date is not recognised. Use the format 2026-11-08.")))
         return None
     try:
         check_open(assessment)

@@ -31,7 +31,7 @@ def choose_deputies(
     for mandate in mandates:
         errors += mandate_errors(plan, mandate, listed)
         if group_id is not None and mandate.group_id != group_id:
-            errors.append(_("%(name)s does not belong to your group.") % {"name": mandate.deputy.distinct_name})
+            errors.append(_("%(name)s is not in your group.") % {"name": mandate.deputy.distinct_name})
         listed.add(mandate.deputy_id)
     if errors := errors + reporting_elsewhere(plan, mandates):
         raise WrongDeputies(errors)
@@ -45,12 +45,12 @@ def mandate_errors(plan: Plan, mandate: Mandate, listed: Collection[int]) -> lis
     facts = {"name": mandate.deputy.distinct_name, "level": mandate.get_level_display()}
     checks = [
         (mandate.deputy_id in listed, _("%(name)s is already in this plan.")),
-        (mandate.deputy.congress_id != plan.congress_id, _("%(name)s is not on the roster of this congress.")),
+        (mandate.deputy.congress_id != plan.congress_id, _("%(name)s is not on this congress's roster.")),
         (
             mandate.level not in rules_of(plan).reporting_level,
-            _("%(name)s is a deputy of the level “%(level)s”, whom this plan does not evaluate."),
+            _("%(name)s is a deputy at “%(level)s” level, which this plan does not cover."),
         ),
-        (mandate.ended_on is not None, _("The mandate of %(name)s has ended.")),
+        (mandate.ended_on is not None, _("%(name)s's mandate has ended.")),
     ]
     return [words % facts for is_wrong, words in checks if is_wrong]
 
@@ -84,7 +84,7 @@ def reporting_elsewhere(plan: Plan, mandates: Sequence[Mandate]) -> list[str]:
     """Who of them reports in the same year by another plan, and by which."""
     others = Assessment.objects.filter(mandate__in=mandates, reports_in=plan.year).exclude(plan=plan)
     return [
-        _("%(name)s reports this year by the plan “%(plan)s”.")
+        _("%(name)s is reporting this year under the plan “%(plan)s”.")
         % {"name": about.mandate.deputy.name, "plan": about.plan.title}
         for about in others.select_related("mandate__deputy", "plan")
     ]

@@ -37,7 +37,7 @@ def create_plan(*, congress: Congress, scheme: str, year: int, by: Membership, t
 def default_title(year: int) -> str:
     """In the office's language, whatever the reader's is: it stands on every paper."""
     with override("zh-hans"):
-        return _("Plan for the duty reports and evaluations of %(year)s") % {"year": year}
+        return _("Duty report and evaluation plan for %(year)s") % {"year": year}
 
 
 @action(COPY)

@@ -31,19 +31,22 @@ class TextForm(forms.Form):
     """Last year's plan: a file, or its text."""
 
     file = forms.FileField(
-        label=gettext_lazy("Word file of last year's plan"),
+        label=gettext_lazy("Last year's plan (Word file)"),
         required=False,
-        help_text=gettext_lazy(".docx, .doc, .odt or .wps, at most 20 MB."),
+        help_text=gettext_lazy(".docx, .doc, .odt or .wps, up to 20 MB."),
     )
     text = forms.CharField(
-        label=gettext_lazy("Or its text, pasted"), required=False, strip=False, widget=forms.Textarea(attrs={"rows": 4})
+        label=gettext_lazy("Or paste the plan text"),
+        required=False,
+        strip=False,
+        widget=forms.Textarea(attrs={"rows": 4}),
     )
-    year = forms.IntegerField(label=gettext_lazy("For the year"), min_value=2000, max_value=2100)
+    year = forms.IntegerField(label=gettext_lazy("Plan year"), min_value=2000, max_value=2100)
 
     def clean(self) -> dict[str, Any]:
         cleaned: dict[str, Any] = super().clean() or {}
         if not cleaned.get("file") and not (cleaned.get("text") or "").strip() and "file" not in self.errors:
-            self.add_error("file", _("Choose the Word file, or paste its text."))
+            self.add_error("file", _("Choose a Word file or paste the plan text."))
         return cleaned
 
 
@@ -93,7 +96,7 @@ class ConfirmForm(DetailsForm, WithoutBasis):
 
     def _answers(self, key: str, fact: Fact) -> list[tuple[str, str]]:
         readings = [(str(number), words_for(key, option.value)) for number, option in enumerate(fact.options)]
-        left = _("None of these; for now: %(value)s") % {"value": words_for(key, self.parameters[key]["value"])}
+        left = _("None of these. For now, use: %(value)s") % {"value": words_for(key, self.parameters[key]["value"])}
         return [*readings, (DEFAULT, left)]
 
     def changes(self) -> dict[str, Any]:

@@ -15,7 +15,7 @@ class LeaveForm(forms.Form):
 
 
 class ReplaceForm(LeaveForm):
-    mandate = forms.ModelChoiceField(label=_("Who reports instead"), queryset=Mandate.objects.none())
+    mandate = forms.ModelChoiceField(label=_("Replacement deputy"), queryset=Mandate.objects.none())
     field_order = ("mandate", "reason")
 
     def __init__(self, *args: Any, mandates: QuerySet[Mandate], **kwargs: Any) -> None:
@@ -27,7 +27,7 @@ class ReviewerForm(forms.Form):
     """Empty: the office."""
 
     reviewer = forms.ModelChoiceField(
-        label=_("Who reviews and informs"),
+        label=_("Who reviews and gives feedback"),
         queryset=Membership.objects.none(),
         required=False,
         empty_label=_("The office"),
@@ -48,27 +48,25 @@ class ApprovalForm(SeenForm):
     """Which meeting approved the draft, and when."""
 
     body = forms.CharField(
-        label=_("Meeting that approved it"),
-        help_text=_("As papers name it, without its number."),
+        label=_("Approving meeting"),
+        help_text=_("As it appears in documents, without the number."),
         max_length=120,
     )
     number = forms.IntegerField(
-        label=_("Number of the meeting"),
-        help_text=_("12 for 第12次会议; empty if it has none."),
+        label=_("Meeting number"),
+        help_text=_("Enter 12 for 第12次会议. Leave blank if there is no number."),
         min_value=1,
         max_value=999,
         required=False,
     )
-    decided_on = forms.DateField(label=_("Date of the meeting"), widget=Day())
+    decided_on = forms.DateField(label=_("Meeting date"), widget=Day())
 
 
 class PublishForm(SeenForm):
     """Asks for a reason and a reviewer only where the draft needs them."""
 
-    reason = forms.CharField(label=_("Why those left off do not report this year"), max_length=200)
-    reviewer = forms.ModelChoiceField(
-        label=_("Who reviews those for whom nobody is named"), queryset=Membership.objects.none()
-    )
+    reason = forms.CharField(label=_("Why those left off are not reporting this year"), max_length=200)
+    reviewer = forms.ModelChoiceField(label=_("Reviewer if none is appointed"), queryset=Membership.objects.none())
 
     def __init__(
         self, data: Any = None, *, seen: str, left_off: bool, unreviewed: bool, reviewers: QuerySet[Membership]

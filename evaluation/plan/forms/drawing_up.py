@@ -47,7 +47,7 @@ class ScheduleForm(VersionForm):
         self.stages = stages
         for stage in stages:
             first, last = schedule.get(stage, (None, None))
-            for end, initial, label in (("first", first, _("first day")), ("last", last, _("last day"))):
+            for end, initial, label in (("first", first, _("start date")), ("last", last, _("deadline"))):
                 self.fields[f"{stage}__{end}"] = forms.DateField(
                     label=label, required=False, initial=initial, widget=Day()
                 )
@@ -57,9 +57,9 @@ class ScheduleForm(VersionForm):
         for stage in self.stages:
             first, last = cleaned.get(f"{stage}__first"), cleaned.get(f"{stage}__last")
             if (first is None) != (last is None):
-                self.add_error(f"{stage}__last", _("Give both days or neither."))
+                self.add_error(f"{stage}__last", _("Enter both dates or neither."))
             elif first and last and last < first:
-                self.add_error(f"{stage}__last", _("The last day is before the first."))
+                self.add_error(f"{stage}__last", _("The last day cannot be before the first."))
         return cleaned
 
     def changes(self) -> dict[str, Any]:
@@ -88,7 +88,7 @@ class DetailsForm(ScheduleForm):
 
     title = forms.CharField(label=_("Title"), max_length=120)
     items = forms.CharField(
-        label=_("Content items"), help_text=_("One item a line."), widget=forms.Textarea(attrs={"rows": 10})
+        label=_("Content items"), help_text=_("One item per line."), widget=forms.Textarea(attrs={"rows": 10})
     )
 
     def changes(self) -> dict[str, Any]:

@@ -48,7 +48,7 @@ def grading_fields(values: Mapping[str, Any]) -> Fields:
     rows: Fields = [("grading__base", forms.ChoiceField(label=_("Share of"), choices=list(BASES.items())))]
     sums = [range(best) for best in range(1, len(scale))]
     for row, grade in enumerate(scale[:-1]):
-        votes, share = _("Votes that count for “%(grade)s”"), _("Share for “%(grade)s”")
+        votes, share = _("Votes that count towards “%(grade)s”"), _("Share for “%(grade)s”")
         named = votes % {"grade": grade}, share % {"grade": grade}
         rows += _condition(f"grading__{row}", named, scale, sums, values)
     rows = _with_initial(rows, values)
@@ -75,9 +75,9 @@ def warning_fields(values: Mapping[str, Any]) -> Fields:
     rows = sum(name.startswith("warnings__") and name.endswith("__words") for name in values)
     for number in range(max(rows, len(warning_rows(values)) + 1)):
         row = f"warnings__{number}"
-        fields += _condition(row, (_("Votes that call for a warning"), _("Share")), scale, sums, values)
+        fields += _condition(row, (_("Votes that trigger a warning"), _("Share")), scale, sums, values)
         fields.append((f"{row}__base", forms.ChoiceField(label=_("Share of"), choices=list(BASES.items()))))
-        fields.append((f"{row}__words", forms.CharField(label=_("What is said"), max_length=100)))
+        fields.append((f"{row}__words", forms.CharField(label=_("Warning text"), max_length=100)))
         for _name, field in fields[-5:]:
             field.required = False
     return _with_initial(fields, values)
@@ -89,10 +89,10 @@ def _condition(
     """Which votes, more than or at least, which share. Votes that went with their grade are asked for anew."""
     votes = [(places(counted), votes_for([scale[place] for place in counted])) for counted in sums]
     if values.get(f"{row}__votes") == "":
-        votes.insert(0, ("", _("Please choose")))
+        votes.insert(0, ("", _("Choose an option")))
     return [
         (f"{row}__votes", forms.ChoiceField(label=named[0], choices=votes)),
-        (f"{row}__op", forms.ChoiceField(label=_("Operator"), choices=list(OPERATORS.items()))),
+        (f"{row}__op", forms.ChoiceField(label=_("More than or at least"), choices=list(OPERATORS.items()))),
         (f"{row}__share", ShareField(label=named[1], max_length=12)),
     ]
 

@@ -35,7 +35,7 @@ def share_of(text: str) -> str:
     except (ValueError, ZeroDivisionError):
         share = Fraction(-1)
     if not 0 <= share <= 1:
-        raise ValidationError(_("“%(text)s” is no share. Write 1/2, 2/3 or 80%%.") % {"text": text})
+        raise ValidationError(_("“%(text)s” is not a valid share. Enter it like 1/2, 2/3 or 80%%.") % {"text": text})
     return str(share)
 
 
@@ -81,7 +81,9 @@ class DaysField(forms.CharField):
         words = [word for word in words if word]
         if len(words) > MOST_DAYS or not all(w.isdecimal() and 1 <= int(w) <= LONGEST_AWAY for w in words):
             facts = {"most": MOST_DAYS, "longest": LONGEST_AWAY}
-            raise ValidationError(_("Write at most %(most)s numbers between 1 and %(longest)s, e.g. 5, 3, 1.") % facts)
+            raise ValidationError(
+                _("Enter up to %(most)s numbers between 1 and %(longest)s, for example 5, 3, 1.") % facts
+            )
         return sorted({int(word) for word in words})
 
 
@@ -127,15 +129,15 @@ _SINGLE: dict[Kind, Callable[[Parameter, dict[str, Any]], forms.Field]] = {
 def _threshold(value: Any) -> Fields:
     operators, bases = list(OPERATORS.items()), list(BASES.items())
     return [
-        ("op", forms.ChoiceField(label=_("Operator"), choices=operators, initial=value["op"])),
+        ("op", forms.ChoiceField(label=_("More than or at least"), choices=operators, initial=value["op"])),
         ("share", ShareField(label=_("Share"), initial=shown_share(value["share"]), max_length=12)),
-        ("base", forms.ChoiceField(label=_("Of"), choices=bases, initial=value["base"])),
+        ("base", forms.ChoiceField(label=_("Out of"), choices=bases, initial=value["base"])),
     ]
 
 
 def _coverage(value: Any) -> Fields:
     years, once, share = value["every_years"], value["once_a_term"], value["share_a_year"]
-    a_year = ShareField(label=_("Share a year"), required=False, initial=share and shown_share(share), max_length=12)
+    a_year = ShareField(label=_("Share per year"), required=False, initial=share and shown_share(share), max_length=12)
     return [
         ("every_years", forms.IntegerField(label=_("Within years (0: not stated)"), min_value=0, initial=years)),
         ("once_a_term", forms.BooleanField(label=_("Once a term"), required=False, initial=once)),

@@ -82,7 +82,7 @@ class RulesForm(VersionForm):
             self.fields.update(self._fields(key))
             basis = parameters[key].get("basis", "")
             self.fields[f"{key}__basis"] = forms.CharField(
-                label=_("Basis, if the office sets it"), required=False, max_length=120, initial=basis
+                label=_("Basis (if set by the office)"), required=False, max_length=120, initial=basis
             )
 
     def _with_rows(self, data: Any) -> Any:
@@ -106,11 +106,11 @@ class RulesForm(VersionForm):
     def clean(self) -> dict[str, Any]:
         cleaned: dict[str, Any] = super().clean() or {}
         if self.made_anew and not self.tries:
-            self.add_error(None, _("The conditions of the grades follow what you chose: check them and save again."))
+            self.add_error(None, _("The grade conditions now match your choice. Check them and save again."))
         for row in warning_rows(cleaned):
             for part in ("votes", "share", "words"):
                 if cleaned.get(f"{row}__{part}") == "":
-                    self.add_error(f"{row}__{part}", _("A warning needs its votes, its share and its words."))
+                    self.add_error(f"{row}__{part}", _("A warning needs votes, a share and wording."))
         return cleaned
 
     def changes(self) -> dict[str, Any]:

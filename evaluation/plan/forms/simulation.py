@@ -27,7 +27,7 @@ class SimulationForm(forms.Form):
             *((f"grade_{place}", name, example.get(place, 0)) for place, name in enumerate(scale)),
             ("blank", _("No mark"), 1),
             ("invalid", _("Invalid"), 0),
-            ("due", _("People due"), due or USUAL_DUE),
+            ("due", _("People expected"), due or USUAL_DUE),
         ]
         for name, label, initial in named:
             self.fields[name] = forms.IntegerField(

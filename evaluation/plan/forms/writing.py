@@ -108,7 +108,7 @@ class WritingForm(DetailsForm, WithoutBasis):
             stage = self.stages[part.number - 1]
             return [self[f"{stage}__first"], self[f"{stage}__last"]]
         if part.name == DEPUTIES:
-            return part.words if part.words != "0" else _("(chosen next)")
+            return part.words if part.words != "0" else _("(chosen in next step)")
         if part.name in seen:
             return part.words
         seen.add(part.name)

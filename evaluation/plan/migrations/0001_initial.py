@@ -21,7 +21,7 @@ class Migration(migrations.Migration):
                 ('title', models.CharField(max_length=120, verbose_name='title')),
                 ('scheme', models.CharField(max_length=30, verbose_name='scheme')),
                 ('parameters', models.JSONField(default=dict, verbose_name='parameters')),
-                ('state', models.CharField(choices=[('draft', 'Being drawn up'), ('running', 'Under way'), ('sealed', 'Sealed, to be reported upward'), ('finished', 'Archived and reported'), ('cancelled', 'Cancelled')], default='draft', max_length=10, verbose_name='state')),
+                ('state', models.CharField(choices=[('draft', 'Being drafted'), ('running', 'Under way'), ('sealed', 'Sealed, to be reported to higher level'), ('finished', 'Archived and reported'), ('cancelled', 'Cancelled')], default='draft', max_length=10, verbose_name='state')),
                 ('lock_version', models.PositiveIntegerField(default=0)),
                 ('steps_done', models.JSONField(default=list)),
                 ('published_at', models.DateTimeField(blank=True, null=True)),
@@ -76,7 +76,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('body', models.CharField(max_length=120, verbose_name='approved by')),
-                ('number', models.PositiveSmallIntegerField(blank=True, null=True, verbose_name='number of the meeting')),
+                ('number', models.PositiveSmallIntegerField(blank=True, null=True, verbose_name='meeting number')),
                 ('decided_on', models.DateField(verbose_name='date')),
                 ('draft', models.CharField(max_length=80)),
                 ('recorded_at', models.DateTimeField(auto_now_add=True)),
@@ -106,7 +106,7 @@ class Migration(migrations.Migration):
             name='ScheduleEntry',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('stage', models.CharField(choices=[('deployment', 'Deployment'), ('drafting', 'Drafting of reports'), ('review', 'Review of reports'), ('opinions', 'Collection of opinions'), ('meeting', 'Report and evaluation meeting'), ('feedback', 'Feedback'), ('rectification', 'Rectification'), ('archive', 'Archiving'), ('reporting', 'Report upward')], max_length=14)),
+                ('stage', models.CharField(choices=[('deployment', 'Launch'), ('drafting', 'Report writing'), ('review', 'Report review'), ('opinions', 'Opinion collection'), ('meeting', 'Report and evaluation meeting'), ('feedback', 'Feedback'), ('rectification', 'Rectification'), ('archive', 'Archiving'), ('reporting', 'Report to higher level')], max_length=14)),
                 ('starts_on', models.DateField()),
                 ('due_on', models.DateField()),
                 ('plan', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='schedule', to='plan.plan')),

@@ -35,6 +35,6 @@ def record_approval(request: MemberRequest, code: str) -> HttpResponse:
         form := approval_form(page, request.POST),
         template="plan/publish_plan.html",
         facts={"page": page, "approval": form},
-        message=_("The approval is on record and stands below the title of the plan."),
+        message=_("Approval recorded. It appears below the plan title."),
         then=redirect("publish_plan", code),
     )

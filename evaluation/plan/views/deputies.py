@@ -79,29 +79,29 @@ def _answer(request: MemberRequest, code: str, name: str, do: Callable[..., Asse
 
 @require_POST
 def defer_assessment(request: MemberRequest, code: str) -> HttpResponse:
-    message = _("The deferral is on record; the round goes on without this deputy.")
+    message = _("Deferral recorded. The round continues without this deputy.")
     return _answer(request, code, "defer", actions.defer_assessment, message)
 
 
 @require_POST
 def withdraw_assessment(request: MemberRequest, code: str) -> HttpResponse:
-    message = _("The deputy was taken out of the round.")
+    message = _("Deputy withdrawn from the round.")
     return _answer(request, code, "withdraw", actions.withdraw_assessment, message)
 
 
 @require_POST
 def rejoin_round(request: MemberRequest, code: str) -> HttpResponse:
-    message = _("The deputy takes part again; the record shows both.")
+    message = _("Deputy reinstated. Both changes are on record.")
     return _answer(request, code, "rejoin", actions.rejoin_round, message)
 
 
 @require_POST
 def replace_assessment(request: MemberRequest, code: str) -> HttpResponse:
-    message = _("The replacement is on the list and was asked for a report.")
+    message = _("The replacement is on the list and has been asked for a report.")
     return _answer(request, code, "replace", actions.replace_assessment, message)
 
 
 @require_POST
 def name_reviewer(request: MemberRequest, code: str) -> HttpResponse:
-    message = _("What waits for a review now waits for the person you named.")
+    message = _("Pending reviews have been handed over to the person you chose.")
     return _answer(request, code, "reviewer", actions.name_reviewer, message)

@@ -132,7 +132,7 @@ def choose_deputies(request: MemberRequest, code: str) -> HttpResponse:
         SeenForm(posted(request)),
         template="plan/choose_deputies.html",
         facts={"page": page, "choosing": choosing},
-        message=_("%(count)s deputies are on the list.") % {"count": len(mandates)},
+        message=_("Deputies on the list: %(count)s.") % {"count": len(mandates)},
         then=lambda _chosen: _after_choosing(request, page.plan, choosing),
     )
 
@@ -167,7 +167,7 @@ def publish_plan(request: MemberRequest, code: str) -> HttpResponse:
         form,
         template="plan/publish_plan.html",
         facts={"page": page},
-        message=_("The plan is published; every deputy on the list was asked for a report."),
+        message=_("Plan published. Every deputy on the list has been asked for a report."),
         then=redirect("year_of", code),
     )
 
@@ -195,7 +195,7 @@ def amend_plan(request: MemberRequest, code: str) -> HttpResponse:
         form,
         template="plan/amend_plan.html",
         facts={"page": page, "dates": dates},
-        message=_("The amendment is on record; open to-dos follow the new dates."),
+        message=_("Amendment recorded. Open to-dos now use the new dates."),
         then=redirect("plan", code),
     )
 
@@ -209,7 +209,7 @@ def cancel_plan(request: MemberRequest, code: str) -> HttpResponse:
         ReasonForm(posted(request)),
         template="plan/cancel_plan.html",
         facts={"page": page},
-        message=_("The round is cancelled; everything written so far stays on record."),
+        message=_("Round cancelled. Everything entered so far stays on record."),
         then=redirect("plan", code),
     )
 
@@ -224,6 +224,6 @@ def copy_plan(request: MemberRequest, code: str) -> HttpResponse:
         YearForm(posted(request), initial={"year": page.plan.year + 1}),
         template="plan/copy_plan.html",
         facts={"page": page},
-        message=_("The new plan has last year's rules and the dates moved; choose its deputies."),
+        message=_("The new plan has last year's rules and updated dates. Now choose the deputies."),
         then=lambda copy: redirect(PlanPage(copy, request.membership).open_step, copy.code),
     )

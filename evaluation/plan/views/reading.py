@@ -41,7 +41,7 @@ def plan(request: MemberRequest, code: str) -> HttpResponse:
 def export_rules(request: MemberRequest, code: str) -> HttpResponse:
     """The plan's rules, content items and days, each with where it comes from, as an Excel table."""
     page = page_of(request, code)
-    heading = [_("Rule"), _("What it says"), _("Source"), _("Basis"), _("First day"), _("Last day")]
+    heading = [_("Rule"), _("What it says"), _("Source"), _("Basis"), _("Start date"), _("End date")]
     rows: list[list[Value]] = [
         [line.label, line.value, line.source_label, line.basis, None, None] for line in page.lines
     ]
@@ -69,7 +69,7 @@ def export_coverage(request: MemberRequest, code: str) -> HttpResponse:
         _("On the list"),
         _("Must report this year"),
         _("On leave"),
-        _("Times reported in this term"),
+        _("Times reported this term"),
         _("Last reported in"),
     ]
     choosing = Choosing(page.plan, request.membership)
@@ -89,7 +89,7 @@ def export_coverage(request: MemberRequest, code: str) -> HttpResponse:
         for group, _about, choices in choosing.everybody
         for choice in choices
     ]
-    return as_excel(_("Coverage of %(year)s") % {"year": page.plan.year}, heading, rows)
+    return as_excel(_("Coverage for %(year)s") % {"year": page.plan.year}, heading, rows)
 
 
 @require_safe

@@ -53,6 +53,6 @@ def confirm_scheme(request: MemberRequest, code: str) -> HttpResponse:
         form,
         template="plan/confirm_scheme.html",
         facts={"page": page},
-        message=_("The rules are confirmed. Now choose the deputies."),
+        message=_("Rules confirmed. Now choose the deputies."),
         then=redirect("choose_deputies", code),
     )

@@ -23,7 +23,7 @@ from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Role
 
 LAST = 4  # quarter: its points are those of the year
-CHECK = gettext_noop("Please check your points of quarter %(quarter)s of %(year)s. They are published after %(date)s.")
+CHECK = gettext_noop("Check your points for quarter %(quarter)s of %(year)s. They will be published after %(date)s.")
 
 
 @action(COUNT)

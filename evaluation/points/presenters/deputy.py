@@ -101,7 +101,7 @@ class DeputyPage:
             return self.score.band
         near = min(above, key=lambda band: band.at_least or ZERO)
         missing = number((near.at_least or ZERO) - self.score.points)
-        return _("%(points)s more for “%(band)s”") % {"points": missing, "band": near.title}
+        return _("%(points)s more to reach “%(band)s”") % {"points": missing, "band": near.title}
 
     @property
     def years(self) -> list[int]:
@@ -123,7 +123,7 @@ class DeputyPage:
             if lines:
                 yield heading.title, _sum(lines), lines
         if earlier := [LineOfYear(line, line, "", rows, links, line == self.line) for line, rows in entries.items()]:
-            yield _("By an earlier table"), _sum(earlier), earlier
+            yield _("Under a previous table"), _sum(earlier), earlier
 
 
 def _sum(lines: list[LineOfYear]) -> str:

@@ -30,14 +30,18 @@ class TablePage:
     @property
     def headings(self) -> Iterator[tuple[Heading, str, list[LineRow]]]:
         for heading in self.rules.headings:
-            limit = _("at most %(points)s a year") % {"points": number(heading.cap)} if heading.cap is not None else ""
+            limit = _("up to %(points)s a year") % {"points": number(heading.cap)} if heading.cap is not None else ""
             yield heading, limit, [_row(line) for line in heading.lines]
 
     @property
     def bands(self) -> Iterator[tuple[str, str]]:
         """Each with its first point."""
         for band in self.rules.bands:
-            first = _("fewer") if band.at_least is None else _("from %(points)s on") % {"points": number(band.at_least)}
+            first = (
+                _("any lower score")
+                if band.at_least is None
+                else _("%(points)s or more") % {"points": number(band.at_least)}
+            )
             yield band.title, first
 
 
@@ -58,7 +62,7 @@ class Offered:
 def offered(known: PointsTable | None) -> list[Offered]:
     """The own table first, then those of other places that count deputies."""
     tables = [table for table in presets().values() if table.subject == "deputy"]
-    own = [Offered("known", str(known), _("Your present table"), _lines(known.rules))] if known else []
+    own = [Offered("known", str(known), _("Your current table"), _lines(known.rules))] if known else []
     return own + [
         Offered(table.key, name_of(table), COMPLETENESS[table.completeness], _lines(table)) for table in tables
     ]

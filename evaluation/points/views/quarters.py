@@ -39,7 +39,7 @@ def quarters(request: MemberRequest) -> HttpResponse:
         QuarterForm(posted(request), initial=next_quarter()),
         template="points/quarters.html",
         facts={"quarters": [(one, title_of(one)) for one in quarters_visible_to(by)], "shows": SHOW.role_may(by)},
-        message=_("Every deputy was asked to check their own line."),
+        message=_("All deputies have been asked to check their points."),
         then=lambda quarter: redirect("quarter", quarter.code),
     )
 

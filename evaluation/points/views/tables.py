@@ -82,7 +82,7 @@ def edit_points(request: MemberRequest, code: str) -> HttpResponse:
         RulesForm(posted(request), rules=table.rules, lock_version=table.lock_version),
         template="points/edit_table.html",
         facts={"table": table},
-        message=_("The table is saved."),
+        message=_("Points table saved."),
         then=redirect("edit_points" if "stay" in request.POST else "try_points", code),
     )
 
@@ -149,7 +149,7 @@ def adopt_points(request: MemberRequest, code: str) -> HttpResponse:
         AdoptForm(posted(request), initial={"year": timezone.localdate().year}),
         template="points/adopt_table.html",
         facts={"table": table},
-        message=_("The table is in force; every deputy can read it."),
+        message=_("The table is now in force. All deputies can view it."),
         then=redirect("points_rules"),
     )
 
@@ -158,5 +158,5 @@ def adopt_points(request: MemberRequest, code: str) -> HttpResponse:
 @only_who_may(DISCARD)
 def discard_points(request: MemberRequest, code: str) -> HttpResponse:
     actions.discard_table(table=_table(request, code), by=request.membership)
-    messages.success(request, _("The draft is discarded."))
+    messages.success(request, _("Draft table discarded."))
     return redirect("points_rules")

@@ -36,7 +36,7 @@ def public_site(request: MemberRequest) -> HttpResponse:
             "site": site, "year": year, "lines": obligations_of(by.congress, year, site),
             "articles": Article.objects.filter(congress=by.congress_id).defer("text")[:50],
         },
-        message=_("The public pages are as you chose."),
+        message=_("Public pages updated."),
         then=redirect("public_site"),
     )  # fmt: skip
 
@@ -79,7 +79,7 @@ def my_public_page(request: MemberRequest, number: int = 0) -> HttpResponse:
     AGREE.permit(by, deputy)
     if request.POST.get("withdraw"):
         actions.withdraw_profile(deputy=deputy, by=by)
-        messages.success(request, _("Only what has to be public is shown."))
+        messages.success(request, _("Only the information required by law is now shown."))
         return redirect(request.path)
     profile = Profile.objects.filter(deputy=deputy).first()
     return answer(
@@ -88,6 +88,6 @@ def my_public_page(request: MemberRequest, number: int = 0) -> HttpResponse:
         ProfileForm(posted(request), request.FILES or None, profile=profile),
         template="public/my_public_page.html",
         facts={"deputy": deputy, "profile": profile},
-        message=_("It is shown as soon as the office has switched this part on."),
+        message=_("Saved. It will appear once the office turns on this section."),
         then=redirect(request.path),
     )

@@ -18,7 +18,7 @@ class Migration(migrations.Migration):
             name='DutyReport',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('state', models.CharField(choices=[('drafting', 'Being written'), ('submitted', 'Handed in'), ('returned', 'Returned for revision'), ('accepted', 'Accepted')], default='drafting', max_length=10)),
+                ('state', models.CharField(choices=[('drafting', 'Being written'), ('submitted', 'Submitted for review'), ('returned', 'Returned for revision'), ('accepted', 'Accepted')], default='drafting', max_length=10)),
                 ('draft', models.TextField(blank=True, verbose_name='text')),
                 ('lock_version', models.PositiveIntegerField(default=0)),
                 ('saved_as', models.CharField(blank=True, max_length=24)),

@@ -77,19 +77,21 @@ class ReportPage:
         if not self.expected:
             return self._why_not_expected()
         if self.report.state == ReportState.ACCEPTED:
-            return _("The text is settled; the deputy speaks at the meeting.")
+            return _("The report is final. The deputy will present it at the meeting.")
         if self.report.state == ReportState.SUBMITTED:
             if self.reviewable:
-                return _("It is your turn: read the report, then accept it or return it with remarks.")
-            shown = _("The report is with the reviewer. You will be told when it has been read.")
+                return _("Read the report, then accept it or return it with comments.")
+            shown = _("The report is with the reviewer. You will be notified once it is reviewed.")
             return shown if self.own else _("The report is with the reviewer.")
         if self.own:
-            return _("It is your turn: write the report and hand it in.")
-        return _("The deputy is writing; you can read the report here once it is handed in.")
+            return _("Write your report and submit it on time.")
+        return _("The deputy is writing the report. You can read it here once it is submitted.")
 
     def _why_not_expected(self) -> str:
         if self.plan.state != PlanState.RUNNING:
-            return _("Nothing is to be done: this year's round is closed (%s).") % self.plan.get_state_display()
+            return (
+                _("You do not need to do anything. This year's round is closed (%s).") % self.plan.get_state_display()
+            )
         return _("No report is expected this year: %s.") % self.assessment.get_participation_display()
 
     @cached_property
@@ -196,7 +198,7 @@ class ReportPage:
         return [
             (_("Deputy"), self.deputy.distinct_name),
             (_("Report"), _("Duty report %(year)s") % {"year": self.plan.year}),
-            (_("Handed in"), date_format(localtime(version.kept_at), "DATETIME_FORMAT")),
+            (_("Submitted for review"), date_format(localtime(version.kept_at), "DATETIME_FORMAT")),
             (
                 _("Length"),
                 join_words(filter(None, [_("%(count)s words") % {"count": version.words_low}, self.speech_words])),
@@ -235,7 +237,7 @@ class ReportPage:
         ]
         return [
             (_("Deputy"), f"{self.deputy.distinct_name} {self.deputy.title_beside_name}".strip()),
-            (_("State"), self.report.get_state_display()),
+            (_("Status"), self.report.get_state_display()),
             *((what, words) for what, words in limits if words),
         ]
 
@@ -244,7 +246,7 @@ class ReportPage:
         """What happened to the report, oldest first."""
         shown: list[dict[str, object]] = []
         for version in self.versions:
-            what = _("Handed in, version %(number)s") if version.submitted else _("Kept, version %(number)s")
+            what = _("Submitted, version %(number)s") if version.submitted else _("Saved, version %(number)s")
             shown.append(
                 {
                     "at": version.kept_at,

@@ -54,7 +54,7 @@ def report_batch(request: MemberRequest, code: str, number: int) -> HttpResponse
     plan = _plan_of(request, code)
     batch = ReportBatch.objects.filter(plan=plan, by=request.membership, pk=number).first()
     if batch is None:  # somebody went back with the browser
-        messages.info(request, _("These files were taken over or replaced before; nothing happened a second time."))
+        messages.info(request, _("These files have already been imported or replaced. They were not imported again."))
         return redirect("upload_reports", code)
     page = BatchPage(batch)
     if not page.is_read:
@@ -78,9 +78,9 @@ def batch_progress(request: MemberRequest, code: str, number: int) -> HttpRespon
 
 def _tell(request: MemberRequest, taken: list[TakenFile]) -> None:
     saved, handed_in = sum(one.saved for one in taken), sum(one.handed_in for one in taken)
-    message = ngettext("%(count)s report is saved.", "%(count)s reports are saved.", saved) % {"count": saved}
+    message = ngettext("%(count)s report saved.", "%(count)s reports saved.", saved) % {"count": saved}
     if handed_in:
-        addition = ngettext("%(count)s is handed in.", "%(count)s are handed in.", handed_in)
+        addition = ngettext("%(count)s has been submitted.", "%(count)s have been submitted.", handed_in)
         message = f"{message} {addition % {'count': handed_in}}"
     messages.success(request, message)
     for one in taken:

@@ -65,14 +65,14 @@ def _add_remark(request: MemberRequest, page: ReportPage) -> None:
 @require_POST
 def accept_report(request: MemberRequest, code: str) -> HttpResponse:
     page = page_of(request, code)
-    message = _("The report of %(name)s is accepted.") % {"name": page.deputy.distinct_name}
+    message = _("%(name)s's report has been accepted.") % {"name": page.deputy.distinct_name}
     return _decide(request, page, actions.accept_report, AcceptForm(request.POST, report=page.report), message)
 
 
 @require_POST
 def return_report(request: MemberRequest, code: str) -> HttpResponse:
     page = page_of(request, code)
-    message = _("The report went back to %(name)s with your remarks.") % {"name": page.deputy.distinct_name}
+    message = _("Report returned to %(name)s with your comments.") % {"name": page.deputy.distinct_name}
     return _decide(request, page, actions.return_report, ReviewForm(request.POST, report=page.report), message)
 
 
@@ -107,6 +107,6 @@ def extend_report(request: MemberRequest, code: str) -> HttpResponse:
         ExtensionForm(posted(request)),
         template="report/extend_report.html",
         facts={"page": page},
-        message=_("The new date is on record."),
+        message=_("New deadline recorded."),
         then=redirect("report", code),
     )

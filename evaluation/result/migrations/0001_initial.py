@@ -16,7 +16,7 @@ class Migration(migrations.Migration):
             name='Result',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('state', models.CharField(choices=[('graded', 'Counted and graded'), ('announced', 'Announced on the spot'), ('fed_back', 'Fed back in private'), ('acknowledged', 'Acknowledged by the deputy'), ('disputed', 'Objection raised'), ('answered', 'Objection answered')], default='graded', max_length=12)),
+                ('state', models.CharField(choices=[('graded', 'Counted and graded'), ('announced', 'Announced at the meeting'), ('fed_back', 'Feedback given privately'), ('acknowledged', 'Acknowledged by the deputy'), ('disputed', 'Objection raised'), ('answered', 'Objection answered')], default='graded', max_length=12)),
                 ('poll_code', models.CharField(max_length=40)),
                 ('book_digest', models.CharField(max_length=64)),
                 ('round_number', models.PositiveSmallIntegerField(default=1)),
@@ -67,7 +67,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('text', models.CharField(max_length=300)),
-                ('state', models.CharField(choices=[('passed_on', 'Told to the deputy'), ('quarantined', 'Names somebody: to be looked at'), ('withheld', 'Not told to the deputy')], max_length=12)),
+                ('state', models.CharField(choices=[('passed_on', 'Shared with the deputy'), ('quarantined', 'Names someone: needs checking'), ('withheld', 'Not shared with the deputy')], max_length=12)),
                 ('is_problem', models.BooleanField(default=False)),
                 ('assessment', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='voter_remarks', to='plan.assessment')),
             ],

@@ -28,9 +28,9 @@ WHOLE = frozenset({"returned", "present", "due"})  # bases that are one figure f
 def totals_of(result: Result) -> list[tuple[str, int]]:
     """应到、实到、发出、收回、有效、无效, as the sheet prints them."""
     return [
-        (_("People due"), result.due),
+        (_("People expected"), result.due),
         (_("People present"), result.present),
-        (pgettext("result sheet", "Ballots handed out"), result.issued),
+        (pgettext("result sheet", "Ballots issued"), result.issued),
         (_("Ballots returned"), result.returned),
         (_("Valid ballots"), result.valid),
         (_("Invalid ballots"), result.invalid),
@@ -42,9 +42,9 @@ def votes_sentence(results: list[Result]) -> str:
     given = [grades[0] for result in results if (grades := list(result.grades.all()))]
     best, of = sum(count.count for count in given), sum(result.returned for result in results)
     if len(results) == 1:
-        words = _("%(count)s of %(of)s ballots say “%(grade)s”")
+        words = _("%(count)s of %(of)s ballots marked “%(grade)s”")
         return words % {"count": best, "of": of, "grade": given[0].grade}
-    return _("%(share)s%% of the votes say “%(grade)s”") % {"share": 100 * best // (of or 1), "grade": given[0].grade}
+    return _("%(share)s%% of votes are for “%(grade)s”") % {"share": 100 * best // (of or 1), "grade": given[0].grade}
 
 
 def chart_of(results: list[Result]) -> dict[str, Any] | None:
@@ -56,7 +56,7 @@ def chart_of(results: list[Result]) -> dict[str, Any] | None:
     patterns = patterns_of(len(series))
     for name, figures, pattern in (
         (_("abstentions"), [result.abstained for result in results], ABSTAINED),
-        (_("invalid lines"), [result.invalid_rows for result in results], INVALID),
+        (_("invalid rows"), [result.invalid_rows for result in results], INVALID),
     ):
         if any(figures):  # so that every bar is as long as the ballots returned
             series.append(name)
@@ -68,7 +68,7 @@ def chart_of(results: list[Result]) -> dict[str, Any] | None:
         "series": series,
         "patterns": patterns,
         "rows": rows,
-        "note": _("The number beside a bar counts the ballots that say “%(grade)s”.") % {"grade": series[0]},
+        "note": _("The number next to each bar shows the votes for “%(grade)s”.") % {"grade": series[0]},
     }
 
 
@@ -81,7 +81,7 @@ def base_of(results: list[Result]) -> str:
         _("%(base)s: %(count)s") % {"base": base_words(kind), "count": results[0].base} if alike else base_words(kind)
     )
     if kind in WHOLE and any(result.base != getattr(result, kind) for result in results):
-        return _("%(base)s, without the line that deputies who vote as well leave blank") % {"base": words}
+        return _("%(base)s, excluding the row left blank by reporting deputies who also vote") % {"base": words}
     return words if alike else _("%(base)s, counted for each deputy") % {"base": words}
 
 
@@ -210,7 +210,7 @@ class ResultPage:
         """What happened, for the timeline."""
         steps: list[dict[str, Any]] = [{"at": self.result.made_at, "what": _("Counted and graded")}]
         if self.result.told_at:
-            told = _("Announced at the meeting") if self.rules.announce == "on_the_spot" else _("Told in private")
+            told = _("Announced at the meeting") if self.rules.announce == "on_the_spot" else _("Shared privately")
             steps.append(
                 {
                     "at": self.result.told_at,

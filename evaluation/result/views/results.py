@@ -65,7 +65,7 @@ def results(request: MemberRequest, code: str) -> HttpResponse:
     """The result sheet of a meeting, as far as this reader may see it; printable."""
     if wants_excel(request):
         found = list(seen_at(request.membership, meeting_for(request, code)))
-        return as_excel(_("Results of the vote"), *result_sheet(found))
+        return as_excel(_("Evaluation vote results"), *result_sheet(found))
     return RESULTS.show(request, code)
 
 
@@ -100,7 +100,7 @@ def result(request: MemberRequest, code: str) -> HttpResponse:
     if wants_excel(request):
         name = found.assessment.mandate.deputy.distinct_name
         heading = [_("Grade"), _("Ballots"), _("Share (%)")]
-        return as_excel(_("Result of %(name)s") % {"name": name}, heading, figures_of(found))
+        return as_excel(_("Result for %(name)s") % {"name": name}, heading, figures_of(found))
     return render(request, "result/result.html", _page(request, found))
 
 
@@ -111,7 +111,7 @@ def sort_remarks(request: MemberRequest, code: str) -> HttpResponse:
         {int(pk) for pk in request.POST.getlist(name) if pk.isdecimal()} for name in ("passed_on", "problems")
     )
     actions.sort_remarks(result=found, passed_on=passed_on, problems=problems, by=request.membership)
-    messages.success(request, _("Saved: the deputy is told what is ticked."))
+    messages.success(request, _("Saved. Ticked comments will be shared with the deputy."))
     return redirect("result", code)
 
 
@@ -140,29 +140,29 @@ def _done(
 @require_POST
 def feed_back(request: MemberRequest, code: str) -> HttpResponse:
     form = FeedbackForm(request.POST)
-    return _done(request, _found(request, code), FEED_BACK, actions.feed_back, form, _("The deputy is told."))
+    return _done(request, _found(request, code), FEED_BACK, actions.feed_back, form, _("Feedback given to the deputy."))
 
 
 @require_POST
 def write_letter(request: MemberRequest, code: str) -> HttpResponse:
-    form, message = FeedbackForm(request.POST), _("The words stand in the feedback letter.")
+    form, message = FeedbackForm(request.POST), _("Evaluation added to the feedback letter.")
     return _done(request, _found(request, code), WRITE_LETTER, actions.write_letter, form, message)
 
 
 @require_POST
 def raise_objection(request: MemberRequest, code: str) -> HttpResponse:
-    form, message = ObjectionForm(request.POST), _("Your objection is on record.")
+    form, message = ObjectionForm(request.POST), _("Objection submitted.")
     return _done(request, _found(request, code), OBJECT, actions.raise_objection, form, message)
 
 
 @require_POST
 def answer_objection(request: MemberRequest, code: str) -> HttpResponse:
-    form, message = AnswerForm(request.POST), _("The answer is on record.")
+    form, message = AnswerForm(request.POST), _("Answer submitted.")
     return _done(request, _found(request, code), ANSWER, actions.answer_objection, form, message)
 
 
 @require_POST
 def acknowledge_result(request: MemberRequest, code: str) -> HttpResponse:
     actions.acknowledge_result(result=_found(request, code), by=request.membership)
-    messages.success(request, _("You have taken note of the result."))
+    messages.success(request, _("You have acknowledged the result."))
     return redirect("result", code)

@@ -10,9 +10,9 @@ BETWEEN_CELLS = re.compile(r"[\s,，、;；]+")
 
 class DepartmentsForm(forms.Form):
     lines = forms.CharField(
-        label=_("Add departments"),
+        label=_("Add handling units"),
         widget=forms.Textarea(attrs={"rows": 4}),
-        help_text=_("A line for each: department, person, telephone. You can paste it from a table."),
+        help_text=_("Enter one per line: unit, contact, phone number. You can paste from a spreadsheet."),
     )
 
     def clean_lines(self) -> list[Contact]:
@@ -21,6 +21,6 @@ class DepartmentsForm(forms.Form):
         for number, cells in enumerate(lines, 1):
             name_missing = len(cells) < 2  # noqa: PLR2004 - a department and a person
             if name_missing or any(len(cell) > room for cell, room in zip(cells, (60, 60, 30), strict=False)):
-                fault = _("Line %(number)s is not understood: it needs a department, a person and a telephone.")
+                fault = _("Line %(number)s could not be read. It needs a unit, a contact and a phone number.")
                 raise forms.ValidationError(fault, params={"number": number})
         return [Contact(*cells[:3]) for cells in lines]

@@ -43,9 +43,9 @@ class AddDeputyForm(forms.Form):
     level = forms.ChoiceField(label=_("Level"), choices=Level.choices)
     started_on = forms.DateField(label=_("Elected on"), widget=DATE)
     namesake = forms.BooleanField(
-        label=_("Another person of the same name"),
+        label=_("Different person with the same name"),
         required=False,
-        help_text=_("Only where the roster already has somebody of this name and these are two people."),
+        help_text=_("Only tick this if someone else on the roster has the same name."),
     )
 
     def clean_name(self) -> str:
@@ -54,13 +54,13 @@ class AddDeputyForm(forms.Form):
 
 class LeaveForm(forms.Form):
     reason = forms.CharField(
-        label=_("Reason"), max_length=200, required=False, help_text=_("Leave it empty to take the leave back.")
+        label=_("Reason"), max_length=200, required=False, help_text=_("Clear this field to cancel the leave.")
     )
     until = forms.DateField(
-        label=_("Last day"),
+        label=_("End date"),
         required=False,
         widget=DATE,
-        help_text=_("Without a last day the leave lasts until it is taken back."),
+        help_text=_("Without an end date, leave continues until it is cancelled."),
     )
 
 
@@ -69,9 +69,12 @@ class MoveForm(forms.Form):
 
     group = forms.ModelChoiceField(DeputyGroup.objects.none(), label=_("Group"), required=False)
     new_group = forms.CharField(
-        label=_("Or a new group"), max_length=40, required=False, help_text=_("The name, for example “第六代表小组”.")
+        label=_("Or create a group"),
+        max_length=40,
+        required=False,
+        help_text=_("Enter a name, for example “第六代表小组”."),
     )
-    group_role = forms.ChoiceField(label=_("Role in the group"), choices=GroupRole.choices)
+    group_role = forms.ChoiceField(label=_("Role in group"), choices=GroupRole.choices)
     constituency = forms.ModelChoiceField(Constituency.objects.none(), label=_("Constituency"), required=False)
 
     def __init__(self, *args: Any, congress: Congress, **kwargs: Any) -> None:
@@ -84,8 +87,10 @@ class MoveForm(forms.Form):
 
 
 class EndMandateForm(forms.Form):
-    ended_on = forms.DateField(label=_("Last day"), widget=DATE)
-    reason = forms.CharField(label=_("Reason"), max_length=200, help_text=_("For example resignation, death, recall."))
+    ended_on = forms.DateField(label=_("End date"), widget=DATE)
+    reason = forms.CharField(
+        label=_("Reason"), max_length=200, help_text=_("For example, resignation, death or recall.")
+    )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -95,12 +100,12 @@ class EndMandateForm(forms.Form):
 def clean_name(written: str) -> str:
     name = read_name(written)
     if name is None:
-        raise forms.ValidationError(_("This does not look like a name. Marks for namesakes stand in brackets."))
+        raise forms.ValidationError(_("This does not look like a name. Put any note to tell people apart in brackets."))
     return name
 
 
 def clean_month(written: str) -> str:
     month = read_month(written) if written else ""
     if month is None:
-        raise forms.ValidationError(_("Write the year and the month, for example 1973-01."))
+        raise forms.ValidationError(_("Enter the year and month, for example 1973-01."))
     return month

@@ -15,14 +15,14 @@ DATE = forms.DateInput(format="%Y-%m-%d", attrs={"type": "date"})  # what browse
 
 class UserForm(forms.Form):
     username = forms.CharField(
-        label=_("User name"),
+        label=_("Username"),
         max_length=150,
         validators=[UnicodeUsernameValidator()],
-        help_text=_("For signing in: letters, digits and . - _ without blanks."),
+        help_text=_("Used to sign in. Use letters, numbers and . - _ with no spaces."),
         widget=forms.TextInput(attrs={"autocomplete": "off", "autocapitalize": "none"}),
     )
     name = forms.CharField(label=_("Name"), max_length=60)
-    phone = forms.CharField(label=_("Telephone"), max_length=30, required=False)
+    phone = forms.CharField(label=_("Phone"), max_length=30, required=False)
 
 
 class RoleForm(forms.Form):
@@ -30,10 +30,16 @@ class RoleForm(forms.Form):
 
     role = forms.ChoiceField(label=_("Role"), widget=forms.RadioSelect)
     group = forms.ModelChoiceField(
-        DeputyGroup.objects.none(), label=_("Group"), required=False, help_text=_("For a group leader or a collector.")
+        DeputyGroup.objects.none(),
+        label=_("Group"),
+        required=False,
+        help_text=_("Required for group leaders and opinion collectors."),
     )
     deputy = forms.CharField(
-        label=_("Name on the roster"), required=False, max_length=60, help_text=_("For a deputy or a group leader.")
+        label=_("Name on the roster"),
+        required=False,
+        max_length=60,
+        help_text=_("Required for deputies and group leaders."),
     )
 
     def __init__(self, *args: Any, by: Membership, **kwargs: Any) -> None:
@@ -58,7 +64,7 @@ class RoleForm(forms.Form):
             return None
         deputy = deputies_visible_to(self.by).filter(name=name).first()
         if deputy is None:
-            raise forms.ValidationError(_("Nobody of this name is on the roster."))
+            raise forms.ValidationError(_("No one with this name is on the roster."))
         return deputy
 
 
@@ -67,16 +73,16 @@ class UserAndRoleForm(RoleForm, UserForm):
 
 
 class OpenTermForm(forms.Form):
-    number = forms.IntegerField(label=_("Number of the term"), min_value=1, max_value=99)
-    started_on = forms.DateField(label=_("First day"), widget=DATE)
+    number = forms.IntegerField(label=_("Term number"), min_value=1, max_value=99)
+    started_on = forms.DateField(label=_("Start date"), widget=DATE)
 
 
 class CorrectTermForm(forms.Form):
-    started_on = forms.DateField(label=_("First day"), widget=DATE)
+    started_on = forms.DateField(label=_("Start date"), widget=DATE)
 
 
 class CloseTermForm(forms.Form):
-    ended_on = forms.DateField(label=_("Last day"), widget=DATE)
+    ended_on = forms.DateField(label=_("End date"), widget=DATE)
 
 
 class CardsForm(forms.Form):
@@ -87,11 +93,11 @@ class CardsForm(forms.Form):
         choices=[
             (Role.DEPUTY.value, _("Deputies")),
             (Role.GROUP_LEADER.value, _("Group leaders")),
-            (Role.COLLECTOR.value, _("Collecting voter representatives")),
+            (Role.COLLECTOR.value, _("Opinion collectors")),
             (Role.TELLER.value, _("Tellers and scrutineers")),
             (Role.PRESIDIUM.value, _("Presidium members")),
-            (Role.DEPARTMENT.value, _("Departments")),
-            (Role.KEEPER.value, _("Keepers of stations")),
+            (Role.DEPARTMENT.value, _("Handling units")),
+            (Role.KEEPER.value, _("Station liaison officers")),
         ],
     )
     group = forms.ModelChoiceField(
@@ -100,15 +106,13 @@ class CardsForm(forms.Form):
     until = forms.DateField(
         label=_("Valid until"),
         widget=DATE,
-        help_text=_(
-            "The last day of this year's work, rectification and archive included; it may lie in the next year."
-        ),
+        help_text=_("The date this year's work ends, including rectification and archiving. It can be next year."),
     )
 
     anew = forms.BooleanField(
-        label=_("New cards also for those who have a valid one"),
+        label=_("Also replace cards that are still valid"),
         required=False,
-        help_text=_("Their earlier cards end. Without this they keep the card they have."),
+        help_text=_("This revokes their old cards. Otherwise they keep using them."),
     )
 
     def __init__(self, *args: Any, by: Membership, **kwargs: Any) -> None:
@@ -121,27 +125,29 @@ class CardsForm(forms.Form):
     def clean_until(self) -> datetime:
         until = self.cleaned_data["until"]
         if until < timezone.localdate():
-            raise forms.ValidationError(_("This day has passed."))
+            raise forms.ValidationError(_("This date is in the past."))
         return timezone.make_aware(datetime.combine(until, time.max))
 
 
 class CongressForm(forms.Form):
     """A congress below one's own, with its running term and its first administrator."""
 
-    code = forms.SlugField(label=_("Code"), max_length=30, help_text=_("Short: letters, digits and hyphens."))
+    code = forms.SlugField(
+        label=_("Code"), max_length=30, help_text=_("Keep it short. Use letters, numbers and hyphens.")
+    )
     name = forms.CharField(label=_("Full name"), max_length=80)
     level = forms.ChoiceField(label=_("Level"), choices=Level.choices, initial=Level.COUNTY)
-    term = forms.IntegerField(label=_("Number of the running term"), min_value=1, max_value=99)
-    since = forms.DateField(label=_("First day of the term"), widget=DATE)
+    term = forms.IntegerField(label=_("Current term number"), min_value=1, max_value=99)
+    since = forms.DateField(label=_("Term start date"), widget=DATE)
     username = forms.CharField(
-        label=_("User name of its administrator"), max_length=150, validators=[UnicodeUsernameValidator()]
+        label=_("Administrator's username"), max_length=150, validators=[UnicodeUsernameValidator()]
     )
-    user_name = forms.CharField(label=_("Name of its administrator"), max_length=60)
+    user_name = forms.CharField(label=_("Administrator's name"), max_length=60)
     staff_office = forms.CharField(
-        label=_("Office that does the work"),
+        label=_("Responsible office"),
         max_length=80,
         required=False,
         help_text=_("Receives drafts and forms, for example “青禾镇人大办公室”."),
     )
-    contact = forms.CharField(label=_("Person to ask"), max_length=40, required=False)
-    phone = forms.CharField(label=_("Telephone of the office"), max_length=40, required=False)
+    contact = forms.CharField(label=_("Contact person"), max_length=40, required=False)
+    phone = forms.CharField(label=_("Office phone number"), max_length=40, required=False)

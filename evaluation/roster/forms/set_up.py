@@ -25,10 +25,10 @@ class SetUpForm(CongressForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["name"].help_text = _("As it stands on your letters, such as 青禾镇人民代表大会.")
+        self.fields["name"].help_text = _("As it appears on your letters, for example 青禾镇人民代表大会.")
         self.fields["user_name"].label = _("Your name")
-        self.fields["username"].label = _("Your user name")
-        self.fields["username"].help_text = _("For signing in. Letters and digits are easiest, such as heqing.")
+        self.fields["username"].label = _("Your username")
+        self.fields["username"].help_text = _("Used to sign in. Letters and numbers work best, for example heqing.")
 
     def clean(self) -> dict[str, Any]:
         facts = self.cleaned_data

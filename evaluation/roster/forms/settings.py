@@ -21,12 +21,14 @@ class OfficeForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
             "fonds_number",
         )
         help_texts = {
-            "contact": _("Printed on notices, and shown at the foot of every page."),
+            "contact": _("Printed on notices and shown at the bottom of every page."),
             "staff_office": _("Receives drafts and forms, for example “青禾镇人大办公室”."),
-            "signed_by": _("Left open, a town's presidium signs, and elsewhere the standing committee."),
-            "seal_name": _("Stands above the date of a letter, for example “青禾镇人民代表大会主席团”."),
-            "short_name": _("For example 青禾镇人大主席团."),
-            "letter_code": _("The letters before the year, for example “青人发” in “青人发〔2026〕3号”."),
-            "copied_to": _("Several are divided by “、”."),
-            "fonds_number": _("Given by the archives bureau; it begins the codes in the archive's index."),
+            "signed_by": _(
+                "If left blank, the presidium signs for a town and the standing committee signs at higher levels."
+            ),
+            "seal_name": _("Appears above the date on letters, for example “青禾镇人民代表大会主席团”."),
+            "short_name": _("For example, “青禾镇人大主席团”."),
+            "letter_code": _("The characters before the year, for example “青人发” in “青人发〔2026〕3号”."),
+            "copied_to": _("Separate recipients with “、”."),
+            "fonds_number": _("Issued by the archives bureau. Reference codes in the archive index start with it."),
         }

@@ -10,30 +10,30 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.roster.requests import MemberRequest
 
 PASSWORD_RULES = _(
-    "At least eight characters, of three of these four kinds: capital letters, small letters, digits, others. "
-    "Nothing like your own name, and no password that many people use."
+    "Use at least 8 characters, including 3 of these types: capital letters, lower case letters, numbers and symbols."
+    " Do not use a common password or one similar to your name."
 )
 
 
 class SignInForm(AuthenticationForm):
     username = forms.CharField(
-        label=_("User name"), widget=forms.TextInput(attrs={"autocomplete": "username", "autocapitalize": "none"})
+        label=_("Username"), widget=forms.TextInput(attrs={"autocomplete": "username", "autocapitalize": "none"})
     )
     password = forms.CharField(
         label=_("Password"), strip=False, widget=forms.PasswordInput(attrs={"autocomplete": "current-password"})
     )
     error_messages = {
         "invalid_login": _(
-            "The user name and the password do not belong together. Please type both again; after several failures "
-            "the account is locked for a while."
+            "The username or password is incorrect. Enter both again. Several failed attempts will temporarily lock "
+            "the account."
         ),
-        "inactive": _("This account is closed. Ask the administrator of your office."),
+        "inactive": _("This account is closed. Contact your office's administrator."),
     }
 
 
 class ChangePasswordForm(forms.Form):
     old = forms.CharField(
-        label=_("Present password"),
+        label=_("Current password"),
         strip=False,
         widget=forms.PasswordInput(attrs={"autocomplete": "current-password"}),
     )
@@ -44,7 +44,7 @@ class ChangePasswordForm(forms.Form):
         help_text=PASSWORD_RULES,
     )
     again = forms.CharField(
-        label=_("New password once more"),
+        label=_("Confirm new password"),
         strip=False,
         widget=forms.PasswordInput(attrs={"autocomplete": "new-password"}),
     )
@@ -57,22 +57,22 @@ class ChangePasswordForm(forms.Form):
         old: str = self.cleaned_data["old"]
         # wrong ones count as failed sign-ins
         if authenticate(self.request, username=self.user.username, password=old) is None:
-            raise forms.ValidationError(_("This is not the present password."))
+            raise forms.ValidationError(_("The current password is incorrect."))
         return old
 
     def clean_new(self) -> str:
         new: str = self.cleaned_data["new"]
         if self.user.check_password(new):
-            raise forms.ValidationError(_("The new password is the present one. Choose another."))
+            raise forms.ValidationError(_("Choose a password that is different from your current one."))
         if any(check_password(new, former) for former in self.user.former_passwords):
-            raise forms.ValidationError(_("This is one of your last passwords. Choose another."))
+            raise forms.ValidationError(_("You have used this password recently. Choose another."))
         validate_password(new, self.user)
         return new
 
     def clean(self) -> dict[str, Any]:
         facts = super().clean() or {}
         if facts.get("new") and facts.get("again") and facts["new"] != facts["again"]:
-            self.add_error("again", _("The two new passwords are not the same."))
+            self.add_error("again", _("The new passwords do not match."))
         return facts
 
 
@@ -82,6 +82,6 @@ class CodeForm(forms.Form):
     code = forms.CharField(
         label=_("Code on your card"),
         max_length=60,
-        help_text=_("Four groups of four letters and digits, printed under the QR code."),
+        help_text=_("Four groups of four letters and numbers, printed by the QR code."),
         widget=forms.TextInput(attrs={"autocomplete": "off", "autocapitalize": "characters", "spellcheck": "false"}),
     )

@@ -12,7 +12,7 @@ from evaluation.roster.parsing.headers import fields_of
 KINDS = [
     ("deputies", _("Deputies")),
     ("voters", _("Voter representatives")),
-    ("attendance", _("People due at a committee's meeting")),
+    ("attendance", _("Expected committee attendees")),
 ]
 
 
@@ -22,17 +22,17 @@ class TableForm(forms.Form):
     unremarked = True  # one of the two is needed: neither is “optional”
 
     table = forms.FileField(
-        label=_("Table"),
+        label=_("Spreadsheet"),
         help_text=_(
-            "Excel, WPS or LibreOffice (.xlsx, .xls, .ods) or text (.csv), at most 10 MB. It may stay as the office "
-            "keeps it: with a title, notes and lines for signatures."
+            "Excel, WPS or LibreOffice (.xlsx, .xls, .ods) or text (.csv), up to 10 MB. You can leave in titles, "
+            "notes and signature lines."
         ),
         widget=forms.ClearableFileInput(attrs={"accept": ".xlsx,.xls,.ods,.csv,.txt"}),
         required=False,
     )
     pasted = forms.CharField(
         label=_("Or paste the table"),
-        help_text=_("Copied from Excel, WPS or Word, its header included."),
+        help_text=_("Copy it from Excel, WPS or Word, including the header row."),
         widget=forms.Textarea(attrs={"rows": 4}),
         required=False,
         strip=False,

@@ -13,6 +13,6 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='membership',
             name='role',
-            field=models.CharField(choices=[('administrator', 'Administrator'), ('organiser', 'Organiser'), ('group_leader', 'Group leader'), ('collector', 'Collecting voter representative'), ('deputy', 'Deputy'), ('teller', 'Teller or scrutineer'), ('presidium', 'Presidium member'), ('department', 'Department that answers suggestions'), ('keeper', "Keeper of a deputies' station"), ('auditor', 'Auditor'), ('system', 'The system itself')], max_length=14, verbose_name='role'),
+            field=models.CharField(choices=[('administrator', 'Administrator'), ('organiser', 'Organiser'), ('group_leader', 'Group leader'), ('collector', 'Opinion collector'), ('deputy', 'Deputy'), ('teller', 'Teller or scrutineer'), ('presidium', 'Presidium member'), ('department', 'Suggestion handling unit'), ('keeper', "Station liaison officer"), ('auditor', 'Auditor'), ('system', 'System (automatic)')], max_length=14, verbose_name='role'),
         ),
     ]

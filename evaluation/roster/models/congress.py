@@ -11,18 +11,23 @@ class Congress(models.Model):
     name = models.CharField(_("name"), max_length=80)
     level = models.CharField(_("level"), max_length=10, choices=Level)
     parent = models.ForeignKey(
-        "self", models.PROTECT, null=True, blank=True, related_name="subordinates", verbose_name=_("superior")
+        "self",
+        models.PROTECT,
+        null=True,
+        blank=True,
+        related_name="subordinates",
+        verbose_name=_("higher-level congress"),
     )
     # what papers call the office; `office.py` says what stands in for a blank
-    signed_by = models.CharField(_("Body that signs"), max_length=10, choices=SigningBody, blank=True)
+    signed_by = models.CharField(_("Signing body"), max_length=10, choices=SigningBody, blank=True)
     seal_name = models.CharField(_("Full name, as on the seal"), max_length=80, blank=True)
-    short_name = models.CharField(_("Name in running text"), max_length=80, blank=True)
+    short_name = models.CharField(_("Short name in body text"), max_length=80, blank=True)
     # 联工委, 代工委, 人大街道工委: named differently everywhere (代表法 art. 12)
-    staff_office = models.CharField(_("Office that does the work"), max_length=80, blank=True)
-    contact = models.CharField(_("Person to ask"), max_length=40, blank=True)
-    phone = models.CharField(_("Telephone of the office"), max_length=40, blank=True)
-    letter_code = models.CharField(_("Code in document numbers"), max_length=20, blank=True)  # 机关代字
-    copied_to = models.CharField(_("Copies usually go to"), max_length=200, blank=True)
+    staff_office = models.CharField(_("Responsible office"), max_length=80, blank=True)
+    contact = models.CharField(_("Contact person"), max_length=40, blank=True)
+    phone = models.CharField(_("Office phone number"), max_length=40, blank=True)
+    letter_code = models.CharField(_("Document number prefix"), max_length=20, blank=True)  # 机关代字
+    copied_to = models.CharField(_("Default copy recipients"), max_length=200, blank=True)
     fonds_number = models.CharField(_("Fonds number"), max_length=20, blank=True)  # 全宗号
 
     class Meta:
@@ -37,8 +42,8 @@ class Term(models.Model):
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="terms")
     number = models.PositiveSmallIntegerField(_("number"))
-    started_on = models.DateField(_("began on"))
-    ended_on = models.DateField(_("ended on"), null=True, blank=True)
+    started_on = models.DateField(_("start date"))
+    ended_on = models.DateField(_("end date"), null=True, blank=True)
 
     class Meta:
         ordering = ["congress", "-number"]

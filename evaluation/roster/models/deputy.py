@@ -13,13 +13,15 @@ class Deputy(models.Model):
     name = models.CharField(_("name"), max_length=60)
     sex = models.CharField(_("sex"), max_length=6, choices=Sex, blank=True)
     # offices write 1973.01: a year and a month, no day
-    birth_month = models.CharField(_("born"), max_length=7, blank=True, help_text=_("year and month, 1973-01"))
+    birth_month = models.CharField(
+        _("born"), max_length=7, blank=True, help_text=_("year and month, for example 1973-01")
+    )
     party = models.CharField(_("political affiliation"), max_length=30, blank=True)
-    employer_title = models.CharField(_("work unit and post"), max_length=120, blank=True)
+    employer_title = models.CharField(_("employer and job title"), max_length=120, blank=True)
     category = models.CharField(_("category"), max_length=40, blank=True)
     township = models.CharField(_("township"), max_length=60, blank=True)
-    phone = models.CharField(_("telephone"), max_length=30, blank=True)
-    email = models.EmailField(_("e-mail"), blank=True)
+    phone = models.CharField(_("phone"), max_length=30, blank=True)
+    email = models.EmailField(_("email"), blank=True)
     # what tells namesakes of this congress apart, beside the name wherever people are named
     mark = models.CharField(max_length=20, blank=True, editable=False)
     pinyin = models.CharField(max_length=120, blank=True, editable=False)
@@ -56,7 +58,7 @@ class Mandate(models.Model):
     group = models.ForeignKey(
         DeputyGroup, models.PROTECT, null=True, blank=True, related_name="mandates", verbose_name=_("group")
     )
-    group_role = models.CharField(_("role in the group"), max_length=14, choices=GroupRole, default=GroupRole.MEMBER)
+    group_role = models.CharField(_("role in group"), max_length=14, choices=GroupRole, default=GroupRole.MEMBER)
     constituency = models.ForeignKey(
         Constituency,
         models.PROTECT,
@@ -66,11 +68,11 @@ class Mandate(models.Model):
         verbose_name=_("constituency"),
     )
     re_elected = models.BooleanField(_("re-elected"), null=True, blank=True)
-    started_on = models.DateField(_("began on"), null=True, blank=True)
-    ended_on = models.DateField(_("ended on"), null=True, blank=True)
-    end_reason = models.CharField(_("reason of the end"), max_length=200, blank=True)
+    started_on = models.DateField(_("start date"), null=True, blank=True)
+    ended_on = models.DateField(_("end date"), null=True, blank=True)
+    end_reason = models.CharField(_("reason for ending"), max_length=200, blank=True)
     # on leave: deferred when the year's list is proposed; without a last day until it is taken back
-    leave_reason = models.CharField(_("reason of the leave"), max_length=200, blank=True)
+    leave_reason = models.CharField(_("reason for leave"), max_length=200, blank=True)
     leave_until = models.DateField(_("on leave until"), null=True, blank=True)
 
     class Meta:

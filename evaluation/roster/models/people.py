@@ -12,8 +12,8 @@ class User(AbstractUser):
     """A person who signs in. Never deleted: the engine's tasks would go with them; deactivate instead."""
 
     name = models.CharField(_("name"), max_length=60)
-    phone = models.CharField(_("telephone"), max_length=30, blank=True)
-    must_change_password = models.BooleanField(_("must change the password"), default=False)
+    phone = models.CharField(_("phone"), max_length=30, blank=True)
+    must_change_password = models.BooleanField(_("must change password"), default=False)
     password_changed_at = models.DateTimeField(null=True, blank=True)
     former_passwords = models.JSONField(default=list, blank=True, editable=False)  # hashes, the newest first
     language = models.CharField(_("language"), max_length=10, default="zh-hans")

@@ -18,7 +18,7 @@ class ListedPerson(models.Model):
     is_active = models.BooleanField(_("active"), default=True)
     votes = models.BooleanField(_("votes"), default=True)
     # what the last table said: as long as tables say the same, what people set by hand stays
-    votes_in_table = models.BooleanField(_("votes by the table"), null=True, editable=False)
+    votes_in_table = models.BooleanField(_("listed as voting in spreadsheet"), null=True, editable=False)
     # the same person; and deputies of whom somebody said that they are other people
     deputy = models.OneToOneField(Deputy, models.PROTECT, null=True, blank=True, related_name="as_%(class)s")
     other_deputies = models.ManyToManyField(Deputy, related_name="+", blank=True)
@@ -36,11 +36,11 @@ class VoterRep(ListedPerson):
     """A voter delegate (选民代表): evaluates, and in the town scheme also collects opinions."""
 
     group = models.ForeignKey(DeputyGroup, models.PROTECT, null=True, blank=True, related_name="voter_reps")
-    trade = models.CharField(_("trade"), max_length=40, blank=True)
+    trade = models.CharField(_("occupation"), max_length=40, blank=True)
     village = models.CharField(_("village"), max_length=60, blank=True)
     sex = models.CharField(_("sex"), max_length=6, choices=Sex, blank=True)
     birth_month = models.CharField(_("born"), max_length=7, blank=True)
-    phone = models.CharField(_("telephone"), max_length=30, blank=True)
+    phone = models.CharField(_("phone"), max_length=30, blank=True)
 
     FROM_TABLE = ("trade", "village", "sex", "birth_month", "phone", "group")
 

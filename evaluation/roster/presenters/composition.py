@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy
 from evaluation.roster.queries.composition import Composition
 from evaluation.roster.states import Level, Sex
 
-PARTY = {"member": gettext_lazy("Member of the CPC"), "other": gettext_lazy("Not a member of the CPC")}
+PARTY = {"member": gettext_lazy("CPC member"), "other": gettext_lazy("Not a CPC member")}
 YES_NO = {"yes": gettext_lazy("Re-elected"), "no": gettext_lazy("Newly elected")}
 Words = Mapping[str, str | Promise]
 

@@ -149,7 +149,7 @@ class PreviewPage:
     def what(self) -> str:
         """Whom the table brings, for the button: 12名市人大代表."""
         levels = {step.row.level for step in self.preview.steps} if self.preview.kind == "deputies" else set()
-        kinds = {"deputies": _("deputies"), "voters": _("voter representatives"), "attendance": _("people due")}
+        kinds = {"deputies": _("deputies"), "voters": _("voter representatives"), "attendance": _("expected attendees")}
         level = str(CLOSED["level"][levels.pop()]) if len(levels) == 1 else ""
         facts = {"number": len(self.preview.steps), "level": level, "kind": kinds[self.preview.kind or "deputies"]}
         return _("%(number)s %(level)s %(kind)s") % facts
@@ -160,8 +160,8 @@ class PreviewPage:
         return [
             {"label": _("Created"), "value": len(preview.created)},
             {"label": _("Changed"), "value": len(preview.changed)},
-            {"label": _("Left alone"), "value": len(preview.left_alone)},
-            {"label": _("Not in the table, left as they are"), "value": preview.absent},
+            {"label": _("Unchanged"), "value": len(preview.left_alone)},
+            {"label": _("Not in spreadsheet (unchanged)"), "value": preview.absent},
         ]
 
     def _found(self, finding: Finding) -> CellLine:
@@ -184,7 +184,7 @@ class PreviewPage:
     def _changes(self, step: Any) -> list[str]:
         words = [self._change(change) for change in step.changes]
         if step.new_mandate:
-            words.append(_("A further mandate"))
+            words.append(_("Additional mandate"))
         return words + _reported(step.new_years)
 
     def _change(self, change: Change) -> str:
@@ -199,7 +199,7 @@ def _about(row: Any) -> list[str]:
     if getattr(row, "votes", True) is False:
         words.append(_("does not vote"))
     if phone := getattr(row, "phone", ""):
-        words.append(_("telephone %(number)s") % {"number": phone})
+        words.append(_("phone %(number)s") % {"number": phone})
     words += _reported(getattr(row, "reported", ()))
     if getattr(row, "ended_on", ""):
         words.append(_("mandate ended: %(reason)s") % {"reason": row.end_reason or row.ended_on})

@@ -69,7 +69,7 @@ def _questions(preview: Preview) -> Iterator[dict[str, Any]]:
             choices = join_clauses(f"{number}: {marks}" for number, marks in enumerate(question.candidates, start=1))
             facts = {"row": question.row, "name": question.name, "marks": question.marks, "choices": choices}
             text = _(
-                "Is %(name)s (%(marks)s) the same person as one of these? %(choices)s. Answer with "
-                "--answer person:%(row)s= and the number, or 0 for somebody else."
+                "Is %(name)s (%(marks)s) one of these people? %(choices)s. Answer with --answer person:%(row)s= and "
+                "the number, or 0 for someone else."
             )
             yield _finding(question.row, "", text % facts)

@@ -13,7 +13,7 @@ from evaluation.roster.states import Sex
 
 DIMENSIONS: dict[str, Promise] = {
     "village": _("Village"),
-    "trade": _("Trade"),
+    "trade": _("Occupation"),
     "age": _("Age"),
     "sex": _("Sex"),
 }

@@ -63,8 +63,8 @@ def make_personal_links(request: MemberRequest) -> HttpResponse:
 def _nobody(holders: list[PersonalLink]) -> str:
     """Why no card is made."""
     if not holders:
-        return _("Nobody has this role yet.")
-    return _("All of them have a valid card already: %(names)s. It opens every role of its owner.") % {
+        return _("No one has this role yet.")
+    return _("They all already have a valid card: %(names)s. One card covers all its holder's roles.") % {
         "names": _names(holders)
     }
 
@@ -95,7 +95,7 @@ def _sheet(
 def revoke_personal_link(request: MemberRequest, number: int) -> HttpResponse:
     link = get_object_or_404(PersonalLink, pk=number, congress=request.membership.congress)
     actions.revoke_personal_link(link=link, by=request.membership)
-    messages.success(request, _("The card of %(name)s opens nothing any more.") % {"name": link.user.name})
+    messages.success(request, _("%(name)s's card has been revoked.") % {"name": link.user.name})
     return redirect("personal_links")
 
 
@@ -103,7 +103,7 @@ def revoke_personal_link(request: MemberRequest, number: int) -> HttpResponse:
 @only_who_may(transitions.ENROL_DEPUTIES)
 def enrol_deputies(request: MemberRequest) -> HttpResponse:
     new = actions.enrol_deputies(congress=request.membership.congress, by=request.membership)
-    messages.success(request, _("%(count)s roles were given to deputies and group leaders.") % {"count": len(new)})
+    messages.success(request, _("Roles granted to deputies and group leaders: %(count)s.") % {"count": len(new)})
     return redirect("make_personal_links")
 
 
@@ -114,7 +114,7 @@ def enrol_voters(request: MemberRequest) -> HttpResponse:
     by = request.membership
     groups = queries.groups_visible_to(by)
     count = sum(len(actions.enrol_voters(group=group, by=by)) for group in groups)
-    messages.success(request, _("%(count)s voter representatives can enter opinions now.") % {"count": count})
+    messages.success(request, _("Voter representatives who can now enter opinions: %(count)s.") % {"count": count})
     return redirect("voter_reps")
 
 

@@ -48,8 +48,8 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
         (_("Political affiliation"), person.party),
         (_("Category"), person.category),
         (_("Township"), person.township),
-        (_("Telephone"), person.phone),
-        (_("E-mail"), person.email),
+        (_("Phone"), person.phone),
+        (_("Email"), person.email),
     ]
     facts = {
         "person": person,
@@ -72,7 +72,7 @@ def edit_deputy(request: MemberRequest, number: int) -> HttpResponse:
         facts = {name: form.cleaned_data[name] for name in form.cleaned_data if name != "lock_version"}
         lock_version = form.cleaned_data["lock_version"]
         actions.edit_deputy(deputy=person, lock_version=lock_version, facts=facts, by=request.membership)
-        messages.success(request, _("The changes are saved."))
+        messages.success(request, _("Changes saved."))
         return redirect("deputy", number=number)
     return render(request, "roster/edit_deputy.html", {"form": form, "person": person})
 
@@ -90,7 +90,7 @@ def add_deputy(request: MemberRequest) -> HttpResponse:
             namesake=form.cleaned_data["namesake"],
             by=request.membership,
         )
-        messages.success(request, _("%(name)s is on the roster.") % {"name": mandate.deputy.name})
+        messages.success(request, _("%(name)s added to the roster.") % {"name": mandate.deputy.name})
         return redirect("edit_deputy", number=mandate.deputy_id)
     return render(request, "roster/add_deputy.html", {"form": form})
 
@@ -103,7 +103,7 @@ def grant_leave(request: MemberRequest, number: int) -> HttpResponse:
     form = LeaveForm(posted(request), initial=known)
     if request.method == "POST" and form.is_valid():
         actions.grant_leave(mandate=mandate, by=request.membership, **form.cleaned_data)
-        messages.success(request, _("The leave is noted; the next proposal takes it into account."))
+        messages.success(request, _("Leave recorded. The next proposed list will take it into account."))
         return redirect("deputy", number=mandate.deputy_id)
     return render(request, "roster/grant_leave.html", {"form": form, "mandate": mandate})
 
@@ -117,7 +117,7 @@ def move_mandate(request: MemberRequest, number: int) -> HttpResponse:
     form = MoveForm(posted(request), congress=request.membership.congress, initial=known)
     if request.method == "POST" and form.is_valid():
         actions.move_mandate(mandate=mandate, by=request.membership, **form.cleaned_data)
-        messages.success(request, _("The changes are saved."))
+        messages.success(request, _("Changes saved."))
         return redirect("deputy", number=mandate.deputy_id)
     return render(request, "roster/move_mandate.html", {"form": form, "mandate": mandate})
 
@@ -127,7 +127,7 @@ def move_mandate(request: MemberRequest, number: int) -> HttpResponse:
 def resume_mandate(request: MemberRequest, number: int) -> HttpResponse:
     mandate = _mandate(request, number)
     actions.resume_mandate(mandate=mandate, by=request.membership)
-    messages.success(request, _("The mandate runs again; the record shows both."))
+    messages.success(request, _("Mandate restored. Both changes stay on record."))
     return redirect("deputy", number=mandate.deputy_id)
 
 
@@ -138,7 +138,7 @@ def end_mandate(request: MemberRequest, number: int) -> HttpResponse:
     form = EndMandateForm(posted(request))
     if request.method == "POST" and form.is_valid():
         actions.end_mandate(mandate=mandate, by=request.membership, **form.cleaned_data)
-        messages.success(request, _("The mandate of %(name)s has ended.") % {"name": mandate.deputy.name})
+        messages.success(request, _("%(name)s's mandate has ended.") % {"name": mandate.deputy.name})
         return redirect("deputy", number=mandate.deputy_id)
     return render(request, "roster/end_mandate.html", {"form": form, "mandate": mandate})
 

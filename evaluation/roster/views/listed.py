@@ -22,7 +22,7 @@ def edit_listed_person(request: MemberRequest, listed: str, number: int) -> Http
     form = FORMS[listed](posted(request), instance=_person(request, listed, number))
     if request.method == "POST" and form.is_valid():
         actions.edit_listed_person(person=person, facts=form.cleaned_data, by=request.membership)
-        messages.success(request, _("The changes are saved."))
+        messages.success(request, _("Changes saved."))
         return redirect(PAGE_OF[listed])
     facts = {"form": form, "person": person, "listed": listed, "back": PAGE_OF[listed]}
     return render(request, "roster/edit_listed_person.html", facts)

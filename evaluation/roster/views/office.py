@@ -38,7 +38,7 @@ def set_office(request: MemberRequest) -> HttpResponse:
     form = OfficeForm(posted(request), instance=congress)
     if request.method == "POST" and form.is_valid():
         actions.set_office(congress=congress, by=request.membership, **form.cleaned_data)
-        messages.success(request, _("Saved. Papers that are made from now on say it."))
+        messages.success(request, _("Saved. New documents will use these details."))
         return redirect("set_office")
     facts = {"form": form, "organiser": organiser_of(congress), "signature": signature_of(congress)}
     return render(request, "roster/set_office.html", facts)
@@ -115,7 +115,7 @@ def grant_role(request: MemberRequest, number: int) -> HttpResponse:
             deputy=facts["deputy"],
             by=request.membership,
         )
-        messages.success(request, _("%(name)s has the role now.") % {"name": person.name})
+        messages.success(request, _("%(name)s now has this role.") % {"name": person.name})
         return redirect("user", number=number)
     name = queries.names_of_users(request.membership.congress)[person.pk]
     return render(request, "roster/grant_role.html", {"form": form, "person": person, "name": name})
@@ -127,7 +127,7 @@ def end_role(request: MemberRequest, number: int) -> HttpResponse:
     here = Membership.objects.filter(congress=request.membership.congress).exclude(role=Role.SYSTEM)
     role = get_object_or_404(here, pk=number)
     actions.end_role(membership=role, by=request.membership)
-    messages.success(request, _("The role has ended."))
+    messages.success(request, _("Role ended."))
     return redirect("user", number=role.user_id)
 
 
@@ -147,7 +147,7 @@ def set_user_active(request: MemberRequest, number: int) -> HttpResponse:
     person = _person(request, number)
     active = request.POST.get("active") == "yes"
     actions.set_user_active(user=person, active=active, by=request.membership)
-    messages.success(request, _("The account is open.") if active else _("The account is closed."))
+    messages.success(request, _("Account reopened.") if active else _("The account is closed."))
     return redirect("user", number=number)
 
 
@@ -156,7 +156,7 @@ def set_user_active(request: MemberRequest, number: int) -> HttpResponse:
 def erase_user(request: MemberRequest, number: int) -> HttpResponse:
     person = _person(request, number)
     actions.erase_user(user=person, by=request.membership)
-    messages.success(request, _("Nobody can tell any more whose account this was."))
+    messages.success(request, _("The account holder can no longer be identified."))
     return redirect("user", number=number)
 
 

@@ -61,7 +61,7 @@ def change_password(request: MemberRequest) -> HttpResponse:
     if request.method == "POST" and form.is_valid():
         actions.change_password(user=request.user, password=form.cleaned_data["new"], by=request.membership)
         update_session_auth_hash(request, request.user)
-        messages.success(request, _("The password is changed."))
+        messages.success(request, _("Password changed."))
         return HttpResponseRedirect("/")
     forced = must_change_password(request, request.user)
     return render(request, "roster/change_password.html", {"form": form, "forced": forced})

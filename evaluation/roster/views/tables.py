@@ -70,14 +70,14 @@ def preview_table(request: MemberRequest, number: int) -> HttpResponse:
 def _excel_of(preview: Preview) -> HttpResponse:
     """Everything that the preview found, to be worked off beside the table; the page shows the first hundred lines."""
     page = PreviewPage(preview, shown=None)
-    findings = [(_("Faults"), page.faults), (_("Warnings"), page.warnings)]
+    findings = [(_("Errors"), page.faults), (_("Warnings"), page.warnings)]
     lines = [(_("Changed"), page.changed), (_("Created"), page.created)]
     rows: list[list[Value]] = [
         [what, each.place, each.column, each.reason] for what, found in findings for each in found
     ]
     rows += [[what, line.place, line.name, join_clauses(line.what)] for what, found in lines for line in found]
     heading = [_("What"), _("Row"), _("Column or name"), _("Reason or change")]
-    return as_excel(_("What the table would change"), heading, rows)
+    return as_excel(_("Spreadsheet preview"), heading, rows)
 
 
 @require_POST
@@ -102,7 +102,7 @@ def confirm_table(request: MemberRequest, number: int) -> HttpResponse:
     actions.discard_table(table=table, by=request.membership)
     _remember_confirmed(request, number)
     numbers = {"created": len(done.created), "changed": len(done.changed)}
-    messages.success(request, _("The table was taken over: %(created)s created, %(changed)s changed.") % numbers)
+    messages.success(request, _("Spreadsheet imported: %(created)s created, %(changed)s changed.") % numbers)
     return redirect(LIST_OF[done.kind or "deputies"])
 
 
@@ -128,7 +128,7 @@ def answer_table(request: MemberRequest, number: int) -> HttpResponse:
 def undo_import(request: MemberRequest, number: int) -> HttpResponse:
     by = request.membership
     actions.undo_import(done=get_object_or_404(RosterImport, pk=number, congress=by.congress), by=by)
-    messages.success(request, _("The import was undone; the lists are as they were before it."))
+    messages.success(request, _("Import undone. The lists are back as they were."))
     return redirect("import_roster")
 
 
@@ -139,7 +139,7 @@ def discard_table(request: MemberRequest, number: int) -> HttpResponse:
         return _confirmed_before(request)
     actions.discard_table(table=_own_table(request, number), by=request.membership)
     _remember_confirmed(request, number)
-    messages.info(request, _("The table was not taken over."))
+    messages.info(request, _("The spreadsheet was not imported."))
     return redirect("import_roster")
 
 
@@ -159,7 +159,7 @@ def _remember_confirmed(request: MemberRequest, number: int) -> None:
 
 
 def _confirmed_before(request: MemberRequest) -> HttpResponse:
-    messages.info(request, _("This table was taken over or discarded before; nothing happened a second time."))
+    messages.info(request, _("This spreadsheet has already been imported or discarded. Nothing was repeated."))
     return redirect("import_roster")
 
 

@@ -34,7 +34,7 @@ def open_term(request: MemberRequest) -> HttpResponse:
     form = OpenTermForm(posted(request))
     if request.method == "POST" and form.is_valid():
         actions.open_term(congress=request.membership.congress, by=request.membership, **form.cleaned_data)
-        messages.success(request, _("The term is open. Take the new roster over now."))
+        messages.success(request, _("Term started. Now import the new roster."))
         return redirect("terms")
     return render(request, "roster/open_term.html", {"form": form})
 
@@ -47,7 +47,7 @@ def correct_term(request: MemberRequest, number: int) -> HttpResponse:
     form = CorrectTermForm(posted(request), initial={"started_on": term.started_on})
     if request.method == "POST" and form.is_valid():
         actions.correct_term(term=term, started_on=form.cleaned_data["started_on"], by=request.membership)
-        messages.success(request, _("The first day was corrected; the record shows both."))
+        messages.success(request, _("Start date corrected. Both dates stay on record."))
         return redirect("terms")
     return render(request, "roster/correct_term.html", {"form": form, "term": term})
 
@@ -60,7 +60,7 @@ def close_term(request: MemberRequest, number: int) -> HttpResponse:
     form = CloseTermForm(posted(request))
     if request.method == "POST" and form.is_valid():
         actions.close_term(term=term, ended_on=form.cleaned_data["ended_on"], by=request.membership)
-        messages.success(request, _("The term is closed, and all its mandates with it."))
+        messages.success(request, _("Term closed. All its mandates have ended."))
         return redirect("terms")
     running = term.mandates.filter(ended_on=None).count()
     return render(request, "roster/close_term.html", {"form": form, "term": term, "running": running})

@@ -45,7 +45,7 @@ def choose_voters(request: MemberRequest, number: int) -> HttpResponse:
         wanted = set(request.POST.getlist("chosen"))
         chosen = [rep for rep in reps if str(rep.pk) in wanted]
         count = actions.choose_voters(group=group, chosen=chosen, by=by)
-        messages.success(request, _("%(count)s voter representatives are chosen.") % {"count": count})
+        messages.success(request, _("Voter representatives selected: %(count)s.") % {"count": count})
         return redirect("choose_voters", number=number)
     voters = queries.voters_for_diversity(reps, year=timezone.localdate().year)
     wished = request.GET.get("count", "")

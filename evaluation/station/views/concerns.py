@@ -68,7 +68,7 @@ def move_concern(request: MemberRequest, code: str, name: str) -> HttpResponse:
         move.form(posted(request), concern=found),
         template="station/move.html",
         facts={"concern": found, "move": move},
-        message=_("Done: %(what)s.") % {"what": move.button},
+        message=_("“%(what)s” has been recorded.") % {"what": move.button},
         then=redirect("concern", code),
     )
 

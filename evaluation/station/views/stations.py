@@ -54,7 +54,7 @@ def add_station(request: MemberRequest) -> HttpResponse:
         partial(actions.add_station, congress=by.congress),
         StationForm(posted(request), by=by),
         template=FORM,
-        facts={"title": _("Add a station"), "button": _("Add the station")},
+        facts={"title": _("Add a station"), "button": _("Add station")},
         then=lambda made: redirect("station", made.code),
     )
 
@@ -74,7 +74,7 @@ def edit_station(request: MemberRequest, code: str) -> HttpResponse:
         partial(actions.edit_station, station=found),
         StationForm(posted(request), by=by, station=found),
         template=FORM,
-        facts={"title": _("Change the station"), "button": _("Save the station"), "station": found},
+        facts={"title": _("Edit station"), "button": _("Save station"), "station": found},
         then=redirect("station", code),
     )
 
@@ -88,8 +88,8 @@ def plan_rota(request: MemberRequest, code: str) -> HttpResponse:
         partial(actions.plan_rota, station=found),
         RotaForm(posted(request)),
         template=FORM,
-        facts={"title": _("Plan reception days"), "button": _("Plan these days"), "station": found},
-        message=_("The days are planned; each deputy finds their own in the calendar."),
+        facts={"title": _("Schedule reception days"), "button": _("Schedule these days"), "station": found},
+        message=_("Reception days scheduled and added to each deputy's calendar."),
         then=redirect("station", code),
     )
 
@@ -169,6 +169,6 @@ def station_rules(request: MemberRequest) -> HttpResponse:
         RulesForm(posted(request), rules=rules),
         template="station/rules.html",
         facts={"lines": lines, "sets": SET_RULES.role_may(by)},
-        message=_("These rules apply to everything that comes from today on."),
+        message=_("These rules apply to concerns received from today."),
         then=redirect("station_rules"),
     )

@@ -29,7 +29,7 @@ class ReasonForm(MoveForm):
 
 
 class TextForm(MoveForm):
-    text = area(_("What is to be said"), 5)
+    text = area(_("Your comments"), 5)
 
 
 class KeepForm(TextForm):
@@ -37,12 +37,14 @@ class KeepForm(TextForm):
 
 
 class ContactForm(TextForm):
-    in_person = forms.BooleanField(label=_("We talked in person"), required=False)
+    in_person = forms.BooleanField(label=_("We spoke in person"), required=False)
 
 
 class NumberForm(MoveForm):
     series = forms.CharField(
-        label=_("Session"), max_length=60, help_text=_("Numbers run in it, for example 十五届人大三次会议 or 闭会期间.")
+        label=_("Session"),
+        max_length=60,
+        help_text=_("Numbering is by session, for example 十五届人大三次会议 or 闭会期间."),
     )
     number = forms.IntegerField(label=_("Number"), min_value=1, max_value=99_999)
 
@@ -53,8 +55,8 @@ class NumberForm(MoveForm):
 
 
 class AcceptForm(NumberForm):
-    field = forms.ChoiceField(label=_("Field"), required=False)
-    is_confidential = forms.BooleanField(label=_("Only for those who handle it"), required=False)
+    field = forms.ChoiceField(label=_("Policy area"), required=False)
+    is_confidential = forms.BooleanField(label=_("Only visible to those handling it"), required=False)
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -64,8 +66,8 @@ class AcceptForm(NumberForm):
 
 class RegisterForm(NumberForm):
     committee = forms.ModelChoiceField(
-        Department.objects.none(), label=_("Committee that studies it"), required=False,
-        help_text=_("It is on the list of departments. A town has none."),
+        Department.objects.none(), label=_("Reviewing committee"), required=False,
+        help_text=_("Choose from the handling units. Towns have no committees and can leave this blank."),
     )  # fmt: skip
 
     def __init__(self, *args: Any, **options: Any) -> None:
@@ -76,18 +78,23 @@ class RegisterForm(NumberForm):
 
 class DecideForm(MoveForm):
     decision = forms.ChoiceField(label=_("Decision"), choices=Decision.choices, widget=forms.RadioSelect)
-    reason = area(_("Reason"), 3, required=False, help_text=_("Needed if it is no motion: the deputies read it."))
+    reason = area(
+        _("Reason"),
+        3,
+        required=False,
+        help_text=_("Required if it is not accepted as a motion. Deputies will see this."),
+    )
     session_ends = forms.DateField(
-        label=_("Last day of the session"), widget=DAY, required=False,
-        help_text=_("The time for a report after the session begins then."),
+        label=_("Session closing date"), widget=DAY, required=False,
+        help_text=_("The period for review after the session starts on this date."),
     )  # fmt: skip
 
 
 class HandOverForm(MoveForm):
-    lead = forms.ModelChoiceField(Department.objects.none(), label=_("Department that answers"))
+    lead = forms.ModelChoiceField(Department.objects.none(), label=_("Lead unit"))
     others = forms.ModelMultipleChoiceField(
-        Department.objects.none(), label=_("Departments that help"), required=False,
-        widget=forms.CheckboxSelectMultiple, help_text=_("They tell the one that answers what they think."),
+        Department.objects.none(), label=_("Supporting units"), required=False,
+        widget=forms.CheckboxSelectMultiple, help_text=_("They send their comments to the lead unit."),
     )  # fmt: skip
 
     def __init__(self, *args: Any, **options: Any) -> None:
@@ -99,7 +106,7 @@ class HandOverForm(MoveForm):
 
 
 class MergeForm(MoveForm):
-    into = forms.IntegerField(label=_("Number of the other suggestion"), min_value=1)
+    into = forms.IntegerField(label=_("Other suggestion's number"), min_value=1)
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -116,7 +123,7 @@ class KeyForm(MoveForm):
 
 
 class ConfineForm(MoveForm):
-    is_confidential = forms.BooleanField(label=_("Only for those who handle it"), required=False)
+    is_confidential = forms.BooleanField(label=_("Only visible to those handling it"), required=False)
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -136,17 +143,17 @@ class AskForTimeForm(ReasonForm):
 
 
 class AnswerForm(MoveForm):
-    text = area(_("Answer"), 10, help_text=_("Point by point what was suggested, and what came or comes of it."))
-    answer_class = forms.ChoiceField(label=_("Class"), widget=forms.RadioSelect)
+    text = area(_("Answer"), 10, help_text=_("Reply to each point, saying what has been done and what is planned."))
+    answer_class = forms.ChoiceField(label=_("Reply category"), widget=forms.RadioSelect)
     promise = forms.CharField(
-        label=_("What is promised"), max_length=200, required=False,
-        help_text=_("Where something is still to come: so that everybody can see on that day whether it is there."),
+        label=_("Promised action"), max_length=200, required=False,
+        help_text=_("If work remains, be specific so anyone can tell on the due date whether it is done."),
     )  # fmt: skip
-    due_on = forms.DateField(label=_("By when"), widget=DAY, required=False)
-    contact = forms.CharField(label=_("Person to ask, and telephone"), max_length=80)
+    due_on = forms.DateField(label=_("Complete by"), widget=DAY, required=False)
+    contact = forms.CharField(label=_("Contact name and phone number"), max_length=80)
     document_number = forms.CharField(
         label=_("Document number"), max_length=60, required=False,
-        help_text=_("Of your own register. With it the answer is printed as an official letter under your name."),
+        help_text=_("Enter your unit's document number to format the reply as an official letter from your unit."),
     )  # fmt: skip
 
     def __init__(self, *args: Any, **options: Any) -> None:
@@ -159,7 +166,7 @@ class AnswerForm(MoveForm):
 
 
 class NewDayForm(ReasonForm):
-    due_on = forms.DateField(label=_("By when it will be done"), widget=DAY)
+    due_on = forms.DateField(label=_("New completion date"), widget=DAY)
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -170,15 +177,15 @@ class NewDayForm(ReasonForm):
 class RateForm(MoveForm):
     process = forms.ChoiceField(
         label=_("How it was handled"), choices=Satisfaction.choices, widget=forms.RadioSelect,
-        help_text=_("Did they talk with you, in time, and take it seriously?"),
+        help_text=_("Did they act promptly, take it seriously and talk to you?"),
     )  # fmt: skip
     result = forms.ChoiceField(
-        label=_("What came of it"), choices=Satisfaction.choices, widget=forms.RadioSelect,
-        help_text=_("Is the problem solved, or will it be?"),
+        label=_("What was achieved"), choices=Satisfaction.choices, widget=forms.RadioSelect,
+        help_text=_("Is the problem resolved, or will it be?"),
     )  # fmt: skip
     reason = forms.CharField(
-        label=_("What is missing"), max_length=300, required=False, widget=forms.Textarea(attrs={"rows": 2}),
-        help_text=_("Needed if you are not satisfied."),
+        label=_("Specific comments"), max_length=300, required=False, widget=forms.Textarea(attrs={"rows": 2}),
+        help_text=_("Required if you are not satisfied."),
     )  # fmt: skip
 
 

@@ -18,23 +18,24 @@ A_FIELD = 20
 
 
 class RulesForm(forms.Form):
-    name = forms.CharField(label=_("Name of the rules"), max_length=60)
+    name = forms.CharField(label=_("Rule set name"), max_length=60)
     fields_named = forms.CharField(
-        label=_("Fields by which suggestions are counted"),
+        label=_("Policy areas for suggestion statistics"),
         max_length=200,
         required=False,
-        help_text=_("With “、” between them."),
+        help_text=_("Separate them with “、”."),
     )
     delegation_motions = forms.BooleanField(
-        label=_("A delegation may raise a motion, too"), required=False,
-        help_text=_("The law names only deputies who sign together."),
+        label=_("Delegations can also raise motions"), required=False,
+        help_text=_("The law only provides for motions co-signed by deputies."),
     )  # fmt: skip
     basis = forms.CharField(
-        label=_("Where they stand"), max_length=200, help_text=_("It is named beside everything that you change.")
+        label=_("Basis"), max_length=200, help_text=_("This is shown next to each rule you change.")
     )
     classes = forms.CharField(
-        label=_("Classes of answers"), required=False, widget=forms.Textarea(attrs={"rows": 5}),
-        help_text=_("One in each line, with its letter if it has one. “（写明期限）” at the end asks for a day."),
+        label=_("Reply categories"), required=False, widget=forms.Textarea(attrs={"rows": 5}),
+        help_text=_("One per line, starting with its letter if it has one. "
+                    "Add “（写明期限）” at the end to require a deadline."),
     )  # fmt: skip
 
     def __init__(self, *args: Any, rules: Rules, **options: Any) -> None:
@@ -68,7 +69,7 @@ class RulesForm(forms.Form):
         found = tuple(dict.fromkeys(filter(None, BETWEEN.split(self.cleaned_data["fields_named"]))))
         if any(len(name) > A_FIELD for name in found):
             raise forms.ValidationError(
-                _("The name of a field has at most %(room)s characters."), params={"room": A_FIELD}
+                _("Policy area names must be %(room)s characters or fewer."), params={"room": A_FIELD}
             )
         return found or self.rules.fields
 

@@ -19,27 +19,31 @@ BETWEEN_NAMES = re.compile(r"[\s,，、;；]+")
 
 class SuggestionForm(forms.Form):
     kind = forms.ChoiceField(
-        label=_("What it is"), choices=Kind.choices, initial=Kind.SUGGESTION, widget=forms.RadioSelect
+        label=_("Submission type"), choices=Kind.choices, initial=Kind.SUGGESTION, widget=forms.RadioSelect
     )
     title = forms.CharField(
-        label=_("Title"), max_length=100, help_text=_("One matter in one line: “On street lamps in Liuwan village”.")
+        label=_("Title"),
+        max_length=100,
+        help_text=_("One issue, in one line. For example, “Repair the street lights in Liuwan village”."),
     )
-    situation = area(_("Situation and problem"), 6, help_text=_("What you saw yourself, with place, time and numbers."))
+    situation = area(
+        _("Background and problem"), 6, help_text=_("What you found first-hand, with places, dates and figures.")
+    )
     proposal = area(
-        _("What you suggest"), 6, help_text=_("What should be done, so clearly that one can say when it is.")
+        _("What you suggest"), 6, help_text=_("Say what should be done, clearly enough to tell when it is complete.")
     )
     photos = PhotosField(most=MOST_PHOTOS)
     wished = forms.CharField(
-        label=_("Department that should answer"), max_length=100, required=False,
-        help_text=_("If you know it; the office decides."),
+        label=_("Preferred handling unit"), max_length=100, required=False,
+        help_text=_("If known. The office will decide."),
     )  # fmt: skip
     others = forms.CharField(
-        label=_("Deputies who sign, too"), required=False, max_length=2000, widget=forms.Textarea(attrs={"rows": 2}),
-        help_text=_("Their names. Each of them reads the text and signs on their own phone."),
+        label=_("Co-signers"), required=False, max_length=2000, widget=forms.Textarea(attrs={"rows": 2}),
+        help_text=_("Enter their names. Each deputy reads and co-signs on their own phone."),
     )  # fmt: skip
 
     delegation = forms.BooleanField(
-        label=_("In the name of my delegation"), required=False, help_text=_("Its leader has to agree.")
+        label=_("On behalf of my delegation"), required=False, help_text=_("The delegation leader must confirm this.")
     )
 
     def __init__(self, *args: Any, mandate: Mandate, suggestion: Suggestion | None = None, **options: Any) -> None:
@@ -52,10 +56,11 @@ class SuggestionForm(forms.Form):
             options["initial"] = values | {"others": names, "delegation": suggestion.delegation_id is not None}
         super().__init__(*args, **options)
         self.fields["kind"].help_text = _(
-            "A motion asks the congress itself to decide something, and at least %(count)s deputies sign it."
+            "A motion asks the congress to make a decision. At least %(count)s deputies must sign it. For anything "
+            "else, make a suggestion."
         ) % {"count": motion_signers(mandate.term.congress.level)}
         if suggestion and suggestion.photos.exists():
-            self.fields["photos"].help_text = _("New photographs take the place of the earlier ones.")
+            self.fields["photos"].help_text = _("New photos will replace the existing ones.")
         if mandate.group is None:
             del self.fields["delegation"]
         if suggestion:
@@ -78,9 +83,7 @@ class SuggestionForm(forms.Form):
                 unknown.append(name)
             found |= alike
         if unknown:
-            words = _(
-                "Not found, or not the only one of this name: %(names)s. Write names as the list of deputies does."
-            )
+            words = _("Not found, or shared by several deputies: %(names)s. Enter names as they appear on the roster.")
             raise forms.ValidationError(words, params={"names": join_words(unknown)})
         found.pop(self.mandate.deputy_id, None)
         return list(found.values())

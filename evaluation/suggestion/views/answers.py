@@ -67,7 +67,7 @@ def answer_by_table(request: MemberRequest) -> HttpResponse:
     waiting = ANSWER.open_to(by).order_by("clock_from", "pk")
     rules = RuleBook(by.congress_id).on()
     if request.method == "GET":
-        name = content_disposition_header(as_attachment=True, filename=f"{_('Answers to suggestions')}.xlsx")
+        name = content_disposition_header(as_attachment=True, filename=f"{_('Replies to suggestions')}.xlsx")
         table = answer_sheet(waiting, rules, f"{by.user.name} {by.user.phone}".strip())
         return HttpResponse(table, content_type=MEDIA_TYPE, headers={"Content-Disposition": name or "attachment"})
     sent = request.FILES.get("file")
@@ -77,7 +77,7 @@ def answer_by_table(request: MemberRequest) -> HttpResponse:
         rows = None
     if not rows:
         messages.error(
-            request, _("No answer was found. Download the table, fill in the column “答复” and send it here.")
+            request, _("No replies were found. Download the spreadsheet, fill in the “答复” column and upload it.")
         )
         return redirect("answer_several")
     faults = _take_over(rows, {one.code: one for one in waiting}, by)
@@ -95,7 +95,7 @@ def _take_over(rows: Sequence[AnswerRow], waiting: Mapping[str, Suggestion], by:
         for row in rows:
             suggestion = waiting.get(row.code)
             if suggestion is None:
-                faults.append((row.row, CODE, _("No suggestion that waits for your answer has this code.")))
+                faults.append((row.row, CODE, _("No suggestion awaiting your reply has this code.")))
                 continue
             form = AnswerForm(row.typed, suggestion=suggestion, by=by)
             if not _answered(form):
@@ -109,4 +109,4 @@ def _take_over(rows: Sequence[AnswerRow], waiting: Mapping[str, Suggestion], by:
 
 
 def _confirmation(count: int) -> str:
-    return ngettext("%d suggestion was answered.", "%d suggestions were answered.", count) % count
+    return ngettext("Replied to %d suggestion.", "Replied to %d suggestions.", count) % count

@@ -102,7 +102,7 @@ def move_suggestion(request: MemberRequest, code: str, name: str) -> HttpRespons
         move.form(posted(request), request.FILES or None, suggestion=found, by=by),
         template="suggestion/move.html",
         facts={"suggestion": found, "move": move},
-        message=_("Done: %(what)s.") % {"what": move.button},
+        message=_("“%(what)s” has been recorded.") % {"what": move.button},
         then=lambda _result: redirect("suggestion", code) if _still_seen(by, found) else redirect("suggestions"),
     )
 

@@ -40,7 +40,7 @@ def hand_over_meeting(request: MemberRequest) -> HttpResponse:
             except Refusal:  # a colleague was quicker: it stays as that one decided
                 continue
             done += 1
-        messages.success(request, ngettext("%d suggestion was handed over.", "%d were handed over.", done) % done)
+        messages.success(request, ngettext("%d suggestion assigned.", "%d suggestions assigned.", done) % done)
         return redirect("hand_over_meeting")
     names = format_html_join("", '<option value="{}">{}</option>', ((pk, one.name) for pk, one in departments.items()))
     lines = [(line, _chosen(names, line.department_id)) for line in proposals(by.congress, waiting[:A_TABLE])]

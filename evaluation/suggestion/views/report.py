@@ -46,9 +46,9 @@ def handling_report(request: MemberRequest) -> HttpResponse:
         return send_word(to_word(paper), file_name(paper), pdf=request.GET["as"] == "pdf")
     blocks = _blocks(by.congress, year)
     if wants_excel(request):
-        heading = [_("Section"), _("Figure"), _("Count"), _("Share")]
+        heading = [_("Section"), _("Statistic"), _("Count"), _("Share")]
         rows = [(block.title, line.words, line.count, line.share) for block in blocks for line in block.lines]
-        return as_excel(_("Handling of suggestions in %(year)s") % {"year": year}, heading, rows)
+        return as_excel(_("Suggestion handling in %(year)s") % {"year": year}, heading, rows)
     leading = [line for block in blocks for line in block.lines if line.leads]
     heads = [{"label": one.words, "value": f"{one.count}/{one.of}" if one.of else one.count} for one in leading]
     return render(request, "suggestion/report.html", {"year": year, "years": years, "blocks": blocks, "heads": heads})

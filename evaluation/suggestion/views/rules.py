@@ -27,7 +27,7 @@ def handling_rules(request: MemberRequest) -> HttpResponse:
         SET_RULES.permit(by, by.congress)
         if chosen := presets().get(request.POST.get("preset", "")):
             actions.set_rules(congress=by.congress, by=by, rules=chosen)
-            messages.success(request, _("These rules apply to everything that is handed over from today on."))
+            messages.success(request, _("These rules apply to suggestions assigned from today."))
         return redirect("handling_rules")
     book = RuleBook(by.congress_id)
     rules = book.on()
@@ -46,6 +46,6 @@ def change_rules(request: MemberRequest) -> HttpResponse:
         RulesForm(posted(request), rules=RuleBook(by.congress_id).on()),
         template="suggestion/change_rules.html",
         facts={},
-        message=_("These rules apply to everything that is handed over from today on."),
+        message=_("These rules apply to suggestions assigned from today."),
         then=redirect("handling_rules"),
     )

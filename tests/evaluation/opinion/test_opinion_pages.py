@@ -203,7 +203,7 @@ def test_moderating(assessment: Assessment, people: People, signed_in: SignIn) -
     browser = signed_in(people.colleague)
     page = browser.get(reverse("moderate_opinions", args=[assessment.code])).content.decode()
     assert f'value="{alike[1].pk}" checked' in page
-    assert "还有意见尚未甄别" in page, "said before the collection is closed over it"
+    assert "还有意见尚未核实" in page, "said before the collection is closed over it"
     browser.post(reverse("gather_topic", args=[assessment.code]), {"title": "路灯", "opinions": [o.pk for o in alike]})
     browser.post(reverse("set_aside_opinion", args=[held.pk]), {"reason": "广告"})
     assert browser.post(reverse("set_aside_opinion", args=[held.pk]), {"reason": ""}).status_code == 302
@@ -214,7 +214,7 @@ def test_moderating(assessment: Assessment, people: People, signed_in: SignIn) -
     browser.post(reverse("keep_opinion", args=[held.pk]))
     held.refresh_from_db()
     assert held.state == "kept"
-    assert "还有意见尚未甄别" not in browser.get(reverse("moderate_opinions", args=[assessment.code])).content.decode()
+    assert "还有意见尚未核实" not in browser.get(reverse("moderate_opinions", args=[assessment.code])).content.decode()
     Opinion.objects.filter(pk=alike[0].pk).update(state="set_aside")
     assert ("路灯", 1) in summary(assessment), "a line counts what is kept alone"
     made = browser.post(reverse("make_poster", args=[assessment.code]), follow=True)

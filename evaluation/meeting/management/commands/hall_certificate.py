@@ -34,7 +34,9 @@ class Command(BaseCommand):
         _write(secret, _key_bytes(key))
         _write(certificate, _certificate(key, names).public_bytes(serialization.Encoding.PEM))
         facts = {"names": ", ".join(names), "days": DAYS}
-        self.stdout.write(_("Certificate for %(names)s, good for %(days)s days. Start the site with it:") % facts)
+        self.stdout.write(
+            _("Certificate created for %(names)s, valid for %(days)s days. Start the site with it:") % facts
+        )
         self.stdout.write(f"make run HOST=0.0.0.0 CERTIFICATE={certificate} CERTIFICATE_KEY={secret}")
 
 

@@ -62,5 +62,5 @@ def _number(value: Decimal) -> int | float:
 def _in_words(outcome: Outcome) -> str:
     """One line a person, with what was not counted in full."""
     facts = {"name": outcome.name, "points": _number(outcome.points), "claimed": _number(outcome.claimed)}
-    message = _("%(name)s: %(points)s points of %(claimed)s claimed") % facts
+    message = _("%(name)s: %(points)s of %(claimed)s points claimed") % facts
     return f"{message} ({limits})" if (limits := limits_of(outcome)) else message

@@ -42,7 +42,7 @@ class Command(BaseCommand):
         if Congress._meta.db_table not in connection.introspection.table_names():  # noqa: SLF001 - Django documents it
             # the first command that a newcomer types, perhaps before the site was ever started
             raise CommandError(
-                _("There is no data here yet. First start the site once, with the same DATA_DIR and DATABASE_URL.")
+                _("There is no data yet. First start the site once with the same DATA_DIR and DATABASE_URL.")
             )
         password = initial_password()
         try:
@@ -60,8 +60,8 @@ class Command(BaseCommand):
             )
         except Refusal as refusal:
             raise CommandError("\n".join(refusal.sentences())) from refusal
-        self.stdout.write(_("%(name)s is set up.") % {"name": options["name"]})
+        self.stdout.write(_("%(name)s has been set up.") % {"name": options["name"]})
         if made:
             # each alone on its line, so that it can be copied as it is
-            self.stdout.write(_("Sign in with this user name and this initial password:"))
+            self.stdout.write(_("Sign in with this username and initial password:"))
             self.stdout.write(f"  {user.username}\n  {password}")

@@ -79,9 +79,9 @@ class Command(BaseCommand):
             )
 
     def _summary(self, preview: Preview, *, saved: bool) -> None:
-        self.stdout.write(_("Saved.") if saved else _("Nothing is saved."))
+        self.stdout.write(_("Saved.") if saved else _("Not saved (preview only)."))
         self.stdout.write(
-            _("%(created)s created, %(changed)s changed, %(left)s left alone, %(absent)s not in the table.")
+            _("%(created)s created, %(changed)s changed, %(left)s unchanged, %(absent)s not in the spreadsheet.")
             % {
                 "created": len(preview.created),
                 "changed": len(preview.changed),
@@ -91,7 +91,7 @@ class Command(BaseCommand):
         )
         if preview.kind != "deputies":
             votes = {"votes": preview.totals.votes, "guests": preview.totals.guests}
-            self.stdout.write(_("%(votes)s vote, %(guests)s are guests") % votes)
+            self.stdout.write(_("%(votes)s voting, %(guests)s non-voting") % votes)
 
 
 def _answer(written: str) -> tuple[str, str]:

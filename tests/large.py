@@ -12,6 +12,7 @@ from django.test import Client
 from django.urls import resolve
 
 from evaluation.cases.models import Case
+from evaluation.core import todos
 from evaluation.core.models import AuditEvent
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.opinion.models import Opinion
@@ -96,6 +97,8 @@ def _congress(code: str, level: Level, parent: Congress | None, years: int) -> C
         batch_size=5000,
     )
     CycleFlow.start.run(_process_seed=plan)
+    todos.refresh(Assessment, plan.assessments.values_list("pk", flat=True))
+    todos.refresh(Plan, [plan.pk])
     return congress
 
 

@@ -82,7 +82,7 @@ LOGIN_URL = "sign_in"
 LOGIN_REDIRECT_URL = "/"
 AUTHENTICATION_BACKENDS = [
     "axes.backends.AxesStandaloneBackend",
-    "django.contrib.auth.backends.ModelBackend",
+    "evaluation.roster.backend.Accounts",
 ]
 
 MIDDLEWARE = [

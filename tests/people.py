@@ -13,6 +13,7 @@ from datetime import date
 import pytest
 from django.test import Client
 
+from evaluation.roster.backend import BACKEND
 from evaluation.roster.models import (
     Congress,
     Constituency,
@@ -191,7 +192,7 @@ def superior(people: People) -> Membership:
 def sign_in(who: Membership) -> Client:
     """A browser in which this person has signed in and chosen this role."""
     client = Client()
-    client.force_login(who.user, backend="django.contrib.auth.backends.ModelBackend")
+    client.force_login(who.user, backend=BACKEND)
     session = client.session
     session["membership"] = who.pk
     session.save()

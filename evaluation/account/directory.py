@@ -3,7 +3,6 @@
 from typing import Any
 
 from django.conf import settings
-from django.contrib.auth.backends import ModelBackend
 from django.contrib.auth.decorators import login_not_required
 from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
 from django.db.models import QuerySet
@@ -12,13 +11,14 @@ from mozilla_django_oidc.auth import OIDCAuthenticationBackend
 from mozilla_django_oidc.views import OIDCAuthenticationCallbackView, OIDCAuthenticationRequestView
 
 from evaluation.account.signing_in import password_typed
+from evaluation.roster.backend import Accounts
 from evaluation.roster.models import User
 
 
 class Directory(OIDCAuthenticationBackend):  # type: ignore[misc]  # the library has no types
     """Opens the account of the same user name. The office makes accounts, the directory makes none."""
 
-    get_user = ModelBackend.get_user  # a closed account is closed here, too
+    get_user = Accounts.get_user  # a closed account is closed here, too
 
     def verify_claims(self, claims: dict[str, Any]) -> bool:
         return bool(claims.get(settings.OIDC_USERNAME_CLAIM))

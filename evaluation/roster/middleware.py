@@ -16,7 +16,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.roster.models import Membership, User
-from evaluation.roster.queries import memberships_of, usual_role, valid_links
+from evaluation.roster.queries import usual_role, valid_links
 
 SEEN = "seen"  # session: when the person last did something, in seconds
 BY_LINK = "by_link"  # session: the personal link the person came by; it opens its own congress only
@@ -87,12 +87,12 @@ def _roles(request: HttpRequest, user: User) -> list[Membership]:
     """The roles open to this visit. A link that was revoked or has expired ends the visits it began."""
     link_id = request.session.get(BY_LINK)
     if link_id is None:
-        return list(memberships_of(user))
+        return user.roles_now
     link = valid_links().filter(pk=link_id).first()
     if link is None:
         logout(request)
         return []
-    return list(memberships_of(user).filter(congress_id=link.congress_id))
+    return [role for role in user.roles_now if role.congress_id == link.congress_id]
 
 
 def _chosen(request: HttpRequest, mine: list[Membership]) -> Membership | None:

@@ -32,6 +32,7 @@ from django.urls import URLPattern, URLResolver, get_resolver, reverse
 from django.utils.http import urlencode
 
 from evaluation.meeting.models import Meeting
+from evaluation.roster.backend import BACKEND
 from evaluation.roster.middleware import SEEN
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
@@ -163,7 +164,7 @@ def _poll(people: People, who: str) -> str:
 
 def _signed_in(who: Membership) -> str:
     client = Client()
-    client.force_login(who.user, backend="django.contrib.auth.backends.ModelBackend")
+    client.force_login(who.user, backend=BACKEND)
     session = client.session
     session["membership"] = who.pk
     session[SEEN] = int(time.time())  # or every probe would write it

@@ -22,6 +22,8 @@ class User(AbstractUser):
     first_name = None  # type: ignore[assignment]  # Django's way to drop an inherited column
     last_name = None  # type: ignore[assignment]
 
+    roles_now: "list[Membership]"  # of `request.user` only: read together with the account
+
     REQUIRED_FIELDS = ["name"]
 
     def __str__(self) -> str:

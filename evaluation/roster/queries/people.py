@@ -31,7 +31,7 @@ def system_membership(congress: Congress) -> Membership:
     return Membership.objects.create(user=user, congress=congress, role=Role.SYSTEM)
 
 
-def memberships_of(user: User) -> QuerySet[Membership]:
+def memberships_of(user: User | int) -> QuerySet[Membership]:
     """The roles in which a person may act now, the oldest first."""
     return Membership.objects.filter(user=user, ended_at=None).select_related("congress", "group", "user")
 

@@ -10,6 +10,7 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
 from evaluation.roster.actions import change_password
+from evaluation.roster.backend import BACKEND
 from evaluation.roster.forms.set_up import SetUpForm
 from evaluation.roster.models import Congress
 from evaluation.roster.requests import opened_here_only
@@ -34,7 +35,7 @@ def set_up(request: HttpRequest) -> HttpResponse:
         user, _made = set_up_congress(**form.facts())
         # typed by its owner, so it is no initial password
         change_password(user=user, password=form.cleaned_data["password"], by=user.memberships.earliest("pk"))
-        login(request, user, backend="django.contrib.auth.backends.ModelBackend")
+        login(request, user, backend=BACKEND)
         return redirect("/")
     return render(request, "roster/set_up.html", {"form": form}, status=422 if form.is_bound else 200)
 

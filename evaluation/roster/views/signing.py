@@ -14,6 +14,7 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST
 
 from evaluation.roster import actions
+from evaluation.roster.backend import BACKEND
 from evaluation.roster.forms.signing import ChangePasswordForm, CodeForm, SignInForm
 from evaluation.roster.middleware import BY_LINK, CHOSEN, must_change_password
 from evaluation.roster.models import Congress
@@ -94,7 +95,7 @@ def enter(request: HttpRequest) -> HttpResponse:
     if request.method == "POST" and form.is_valid():
         link, mine = link_behind(form.cleaned_data["code"])
         actions.enter_by_link(link=link, by=mine)
-        login(request, link.user, backend="django.contrib.auth.backends.ModelBackend")
+        login(request, link.user, backend=BACKEND)
         request.session.update({BY_LINK: link.pk, CHOSEN: mine.pk})
         return HttpResponseRedirect("/")
     return render(request, "roster/enter.html", {"form": form})

@@ -73,7 +73,7 @@ class Kind:
 class Subject:
     """What to-dos may be about: its rows, the rule that derives the to-dos, and the name shown for a row.
 
-    read    adds to the rows what the rule reads beside them
+    read    adds to the rows what the rule reads beside them, and may leave out those that can have no to-dos
     """
 
     rows: Callable[[], QuerySet[Any]]

@@ -124,10 +124,16 @@ class Transition(Generic[M]):
         """The row that an action's subject belongs to: here itself."""
         return cast("M", subject)
 
-    def lock(self, subject: Model) -> tuple[M, Model]:
-        """Lock that row. Return it, and the subject, as they are now."""
-        for table in (*self.locks, "self"):  # one after another: the order is the same everywhere
-            row = self.rows().select_for_update(of=(table,), no_key=True).get(pk=self.row_of(subject).pk)
+    def lock(self, by: Membership, subject: Model) -> tuple[M, Model]:
+        """Lock that row. Return it, and the subject, as they are now; raise the refusal if `by` may not go on."""
+        pk = self.row_of(subject).pk
+        # PostgreSQL locks the tables in the order in which they are named, and that is the same everywhere
+        locking = self.rows().select_for_update(of=(*self.locks, "self"), no_key=True).filter(pk=pk)
+        # after waiting for the rows around it, what was joined to them is stale: it is read again, with the check
+        row = self.open_to(by).filter(pk=pk).first() if self.locks and locking.first() else None
+        if row is None:
+            row = locking.get()
+            self.check(by, row)
         return row, row
 
     def log(self, by: Membership, about: Model, facts: Facts) -> None:
@@ -194,8 +200,7 @@ def action(transition: Transition[M]) -> Callable[[Callable[P, Logged[R]]], Call
             given = cast("dict[str, Any]", kwargs)
             by = given["by"]
             with transaction.atomic():
-                row, changed = transition.lock(given[subject.name])
-                transition.check(by, row)
+                row, changed = transition.lock(by, given[subject.name])
                 given[subject.name] = changed
                 result, facts, about = function(*args, **kwargs)
                 if transition.to is not None:

@@ -54,8 +54,8 @@ class AtMeeting(Transition[Meeting]):
     def row_of(self, subject: Model) -> Meeting:
         return subject if isinstance(subject, Meeting) else cast("Any", subject).meeting
 
-    def lock(self, subject: Model) -> tuple[Meeting, Model]:
-        meeting, _same = super().lock(subject)
+    def lock(self, by: Membership, subject: Model) -> tuple[Meeting, Model]:
+        meeting, _same = super().lock(by, subject)
         if isinstance(subject, Meeting):
             return meeting, meeting
         changed = type(subject)._default_manager.get(pk=subject.pk)  # noqa: SLF001 - Django documents it

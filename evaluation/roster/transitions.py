@@ -29,8 +29,8 @@ class OfList(Transition[Congress]):
     def row_of(self, subject: Model) -> Congress:
         return subject if isinstance(subject, Congress) else cast("Any", subject).congress
 
-    def lock(self, subject: Model) -> tuple[Congress, Model]:
-        congress, _same = super().lock(subject)
+    def lock(self, by: Membership, subject: Model) -> tuple[Congress, Model]:
+        congress, _same = super().lock(by, subject)
         return congress, type(subject)._default_manager.get(pk=subject.pk)  # noqa: SLF001 - Django documents it
 
 

@@ -14,6 +14,7 @@ from documents.wordcount import Count, count
 from documents.wordcount.speech import estimate
 from evaluation.core.transitions import allowed
 from evaluation.core.wording import join_words
+from evaluation.plan.models import ContentItem
 from evaluation.plan.parameters import Rules
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.todos import last_day
@@ -143,14 +144,18 @@ class ReportPage:
         return review if review and here and review.version.number < here.number else None
 
     @cached_property
+    def content_items(self) -> dict[ContentItem, bool]:
+        """Each content item of the plan, and whether the text speaks about it."""
+        items = self.plan.content_items.all()
+        return dict(zip(items, spoken_about(self.report.text, [item.text for item in items]), strict=True))
+
+    @cached_property
     def checklist(self) -> list[ContentLine]:
         covered = set(self.handed_in.covered) if self.handed_in else set()
         missing = set(self.last_review.missing) if self.last_review else set()
-        items = self.plan.content_items.all()
-        found = spoken_about(self.report.text, [item.text for item in items])
         return [
             ContentLine(item.order, item.text, here, covered=item.order in covered, missing=item.order in missing)
-            for item, here in zip(items, found, strict=True)
+            for item, here in self.content_items.items()
         ]
 
     @property

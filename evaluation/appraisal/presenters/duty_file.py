@@ -136,9 +136,10 @@ class DutyFile:
         taking_part = Assessment.objects.filter(
             plan=OuterRef("pk"), mandate=self.mandate, participation=Participation.ACTIVE
         )
-        published = Plan.objects.filter(
-            congress=self.deputy.congress, state__in=(PlanState.RUNNING, PlanState.SEALED), year__in=years
-        ).annotate(about=Subquery(taking_part.values("pk")[:1]))
+        plans = Plan.objects.filter(congress=self.deputy.congress, year__in=years)
+        published = plans.exclude(state__in=(PlanState.DRAFT, PlanState.CANCELLED)).annotate(
+            about=Subquery(taking_part.values("pk")[:1])
+        )
         abouts = {}
         for year, about in published.values_list("year", "about"):
             years[year].reports = bool(years[year].reports or about)
@@ -149,9 +150,9 @@ class DutyFile:
 
     def _outcome(self, abouts: dict[int, FileYear]) -> None:
         """What came of the evaluations, as far as the reader may know."""
-        for result in results_visible_to(self.reader).filter(assessment__in=abouts):
+        for result in results_visible_to(self.reader).select_related(None).filter(assessment__in=abouts):
             abouts[result.assessment_id].result = result
-        for item in items_visible_to(self.reader).filter(assessment__in=abouts).order_by("pk"):
+        for item in items_visible_to(self.reader).select_related(None).filter(assessment__in=abouts).order_by("pk"):
             abouts[item.assessment_id].items.append(item)
 
     def _records(self, years: dict[int, FileYear]) -> None:

@@ -9,6 +9,7 @@ from evaluation.appraisal.actions import ask_for_files
 from evaluation.appraisal.models import FileKit, YearOutcome
 from evaluation.appraisal.presenters.duty_file import DutyFile, FileYear
 from evaluation.duty.records import record
+from evaluation.plan.states import PlanState
 from evaluation.roster.models import Mandate
 from evaluation.roster.states import Role
 from evaluation.suggestion.models import Signer, Suggestion
@@ -47,6 +48,16 @@ def test_a_deputy_reads_the_result_once_told(people: People) -> None:
     result.told_at = timezone.now()
     result.save()
     assert year_of(mandate, people, year, Role.DEPUTY).evaluation.state == "优秀"
+
+
+def test_result_stays_in_the_file_once_its_year_is_archived(people: People) -> None:
+    year, mandate = timezone.localdate().year, people.deputy_mandate
+    mandate.term.started_on = date(year, 1, 1)
+    plan = make_plan(people.town, year=year)
+    make_result(make_assessment(plan, mandate), ("优秀", 28), grade="优秀")
+    plan.state = PlanState.FINISHED
+    plan.save()
+    assert year_of(mandate, people, year).evaluation.state == "优秀"
 
 
 def test_a_suggestion_is_done_when_it_is_solved(people: People) -> None:

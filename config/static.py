@@ -1,9 +1,11 @@
-"""Which static files are served."""
+"""Which static files are served, and under which names."""
 
 from collections.abc import Iterable
+from functools import cache
 from typing import Any
 
 from django.contrib.staticfiles.finders import AppDirectoriesFinder
+from whitenoise.storage import CompressedManifestStaticFilesStorage
 
 UNUSED = {"viewflow"}  # 77 MB of an interface that is replaced; its stray files break the manifest
 
@@ -15,3 +17,11 @@ class OwnFilesFinder(AppDirectoriesFinder):
         super().__init__(app_names, *args, **kwargs)
         self.apps = [name for name in self.apps if name.split(".")[0] not in UNUSED]
         self.storages = {name: self.storages[name] for name in self.apps if name in self.storages}
+
+
+class HashedFiles(CompressedManifestStaticFilesStorage):
+    """Works out each address once: every page names twenty-five of them."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        vars(self)["url"] = cache(self.url)

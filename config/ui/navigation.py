@@ -1,13 +1,17 @@
 """The menu at the top of every page, by role."""
 
-from collections.abc import Iterator
+import re
 from dataclasses import dataclass
+from functools import cached_property, lru_cache
+from typing import TypeVar
 
 from django.http import HttpRequest
 from django.urls import NoReverseMatch, reverse
 from django.utils.functional import Promise
+from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString
+from django.utils.translation import get_language, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
 from evaluation.plan.queries import stages_never_used
 from evaluation.plan.states import Stage
@@ -65,6 +69,9 @@ TABLE: tuple[tuple[Promise, tuple[Line, ...]], ...] = (
 )
 # what leads to a stage that not every plan has
 OF_STAGE = {"list_opinions": Stage.OPINIONS, "my_opinions": Stage.OPINIONS, "list_items": Stage.RECTIFICATION}
+SEE_STAGES = {role for _area, lines in TABLE for name, _label, roles in lines if name in OF_STAGE for role in roles}
+CODE = re.compile(r"/[A-Z0-9]+/")
+CURRENT = SafeString(' aria-current="page"')
 # beside the name of the person
 PERSONAL: tuple[Line, ...] = (
     ("library", _("Library"), EVERYBODY),
@@ -79,7 +86,7 @@ PERSONAL: tuple[Line, ...] = (
 
 @dataclass(frozen=True)
 class MenuItem:
-    label: Promise
+    label: str
     url: str
     here: bool
 
@@ -88,40 +95,55 @@ class MenuItem:
 class Area(MenuItem):
     """Leads to the first of its pages."""
 
-    pages: list[MenuItem]
+    pages: "Items[MenuItem]"
+
+
+M = TypeVar("M", bound=MenuItem)
+
+
+class Items(list[M]):
+    @cached_property
+    def html(self) -> SafeString:
+        links = ((item.url, CURRENT if item.here else "", item.label) for item in self)
+        return format_html("<ul>{}</ul>", format_html_join("", '<li><a href="{}"{}>{}</a></li>', links))
 
 
 @dataclass(frozen=True)
 class Menu:
-    main: list[Area]
-    personal: list[MenuItem]
+    main: Items[Area]
+    personal: Items[MenuItem]
 
     @property
-    def beside(self) -> list[MenuItem]:
+    def beside(self) -> Items[MenuItem]:
         """The other pages of the area in which the reader is."""
-        return next((area.pages for area in self.main if area.here and len(area.pages) > 1), [])
+        return next((area.pages for area in self.main if area.here and len(area.pages) > 1), Items())
 
 
 def menu_of(request: HttpRequest | None) -> Menu:
     """The items for the current membership."""
-    areas = ((label, list(_items(request, lines))) for label, lines in TABLE)
-    main = [
-        Area(label if len(pages) > 1 else pages[0].label, pages[0].url, any(page.here for page in pages), pages)
-        for label, pages in areas
-        if pages
-    ]
-    return Menu(main, list(_items(request, PERSONAL)))
-
-
-def _items(request: HttpRequest | None, table: tuple[Line, ...]) -> Iterator[MenuItem]:
     membership = getattr(request, "membership", None)
     if request is None or membership is None:
-        return
-    seen = [(name, label) for name, label, roles in table if membership.role in roles]
-    unused = stages_never_used(membership.congress_id) if any(name in OF_STAGE for name, _label in seen) else set()
-    for name, label in seen:
-        if OF_STAGE.get(name) not in unused and (url := _url(name)):
-            yield MenuItem(label, url, request.path == url or (url != "/" and request.path.startswith(url)))
+        return Menu(Items(), Items())
+    unused = stages_never_used(membership.congress_id) if membership.role in SEE_STAGES else ()
+    path = CODE.sub("/-/", request.path)  # the pages of all rows have one menu
+    return _menu(membership.role, frozenset(unused), path, get_language())
+
+
+@lru_cache(maxsize=1024)
+def _menu(role: str, unused: frozenset[str], path: str, _language: str | None) -> Menu:
+    def items(lines: tuple[Line, ...]) -> Items[MenuItem]:
+        return Items(
+            MenuItem(str(label), url, path == url or (url != "/" and path.startswith(url)))
+            for name, label, roles in lines
+            if role in roles and OF_STAGE.get(name) not in unused and (url := _url(name))
+        )
+
+    main = Items(
+        Area(str(label) if len(pages) > 1 else pages[0].label, pages[0].url, any(page.here for page in pages), pages)
+        for label, lines in TABLE
+        if (pages := items(lines))
+    )
+    return Menu(main, items(PERSONAL))
 
 
 def _url(name: str) -> str:

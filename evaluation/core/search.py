@@ -41,7 +41,7 @@ VECTOR = "array_to_tsvector(string_to_array(pairs, ' '))"  # no parser: it would
 POSTGRESQL = (f"CREATE INDEX IF NOT EXISTS {{table}}_index ON {{table}} USING gin ({VECTOR})",)
 
 
-LATEST = 50_000  # of the texts that match: who searches for a word that is everywhere gets no older ones
+LATEST = 20_000  # of the texts that match: who searches for a word that is everywhere gets no older ones
 
 
 class SearchText(models.Model):

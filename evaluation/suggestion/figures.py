@@ -3,20 +3,28 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass
-from functools import partial
+from functools import cached_property, partial
 
 from django.db.models import Case, Count, Exists, F, Max, OuterRef, Q, When
 from django.db.models.expressions import Combinable
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext_lazy
 
 from evaluation.cases.models import Promise, Step
 from evaluation.cases.states import Outcome
-from evaluation.roster.models import Congress
+from evaluation.roster.models import Congress, Department
 from evaluation.suggestion.models import Handling, Rating, Reply, Signer, Suggestion
 from evaluation.suggestion.states import Kind, Satisfaction, State, Supervision
 from evaluation.suggestion.wording import SYSTEM_WORDS
 
+# a page shows one of them, the papers all
+SECTIONS = {
+    "received": pgettext_lazy("section of figures", "Received"),
+    "units": pgettext_lazy("section of figures", "Units and replies"),
+    "handling": pgettext_lazy("section of figures", "Progress and promises"),
+    "satisfaction": pgettext_lazy("section of figures", "Satisfaction"),
+}
 BETWEEN_SESSIONS = "闭会"  # in the name of the series
 # whose departments they are: by a word of their name, else the government's
 SYSTEMS = (
@@ -56,9 +64,8 @@ def accepted_in(congress: Congress, year: int, kind: Kind, path: str = "") -> Q:
     """Accepted in the year and not withdrawn. `path` leads there from another table: joined, thousands of rows take a
     third of the time that a list of their ids needs.
     """
-    lasting = [state for state in State if state != State.WITHDRAWN]
-    facts = {"accepted_on__year": year, "term__in": congress.terms.values("pk"), "kind": kind, "state__in": lasting}
-    return Q(**{f"{path}{name}": value for name, value in facts.items()})
+    facts = {"accepted_on__year": year, "term__in": congress.terms.values("pk"), "kind": kind}
+    return Q(**{f"{path}{name}": value for name, value in facts.items()}) & ~Q(**{f"{path}state": State.WITHDRAWN})
 
 
 def years_of(congress: Congress) -> list[int]:
@@ -79,121 +86,127 @@ class Figures:
     """Of one congress and year. Each block asks the database once or twice, however many suggestions there are."""
 
     def __init__(self, congress: Congress, year: int) -> None:
-        self.motions = Suggestion.objects.filter(accepted_in(congress, year, Kind.MOTION)).count()
-        self.found = partial(accepted_in, congress, year, Kind.SUGGESTION)
-        of = OuterRef("pk")
-        again = Step.objects.filter(case=of, action="suggestion.handle_again")
-        found = Suggestion.objects.filter(self.found()).order_by()
-        by_field = found.values("field").annotate(  # one reading of the rows gives both
-            total=Count("pk"),
-            between_sessions=Count("pk", filter=Q(series__contains=BETWEEN_SESSIONS)),
-            by_delegation=Count("pk", filter=Q(delegation__isnull=False)),
-            jointly=Count("pk", filter=Q(delegation=None) & Exists(Signer.objects.filter(suggestion=of, leads=False))),
-            from_motions=Count("pk", filter=Q(was_motion=True)),
-            for_several=Count("pk", filter=Exists(Handling.objects.filter(suggestion=of, leads=False))),
-            together=Count("pk", filter=Q(state=State.MERGED)),
-            published=Count("pk", filter=Q(published_on__isnull=False)),
-            chair=Count("pk", filter=Q(supervision=Supervision.CHAIR)),
-            committee=Count("pk", filter=Q(supervision=Supervision.COMMITTEE)),
-            in_person=Count("pk", filter=Q(met_on__isnull=False)),
-            handled_again=Count("pk", filter=Exists(again)),
+        self.congress = congress
+        self.accepted = partial(accepted_in, congress, year)
+        self.found = partial(self.accepted, Kind.SUGGESTION)
+        self.suggestions = Suggestion.objects.filter(self.found()).order_by()
+
+    @cached_property
+    def total(self) -> int:
+        return self.suggestions.count()
+
+    def blocks(self, *sections: str) -> list[Block]:
+        """Those that have a figure, in the order of the procedure: of these `SECTIONS`, or of all."""
+        counting = {
+            "received": self._received, "units": self._departments, "handling": self._handled,
+            "satisfaction": self._ratings,
+        }  # fmt: skip
+        found = (block for name in sections or SECTIONS for block in counting[name]())
+        return [block for block in found if any(line.count for line in block.lines)]
+
+    def _count(self, **conditions: Q | Exists) -> dict[str, int]:
+        counted = {name: Count("pk", filter=holds) for name, holds in conditions.items()}
+        counts = self.suggestions.aggregate(total=Count("pk"), **counted)
+        self.total = counts["total"]
+        return counts
+
+    def _received(self) -> Iterator[Block]:
+        counts = self._count(
+            between_sessions=Q(series__contains=BETWEEN_SESSIONS),
+            by_delegation=Q(delegation__isnull=False),
+            jointly=Q(delegation=None) & Exists(Signer.objects.filter(suggestion=OuterRef("pk"), leads=False)),
+            from_motions=Q(was_motion=True),
         )
-        self.counts: Counter[str] = Counter()
-        self.fields: Counter[str] = Counter()
-        for row in by_field:
-            self.fields[row.pop("field")] = row["total"]
-            self.counts.update(row)
-        self.total = self.counts["total"]
-
-    def blocks(self) -> list[Block]:
-        """All that have a figure, in the order of the procedure."""
-        found = [self._received(), self._fields(), *self._departments(), self._handled(), *self._ratings()]
-        return [block for block in (*found, self._promises()) if any(line.count for line in block.lines)]
-
-    def _line(self, words: str, name: str) -> Line:
-        return Line(words, self.counts[name], self.total)
-
-    def _received(self) -> Block:
-        counts, total = self.counts, self.total
+        total = self.total
         alone = total - counts["jointly"] - counts["by_delegation"]
-        return Block(_("Received"), (
-            Line(_("Suggestions"), total, leads=True),
+        yield Block(_("Received"), (
+            Line(_("Suggestions"), total),
             Line(_("In session"), total - counts["between_sessions"], total),
-            self._line(_("Between sessions"), "between_sessions"),
+            Line(_("Between sessions"), counts["between_sessions"], self.total),
             Line(_("By one deputy"), alone, total),
-            self._line(_("Jointly"), "jointly"),
-            self._line(_("By a delegation"), "by_delegation"),
-            self._line(_("Raised as motions"), "from_motions"),
-            Line(_("Motions"), self.motions),
+            Line(_("Jointly"), counts["jointly"], self.total),
+            Line(_("By a delegation"), counts["by_delegation"], self.total),
+            Line(_("Raised as motions"), counts["from_motions"], self.total),
+            Line(_("Motions"), Suggestion.objects.filter(self.accepted(Kind.MOTION)).count()),
         ))  # fmt: skip
-
-    def _fields(self) -> Block:
-        found = sorted(self.fields.items(), key=lambda one: (-one[1], one[0]))
+        found = sorted(self.suggestions.values_list("field").annotate(Count("pk")), key=lambda one: (-one[1], one[0]))
         lines = (Line(name or _("Not specified"), count, self.total) for name, count in found)
-        return Block(_("By policy area"), tuple(lines))
+        yield Block(_("By policy area"), tuple(lines))
 
     def _departments(self) -> Iterator[Block]:
         """How many departments took part, whose they are, and in which classes they answered."""
         handlings = Handling.objects.filter(self.found("suggestion__")).order_by()
-        found = list(handlings.values_list("department__name", "leads").annotate(Count("pk")))
+        names = dict(Department.objects.filter(congress=self.congress).values_list("pk", "name"))
+        counted = handlings.values_list("department", "leads").annotate(Count("pk"))
+        found = [(names[department], leads, count) for department, leads, count in counted]
+        several = handlings.filter(leads=False).values("suggestion").distinct()
+        for_several = 0 if all(leads for _name, leads, _count in found) else several.count()
         systems: Counter[str] = Counter()
         for name, leads, count in found:
             systems[system_of(name)] += count if leads else 0
         yield Block(_("Handling units"), (
             Line(_("Handling units"), len({name for name, _leads, _count in found})),
             Line(_("of which lead units"), sum(leads for _name, leads, _count in found)),
-            self._line(_("Involving several units"), "for_several"),
+            Line(_("Involving several units"), for_several, self.total),
             *(Line(str(SYSTEM_WORDS[key]), count, self.total) for key, count in systems.most_common() if count),
         ))  # fmt: skip
-        yield from self._classes()
+        yield from self._classes(names)
 
-    def _classes(self) -> Iterator[Block]:
+    def _classes(self, names: dict[int, str]) -> Iterator[Block]:
         later = Reply.objects.filter(suggestion=OuterRef("suggestion"), turn__gt=OuterRef("turn"))
         last = Reply.objects.filter(self.found("suggestion__"), ~Exists(later)).exclude(class_words="")
         lead = last.filter(suggestion__handlings__leads=True).order_by("letter", "class_words")
         found: dict[str, Counter[str]] = defaultdict(Counter)
-        name = F("suggestion__handlings__department__name")
-        for letter, words, department, count in lead.values_list("letter", "class_words", name).annotate(Count("pk")):
-            found[system_of(department)][f"{letter}　{words}".strip()] += count
+        counted = lead.values_list("letter", "class_words", "suggestion__handlings__department").annotate(Count("pk"))
+        for letter, words, department, count in counted:
+            found[system_of(names[department])][f"{letter}　{words}".strip()] += count
         for key, classes in found.items():
             title = _("Replies: %(whose)s") % {"whose": SYSTEM_WORDS[key]}
             yield Block(title, tuple(Line(words, count, classes.total()) for words, count in classes.items()))
 
-    def _handled(self) -> Block:
+    def _handled(self) -> Iterator[Block]:
+        again = Step.objects.filter(case=OuterRef("pk"), action="suggestion.handle_again")
+        counts = self._count(
+            together=Q(state=State.MERGED), in_person=Q(met_on__isnull=False), published=Q(published_on__isnull=False),
+            chair=Q(supervision=Supervision.CHAIR), committee=Q(supervision=Supervision.COMMITTEE),
+            handled_again=Exists(again),
+        )  # fmt: skip
         earlier = Reply.objects.filter(suggestion=OuterRef("suggestion"), turn__lt=OuterRef("turn"))
         first = Reply.objects.filter(self.found("suggestion__"), ~Exists(earlier))
-        in_time = Q(due_on=None) | Q(made_at__date__lte=F("due_on"))
+        early = Q(made_at__lt=F("due_on"))  # spares most rows the time zone, which SQLite leaves to Python
+        in_time = Q(due_on=None) | early | Q(made_at__date__lte=F("due_on"))
         replies = first.aggregate(all=Count("pk"), in_time=Count("pk", filter=in_time))
-        return Block(_("Handled"), (
-            self._line(_("Merged with another suggestion"), "together"),
-            Line(_("Replied"), replies["all"], self.total - self.counts["together"], leads=True),
+        yield Block(_("Handled"), (
+            Line(_("Merged with another suggestion"), counts["together"], self.total),
+            Line(_("Replied"), replies["all"], self.total - counts["together"], leads=True),
             Line(_("Replied on time"), replies["in_time"], replies["all"], leads=True),
-            self._line(_("Discussed in person"), "in_person"),
-            self._line(_("Reply published"), "published"),
-            self._line(_("Handled again"), "handled_again"),
-            self._line(_("Key suggestions supervised by chairpersons"), "chair"),
-            self._line(_("Key suggestions supervised by committees"), "committee"),
+            Line(_("Discussed in person"), counts["in_person"], self.total),
+            Line(_("Reply published"), counts["published"], self.total),
+            Line(_("Handled again"), counts["handled_again"], self.total),
+            Line(_("Key suggestions supervised by chairpersons"), counts["chair"], self.total),
+            Line(_("Key suggestions supervised by committees"), counts["committee"], self.total),
         ))  # fmt: skip
+        yield self._promises()
 
     def _ratings(self) -> Iterator[Block]:
         """How satisfied they were at first and in the end: of each suggestion what the least content say."""
         given = Rating.objects.filter(self.found("signer__suggestion__")).order_by().values("signer__suggestion")
         sides = [(asked, sign) for sign in (-1, 1) for asked in ("process", "result")]  # the first turn, then the last
         worst = {f"{asked}{sign}": _least_content(asked, sign * F("turn")) for asked, sign in sides}
-        pairs = given.annotate(**worst).values_list(*worst)
+        rated = Counter(given.annotate(**worst).values_list(*worst))
         for title, at in ((_("Satisfied with first reply"), 0), (_("Satisfied with final outcome"), 2)):
             lines = []
             for asked, words in enumerate((_("How it was handled"), _("What was achieved"))):
-                counts = Counter(one[at + asked] % 10 for one in pairs)
+                counts = sum((Counter({one[at + asked] % 10: times}) for one, times in rated.items()), Counter[int]())
                 lines += [
-                    Line(f"{words}：{label}", counts[number], len(pairs))
+                    Line(f"{words}：{label}", counts[number], rated.total())
                     for number, label in enumerate(Satisfaction.labels)
                 ]
             yield Block(title, tuple(lines))
 
     def _promises(self) -> Block:
         late = Q(outcome=Outcome.OPEN, due_on__lt=timezone.localdate())
-        promises = Promise.objects.filter(self.found("case__suggestion__")).exclude(outcome=Outcome.REPLACED)
+        promises = Promise.objects.filter(case__in=self.suggestions.values("pk")).exclude(outcome=Outcome.REPLACED)
         found = promises.aggregate(
             all=Count("pk"), kept=Count("pk", filter=Q(outcome=Outcome.KEPT)),
             missed=Count("pk", filter=Q(outcome=Outcome.MISSED) | late),

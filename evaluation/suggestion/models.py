@@ -55,9 +55,10 @@ class Suggestion(Case):
         # lists of fifty thousand are counted and paged, and a year's figures found, without reading a row
         indexes = [
             models.Index(
-                fields=["term", "state", "clock_from", "is_confidential", "kind", "supervision", "case_ptr"],
+                fields=["term", "case_ptr", "state", "clock_from", "is_confidential", "kind", "supervision"],
                 name="suggestion_listed",
             ),
+            models.Index(fields=["term", "state", "clock_from", "case_ptr"], name="suggestion_waiting"),
             models.Index(
                 fields=[
                     "accepted_on",
@@ -152,7 +153,7 @@ class Reply(models.Model):
 class Rating(models.Model):
     """What one signer says of an answer: how it was handled, and what came of it, are two questions."""
 
-    signer = models.ForeignKey(Signer, models.CASCADE, related_name="ratings")
+    signer = models.ForeignKey(Signer, models.CASCADE, related_name="ratings", db_index=False)
     turn = models.PositiveSmallIntegerField()
     process = models.CharField(_("How it was handled"), max_length=10, choices=Satisfaction)
     result = models.CharField(_("What was achieved"), max_length=10, choices=Satisfaction)
@@ -161,6 +162,7 @@ class Rating(models.Model):
 
     class Meta:
         ordering = ["pk"]
+        indexes = [models.Index(fields=["signer", "turn", "process", "result"], name="rating_counted")]
         constraints = [models.UniqueConstraint(fields=["signer", "turn"], name="suggestion_rating_once")]
 
     def __str__(self) -> str:

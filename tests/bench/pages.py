@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import django
+from django.conf import settings
 from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
 
@@ -68,11 +69,10 @@ def set_up(folder: Path, database: str = "") -> None:
     }  # fmt: skip
     django.setup()
     from django.core.management import call_command  # noqa: PLC0415 - after django.setup()
-    from django.test.utils import setup_test_environment  # noqa: PLC0415
 
     call_command("migrate", verbosity=0)
     call_command("collectstatic", verbosity=0, interactive=False)
-    setup_test_environment()
+    settings.ALLOWED_HOSTS.append("testserver")  # no test environment: it copies the context of every template
 
 
 def within(pages: Iterable[tuple[Any, str, float]], most_queries: int) -> bool:

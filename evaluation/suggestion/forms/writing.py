@@ -74,7 +74,9 @@ class SuggestionForm(forms.Form):
     def clean_others(self) -> list[Mandate]:
         """The mandates of those named, each once."""
         names = [name for name in BETWEEN_NAMES.split(self.cleaned_data["others"]) if name]
-        known = Mandate.objects.filter(term=self.mandate.term_id, ended_on=None).select_related("deputy")
+        unmarked = {name.partition("（")[0] for name in names}
+        serving = Mandate.objects.filter(term=self.mandate.term_id, ended_on=None).select_related("deputy")
+        known = serving.filter(deputy__name__in={*names, *unmarked})
         found: dict[int, Mandate] = {}
         unknown = []
         for name in names:

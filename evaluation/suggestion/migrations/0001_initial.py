@@ -118,7 +118,7 @@ class Migration(migrations.Migration):
                 ('result', models.CharField(choices=[('satisfied', 'Satisfied'), ('basically', 'Basically satisfied'), ('not', 'Not satisfied')], max_length=10, verbose_name='What was achieved')),
                 ('reason', models.CharField(blank=True, max_length=300, verbose_name='Specific comments')),
                 ('made_at', models.DateTimeField(auto_now_add=True)),
-                ('signer', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='ratings', to='suggestion.signer')),
+                ('signer', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.CASCADE, related_name='ratings', to='suggestion.signer')),
             ],
             options={
                 'ordering': ['pk'],
@@ -127,7 +127,15 @@ class Migration(migrations.Migration):
         ),
         migrations.AddIndex(
             model_name='suggestion',
-            index=models.Index(fields=['term', 'state', 'clock_from', 'is_confidential', 'kind', 'supervision', 'case_ptr'], name='suggestion_listed'),
+            index=models.Index(fields=['term', 'case_ptr', 'state', 'clock_from', 'is_confidential', 'kind', 'supervision'], name='suggestion_listed'),
+        ),
+        migrations.AddIndex(
+            model_name='suggestion',
+            index=models.Index(fields=['term', 'state', 'clock_from', 'case_ptr'], name='suggestion_waiting'),
+        ),
+        migrations.AddIndex(
+            model_name='rating',
+            index=models.Index(fields=['signer', 'turn', 'process', 'result'], name='rating_counted'),
         ),
         migrations.AddIndex(
             model_name='suggestion',

@@ -1,35 +1,20 @@
 """How the suggestions of a year were handled: the figures as page, Excel file and Word paper."""
 
-from django.core.cache import cache
 from django.http import HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from documents.papers import file_name
 from documents.papers import render as to_word
 from evaluation.core.errors import NotAllowed
-from evaluation.core.models import AuditEvent
 from evaluation.core.papers import send_word
 from evaluation.core.tables import as_excel, wants_excel
-from evaluation.roster.models import Congress
 from evaluation.roster.requests import MemberRequest
-from evaluation.suggestion.figures import Block, Figures, years_of
+from evaluation.suggestion.figures import SECTIONS, Figures, Line, years_of
 from evaluation.suggestion.papers import handling_report as paper_of
 from evaluation.suggestion.queries import READERS
-
-KEPT_SECONDS = 60  # of two events at once the earlier one may arrive last
-
-
-def _blocks(congress: Congress, year: int) -> list[Block]:
-    """Counted again when anything was done in the congress: every deputy reads the same figures."""
-    last = AuditEvent.objects.filter(congress=congress).values_list("pk", "at").last()
-    if last is None:
-        return Figures(congress, year).blocks()
-    key = f"handling:{last[0]}:{last[1].timestamp()}:{year}:{timezone.localdate()}:{get_language()}"
-    return cache.get_or_set(key, lambda: Figures(congress, year).blocks(), KEPT_SECONDS) or []
 
 
 @require_safe
@@ -44,11 +29,14 @@ def handling_report(request: MemberRequest) -> HttpResponse:
     if request.GET.get("as") in {"word", "pdf"}:
         paper = paper_of(by.congress, year)
         return send_word(to_word(paper), file_name(paper), pdf=request.GET["as"] == "pdf")
-    blocks = _blocks(by.congress, year)
+    figures = Figures(by.congress, year)
     if wants_excel(request):
         heading = [_("Section"), _("Statistic"), _("Count"), _("Share")]
-        rows = [(block.title, line.words, line.count, line.share) for block in blocks for line in block.lines]
+        rows = [(block.title, line.words, line.count, line.share) for block in figures.blocks() for line in block.lines]
         return as_excel(_("Suggestion handling in %(year)s") % {"year": year}, heading, rows)
-    leading = [line for block in blocks for line in block.lines if line.leads]
+    show = request.GET["show"] if request.GET.get("show") in SECTIONS else "handling"
+    blocks = figures.blocks(show)
+    leading = [Line(_("Suggestions"), figures.total), *(line for block in blocks for line in block.lines if line.leads)]
     heads = [{"label": one.words, "value": f"{one.count}/{one.of}" if one.of else one.count} for one in leading]
-    return render(request, "suggestion/report.html", {"year": year, "years": years, "blocks": blocks, "heads": heads})
+    facts = {"year": year, "years": years, "show": show, "sections": SECTIONS, "total": figures.total}
+    return render(request, "suggestion/report.html", facts | {"blocks": blocks, "heads": heads})

@@ -104,6 +104,7 @@ MIDDLEWARE = [
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
     "config.middleware.Refusals",
+    "evaluation.core.per_page.middleware",
 ]
 CSRF_FAILURE_VIEW = "config.views.csrf_failure"
 FORM_RENDERER = "config.renderers.UiRenderer"  # every form in the rows of the design system
@@ -141,7 +142,7 @@ STATIC_ROOT = DATA_DIR / "static"
 STATICFILES_FINDERS = ["config.static.OwnFilesFinder"]
 STORAGES = {
     "default": file_storage(env),
-    "staticfiles": {"BACKEND": "whitenoise.storage.CompressedManifestStaticFilesStorage"},
+    "staticfiles": {"BACKEND": "config.static.HashedFiles"},
 }
 MEDIA_ROOT = DATA_DIR / "files"
 FILE_UPLOAD_PERMISSIONS = 0o600

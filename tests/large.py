@@ -97,7 +97,6 @@ def _congress(code: str, level: Level, parent: Congress | None, years: int) -> C
         batch_size=5000,
     )
     CycleFlow.start.run(_process_seed=plan)
-    todos.refresh(Assessment, plan.assessments.values_list("pk", flat=True))
     todos.refresh(Plan, [plan.pk])
     return congress
 
@@ -124,6 +123,7 @@ def fill(congress: Congress, term: Term, by: Membership, count: int = 1147, year
         for n, deputy in enumerate(deputies)
     )
     plans = [_year(congress, mandates, THIS_YEAR - back, by) for back in range(years - 1, -1, -1)]
+    todos.refresh(Assessment, plans[-1].assessments.values_list("pk", flat=True))
     return plans[-1]
 
 

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from dataclasses import dataclass
+from functools import cache
 from typing import Any
 
 from viewflow.workflow import STATUS, chart
@@ -11,6 +12,7 @@ SIGNS = 10  # Chinese characters in a line of a box
 LINE = 18
 GATE = 60  # narrower than this is a gateway or an event, whose words stand beside it
 NOW = frozenset({STATUS.NEW, STATUS.ASSIGNED, STATUS.STARTED, STATUS.SCHEDULED})
+_layout = cache(chart.calc_layout_data)
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,7 +42,7 @@ class Drawing:
 
 def draw(flow: Any, process: Process | None = None) -> Drawing:
     """The chart of a flow; with a process its steps are marked. One query at most."""
-    grid = chart.calc_layout_data(flow)
+    grid = _layout(flow)
     states = _states(process) if process else {}
     boxes = tuple(_box(cell, states.get(cell.node.name, "")) for cell in grid.cells)
     paths = tuple("M" + " L".join(f"{x},{y}" for x, y in edge.segments) for edge in grid.edges)
@@ -52,8 +54,8 @@ def draw(flow: Any, process: Process | None = None) -> Drawing:
 def _states(process: Process) -> dict[str, str]:
     """Node name → now if any of its tasks waits, else done if one is over."""
     found: dict[str, set[str]] = defaultdict(set)
-    for task in process.task_set.order_by("pk").only("process", "flow_task", "status"):
-        found[task.flow_task.name].add(task.status)
+    for node, status in process.task_set.order_by().values_list("flow_task", "status").distinct():
+        found[node.name].add(status)
     return {name: "now" if states & NOW else "done" if STATUS.DONE in states else "" for name, states in found.items()}
 
 

@@ -4,22 +4,27 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
+from typing import Any
 
+from django.db.models import Exists, OuterRef
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
+from documents.names import marked
 from evaluation.core.asks import Reply, asked_of
+from evaluation.core.tables import name_of
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import open_plans
 from evaluation.plan.states import PlanState
 from evaluation.plan.todos import period_of
 from evaluation.plan.transitions import CHOOSE
+from evaluation.rectification.models import Item
 from evaluation.rectification.queries import escalated_to
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from workflows.inbox import SOON, collections_of, lines_of
-from workflows.waiting import Waiting, waiting_for
+from workflows.waiting import Waiting, todos_seen_by, waiting_for, with_waiting_facts
 from workflows.year import Year, stages_asked
 from workflows.year_charts import YearCharts
 
@@ -93,11 +98,18 @@ class FirstPage:
 
     @cached_property
     def waiting(self) -> list[Waiting]:
-        return waiting_for(self.mine, self.who, {act.todo for act in self.acts}, self.plans)
+        own = {act.todo for act in self.acts}
+        return waiting_for(self.who, (todo for todo in self._seen if todo.seen and todo.pk not in own), self.plans)
+
+    @cached_property
+    def _seen(self) -> list[Any]:
+        return todos_seen_by(self.mine, self.plans)
 
     @cached_property
     def _open(self) -> list[Plan]:
-        return list(open_plans(*self.mine).prefetch_related("schedule"))
+        items = Item.objects.filter(assessment__plan=OuterRef("pk"), escalated_at__isnull=False)
+        plans = open_plans(*self.mine).annotate(has_escalations=Exists(items))
+        return list(with_waiting_facts(plans, self.who).prefetch_related("schedule"))
 
     @cached_property
     def plans(self) -> list[Plan]:
@@ -118,7 +130,7 @@ class FirstPage:
         if self.who.role in ELSEWHERE:
             return []
         own = [plan for plan in self.plans if plan.congress_id == self.who.congress_id]
-        asked = stages_asked(own)
+        asked = stages_asked(own, self._seen)
         return [Year(plan, self.who, asked[plan.pk]) for plan in own]
 
     @cached_property
@@ -176,12 +188,15 @@ class FirstPage:
         return _("You have nothing to do right now")
 
     def _escalated(self, who: Membership) -> list[Act]:
+        if not any(vars(plan)["has_escalations"] for plan in self.plans):
+            return []
+        items = escalated_to(who).values_list("code", "problem", "due_on", *name_of("assessment__mandate__deputy"))
         return [
             Act(
-                _("Follow up overdue rectification"), reverse("item", args=[item.code]), who,
-                f"{item.assessment.mandate.deputy.distinct_name} · {item.problem}", item.due_on,
+                _("Follow up overdue rectification"), reverse("item", args=[code]), who,
+                f"{marked(name, mark)} · {problem}", due_on,
             )
-            for item in escalated_to(who)
+            for code, problem, due_on, name, mark in items
         ]  # fmt: skip
 
     def _collections(self, who: Membership) -> list[Act]:

@@ -35,6 +35,7 @@ def hand_over(request: MemberRequest, number: int) -> HttpResponse:
     role = get_object_or_404(Membership.objects.filter(congress=by.congress_id), pk=number)
     HAND_OVER.check(by, role)
     people = users_visible_to(by).filter(is_active=True).exclude(pk=role.user_id).order_by("name")
+    people = people if request.method == "POST" else people.only("name", "username")
     form = SuccessorForm(request.POST if request.method == "POST" else None, people=people)
     if form.is_valid():
         successor = form.cleaned_data["successor"]

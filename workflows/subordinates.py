@@ -3,17 +3,17 @@
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Case, CharField, Count, OuterRef, QuerySet, Subquery, When
+from django.db.models import Case, CharField, Count, FilteredRelation, OuterRef, Q, QuerySet, Subquery, When
 from django.db.models import Value as Text
-from django.db.models.functions import Cast, Concat
+from django.db.models.expressions import Combinable
+from django.db.models.functions import Cast, Coalesce, Concat
 from django.utils import timezone
 
 from evaluation.core.models import Todo
 from evaluation.core.tables import number_of
-from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.models import Assessment
 from evaluation.plan.queries import plans_seen_by
 from evaluation.plan.states import Participation
-from evaluation.result.models import Result
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Level, Role
@@ -27,7 +27,7 @@ class Subordinate:
     """One congress with the latest plan that it published, if there is one."""
 
     congress: Congress
-    plan: Any  # with the figures that `_measured` adds
+    plan: Any  # with the figures of `_progress` and `_results`
 
     @property
     def stage(self) -> str:
@@ -40,27 +40,39 @@ def subordinate_congresses(who: Membership) -> QuerySet[Congress]:
     return Congress.objects.filter(parent=who.congress_id).order_by("code")
 
 
-def progress_of_subordinates(who: Membership) -> list[Subordinate]:
-    """All of them with their latest plans, in two queries."""
+def progress_of_subordinates(who: Membership, *, with_results: bool = True) -> list[Subordinate]:
+    """All of them with their latest plans, in one query."""
     if who.congress.level == Level.TOWN:
         return []
     latest = plans_seen_by(who).filter(congress=OuterRef("pk")).order_by("-year", "-pk").values("pk")[:1]
-    congresses = list(subordinate_congresses(who).annotate(latest=Subquery(latest)))
-    plans = _measured(Plan.objects.order_by()).in_bulk([one.latest for one in congresses if one.latest])
-    return [Subordinate(one, plans.get(one.latest)) for one in congresses]
+    joined = FilteredRelation("plans", condition=Q(plans__pk=Subquery(latest)))
+    figures = _progress() | (_results() if with_results else {})
+    congresses = subordinate_congresses(who).annotate(plan=joined).select_related("plan")
+    found = congresses.annotate(**{f"plan_{name}": figure for name, figure in figures.items()})
+    lines = [Subordinate(one, getattr(one, "plan", None)) for one in found]
+    for line in lines:
+        for name in figures if line.plan else ():
+            setattr(line.plan, name, getattr(line.congress, f"plan_{name}"))
+    return lines
 
 
-def _measured(plans: QuerySet[Plan]) -> QuerySet[Plan]:
-    waiting = Todo.objects.filter(period=Concat(Text("plan:"), Cast(OuterRef("pk"), CharField())))
+def _deputies(*conditions: Q) -> Coalesce:
+    return number_of(Assessment.objects.filter(*conditions, participation=Participation.ACTIVE), "plan", "plan__pk")
+
+
+def _progress() -> dict[str, Combinable]:
+    waiting = Todo.objects.filter(period=Concat(Text("plan:"), Cast(OuterRef("plan__pk"), CharField())))
     late = waiting.filter(due_on__lt=timezone.localdate()).order_by().values("period")
-    active = Assessment.objects.filter(participation=Participation.ACTIVE)
-    results = Result.objects.filter(assessment__participation=Participation.ACTIVE)
-    announced = number_of(results.exclude(state=ResultState.GRADED), "assessment__plan")
-    return plans.annotate(
-        deputies=number_of(active, "plan"),
-        accepted=number_of(active.filter(report__state="accepted"), "plan"),
-        counted=number_of(results, "assessment__plan"),
-        published=Case(When(parameters__announce__value="on_the_spot", then=announced), default=0),
-        late=Subquery(late.annotate(found=Count("pk")).values("found")),
-        stage_now=Subquery(waiting.order_by("due_on", "pk").values("kind")[:1]),
-    )
+    return {
+        "deputies": _deputies(),
+        "accepted": _deputies(Q(report__state="accepted")),
+        "late": Subquery(late.annotate(found=Count("*")).values("found")),
+        "stage_now": Subquery(waiting.order_by("due_on", "pk").values("kind")[:1]),
+    }
+
+
+def _results() -> dict[str, Combinable]:
+    counted = Q(result__isnull=False)
+    announced = _deputies(counted, ~Q(result__state=ResultState.GRADED))
+    published = Case(When(plan__parameters__announce__value="on_the_spot", then=announced), default=0)
+    return {"counted": _deputies(counted), "published": published}

@@ -9,7 +9,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.tables import Column, NumberColumn, Table, TemplateColumn, by_name
+from evaluation.core.tables import Column, NumberColumn, Table, TemplateColumn, by_name, name_of
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.states import Participation
 from evaluation.report.states import ReportState
@@ -85,7 +85,17 @@ class YearTable(Table):
 
     search = by_name("mandate__deputy__")
     looks = "cards brief named"
-    unread = "report__draft", "result__rule_text", "result__feedback_text"
+    reads = (
+        "code",
+        "participation",
+        "participation_reason",
+        "group__name",
+        "report__state",
+        "report__due_on",
+        "result__state",
+        "result__grade",
+        *name_of("mandate__deputy"),
+    )
     name = TemplateColumn(
         _("Deputy"),
         "workflows/deputy_of_year.html",

@@ -1,5 +1,4 @@
 from django.contrib import messages
-from django.db.models import Exists, OuterRef
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
@@ -48,7 +47,7 @@ def my_todos(request: MemberRequest) -> HttpResponse:
         "first": first,
         "newcomer": newcomer(who, first.years),
         "today": today,
-        "below": progress_of_subordinates(who) if who.role in ABOVE else [],
+        "below": progress_of_subordinates(who, with_results=False) if who.role in ABOVE else [],
         "beginning": beginning,
         "first_open": next((step for step in beginning if not step.done), None),
         "done": done_by(who),
@@ -71,8 +70,8 @@ def plan_of(request: MemberRequest, code: str) -> Plan:
     """The plan behind a code, if this reader has a year at a glance. Raises Http404."""
     if request.membership.role not in READERS:
         raise Http404
-    reminds = REMIND.open_to(request.membership).filter(pk=OuterRef("pk"))  # whether the page has the button
-    return get_object_or_404(plans_seen_by(request.membership).annotate(reminds=Exists(reminds)), code=code)
+    reminds = REMIND.flag(request.membership)  # whether the page has the button
+    return get_object_or_404(plans_seen_by(request.membership).annotate(reminds=reminds), code=code)
 
 
 @require_safe

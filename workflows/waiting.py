@@ -6,20 +6,21 @@ from dataclasses import dataclass
 from datetime import date
 from functools import reduce
 from operator import or_
+from typing import Any
 
-from django.db.models import Q
+from django.db.models import BooleanField, ExpressionWrapper, Min, Q, QuerySet, Value
 from django.utils.translation import gettext as _
 
 from evaluation.core.models import Todo
-from evaluation.core.todos import title_of
-from evaluation.core.transitions import allowed
+from evaluation.core.tables import number_of
+from evaluation.core.todos import WRITTEN, title_of
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import taking_part
+from evaluation.plan.states import Participation
 from evaluation.plan.todos import period_of
 from evaluation.plan.transitions import REMIND
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
-from workflows.reminding.people import Person, people_behind
+from workflows.reminding.people import Person, addressee_of, people_behind
 
 REPORTS = ("report.draft", "report.revise")  # handed in or not: returned ones are missing again
 SHOWN = 5  # people of each sort; the page of the year has all
@@ -31,7 +32,8 @@ class Waiting:
 
     plan: Plan
     kinds: tuple[str, ...]
-    people: list[Person]
+    shown: list[Person]
+    awaited: int  # people, shown or not
     missing: int
     due_on: date | None
     of: int = 0
@@ -46,34 +48,55 @@ class Waiting:
         return self.of - self.missing
 
     @property
-    def shown(self) -> list[Person]:
-        return self.people[:SHOWN]
-
-    @property
     def more(self) -> int:
-        return len(self.people) - len(self.shown)
+        return self.awaited - len(self.shown)
 
 
-def waiting_for(mine: Iterable[Membership], who: Membership, own: set[int], under_way: Iterable[Plan]) -> list[Waiting]:
-    """What the person behind `mine` waits for in the plans under way, the earliest first.
+def with_waiting_facts(plans: QuerySet[Plan], who: Membership) -> QuerySet[Plan]:
+    """Each with `reminds`, whether `who` may, and `asked`, how many reports they wait for in all."""
+    plans = plans.annotate(reminds=REMIND.flag(who))
+    if who.role == Role.DEPUTY:
+        return plans.annotate(asked=Value(0))
+    asked = Assessment.objects.filter(participation=Participation.ACTIVE)
+    asked = asked.filter(group=who.group_id) if who.role == Role.GROUP_LEADER else asked
+    return plans.annotate(asked=number_of(asked, "plan"))
 
-    `own`: primary keys of their own to-dos.
+
+def todos_seen_by(mine: Iterable[Membership], under_way: Iterable[Plan]) -> list[Any]:
+    """The to-dos of these plans as named tuples, since there are hundreds; the earliest first.
+
+    Those that concern the person behind `mine` are `seen`. Of the others one of each kind says where the year stands.
     """
-    plans = {period_of(plan): plan for plan in under_way}
-    seen = [_seen(one) for one in mine]
-    if not plans or not seen:
-        return []
-    todos = Todo.objects.filter(reduce(or_, seen), period__in=plans).exclude(pk__in=own).order_by("due_on", "pk")
+    todos = Todo.objects.filter(period__in=[period_of(plan) for plan in under_way])
+    of_each_kind = todos.order_by().values("period", "kind").annotate(first=Min("pk")).values("first")
+    seen = reduce(or_, map(_seen, mine))
+    found = todos.filter(seen | Q(pk__in=of_each_kind)).annotate(seen=ExpressionWrapper(seen, BooleanField()))
+    return list(found.values_list("pk", "period", "kind", "congress_id", "seen", *WRITTEN, named=True))
+
+
+def waiting_for(who: Membership, todos: Iterable[Todo], under_way: Iterable[Plan]) -> list[Waiting]:
+    """These to-dos of other people, by sort. The plans are `with_waiting_facts`."""
+    plans: dict[str, Any] = {period_of(plan): plan for plan in under_way}
     sorts: dict[tuple[str, tuple[str, ...]], list[Todo]] = defaultdict(list)
-    for todo in todos.select_related("deputy"):
+    for todo in todos:
         sorts[todo.period, REPORTS if todo.kind in REPORTS else (todo.kind,)].append(todo)
-    people = people_behind(todo for found in sorts.values() for todo in found)
-    reminds = {period: allowed(who, REMIND, plans[period]) for period in {period for period, _kinds in sorts}}
-    return [
-        _waiting(plans[period], kinds, found, people, who, reminds=reminds[period])
-        for (period, kinds), found in sorts.items()
-        if any(person.user_id != who.user_id for todo in found for person in people[todo.pk])
-    ]
+    samples = {sort: _to_look_up(found) for sort, found in sorts.items()}
+    people = people_behind(todo for named, _others in samples.values() for todo in named)
+    waiting = []
+    for (period, kinds), found in sorts.items():
+        plan, (named, others) = plans[period], samples[period, kinds]
+        awaited = list({person: None for todo in named for person in people[todo.pk] if person.user_id != who.user_id})
+        of, count = plan.asked if kinds == REPORTS else 0, len(awaited) + others
+        if awaited:
+            waiting.append(Waiting(plan, kinds, awaited[:SHOWN], count, len(found), found[0].due_on, of, plan.reminds))
+    return waiting
+
+
+def _to_look_up(todos: list[Todo]) -> tuple[list[Todo], int]:
+    """One to-do for each addressee, but of deputies only the first few; and how many more deputies there are."""
+    each = list({addressee_of(todo): todo for todo in todos}.values())
+    named = [todo for number, todo in enumerate(each) if number < SHOWN or not todo.deputy_id]
+    return named, len(each) - len(named)
 
 
 def _seen(who: Membership) -> Q:
@@ -86,20 +109,3 @@ def _seen(who: Membership) -> Q:
         about = Assessment.objects.filter(mandate__deputy=who.deputy_id)
         return Q(subject_type="plan.assessment", subject_id__in=about.values("pk"))
     return Q(pk__in=[])
-
-
-def _waiting(
-    plan: Plan,
-    kinds: tuple[str, ...],
-    todos: list[Todo],
-    people: dict[int, list[Person]],
-    who: Membership,
-    *,
-    reminds: bool,
-) -> Waiting:
-    awaited = dict.fromkeys(person for todo in todos for person in people[todo.pk] if person.user_id != who.user_id)
-    of = 0
-    if kinds == REPORTS and who.role != Role.DEPUTY:
-        asked = taking_part(plan)
-        of = (asked.filter(group=who.group_id) if who.role == Role.GROUP_LEADER else asked).count()
-    return Waiting(plan, kinds, list(awaited), len(todos), todos[0].due_on, of, reminds)

@@ -5,17 +5,18 @@ from collections.abc import Iterable, Iterator
 from functools import cached_property
 from typing import Any
 
-from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet
+from django.db.models import Count, F, Q, QuerySet, prefetch_related_objects
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from evaluation.core.patterns import patterns_of
+from evaluation.core.tables import name_of
 from evaluation.opinion import queries as opinions
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.presenters import topics_chart
 from evaluation.opinion.states import OpinionState
 from evaluation.plan.proposal import covered
-from evaluation.plan.states import Participation, Stage
+from evaluation.plan.states import Stage
 from evaluation.rectification import queries as rectification
 from evaluation.result import queries as results
 from evaluation.result.models import Result
@@ -40,16 +41,8 @@ class YearCharts:
     @cached_property
     def progress(self) -> Chart:
         """How many deputies have come through each stage."""
-        active = self.year.assessments.filter(participation=Participation.ACTIVE)
-        heard = Exists(Opinion.objects.filter(assessment=OuterRef("pk"), state=OpinionState.KEPT))
-        counts = active.aggregate(
-            of=Count("pk"),
-            heard=Count("pk", filter=heard),
-            accepted=Count("pk", filter=Q(report__state="accepted")),
-            graded=Count("pk", filter=Q(result__isnull=False)),
-            told=Count("pk", filter=Q(result__told_at__isnull=False)),
-        )
-        of = counts["of"]
+        counts = self.year.counts
+        of = counts["deputies"]
         reached = [(_("Reports accepted"), counts["accepted"])]
         if Stage.OPINIONS in self.year.rules.stages and self.year.inside:
             reached.append((_("Opinions gathered"), counts["heard"]))
@@ -75,12 +68,15 @@ class YearCharts:
     @cached_property
     def results(self) -> list[Result]:
         """Those that the reader may see, in the order of the agenda."""
-        seen = results.visible_to(self.reader).filter(assessment__plan=self.plan)
-        return list(
-            seen.select_related("assessment__group")
-            .prefetch_related("grades")
-            .order_by("assessment__group__order", "assessment__order")
-        )
+        if not self.year.counts["graded"]:
+            return []
+        seen = results.visible_to(self.reader).filter(assessment__plan=self.plan).select_related(None)
+        seen = seen.select_related("assessment__group", "assessment__mandate__deputy")
+        shown = "grade", "returned", "abstained", "invalid_rows", "assessment__group__name"
+        seen = seen.only(*shown, *name_of("assessment__mandate__deputy"))
+        found = list(seen.order_by("assessment__group__order", "assessment__order"))
+        prefetch_related_objects(found if len(found) <= MOST_BARS else found[:1], "grades")
+        return found
 
     @cached_property
     def grades(self) -> Chart | None:

@@ -189,9 +189,9 @@ def progress(job: Any, refresh_url: str, done_url: str = "", work: str = "") -> 
 
 
 @register.inclusion_tag("ui/pages.html", takes_context=True)
-def pages(context: Context, page: Page[Any]) -> dict[str, Any]:
+def pages(context: Context, page: Page[Any], *, has_more: bool = False) -> dict[str, Any]:
     """Back, forth and where one is, in a list that the server cuts by `?page=`; other parameters are kept."""
-    return {"page": page, "request": context["request"]}
+    return {"page": page, "has_more": has_more, "request": context["request"]}
 
 
 @register.inclusion_tag("ui/search.html", takes_context=True)

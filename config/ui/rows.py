@@ -3,9 +3,13 @@
 from __future__ import annotations
 
 from datetime import date
+from html import escape
+from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
+from django.core.exceptions import ObjectDoesNotExist
 from django.db.models import Model
+from django.forms.utils import flatatt
 from django.utils.formats import localize
 from django.utils.html import conditional_escape, format_html
 from django.utils.safestring import mark_safe
@@ -39,6 +43,8 @@ def str_of(value: object) -> str:
 def _cell_of(column: Any, table: Table, example: object, *, first: bool) -> Callable[[Any], str]:
     """What writes the cells of a column: whatever is the same in every row is found out here, once."""
     read, (wanted, anything), render = _reader(column, example), signature(column.render), column.render
+    link = column.link
+    of_link = flatatt(link.attrs or {}) if link else ""
     given = {"column": column.column, "bound_column": column, "table": table}
     if first:
         begin, end = '<th scope="row">', "</th>"
@@ -46,10 +52,15 @@ def _cell_of(column: Any, table: Table, example: object, *, first: bool) -> Call
         begin, end = format_html('<td data-label="{}" {}>', column.header, column.attrs["td"].as_html()), "</td>"
 
     def write(row: Any) -> str:
-        facts = {"value": read(row.record), "record": row.record, "bound_row": row, **given}
+        facts = {
+            "value": read(row.record) if anything or link or "value" in wanted else None,
+            "record": row.record,
+            "bound_row": row,
+            **given,
+        }
         content = render(**(facts if anything else {name: facts[name] for name in wanted}))
-        if column.link:
-            content = column.link(content, **facts)
+        if link and (url := link.compose_url(**facts)):
+            return f'{begin}<a href="{escape(url)}"{of_link}>{conditional_escape(content)}</a>{end}'
         return f"{begin}{conditional_escape(str_of(content))}{end}"
 
     return write
@@ -59,7 +70,16 @@ def _reader(column: Any, example: object) -> Callable[[Any], object]:
     """What finds the value of a row: a choice in words, as the library does it."""
     path = Accessor(column.accessor)
 
+    attribute = attrgetter(".".join(path.bits)) if isinstance(example, Model) else None
+
     def read(record: Any) -> object:
+        try:
+            if attribute and not callable(value := attribute(record)):
+                return value
+        except ObjectDoesNotExist:
+            return None
+        except AttributeError:
+            pass  # the library knows more ways, and is ten times slower
         try:
             return path.resolve(record)
         except (AttributeError, KeyError, TypeError, ValueError):

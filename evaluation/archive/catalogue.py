@@ -201,7 +201,9 @@ def of_meeting(meeting: Meeting) -> Iterator[Entry]:
 def find(plan: Plan, key: str) -> Entry | None:
     """The paper behind a key, if it can be made now. A key names its deputy or meeting: only they are asked."""
     code = key.split("-")[1] if "-" in key else ""
-    entries = list(of_plan(plan))
+    if about_plan := next((entry for entry in of_plan(plan) if entry.key == key), None):
+        return about_plan
+    entries: list[Entry] = []
     for assessment in deputies_of(plan).filter(code=code):
         entries += of_deputy(assessment)
     for meeting in meetings_of(plan).filter(code=code):

@@ -8,7 +8,7 @@ from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
-from evaluation.core.tables import Column, NumberColumn, Table, TemplateColumn, by_name
+from evaluation.core.tables import Column, NumberColumn, Table, TemplateColumn, by_name, name_of
 
 if TYPE_CHECKING:
     from datetime import date
@@ -88,6 +88,7 @@ class DeputiesTable(Table):
 
     looks = "cards brief"
     search = by_name("mandate__deputy__")
+    reads = "code", "plan", "group__name", *name_of("mandate__deputy")
     name = Column(
         _("Deputy"),
         accessor="mandate__deputy__distinct_name",

@@ -25,9 +25,9 @@ Rows may be a queryset or a list; fetch what the cells show (`select_related`), 
 from __future__ import annotations
 
 from datetime import datetime
-from functools import reduce
+from functools import cached_property, reduce
 from operator import or_
-from typing import TYPE_CHECKING, Any, ClassVar, TypeGuard
+from typing import TYPE_CHECKING, Any, ClassVar, TypeGuard, cast
 
 import django_tables2
 from django.core.paginator import Paginator
@@ -36,6 +36,9 @@ from django.db.models.functions import Coalesce
 from django.db.models.sql.where import WhereNode
 from django.http import HttpResponse
 from django.shortcuts import render
+from django.template import Context
+from django.template.context_processors import csrf
+from django.template.loader import get_template
 from django.utils import timezone, translation
 from django.utils.html import format_html
 from django.utils.http import content_disposition_header
@@ -52,7 +55,6 @@ if TYPE_CHECKING:
 
 
 LONGEST = 100  # characters of a search
-MOST_FOUND = 1000  # rows that a search lists on its pages: to count a hundred thousand more would help nobody
 
 
 class Column(django_tables2.Column):
@@ -103,8 +105,10 @@ class TemplateColumn(django_tables2.TemplateColumn):
         options |= {"verbose_name": verbose_name, "exclude_from_export": exclude_from_export}
         super().__init__(template_name=template_name, **options)
 
-    def render(self, **cell: Any) -> SafeString:
-        return SafeString(super().render(**cell).strip())  # the template has escaped its values
+    def render(self, table: Table, **cell: Any) -> SafeString:
+        template = cast("Any", get_template(self.template_name)).template
+        with table.cell_context.push(self.get_context_data(table=table, **cell)):
+            return SafeString(template.render(table.cell_context).strip())  # the template has escaped its values
 
     def value(self, value: object) -> object:
         return value
@@ -114,12 +118,14 @@ class Table(django_tables2.Table):
     title: str | Promise = ""
     search: Sequence[str] = ()  # lookups; one of them must match
     unread: Sequence[str] = ()  # long columns of the database that no cell shows
+    reads: Sequence[str] = ()  # or, where the rows are wide, the only ones that cells and links need
     excel_language: str | None = None  # of the headings, if it is not the reader's
     has_excel = True
     per_page = 50
     # on a phone: "cards brief" runs the values on in one line, "cards brief named" each after its heading
     looks = "cards"
-    is_cut = False  # a search found more than is listed
+    counted_ahead = 1000  # rows behind the page: to count ten years of them would take longer than all the rest
+    has_more = False  # than were counted
 
     def __init__(self, rows: QuerySet[Any] | Sequence[Any], **options: Any) -> None:
         super().__init__(rows, **{"attrs": {"class": self.looks}, "orderable": False, **options})
@@ -132,6 +138,12 @@ class Table(django_tables2.Table):
         words = {typed, "".join(typed.split())}  # some write 唐 小溪
         return reduce(or_, (Q(**{lookup: word}) for lookup in self.search for word in words))
 
+    @cached_property
+    def cell_context(self) -> Context:
+        """One for the templates of all cells: the library would run the context processors for each."""
+        request = getattr(self, "request", None)
+        return Context({"request": request, **csrf(request)} if request else {})
+
     @property
     def is_sortable(self) -> bool:
         return any(column.orderable for column in self.columns)
@@ -142,9 +154,14 @@ def by_name(path: str = "") -> tuple[str, ...]:
     return f"{path}name__contains", f"{path}pinyin__istartswith", f"{path}initials__istartswith"
 
 
-def number_of(rows: QuerySet[Any], field: str) -> Coalesce:
+def name_of(path: str) -> tuple[str, ...]:
+    """For `reads`: what the `distinct_name` of the deputy at `path` is made of."""
+    return f"{path}__name", f"{path}__mark"
+
+
+def number_of(rows: QuerySet[Any], field: str, outer: str = "pk") -> Coalesce:
     """For `annotate`: how many of these refer by `field` to the outer row. Counted only for rows that are read."""
-    counted = rows.filter(**{field: OuterRef("pk")}).order_by().values(field).annotate(found=Count("pk"))
+    counted = rows.filter(**{field: OuterRef(outer)}).order_by().values(field).annotate(found=Count("*"))
     return Coalesce(Subquery(counted.values("found")), 0)
 
 
@@ -174,12 +191,12 @@ def render_list(
         table.order_by = request.GET["sort"]
     if excel and wants_excel(request):
         return leave_to_worker(request, table) or _file_of(request, table)
-    numbers = _found(table, table.data.data) if typed else None
-    table.paginator = Paginator(table.rows, table.per_page)  # with it the library counts in the database
+    numbers = _numbers(table, table.data.data, request.GET.get("page", ""))
+    table.paginator = Paginator(table.rows, table.per_page)
     table.page = table.paginator.get_page(request.GET.get("page"))
     shown = table.page.object_list
     here = slice(max(table.page.start_index() - 1, 0), table.page.end_index())
-    shown.data = _completed(table, _by_number(table, shown.data, numbers and numbers[here]))
+    shown.data = _completed(table, shown.data if numbers is None else _by_number(table, shown.data, numbers[here]))
     return render(request, template, {"table": table, **(context or {})})
 
 
@@ -196,13 +213,14 @@ def _file_of(request: HttpRequest, table: Table) -> HttpResponse:
         return as_excel(str(table.title), heading, rows)
 
 
-def _found(table: Table, rows: QuerySet[Any] | Sequence[Any]) -> list[Any] | None:
-    """The numbers of what a search found, asked for once: to search costs more than all the rest."""
+def _numbers(table: Table, rows: QuerySet[Any] | Sequence[Any], page: str) -> list[Any] | None:
+    """The numbers of the rows up to this page and some way beyond: one query finds, sorts and counts them."""
     if not _is_of_rows(rows):
         return None
-    numbers = list(rows.values_list("pk", flat=True)[:MOST_FOUND])
-    table.data._length = len(numbers)  # noqa: SLF001 - where the library keeps its own count
-    table.is_cut = len(numbers) == MOST_FOUND
+    most = (int(page[:6]) if page.isdecimal() else 1) * table.per_page + table.counted_ahead
+    numbers = list(rows.values_list("pk", flat=True)[: most + 1])
+    table.has_more = len(numbers) > most
+    table.data._length = min(len(numbers), most)  # noqa: SLF001 - where the library keeps its own count
     return numbers
 
 
@@ -211,14 +229,16 @@ def _is_of_rows(data: QuerySet[Any] | Sequence[Any]) -> TypeGuard[QuerySet[Any]]
     return isinstance(data, QuerySet) and getattr(data, "_fields", None) is None
 
 
-def _by_number(
-    table: Table, rows: QuerySet[Any] | Sequence[Any], numbers: list[Any] | None = None
-) -> QuerySet[Any] | Sequence[Any]:
+def _narrowed(table: Table, rows: QuerySet[Any]) -> QuerySet[Any]:
+    if not table.reads:
+        return rows.defer(*table.unread)
+    joined = {path.rpartition("__")[0] for path in table.reads} - {""}
+    return rows.select_related(None).select_related(*joined).only(*table.reads) if joined else rows.only(*table.reads)
+
+
+def _by_number(table: Table, rows: QuerySet[Any], numbers: list[Any]) -> list[Any]:
     """The rows of a page, found by their numbers: a database sorts ten thousand numbers sooner than whole rows."""
-    if not _is_of_rows(rows):
-        return rows
-    numbers = list(rows.values_list("pk", flat=True)) if numbers is None else numbers
-    whole = rows.defer(*table.unread)
+    whole = _narrowed(table, rows)
     whole.query.clear_limits()
     whole.query.where = WhereNode()  # the numbers have passed every condition; a search costs too much to ask again
     found = whole.order_by().in_bulk(numbers)
@@ -226,7 +246,7 @@ def _by_number(
 
 
 def _completed(table: Table, rows: QuerySet[Any] | Sequence[Any]) -> list[Any]:
-    whole = list(rows.defer(*table.unread) if _is_of_rows(rows) else rows)
+    whole = list(_narrowed(table, rows) if _is_of_rows(rows) else rows)
     table.complete(whole)
     return whole
 

@@ -36,6 +36,15 @@ Facts = Mapping[str, str | int | bool | None]
 NOBODY = Q(pk__in=[])
 
 
+def through(field: str, asked: Q) -> Q:
+    """The same about the row that `field` leads to, by a join: for a subquery the database would read all of them."""
+    parts = (
+        through(field, part) if isinstance(part, Q) else (f"{field}__{part[0]}", part[1])
+        for part in cast("list[Q | tuple[str, object]]", asked.children)
+    )
+    return Q(*parts, _connector=asked.connector, _negated=asked.negated)
+
+
 class Logged(NamedTuple, Generic[R]):
     """What an action returns: the result for its caller, and what the log keeps of it."""
 
@@ -98,6 +107,10 @@ class Transition(Generic[M]):
         """The rows to which `by` may do this now."""
         return self.rows().filter(*(condition.holds for condition in self.conditions(by)))
 
+    def flag(self, by: Membership) -> ExpressionWrapper[Q]:
+        """For `annotate` on its rows: whether `by` may do this now, without a query of its own."""
+        return _all_of(self.conditions(by))
+
     def check(self, by: Membership, row: M) -> None:
         """Raise the refusal that says why `by` may not do this to the row now, if they may not."""
         if not allowed(by, self, row):
@@ -157,7 +170,7 @@ def allowed(by: Membership, transition: Transition[M], subject: Model) -> bool:
 
 def allowed_among(by: Membership, transitions: Collection[Transition[M]], row: M) -> list[Transition[M]]:
     """Those that `by` may do to the row now, asked in one query: for a page with many buttons."""
-    state = cast("Any", row).state
+    state = getattr(row, "state", None)
     fitting = [one for one in transitions if one.role_may(by) and (not one.within or state in one.within)]
     if not fitting:
         return []
@@ -169,12 +182,13 @@ def who_may(accounts: Sequence[Membership], transition: Transition[M], row: M) -
     return _open(accounts, transition.rows().filter(pk=row.pk), [transition.people(by) for by in accounts])
 
 
+def _all_of(conditions: Sequence[Condition]) -> ExpressionWrapper[Q]:
+    return ExpressionWrapper(reduce(and_, (one.holds for one in conditions)), BooleanField())
+
+
 def _open(choices: Sequence[T], same: QuerySet[Any], conditions: Sequence[Sequence[Condition]]) -> list[T]:
     """The choices whose conditions are all true of the one row in `same`."""
-    flags = {
-        f"may_{number}": ExpressionWrapper(reduce(and_, (one.holds for one in asked)), BooleanField())
-        for number, asked in enumerate(conditions)
-    }
+    flags = {f"may_{number}": _all_of(asked) for number, asked in enumerate(conditions)}
     found = same.annotate(**flags).values_list(*flags).first() or () if flags else ()
     return [choice for choice, may in zip(choices, found, strict=False) if may]
 

@@ -2,8 +2,8 @@
 
 from django.db.models import Q
 
-from evaluation.core.transitions import NOBODY, Relation
-from evaluation.duty.models import Activity, Decision
+from evaluation.core.transitions import NOBODY, Relation, through
+from evaluation.duty.models import Decision
 from evaluation.duty.states import RecordState
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import deputies_behind
@@ -22,7 +22,7 @@ def holder(by: Membership) -> Q:
 
 def of_activity(relation: Relation) -> Relation:
     """The same relation to what belongs to an activity."""
-    return lambda by: Q(activity__in=Activity.objects.filter(relation(by)))
+    return lambda by: through("activity", relation(by))
 
 
 def own(by: Membership) -> Q:

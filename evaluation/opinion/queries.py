@@ -6,6 +6,7 @@ from datetime import date
 
 from django.db.models import Exists, F, OuterRef, Prefetch, Q, QuerySet
 
+from evaluation.core.per_page import once_per_page
 from evaluation.core.tables import number_of
 from evaluation.core.transitions import NOBODY
 from evaluation.opinion.models import CollectionClosing, Opinion, OpinionPoster, OpinionTopic
@@ -113,6 +114,7 @@ def within_reach(by: Membership) -> QuerySet[Assessment]:
     return found.defer("plan__parameters").annotate(is_closed=Exists(_current_closings()))
 
 
+@once_per_page
 def collecting(by: Membership) -> list[Plan]:
     """The running plans of the congress that collect opinions."""
     running = Plan.objects.filter(congress_id=by.congress_id, state=PlanState.RUNNING)

@@ -3,7 +3,7 @@
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.tables import Column, NumberColumn, Table
+from evaluation.core.tables import Column, NumberColumn, Table, name_of
 from evaluation.core.wording import join_words
 from evaluation.opinion.models import Opinion
 
@@ -12,6 +12,15 @@ class OpinionsTable(Table):
     """Nobody is named but the deputy."""
 
     looks = "cards brief"
+    reads = (
+        "channel",
+        "heard_on",
+        "place",
+        "text",
+        "tags",
+        "state",
+        *name_of("assessment__mandate__deputy"),
+    )
     title = _("Opinions collected")
     search = "text__icontains", "assessment__mandate__deputy__name__contains"
     name = Column(

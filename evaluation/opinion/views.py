@@ -13,7 +13,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from documents.errors import Refusal
 from documents.pictures.poster import Poster, draw_poster
 from evaluation.core.pictures import as_picture
-from evaluation.core.tables import as_excel, render_list, wants_excel
+from evaluation.core.tables import as_excel, looked_for, name_of, render_list, wants_excel
 from evaluation.opinion import actions
 from evaluation.opinion.errors import FaultyRows
 from evaluation.opinion.forms import ListForm, OpinionForm, PostForm, ReopenForm, SetAsideForm, TopicForm
@@ -41,17 +41,22 @@ from evaluation.roster.parsing.sheets import UnreadableFile
 from evaluation.roster.queries import system_membership
 from evaluation.roster.requests import MemberRequest, name_office, printed_address
 
+NAMED = 60  # deputies above the list of opinions; the search finds the others
+
 
 @require_safe
 def list_opinions(request: MemberRequest) -> HttpResponse:
     """What was collected, newest first, to be found by words or by the deputy's name."""
     ADD.permit_role(request.membership)
-    about = with_heard(within_reach(request.membership))[:60]
+    about = within_reach(request.membership).select_related(None).select_related("mandate__deputy")
+    if typed := looked_for(request):
+        about = about.filter(mandate__deputy__name__contains=typed)
+    about = with_heard(about.defer(None).only("code", "reviewer", *name_of("mandate__deputy")))[:NAMED]
     is_open = collectable(request.membership).exists()
     reviewed = set(reviewed_by(request.membership).filter(plan__state=PlanState.RUNNING).values_list("pk", flat=True))
     table = OpinionsTable(visible_to(request.membership).order_by("-pk"))
     to_close = closable(request.membership).count() if reviewed else 0
-    facts = {"about": about, "is_open": is_open, "reviewed": reviewed, "to_close": to_close}
+    facts = {"about": about, "named": NAMED, "is_open": is_open, "reviewed": reviewed, "to_close": to_close}
     return render_list(request, table, "opinion/list_opinions.html", facts)
 
 

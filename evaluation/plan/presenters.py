@@ -11,6 +11,7 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext
 
+from evaluation.core.tables import name_of
 from evaluation.core.transitions import allowed_among
 from evaluation.core.wording import join_clauses, join_words, labelled
 from evaluation.plan.choosing import LeftOffList
@@ -181,6 +182,9 @@ class PlanPage:
     def reporting(self) -> Page[Assessment]:
         """The deputies of this round, a page of them: a county may have a thousand."""
         listed = self.plan.assessments.select_related("mandate__deputy", "group", "reviewer__user")
+        if not self.is_draft:
+            shown = "code", "plan", "participation", "group__name", "reviewer__user__name"
+            listed = listed.only(*shown, *name_of("mandate__deputy"))
         page = Paginator(listed.order_by("order", "pk"), ON_A_PAGE).get_page(self.page_number)
         if self.is_draft:
             for about in page:
@@ -199,7 +203,7 @@ class PlanPage:
     @cached_property
     def opened(self) -> set[int]:
         """Which deputies on the list have a page for the reader."""
-        return set(assessments_opened_by(self.reader).filter(plan=self.plan).values_list("pk", flat=True))
+        return set(assessments_opened_by(self.reader).filter(plan=self.plan).order_by().values_list("pk", flat=True))
 
     @cached_property
     def reviewing(self) -> Reviewing:

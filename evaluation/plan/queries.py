@@ -6,6 +6,7 @@ from typing import Any, TypeVar
 
 from django.db.models import Q, QuerySet
 
+from evaluation.core.per_page import once_per_page
 from evaluation.plan.from_text import scheme_in
 from evaluation.plan.models import Approval, Assessment, Closing, Plan, SchemeText
 from evaluation.plan.parameters import Rules
@@ -91,6 +92,7 @@ def draft_fingerprint(plan: Plan) -> str:
     return f"{plan.lock_version}:{list_fingerprint(plan)}"
 
 
+@once_per_page
 def scheme_of(plan: Plan) -> Preset | None:
     """The scheme from which the plan was drawn up: the office's own text, or one of the presets."""
     own = SchemeText.objects.filter(plan=plan).values_list("text", flat=True).first()

@@ -5,8 +5,10 @@ A file holds what the scheme says, and where its defaults differ from those that
 
 import tomllib
 from collections.abc import Mapping
+from copy import deepcopy
 from dataclasses import dataclass
 from datetime import date
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -56,8 +58,13 @@ def usual_preset(level: str) -> Preset:
     return next((preset for preset in known if level in preset.usual_for), known[0])
 
 
+@cache
+def _parsed(path: Path) -> dict[str, Any]:
+    return tomllib.loads(path.read_text(encoding="utf-8"))
+
+
 def _preset(path: Path) -> Preset:
-    raw = tomllib.loads(path.read_text(encoding="utf-8"))
+    raw = deepcopy(_parsed(path))  # a plan changes its parameters
     return Preset(
         key=raw["key"],
         name=raw["name"],

@@ -39,7 +39,10 @@ class Item(Case):
 
     class Meta:
         ordering = ["pk"]
-        indexes = [models.Index(fields=["state", "due_on"], name="item_due")]
+        indexes = [
+            models.Index(fields=["state", "due_on"], name="item_due"),
+            models.Index(fields=["assessment"], condition=models.Q(escalated_at__isnull=False), name="item_escalated"),
+        ]
 
     def save(self, *args: Any, **options: Any) -> None:
         if self._state.adding:

@@ -3,14 +3,26 @@
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
-from evaluation.core.tables import Column, Table, TemplateColumn
+from evaluation.core.tables import Column, Table, TemplateColumn, name_of
 from evaluation.rectification.models import Item
 
 
 class ItemsTable(Table):
     title = _("Rectification")
     looks = "cards brief"
-    unread = ("assessment__plan__parameters",)
+    reads = (
+        "code",
+        "title",
+        "problem",
+        "source",
+        "measure",
+        "responsible",
+        "state",
+        "due_on",
+        "escalated_at",
+        "assessment__code",
+        *name_of("assessment__mandate__deputy"),
+    )
     search = "problem__icontains", "assessment__mandate__deputy__name__contains"
     problem = Column(_("Problem"), linkify=("item", [A("code")]))
     name = Column(

@@ -3,14 +3,23 @@
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
-from evaluation.core.tables import Column, NumberColumn, StateColumn, Table, TemplateColumn, by_name
+from evaluation.core.tables import Column, NumberColumn, StateColumn, Table, TemplateColumn, by_name, name_of
 from evaluation.report.states import ReportState
 
 
 class ReportsTable(Table):
     title = _("Duty reports")
     looks = "cards brief"
-    unread = "assessment__plan__parameters", "draft", "accepted__text"
+    reads = (
+        "state",
+        "due_on",
+        "accepted__words_low",
+        "assessment__code",
+        "assessment__plan__year",
+        "assessment__plan__state",
+        "assessment__group__name",
+        *name_of("assessment__mandate__deputy"),
+    )
     search = by_name("assessment__mandate__deputy__")
     name = Column(
         _("Deputy"),

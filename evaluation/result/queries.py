@@ -16,7 +16,7 @@ from evaluation.plan.queries import due_on, rules_of
 from evaluation.plan.states import Stage
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.states import ResultState
-from evaluation.roster.models import Congress, Membership
+from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.states import Role
 
 IN_PUBLIC = "on_the_spot"
@@ -36,28 +36,22 @@ def visible_to(member: Membership) -> QuerySet[Result]:
       signed, the leader of the group and who was named to inform; the deputy once told, and nobody else
     - a deputy who holds one of these roles too learns of the own result like any other deputy
     """
-    congresses = Congress.objects.filter(Q(pk=member.congress_id) | Q(parent=member.congress_id))
-    near = Plan.objects.filter(congress__in=congresses)  # said apart, so that the rest of a city is not read
+    inside = near = Q(assessment__plan__congress=member.congress_id)
     is_public = Q(parameters__announce__value=IN_PUBLIC)  # read once a plan, not once a result
-    in_public, near = near.filter(is_public), near.filter(is_public | Q(congress=member.congress_id))
-    announced = Q(assessment__plan__in=in_public) & ~Q(state=ResultState.GRADED)
-    inside = Q(assessment__plan__congress_id=member.congress_id)
-    own = Q(assessment__mandate__deputy_id__in=_own_deputies(member))
-    told = Q(told_at__isnull=False)
-    reading = inside & announced
-    if member.role in RECEIVING:
-        reading |= inside
-    if member.role == Role.GROUP_LEADER:
-        reading |= inside & (Q(assessment__group_id=member.group_id) | Q(assessment__reviewer__user_id=member.user_id))
+    announced = ~Q(state=ResultState.GRADED)
     if member.role in {Role.ORGANISER, Role.PRESIDIUM}:
-        reading |= announced & Q(assessment__plan__congress__parent_id=member.congress_id)
-    return results().filter((reading & ~own) | (own & told & inside), assessment__plan__in=near)
-
-
-def _own_deputies(member: Membership) -> list[int]:
-    """The deputies that the person is, in whichever role: a leader too is told, and does not look it up."""
-    mine = Membership.objects.filter(user_id=member.user_id, deputy__isnull=False)
-    return list(mine.values_list("deputy_id", flat=True))
+        congresses = Congress.objects.filter(Q(pk=member.congress_id) | Q(parent=member.congress_id))
+        plans = Plan.objects.filter(is_public | Q(congress=member.congress_id), congress__in=congresses)
+        near, reading = Q(assessment__plan__in=plans), inside | announced
+    elif member.role in RECEIVING:
+        reading = inside
+    else:
+        reading = announced & Q(assessment__plan__in=Plan.objects.filter(is_public, congress=member.congress_id))
+    if member.role == Role.GROUP_LEADER:
+        reading |= Q(assessment__group_id=member.group_id) | Q(assessment__reviewer__user_id=member.user_id)
+    # in whichever role: a leader too is told, and does not look it up
+    own = Q(assessment__mandate__in=Mandate.objects.filter(deputy__memberships__user=member.user_id))
+    return results().filter(near, (reading & ~own) | (own & inside & Q(told_at__isnull=False)))
 
 
 def results_of(meeting: Meeting) -> QuerySet[Result]:

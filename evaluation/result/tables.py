@@ -8,7 +8,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
-from evaluation.core.tables import Column, StateColumn, Table
+from evaluation.core.tables import Column, StateColumn, Table, name_of
 from evaluation.result.presenters.result import Row, totals_of
 from evaluation.result.queries import told_on
 
@@ -22,7 +22,14 @@ if TYPE_CHECKING:
 
 class ResultsTable(Table):
     title = _("Results")
-    unread = "assessment__plan__parameters", "rule_text", "feedback_text"
+    reads = (
+        "grade",
+        "state",
+        "told_at",
+        "assessment__code",
+        "assessment__plan__year",
+        *name_of("assessment__mandate__deputy"),
+    )
     name = Column(
         _("Deputy"),
         accessor="assessment__mandate__deputy__distinct_name",

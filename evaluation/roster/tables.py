@@ -76,6 +76,7 @@ class VoterRepsTable(ListedTable):
 class DeputiesTable(RosterTable):
     title = _("Deputies")
     search = by_name("deputy__")
+    counted_ahead = 100_000  # the page says how many there are
     looks = "cards brief"
     name = Column(
         _("Name"), accessor="deputy__distinct_name", order_by="deputy__pinyin", linkify=("deputy", [A("deputy_id")])

@@ -28,9 +28,9 @@ def at_stations(who: Membership) -> Iterator[Ask]:
         yield from _to_sort(who, Station.objects.filter(keeper=who))
         yield from _to_close(who)
         yield from _to_announce(who, Q(station__keeper=who))
-    if who.role == Role.ORGANISER:
-        yield from _to_announce(who, Q(station__congress=who.congress_id, station__keeper=None))
-        yield from _to_sort(who, Station.objects.filter(congress=who.congress_id, keeper=None))
+    if who.role == Role.ORGANISER and (unkept := Station.objects.filter(congress=who.congress_id, keeper=None)):
+        yield from _to_announce(who, Q(station__in=unkept))
+        yield from _to_sort(who, unkept)
     if who.role == Role.DEPARTMENT:
         waiting = Concern.objects.filter(department=who.department_id, state=State.PASSED_ON)
         yield from _counted(who, waiting, _("Reply to voters' concerns"), "answer_days")

@@ -17,7 +17,7 @@ from tests.large import analyse, fill, make_city, pages_of
 from tests.people import People
 from workflows.subordinates import progress_of_subordinates
 
-MOST_QUERIES, MOST_ROWS, MOST_BYTES = 20, 12_000, 100_000
+MOST_QUERIES, MOST_ROWS, MOST_BYTES = 15, 4_000, 100_000
 PAGES = (
     "my_todos",
     "year",
@@ -70,6 +70,11 @@ def test_first_pages_stay_small(people: People, signed_in: Callable[[Membership]
                 too_much.append(f"{name}?q={sought}: {len(asked)} queries, {len(page.content)} bytes")
     post_init.disconnect(count)
     assert too_much == []
+    (waiting,) = browser.get("/").context["first"].waiting
+    assert (len(waiting.shown), waiting.more, waiting.of) == (5, 1142, 1147)
+    last = plan.assessments.latest("order")
+    pages = (browser.get(reverse("list_opinions"), asked) for asked in ({}, {"q": last.mandate.deputy.name}))
+    assert [last.code in page.text for page in pages] == [False, True]
 
 
 @pytest.mark.once
@@ -80,7 +85,7 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
     monkeypatch.setattr("tests.large.DEPUTIES", dict.fromkeys(("city", "county", "town"), 15))
     make_city(counties=1, towns=1)
     deputy, organiser = (Membership.objects.filter(congress__code="city", role=of)[0] for of in ("deputy", "organiser"))
-    assert list(deputies_behind(deputy.user)) == [deputy.deputy]  # each congress has a namesake
+    assert list(deputies_behind(deputy.user)) == [deputy.deputy_id]  # each congress has a namesake
     assert [(one.plan.year, one.plan.deputies, one.plan.counted) for one in progress_of_subordinates(organiser)] == [
         (2026, 15, 0)
     ]

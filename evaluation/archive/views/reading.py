@@ -60,7 +60,7 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
         "plan": plan,
         "bundles": bundles,
         "current": current_bundle(plan) if bundles else None,
-        "left": unfinished(plan) if plan.state == PlanState.RUNNING else None,
+        "left": unfinished(plan, stored=True) if plan.state == PlanState.RUNNING else None,
         "upward": UpwardReport.objects.filter(plan=plan).select_related("by__user").first() if bundles else None,
         "job": job,
         "work": job_label(job) if job else "",

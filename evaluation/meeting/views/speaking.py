@@ -49,10 +49,8 @@ def stop_clock(request: MemberRequest, code: str, order: int) -> HttpResponse:
 
 def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     agenda = agenda_of(meeting).prefetch_related("remarks")
-    # each form's fields have names of their own: a label leads to the field below it
-    entries = [(item, RemarkForm(auto_id=f"of-{item.order}-%s")) for item in agenda]
     printed = meeting.state == MeetingState.CLOSED and MAKE_READY.may(request.membership, meeting)
-    return {"meeting": meeting, "entries": entries, "printed": printed}
+    return {"meeting": meeting, "agenda": agenda, "printed": printed}
 
 
 MINUTES = Page("minutes", "meeting/minutes.html", _facts)
@@ -62,7 +60,7 @@ MINUTES = Page("minutes", "meeting/minutes.html", _facts)
 def minutes(request: MemberRequest, code: str) -> HttpResponse:
     """What was asked and said, deputy by deputy; completed after the meeting too."""
     meeting_of(request, code, ADD_REMARK)
-    return MINUTES.show(request, code)
+    return MINUTES.show(request, code, form=RemarkForm(), typed_for=request.GET.get("about"))
 
 
 @require_POST
@@ -72,7 +70,7 @@ def add_remark(request: MemberRequest, code: str, order: int) -> HttpResponse:
     do = partial(actions.add_remark, agenda_item=item)
     if pressed_there(request):
         return SHEET.press(request, code, do, form, remark_form=form)
-    return MINUTES.press(request, code, do, form, typed_for=order)
+    return MINUTES.press(request, code, do, form, typed_for=str(order))
 
 
 @require_POST

@@ -9,7 +9,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
-from evaluation.core.transitions import Transition, allowed
+from evaluation.core.transitions import Transition, allowed_among
 from evaluation.core.views import answer
 from evaluation.plan import actions
 from evaluation.plan.forms.deputies import LeaveForm, ReplaceForm, ReviewerForm
@@ -42,7 +42,7 @@ def _form(name: str, about: Assessment, data: QueryDict | None = None) -> forms.
     if name == "replace":
         return ReplaceForm(data, mandates=replacements(about), auto_id=ids)
     if name == "reviewer":
-        people = reviewers(about.plan.congress)
+        people = reviewers(about.plan.congress).select_related("congress")
         return ReviewerForm(data, reviewers=people, initial={"reviewer": about.reviewer}, auto_id=ids)
     return LeaveForm(data, auto_id=ids)
 
@@ -52,7 +52,8 @@ def _facts(request: MemberRequest, about: Assessment, **sent: forms.Form) -> dic
     page = PlanPage(about.plan, request.membership)
     if page.is_draft:
         about.reviewer = page.reviewing.of(about)
-    offered = {name: _form(name, about) for name, able in FORMS.items() if allowed(request.membership, able, about)}
+    possible = allowed_among(request.membership, FORMS.values(), about)
+    offered = {name: _form(name, about) for name, able in FORMS.items() if able in possible}
     return {"assessment": about, "page": page, "forms": {**offered, **sent}}
 
 

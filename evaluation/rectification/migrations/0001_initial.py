@@ -77,6 +77,10 @@ class Migration(migrations.Migration):
             model_name='item',
             index=models.Index(fields=['state', 'due_on'], name='item_due'),
         ),
+        migrations.AddIndex(
+            model_name='item',
+            index=models.Index(condition=models.Q(('escalated_at__isnull', False)), fields=['assessment'], name='item_escalated'),
+        ),
         migrations.AddConstraint(
             model_name='listclosing',
             constraint=models.UniqueConstraint(fields=('assessment', 'turn'), name='listclosing_turn'),

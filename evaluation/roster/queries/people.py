@@ -7,6 +7,7 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from documents.names import distinct_names
+from evaluation.core.per_page import is_page, once_per_page
 from evaluation.core.wording import join_words
 from evaluation.roster.errors import LinkUnknown, NoTerm
 from evaluation.roster.links import digest_of
@@ -36,8 +37,9 @@ def memberships_of(user: User | int) -> QuerySet[Membership]:
     return Membership.objects.filter(user=user, ended_at=None).select_related("congress", "group", "user")
 
 
-def deputies_behind(user: User) -> QuerySet[Deputy]:
-    """The deputies who are this person, for whatever nobody may do about themselves.
+@once_per_page
+def deputies_behind(user: User) -> Iterable[int]:
+    """The ids of the deputies who are this person, for whatever nobody may do about themselves.
 
     Linked by any role that the account ever had. A second account of the same name is taken for the same person, too,
     until the telephone numbers on both sides say that these are two people. Namesakes in the rest of a city are not.
@@ -45,7 +47,9 @@ def deputies_behind(user: User) -> QuerySet[Deputy]:
     roles = Membership.objects.filter(user=user)
     linked = Q(pk__in=roles.values("deputy")) | Q(pk__in=roles.values("voter_rep__deputy"))
     same_name = Q(name=user.name, phone__in=("", user.phone)) if user.phone else Q(name=user.name)
-    return Deputy.objects.filter(linked | same_name, congress__in=roles.values("congress"))
+    found = Deputy.objects.filter(linked | same_name, congress__in=roles.values("congress"))
+    ids = found.order_by().values_list("pk", flat=True)
+    return list(ids) if is_page() else ids  # in an action it is a part of the query that checks
 
 
 # whoever holds several roles begins in the one with most of the daily work

@@ -97,16 +97,18 @@ def test_words_of_two_characters_are_found(
     assert handled.title not in client.get(reverse("suggestions"), {"q": "学校"}).content.decode()
 
 
-def test_a_search_that_finds_more_than_is_listed_says_so(
+def test_list_that_is_not_counted_to_its_end_says_so_and_can_be_read_to_its_end(
     people: People, signed_in: SignedIn, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(tables, "MOST_FOUND", 2)
+    monkeypatch.setattr(tables.Table, "per_page", 1)
+    monkeypatch.setattr(tables.Table, "counted_ahead", 1)
     for _each in range(3):
         actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
     client = signed_in(people.insider)
-    found, every = (client.get(reverse("suggestions"), asked).context["table"] for asked in ({"q": "路灯"}, {}))
-    assert (len(found.page.object_list), found.is_cut) == (2, True)
-    assert (len(every.page.object_list), every.is_cut) == (3, False)
+    pages = [client.get(reverse("suggestions"), {"q": "路灯", "page": number}) for number in ("1", "2", "3", "9" * 30)]
+    assert ["共2条以上" in page.text for page in pages] == [True, False, False, False]
+    assert ['rel="next"' in page.text for page in pages] == [True, True, False, False]
+    assert len({page.context["table"].page.object_list.data[0] for page in pages}) == 3
 
 
 def test_departments_come_from_a_pasted_table(people: People, signed_in: SignedIn) -> None:

@@ -1,0 +1,46 @@
+"""Answers that are worked out once for a page: each of its buttons asks who the reader is.
+
+Only while a GET request is answered. Actions and jobs change rows, so they always ask the database.
+"""
+
+from collections.abc import Callable, Hashable
+from contextvars import ContextVar
+from functools import wraps
+from typing import Any, TypeVar, cast
+
+from django.http import HttpRequest, HttpResponse
+
+A = TypeVar("A", bound=Hashable)
+R = TypeVar("R")
+
+_answers: ContextVar[dict[Hashable, Any] | None] = ContextVar("answers", default=None)
+
+
+def is_page() -> bool:
+    return _answers.get() is not None
+
+
+def once_per_page(query: Callable[[A], R]) -> Callable[[A], R]:
+    """Decorate a query of one argument. Its callers share the answer and must not change it."""
+
+    @wraps(query)
+    def cached(about: A) -> R:
+        answers = _answers.get()
+        if answers is None:
+            return query(about)
+        if (query, about) not in answers:
+            answers[query, about] = query(about)
+        return cast("R", answers[query, about])
+
+    return cached
+
+
+def middleware(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HttpRequest], HttpResponse]:
+    def answer(request: HttpRequest) -> HttpResponse:
+        token = _answers.set({} if request.method == "GET" else None)
+        try:
+            return get_response(request)
+        finally:
+            _answers.reset(token)
+
+    return answer

@@ -36,7 +36,7 @@ def test_every_meaning_is_said_in_both_languages() -> None:
         missing = {one.meaning for kind in PAPERS for one in all_of(placeholders(kind)) if one.meant == one.meaning}
     assert not missing
     with translation.override("en"):
-        assert placeholders("agenda")[0].meant == "name of the congress"
+        assert placeholders("agenda")[0].meant == "congress name"
 
 
 def test_a_placeholder_tells_how_it_is_written() -> None:

@@ -69,5 +69,5 @@ def test_the_closed_pages_in_english(
     opens(people.collector, language="en").opens("/")
     close_collection(assessment=assessment, by=people.colleague)
     leader = opens(people.colleague, language="en").opens("/opinions/").opens(f"/opinions/about/{assessment.code}/")
-    leader.sees("The collection is closed.").opens(f"/rectification/about/{assessment.code}/")
-    leader.presses("Close the list of this year").sees("The list of this year is closed.")
+    leader.sees("Collection closed.").opens(f"/rectification/about/{assessment.code}/")
+    leader.presses("Close list for this year").sees("This year's list is closed.")

@@ -45,7 +45,7 @@ def test_the_largest_text_fits_a_phone(phone: Opens) -> None:
 
 def test_the_language_is_changed_in_place(desk: Opens) -> None:
     visitor = desk().opens("/components/").sees("阶段进度")
-    visitor.presses("English").sees("Stage line").presses("中文").sees("阶段进度")
+    visitor.presses("English").sees("Stage indicator").presses("中文").sees("阶段进度")
 
 
 def test_a_dialog_opens_and_closes_by_keyboard(desk: Opens) -> None:

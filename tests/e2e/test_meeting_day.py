@@ -52,7 +52,7 @@ def test_too_many_ballots_are_seen_before_the_box_is_opened(
     clerk = desk(people.insider).opens(path).sees("票数对不上，请先不要开箱")
     confirms(clerk, "结束投票", 1)
     clerk.sees("已收到7张，而登记发出的只有6张")
-    desk(people.insider, language="en").opens(path).sees("do not open the box")
+    desk(people.insider, language="en").opens(path).sees("Do not open the box")
 
     # then the record is made good on the sheet, and the box is opened
     phone(people.insider).opens(path).presses(f"{forgotten.name}已领票").sees_not("票数对不上")
@@ -73,7 +73,7 @@ def test_what_nobody_drew_is_destroyed_on_record_before_the_box_is_opened(
     here.cast(*BALLOTS, "00", "00")
     end_vote(meeting=here.meeting, first=here.keys[0], by=here.by)
     opens = {"desk": desk, "phone": phone}[size]
-    opens(people.insider, language="en").opens(f"/meetings/{here.meeting.code}/run/").sees("3 left over")
+    opens(people.insider, language="en").opens(f"/meetings/{here.meeting.code}/run/").sees("3 unaccounted for")
 
     # when the clerk follows the sheet to the record and writes it down
     clerk = opens(people.insider).opens(f"/meetings/{here.meeting.code}/run/")

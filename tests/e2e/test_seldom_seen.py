@@ -18,7 +18,7 @@ LANGUAGES = pytest.mark.parametrize("language", ["zh-hans", "en"])
 
 def page_advises_to_hand_in_all(text: str) -> bool:
     """What is said of a report that is within the limit and too long to be spoken."""
-    return "提交全文" in text or "hand in the full one" in text
+    return "提交全文" in text or "Submit the full report" in text
 
 
 @LANGUAGES

@@ -223,8 +223,8 @@ def test_large_text_contrast_and_english_keep_what_was_chosen(phone: Opens, room
     voter = scans(phone(), room, room.slips[0])
     chooses(voter, 1, "满意")
     voter.presses("大字").presses("高对比").presses("English").sees("Go to 代表2")
-    voter.presses("Abstain on the rest").sees("Abstain on 2?").sees_not("Letters on your slip")
-    voter.presses("Send the ballot")
+    voter.presses("Abstain on the rest").sees("Abstain on 2?").sees_not("Code on your slip")
+    voter.presses("Submit ballot")
     voter.page.get_by_text("Your ballot is in the box").wait_for()
 
 

@@ -13,8 +13,8 @@ from voting.rules import GradingRule
 
 SCALE = ("满意", "基本满意", "不满意")
 ENGLISH = (
-    "votes for “满意” with more than one half of the ballots returned: 满意; "
-    "votes for “满意” and “基本满意” together with more than one half of the ballots returned: 基本满意; "
+    "votes for “满意” make up more than half of the ballots returned: 满意; "
+    "votes for “满意” and “基本满意” combined make up more than half of the ballots returned: 基本满意; "
     "otherwise: 不满意."
 )
 CHINESE = {
@@ -41,7 +41,8 @@ def test_the_rule_is_a_sentence_in_english_too() -> None:
 def test_the_quorum_is_a_phrase() -> None:
     with override("en"):
         assert (
-            threshold_words(Rules.of(presets()["county"].parameters).quorum) == "more than one half of the people due"
+            threshold_words(Rules.of(presets()["county"].parameters).quorum)
+            == "more than half of the people due to attend"
         )
 
 

@@ -69,12 +69,12 @@ def test_the_figures_of_hangzhou(people: People) -> None:
     seen = figures(people)
     assert seen["Received: Suggestions"] == (401, "")
     assert seen["Received: Between sessions"] == (10, "2.5%")
-    assert seen["Departments: Departments of the government"] == (372, "92.8%")
-    of_government = {words[-3:-2]: found for words, found in seen.items() if "Answers: Departments of the gov" in words}
+    assert seen["Handling units: Government departments"] == (372, "92.8%")
+    of_government = {words[-3:-2]: found for words, found in seen.items() if "Replies: Government" in words}
     assert of_government == {"A": (299, "80.4%"), "B": (55, "14.8%"), "C": (18, "4.8%")}
-    for words in ("Answered", "Answered in time", "Talked in person"):
+    for words in ("Replied", "Replied on time", "Discussed in person"):
         assert seen[f"Handled: {words}"] == (401, "100.0%")
-    assert seen["Satisfied in the end: What came of it：Satisfied"] == (401, "100.0%")
+    assert seen["Satisfied with final outcome: What was achieved：Satisfied"] == (401, "100.0%")
 
 
 def test_the_figures_of_changzhou(people: People) -> None:
@@ -93,9 +93,12 @@ def test_the_figures_of_changzhou(people: People) -> None:
     many(people, 281, lambda n: {"field": named[n], "was_motion": n < 26, "supervision": supervised[n]})
     many(people, 4, lambda _n: {"kind": Kind.MOTION, "state": State.CONCLUDED})
     seen = figures(people)
-    assert {words[10:]: found[0] for words, found in seen.items() if words.startswith("By field: ")} == fields
+    assert {words[16:]: found[0] for words, found in seen.items() if words.startswith("By policy area: ")} == fields
     assert (seen["Received: Raised as motions"][0], seen["Received: Motions"][0]) == (26, 4)
-    assert [seen[f"Handled: Key ones, supervised by {who}"][0] for who in ("chairpersons", "committees")] == [9, 25]
+    assert [seen[f"Handled: Key suggestions supervised by {who}"][0] for who in ("chairpersons", "committees")] == [
+        9,
+        25,
+    ]
 
 
 def test_the_least_content_signer_speaks_for_a_suggestion(people: People) -> None:
@@ -109,8 +112,10 @@ def test_the_least_content_signer_speaks_for_a_suggestion(people: People) -> Non
     said = ((first, 1, "satisfied"), (joint, 1, "not"), (first, 2, "basically"), (joint, 2, "satisfied"))
     for signer, turn, result in (*said, (other, 1, "satisfied")):
         Rating.objects.create(signer=signer, turn=turn, process="satisfied", result=result)
-    seen = {words.partition("：")[::2]: found[0] for words, found in figures(people).items() if "What came" in words}
-    at_first, in_the_end = (f"Satisfied {when}: What came of it" for when in ("with the first answer", "in the end"))
+    seen = {words.partition("：")[::2]: found[0] for words, found in figures(people).items() if "achieved" in words}
+    at_first, in_the_end = (
+        f"Satisfied {when}: What was achieved" for when in ("with first reply", "with final outcome")
+    )
     assert [seen[at_first, words] for words in WORDS] == [1, 0, 1]
     assert [seen[in_the_end, words] for words in WORDS] == [1, 1, 0]
 
@@ -119,7 +124,7 @@ def test_a_promise_that_is_late_stands_in_the_report(people: People, signed_in: 
     one, secret, kept = many(people, 3, lambda n: {"state": State.PROMISED, "is_confidential": n == 1})
     for about, outcome in ((one, Outcome.OPEN), (secret, Outcome.OPEN), (kept, Outcome.KEPT)):
         Promise.objects.create(case=about, text=f"更换路灯{about.pk}", due_on=DAY, outcome=outcome)
-    assert figures(people)["Promises: Not kept in time"] == (2, "66.7%")
+    assert figures(people)["Promises: Not delivered on time"] == (2, "66.7%")
     printed = "\n".join(lines_of(render(handling_report(people.town, YEAR))))
     assert f"更换路灯{one.pk}" in printed
     assert f"更换路灯{secret.pk}" not in printed

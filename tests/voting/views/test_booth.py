@@ -82,14 +82,14 @@ def test_the_language_is_the_readers(room: Hall, language: str) -> None:
 def test_an_unknown_vote_is_a_page_that_says_so() -> None:
     answer = Client().get("/v/ZZZZZZZZZZ/?lang=en")
     assert answer.status_code == 404
-    assert "There is no such vote." in answer.content.decode()
+    assert "This vote does not exist." in answer.content.decode()
 
 
 def test_without_javascript_a_ballot_is_reviewed_and_counted(room: Hall) -> None:
     code = room.poll.code
     review = form(f"/v/{code}/review/?lang=en", {"q1": "0", "q2": "2", "q3": "-"})
     page = review.content.decode()
-    assert "Still without a choice: 1" in page
+    assert "Choices left blank: 1" in page
     assert "the server seals your ballot" in page, "an honest word about this way"
     sent = {"marks": "02-", "trackers": review.context["trackers"], "once": review.context["once"]}
     wrong = form(f"/v/{code}/cast/?lang=en", {**sent, "slip": new_secret()})
@@ -103,7 +103,7 @@ def test_without_javascript_a_ballot_is_reviewed_and_counted(room: Hall) -> None
     assert again.content == counted.content, "whoever lost the answer gets it again"
     other = form(f"/v/{code}/cast/?lang=en", {**sent, "marks": "000", "slip": room.slips[0]})
     assert other.status_code == 409
-    assert "Send the ballot" not in other.content.decode(), "nothing is left to send"
+    assert "Submit ballot" not in other.content.decode(), "nothing is left to send"
     assert Envelope.objects.count() == 1
 
 
@@ -148,7 +148,7 @@ def test_people_who_type_are_led_to_the_only_open_vote(room: Hall) -> None:
 
 
 def test_a_phone_sees_that_it_reaches_the_computer() -> None:
-    assert "This phone reaches the computer" in Client().get("/v/reached/?lang=en").content.decode()
+    assert "Connected to the voting computer" in Client().get("/v/reached/?lang=en").content.decode()
 
 
 def test_a_closed_vote_shows_no_ballot(room: Hall) -> None:
@@ -175,7 +175,7 @@ def test_the_book_opens_when_the_result_is_announced(room: Hall) -> None:
     assert trackers[0] not in Client().get(book).content.decode()
     keep_result_private(poll=room.poll, by=ORGANISER)
     held = Client().get(f"{book}?lang=en").content.decode()
-    assert "told to each deputy in private" in held
+    assert "given their result in private" in held
     assert trackers[0] not in held
     room.announce()
     assert trackers[0] in Client().get(book).content.decode()

@@ -182,8 +182,8 @@ class RemarkTooLong(Refusal):
     code = "voting.remark_too_long"
     status = 422
     what = _("Your ballot was not counted. You can still use your slip.")
-    why = _("An opinion is longer than %(limit)s characters.")
-    now = _("Shorten your opinion and submit the ballot again.")
+    why = _("A comment is longer than %(limit)s characters.")
+    now = _("Shorten your comment and submit the ballot again.")
 
 
 class NoSuchVote(Refusal):

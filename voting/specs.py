@@ -116,7 +116,7 @@ class VoteRules:
             raise InvalidRules(error=_("The minimum group size must be at least 2. A lone vote cannot be secret."))
         if not 0 < self.remark_chars <= MAX_REMARK or self.members < 0:
             raise InvalidRules(
-                error=_("The opinion limit must be 1 to 300 characters, and the number of members cannot be negative.")
+                error=_("The comment limit must be 1 to 300 characters, and the number of members cannot be negative.")
             )
 
     def as_facts(self) -> dict[str, Any]:

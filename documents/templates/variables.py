@@ -10,8 +10,8 @@ from documents.facts.base import is_row
 from documents.templates.nodes import Frame, Getter, chinese_number
 
 COUNTERS = {
-    "序号": "number in the list, from 1",
-    "中文序号": "number in the list as headings count (一、二、三)",
+    "序号": "position in the list, from 1",
+    "中文序号": "position in the list in Chinese numerals (一、二、三)",
     "首项": "this is the first item (for conditions)",
     "末项": "this is the last item (for conditions)",
 }

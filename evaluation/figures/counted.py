@@ -108,7 +108,7 @@ def _stations(congress: Congress, year: int) -> Iterator[Part]:
         (_("Taken up as suggestions"), heard.filter(taken_up_as__isnull=False).count()),
     )
     if states:
-        yield Part(_("Voters' opinions: %(count)s") % {"count": states.total()}, _of_all(found, states.total()))
+        yield Part(_("Voters' concerns: %(count)s") % {"count": states.total()}, _of_all(found, states.total()))
 
 
 def _receptions(congress: Congress) -> QuerySet[Reception]:
@@ -127,7 +127,7 @@ def _years(congress: Congress, year: int) -> Iterator[Part]:
     made = accepted.annotate(year=ExtractYear("accepted_on")).order_by("year")
     suggested = made.values_list("year").annotate(count=Count("pk"))
     heard = list(zip(last, _heard_in(congress, last), strict=True))
-    for title, found in ((_("Suggestions by year"), suggested), (_("Voters' opinions by year"), heard)):
+    for title, found in ((_("Suggestions by year"), suggested), (_("Voters' concerns by year"), heard)):
         lines = [Line(str(one), count, "") for one, count in found if count and one in last]
         if len(lines) > 1:
             yield Part(title, lines)

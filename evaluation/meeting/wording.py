@@ -130,7 +130,10 @@ WORDING = {
     steps.CLOSE: Wording(
         _("Meeting closed"),
         _("Close meeting"),
-        _("%(count)s deputies have reported and been evaluated. That concludes the agenda. The meeting is closed."),
+        _(
+            "All reporting deputies, %(count)s in total, have been evaluated. That concludes the agenda. The meeting "
+            "is closed."
+        ),
         _("The meeting is about to end."),
     ),
 }

@@ -54,5 +54,5 @@ class VotesBar:
             x = float(100 * share * self.of / self.whole)
             row = self.marks[-1].row + 1 if self.marks and x - self.marks[-1].x < NEAR else 0
             facts = {"share": share_words(share), "votes": f"{float(share * self.of):.4g}"}
-            self.marks.append(Mark(x, _("%(share)s: %(votes)s votes") % facts, row))
+            self.marks.append(Mark(x, _("%(share)s (votes: %(votes)s)") % facts, row))
         self.height = max((mark.y + 0.5 for mark in self.marks), default=2.75)

@@ -155,7 +155,7 @@ class Rules:
     quorum: Threshold = rule(
         Kind.THRESHOLD,
         Section.GRADES,
-        _("quorum"),
+        _("Meeting quorum"),
         default={"op": ">", "share": "1/2", "base": "due"},
         frozen=True,
     )

@@ -76,7 +76,7 @@ def rule_errors(rules: Rules) -> list[str]:
                 "whole ballot."
             )
         )
-    errors += _threshold(_("quorum"), rules.quorum)
+    errors += _threshold(_("Meeting quorum"), rules.quorum)
     if rules.grading:
         errors += _grading(rules.grading, rules.scale)
     for warning in rules.warnings:

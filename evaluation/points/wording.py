@@ -102,7 +102,7 @@ def _side_by_side(*parts: str) -> str:
 def _worth(line: Line) -> Iterator[str]:
     facts = {"points": number(abs(line.points)), "unit": UNITS[line.unit], "expected": line.expected}
     if line.expected:
-        yield gettext("%(points)s points for %(expected)s %(unit)s") % facts
+        yield gettext("%(points)s for meeting the %(expected)s-%(unit)s target") % facts
         if line.per_extra:
             yield gettext("plus %(points)s for each extra one") % {"points": number(line.per_extra)}
         if line.per_missing:
@@ -113,7 +113,7 @@ def _worth(line: Line) -> Iterator[str]:
         if line.points not in line.by_role.values() and (line.points or not (line.veto or line.empties)):
             yield _each(line) % facts
         for role, points in line.by_role.items():
-            yield gettext("%(role)s %(points)s points") % {"role": role, "points": number(points)}
+            yield gettext("%(points)s as %(role)s") % {"role": role, "points": number(points)}
 
 
 def _each(line: Line) -> str:
@@ -137,7 +137,7 @@ def _limits(line: Line) -> Iterator[str]:
 
 def total_of(outcome: Outcome) -> str:
     """78 points, 合格."""
-    points = gettext("%(points)s points") % {"points": number(outcome.points)}
+    points = gettext("%(points)s pt") % {"points": number(outcome.points)}
     return _side_by_side(points, outcome.band.title) if outcome.band else points
 
 

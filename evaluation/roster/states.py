@@ -61,7 +61,7 @@ ROLE_SENTENCES = {
     Role.TELLER: _("Counts and certifies ballots at a meeting. Cannot see anything else."),
     Role.PRESIDIUM: _("Can view everything in the congress but cannot make changes."),
     Role.DEPARTMENT: _("Handles and replies to suggestions assigned to their unit. Cannot see anything else."),
-    Role.KEEPER: _("Records voters' opinions at the station and makes sure they get a reply."),
+    Role.KEEPER: _("Records voters' concerns at the station and makes sure they get a reply."),
     Role.AUDITOR: _("Can view the audit log. Cannot make changes or see anything else."),
     Role.SYSTEM: _("Used for scheduled automatic tasks. No one can sign in with this role."),
 }

@@ -25,7 +25,7 @@ Words = tuple[str, str]  # in English, in Chinese
 ROSTERS: dict[str, Words] = {
     "deputies": ("deputies", "代表"),
     "voters": ("voter representatives", "选民代表"),
-    "attendance": ("people due at a meeting", "应到会人员"),
+    "attendance": ("expected attendees", "应到会人员"),
 }
 
 
@@ -36,7 +36,7 @@ def table(heads: Iterable[str], rows: Iterable[Iterable[object]]) -> str:
 
 
 def roster_columns(language: int) -> str:
-    heads = (("column", "在表中的列名"), ("in a table of", "用于"))
+    heads = (("column", "在表中的列名"), ("used for", "用于"))
     rows = (
         ("、".join(words), ("；" if language else "; ").join(ROSTERS[kind][language] for kind in used))
         for name, words in WORDS.items()
@@ -48,11 +48,11 @@ def roster_columns(language: int) -> str:
 def opinion_columns(language: int) -> str:
     meanings: dict[str, Words] = {
         "deputy": ("deputy", "所评代表"),
-        "channel": ("how it was heard", "征求方式"),
+        "channel": ("channel", "征求方式"),
         "heard_on": ("date", "日期"),
         "text": ("opinion", "意见原话"),
         "place": ("place", "地点"),
-        "is_problem": ("是 if it names a problem", "反映问题的填“是”"),
+        "is_problem": ("是 if it raises a problem", "反映问题的填“是”"),
     }
     rows = (("、".join(words), meanings[name][language]) for name, words in sheet.COLUMNS.items())
     return table((("column", "列名")[language], ("meaning", "含义")[language]), rows)

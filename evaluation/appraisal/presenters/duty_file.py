@@ -176,7 +176,7 @@ class DutyFile:
         invited, came = sum(year.invited for year in years), sum(year.came for year in years)
         items = [item for year in years for item in year.items]
         solved = sum(item.state in DONE for item in items)
-        yield _("Invitations this term: %(count)s") % {"count": invited}, _("attended"), came, _("times")
+        yield _("Invitations this term: %(count)s") % {"count": invited}, _("attended"), came, _("of them")
         yield _("Problems to rectify: %(count)s") % {"count": len(items)}, _("completed"), solved, ""
         proposals = sum(len(year.proposals) for year in years)
         if any(year.followed for year in years):

@@ -59,7 +59,7 @@ class ScheduleForm(VersionForm):
             if (first is None) != (last is None):
                 self.add_error(f"{stage}__last", _("Enter both dates or neither."))
             elif first and last and last < first:
-                self.add_error(f"{stage}__last", _("The last day cannot be before the first."))
+                self.add_error(f"{stage}__last", _("The end date cannot be before the start date."))
         return cleaned
 
     def changes(self) -> dict[str, Any]:

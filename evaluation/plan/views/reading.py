@@ -65,7 +65,7 @@ def export_coverage(request: MemberRequest, code: str) -> HttpResponse:
         _("Group"),
         _("Deputy"),
         _("Level"),
-        _("Work unit and post"),
+        _("Employer and job title"),
         _("On the list"),
         _("Must report this year"),
         _("On leave"),

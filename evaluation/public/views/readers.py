@@ -94,7 +94,7 @@ def _facts_of(mandate: Mandate, site: Site) -> Iterator[tuple[str, object]]:
     yield _("Level"), mandate.get_level_display()
     profile = getattr(mandate.deputy, "profile", None)
     if profile and profile.shows_post and site.shows(Part.POSTS) and mandate.deputy.employer_title:
-        yield _("Work unit and post"), mandate.deputy.employer_title
+        yield _("Employer and job title"), mandate.deputy.employer_title
     if mandate.constituency:
         yield _("Constituency"), mandate.constituency
     if mandate.group:

@@ -19,9 +19,9 @@ class OwnFilesFinder(AppDirectoriesFinder):
         self.storages = {name: self.storages[name] for name in self.apps if name in self.storages}
 
 
-class HashedFiles(CompressedManifestStaticFilesStorage):
+class HashedFiles(CompressedManifestStaticFilesStorage):  # type: ignore[misc]  # the library has no types
     """Works out each address once: every page names twenty-five of them."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        vars(self)["url"] = cache(self.url)
+        self.url = cache(super().url)

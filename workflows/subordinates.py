@@ -47,7 +47,7 @@ def progress_of_subordinates(who: Membership, *, with_results: bool = True) -> l
     latest = plans_seen_by(who).filter(congress=OuterRef("pk")).order_by("-year", "-pk").values("pk")[:1]
     joined = FilteredRelation("plans", condition=Q(plans__pk=Subquery(latest)))
     figures = _progress() | (_results() if with_results else {})
-    congresses = subordinate_congresses(who).annotate(plan=joined).select_related("plan")
+    congresses = subordinate_congresses(who).annotate(plan=joined).select_related("plan")  # type: ignore[misc]  # just joined
     found = congresses.annotate(**{f"plan_{name}": figure for name, figure in figures.items()})
     lines = [Subordinate(one, getattr(one, "plan", None)) for one in found]
     for line in lines:

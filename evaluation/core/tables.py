@@ -142,7 +142,8 @@ class Table(django_tables2.Table):
     def cell_context(self) -> Context:
         """One for the templates of all cells: the library would run the context processors for each."""
         request = getattr(self, "request", None)
-        return Context({"request": request, **csrf(request)} if request else {})
+        given = getattr(self, "context", Context()).flatten()
+        return Context(given | ({"request": request, **csrf(request)} if request else {}))
 
     @property
     def is_sortable(self) -> bool:

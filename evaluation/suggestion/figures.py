@@ -25,7 +25,7 @@ SECTIONS = {
     "handling": pgettext_lazy("section of figures", "Progress and promises"),
     "satisfaction": pgettext_lazy("section of figures", "Satisfaction"),
 }
-BETWEEN_SESSIONS = "闭会"  # in the name of the series
+BETWEEN_SESSIONS = Q(series__contains="闭会")
 # whose departments they are: by a word of their name, else the government's
 SYSTEMS = (
     ("court", ("法院",)),
@@ -104,7 +104,7 @@ class Figures:
         found = (block for name in sections or SECTIONS for block in counting[name]())
         return [block for block in found if any(line.count for line in block.lines)]
 
-    def _count(self, **conditions: Q | Exists) -> dict[str, int]:
+    def _count(self, **conditions: Q | Combinable) -> dict[str, int]:
         counted = {name: Count("pk", filter=holds) for name, holds in conditions.items()}
         counts = self.suggestions.aggregate(total=Count("pk"), **counted)
         self.total = counts["total"]
@@ -112,7 +112,7 @@ class Figures:
 
     def _received(self) -> Iterator[Block]:
         counts = self._count(
-            between_sessions=Q(series__contains=BETWEEN_SESSIONS),
+            between_sessions=BETWEEN_SESSIONS,
             by_delegation=Q(delegation__isnull=False),
             jointly=Q(delegation=None) & Exists(Signer.objects.filter(suggestion=OuterRef("pk"), leads=False)),
             from_motions=Q(was_motion=True),

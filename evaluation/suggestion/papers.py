@@ -31,7 +31,7 @@ from evaluation.cases.states import Outcome
 from evaluation.roster.models import Congress
 from evaluation.roster.office import facts_of_office, staff_office_of
 from evaluation.suggestion.deadlines import due_on
-from evaluation.suggestion.figures import Figures
+from evaluation.suggestion.figures import BETWEEN_SESSIONS, Figures
 from evaluation.suggestion.models import Handling, Signer, Suggestion
 from evaluation.suggestion.queries import RuleBook, open_promise, signers_of
 from evaluation.suggestion.states import WITH_THE_DEPARTMENT, Kind, State
@@ -135,7 +135,7 @@ def handling_report(congress: Congress, year: int) -> HandlingReport:
         round=facts_of_office(congress, year),
         made_on=timezone.localdate(),
         total=figures.total,
-        between=figures.counts["between_sessions"],
+        between=figures.suggestions.filter(BETWEEN_SESSIONS).count(),
         figures=tuple(
             FigureRow(group="" if number else block.title, words=line.words, count=line.count, share=line.share)
             for block in blocks

@@ -69,7 +69,7 @@ def test_the_pages_for_faults_say_what_to_do(client: Client, rf: RequestFactory,
     client.cookies["django_language"] = language
     page = client.get("/no-such-page/")
     assert page.status_code == 404
-    assert ("首页" if language == "zh-hans" else "first page") in page.content.decode()
+    assert ("首页" if language == "zh-hans" else "home page") in page.content.decode()
     request = rf.get("/")
     fault = ValueError()
     for answer, status in (

@@ -52,6 +52,7 @@ def test_first_pages_stay_small(people: People, signed_in: Callable[[Membership]
     post_init.connect(count)
     for who in ("insider", "colleague", "presidium"):
         browser = signed_in(getattr(people, who))
+        browser.get(reverse("list_notices"))  # the first visit writes the session
         for name in (*PAGES, *OF_PLAN):
             address = reverse(name, args=[plan.code] if name in OF_PLAN else [])
             rows.clear()

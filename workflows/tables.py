@@ -5,11 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from django.urls import reverse
-from django.utils.html import format_html
+from django.utils.html import escape, format_html
+from django.utils.safestring import SafeString
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.tables import Column, NumberColumn, Table, TemplateColumn, by_name, name_of
+from evaluation.core.tables import Column, NumberColumn, Table, by_name, name_of
+from evaluation.core.wording import labelled
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.states import Participation
 from evaluation.report.states import ReportState
@@ -96,15 +98,7 @@ class YearTable(Table):
         "result__grade",
         *name_of("mandate__deputy"),
     )
-    name = TemplateColumn(
-        _("Deputy"),
-        "workflows/deputy_of_year.html",
-        accessor="mandate__deputy__distinct_name",
-        order_by="mandate__deputy__pinyin",
-        orderable=True,
-        exclude_from_export=False,
-        extra_context=lambda table: {"year": table.year},
-    )
+    name = Column(_("Deputy"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin")
     group = Column(_("Group"), accessor="group__name", visible=False)
     participation = Column(_("Participation"), visible=False)
     is_late = Column(_("Late"), visible=False)
@@ -119,6 +113,22 @@ class YearTable(Table):
     def __init__(self, year: Year) -> None:
         super().__init__(year.lines, exclude=year.stages_left_out)
         self.year, self.title = year, year.plan.title
+
+    def render_name(self, record: Any, value: str) -> SafeString:
+        parts = [escape(value)]
+        if self.year.inside:
+            parts = [format_html('<a href="{}">{}</a>', reverse("assessment", args=[record.code]), value)]
+        if record.group:
+            parts.append(format_html('<span class="unseen">{}</span>', record.group))
+        if record.is_late:
+            parts.append(format_html('<span class="state late">{}</span>', gettext("late")))
+        if record.participation != Participation.ACTIVE:
+            words, reason = record.get_participation_display(), self.year.inside and record.participation_reason
+            parts.append(format_html('<p class="soft">{}</p>', labelled(words, reason) if reason else words))
+        return SafeString(" ".join(parts))
+
+    def value_name(self, value: str) -> str:
+        return value
 
     def value_is_late(self, value: bool) -> str:  # noqa: FBT001
         return gettext("yes") if value else gettext("no")

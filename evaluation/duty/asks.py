@@ -44,9 +44,8 @@ def _held_by(who: Membership) -> Iterator[Ask]:
     asking = DECIDE_LEAVE.open_to(who).filter(activity=OuterRef("pk"))
     objecting = SETTLE.open_to(who).filter(activity=OuterRef("pk"))
     planned_here = PUT_DOWN.open_to(who).exclude(by_name=True, kind=Kind.STATION_DUTY)  # the station's own work
-    held = planned_here.annotate(asked=Exists(asking), objected=Exists(objecting))
-    planned = Q(state=ActivityState.PLANNED) & (Q(asked=True) | Q(ends_at__lt=timezone.now()))
-    for activity in held.filter(planned | Q(objected=True)):
+    planned = Q(state=ActivityState.PLANNED) & (Exists(asking) | Q(ends_at__lt=timezone.now()))
+    for activity in planned_here.select_related(None).filter(planned | Exists(objecting)):
         if activity.state == ActivityState.HELD:
             yield Ask(_("Reply to attendance objection"), _page(activity.code), activity.title)
         elif activity.ends_at < timezone.now():

@@ -22,6 +22,7 @@ from evaluation.opinion.presenters import OpinionsPage
 from evaluation.opinion.queries import (
     closable,
     collectable,
+    collecting,
     open_about,
     open_poster,
     reviewed_by,
@@ -35,7 +36,7 @@ from evaluation.opinion.tables import OpinionsTable, SummaryTable
 from evaluation.opinion.transitions import ADD
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import schedule_of
-from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.states import Stage
 from evaluation.roster.office import organiser_of
 from evaluation.roster.parsing.sheets import UnreadableFile
 from evaluation.roster.queries import system_membership
@@ -46,17 +47,22 @@ NAMED = 60  # deputies above the list of opinions; the search finds the others
 
 @require_safe
 def list_opinions(request: MemberRequest) -> HttpResponse:
-    """What was collected, newest first, to be found by words or by the deputy's name."""
-    ADD.permit_role(request.membership)
-    about = within_reach(request.membership).select_related(None).select_related("mandate__deputy")
+    """What was collected for the running plans, newest first; a search and `?show=all` look through all years."""
+    by = request.membership
+    ADD.permit_role(by)
+    about = within_reach(by).select_related(None).select_related("mandate__deputy")
     if typed := looked_for(request):
         about = about.filter(mandate__deputy__name__contains=typed)
     about = with_heard(about.defer(None).only("code", "reviewer", *name_of("mandate__deputy")))[:NAMED]
-    is_open = collectable(request.membership).exists()
-    reviewed = set(reviewed_by(request.membership).filter(plan__state=PlanState.RUNNING).values_list("pk", flat=True))
-    table = OpinionsTable(visible_to(request.membership).order_by("-pk"))
-    to_close = closable(request.membership).count() if reviewed else 0
-    facts = {"about": about, "named": NAMED, "is_open": is_open, "reviewed": reviewed, "to_close": to_close}
+    running = collecting(by)
+    reviewed = set(reviewed_by(by).filter(pk__in=[one.pk for one in about]).order_by().values_list("pk", flat=True))
+    found = visible_to(by).order_by("-pk")
+    is_narrowed = bool(running) and not typed and request.GET.get("show") != "all"
+    table = OpinionsTable(found.filter(assessment__plan__in=running) if is_narrowed else found)
+    facts = {
+        "about": about, "named": NAMED, "reviewed": reviewed, "is_narrowed": is_narrowed,
+        "is_open": collectable(by).exists(), "to_close": closable(by).count() if reviewed else 0,
+    }  # fmt: skip
     return render_list(request, table, "opinion/list_opinions.html", facts)
 
 

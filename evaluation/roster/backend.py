@@ -17,4 +17,6 @@ class Accounts(ModelBackend):
         if user is None or not user.is_active:
             return None
         user.roles_now = roles
+        for role in roles:
+            role.user = user
         return user

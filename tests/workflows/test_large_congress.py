@@ -76,6 +76,8 @@ def test_first_pages_stay_small(people: People, signed_in: Callable[[Membership]
     last = plan.assessments.latest("order")
     pages = (browser.get(reverse("list_opinions"), asked) for asked in ({}, {"q": last.mandate.deputy.name}))
     assert [last.code in page.text for page in pages] == [False, True]
+    ends = (browser.get(reverse("list_opinions"), {"show": show, "page": "999"}) for show in ("", "all"))
+    assert [len(page.context["table"].rows) for page in ends] == [3 * 1147, 30 * 1147]
 
 
 @pytest.mark.once

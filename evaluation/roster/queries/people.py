@@ -49,7 +49,8 @@ def deputies_behind(user: User) -> Iterable[int]:
     same_name = Q(name=user.name, phone__in=("", user.phone)) if user.phone else Q(name=user.name)
     found = Deputy.objects.filter(linked | same_name, congress__in=roles.values("congress"))
     ids = found.order_by().values_list("pk", flat=True)
-    return list(ids) if is_page() else ids  # in an action it is a part of the query that checks
+    is_reader = is_page() and hasattr(user, "roles_now")
+    return list(ids) if is_reader else ids  # about others, and in an action, it is a part of the query that checks
 
 
 # whoever holds several roles begins in the one with most of the daily work

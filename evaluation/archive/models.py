@@ -1,6 +1,7 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.archive.digest import DigestField
 from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Assessment, Plan
 from evaluation.roster.models import Congress, Membership
@@ -16,7 +17,7 @@ class Paper(models.Model):
     kind = models.CharField(max_length=40)
     file_name = models.CharField(max_length=150)
     file = models.FileField(upload_to="papers/%Y")
-    sha256 = models.CharField(max_length=64)
+    sha256 = DigestField()
     size = models.PositiveIntegerField()
     written_on = models.DateField(null=True, blank=True)  # 成文日期: what stands under the paper, not when it was kept
     made_at = models.DateTimeField(auto_now_add=True)

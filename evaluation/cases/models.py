@@ -31,16 +31,15 @@ class Case(models.Model):
 class Step(models.Model):
     """One thing that was done with a case: everybody who sees the case reads it."""
 
-    case = models.ForeignKey(Case, models.CASCADE, related_name="steps", db_index=False)
+    case = models.ForeignKey(Case, models.CASCADE, related_name="steps")
     at = models.DateTimeField(auto_now_add=True)
-    by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
+    by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     action = models.CharField(max_length=60)  # as in the log of events: "suggestion.hand_over"
     words = models.TextField(blank=True)  # a reason, or what was done
     due_on = models.DateField(null=True, blank=True)  # the day that was set with it
 
     class Meta:
         ordering = ["pk"]
-        indexes = [models.Index(fields=["case", "action"], name="step_found")]
 
     def __str__(self) -> str:
         return f"{self.case_id} {self.action}"

@@ -60,16 +60,15 @@ class Job(models.Model):
 
 
 class Notice(models.Model):
-    """A message to one person inside the product, exactly once by its key.
+    """A message to one person inside the product, once for each announcement.
 
     `text` is the English sentence as it stands in the catalogue and `facts` fill it, so the reader's language
     decides when it is read (`evaluation.core.wording`). `link` is an address inside the product.
     """
 
     congress = models.ForeignKey("roster.Congress", models.PROTECT, related_name="+")
-    user = models.ForeignKey(settings.AUTH_USER_MODEL, models.PROTECT, related_name="notices")
-    about = models.CharField(max_length=100, db_index=True)  # the announcement that it belongs to
-    key = models.CharField(max_length=120, unique=True)  # <about>:<user>
+    user = models.ForeignKey(settings.AUTH_USER_MODEL, models.PROTECT, related_name="notices", db_index=False)
+    about = models.CharField(max_length=100)  # the announcement that it belongs to
     text = models.CharField(max_length=300)
     facts = models.JSONField(default=dict)
     link = models.CharField(max_length=200, blank=True)
@@ -80,9 +79,10 @@ class Notice(models.Model):
     class Meta:
         ordering = ["-pk"]
         indexes = [models.Index(fields=["user", "read_at"], name="notice_unread")]
+        constraints = [models.UniqueConstraint(fields=["about", "user"], name="notice_once")]
 
     def __str__(self) -> str:
-        return self.key
+        return f"{self.about}:{self.user_id}"
 
 
 class Call(models.Model):

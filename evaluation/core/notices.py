@@ -33,12 +33,9 @@ def announce(
     known = set(Notice.objects.filter(about=key, user_id__in=people).values_list("user_id", flat=True))
     stored = serialise(facts or {})
     notices = Notice.objects.bulk_create(
-        Notice(
-            congress_id=congress_id, user_id=user, about=key, key=f"{key}:{user}", text=text, facts=stored,
-            link=link, due_on=due_on,
-        )
+        Notice(congress_id=congress_id, user_id=user, about=key, text=text, facts=stored, link=link, due_on=due_on)
         for user in sorted(people - known)
-    )  # fmt: skip
+    )
     if notices and outward:
         jobs.enqueue(
             kind="notices.deliver", key=f"deliver:{key}:{notices[0].user_id}", congress_id=congress_id,

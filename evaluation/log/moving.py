@@ -4,6 +4,7 @@ from datetime import date
 from itertools import takewhile
 
 from django.core.files.base import ContentFile
+from django.db import transaction
 from django.utils.timezone import localdate
 
 from evaluation.core.append_only import unprotected
@@ -13,13 +14,16 @@ from evaluation.log.sealing import broken_seal
 from evaluation.roster.models import Congress
 
 
+@transaction.atomic
 def move_old_events(congress: Congress, before: date) -> None:
     """Move what was sealed before a day into one file. A record that was changed stays, to be looked into."""
+    Congress.objects.select_for_update(no_key=True).get(pk=congress.pk)  # one at a time
     # without a gap, whatever a wrong clock has dated: all events up to the last of these seals are deleted
     seals = list(takewhile(lambda seal: localdate(seal.made_at) < before, congress.log_seals.filter(file="")))
     if not seals or broken_seal(congress):
         return
-    seals[-1].file.save(f"{congress.code}-{before.year - 1}.zip", ContentFile(pack(congress, seals)), save=False)
+    name = f"{congress.code}-{localdate(seals[-1].made_at)}.zip"
+    seals[-1].file.save(name, ContentFile(pack(congress, seals)), save=False)
     with unprotected("core_auditevent"):
         AuditEvent.objects.filter(congress=congress, pk__lte=seals[-1].last_event).delete()
         for seal in seals:

@@ -66,7 +66,7 @@ class AgendaItem(models.Model):
     On one agenda; on a second one only when the vote of the first meeting was void (queries.deputies_without_meeting).
     """
 
-    meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="deputies")
+    meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="deputies", db_index=False)
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="meeting_places")
     order = models.PositiveSmallIntegerField()
     clock = models.CharField(max_length=8, choices=ClockState, default=ClockState.WAITING)
@@ -101,7 +101,7 @@ class AttendeeManager(models.Manager["Attendee"]):
 class Attendee(models.Model):
     """One person on the list of a meeting, once, whatever the person is there: a member who reports is one row."""
 
-    meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="attendees")
+    meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="attendees", db_index=False)
     name = models.CharField(_("name"), max_length=60)  # as this list shows it: namesakes carry their unit
     title = models.CharField(_("post"), max_length=120, blank=True)
     votes = models.BooleanField(_("Can vote"), default=False)
@@ -179,7 +179,7 @@ class Remark(models.Model):
     answer = models.TextField(blank=True)
     is_problem = models.BooleanField(default=False)
     at = models.DateTimeField(auto_now_add=True)
-    by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
+    by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
 
     class Meta:
         ordering = ["pk"]
@@ -198,10 +198,10 @@ class StepDone(models.Model):
     meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="steps_done")
     step = models.CharField(max_length=40)
     at = models.DateTimeField(auto_now_add=True)
-    by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
+    by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     facts = models.JSONField(default=dict)
     undone_at = models.DateTimeField(null=True, blank=True)
-    undone_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
+    undone_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+", db_index=False)
 
     class Meta:
         ordering = ["pk"]

@@ -28,7 +28,7 @@ class OpinionTopic(models.Model):
 class Opinion(models.Model):
     """One opinion about one deputy. It has no raiser: only whoever wrote it down, and perhaps a private code."""
 
-    assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="opinions")
+    assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="opinions", db_index=False)
     channel = models.CharField(_("channel"), max_length=10, choices=Channel)
     heard_on = models.DateField(_("date"))
     place = models.CharField(_("place"), max_length=80, blank=True)

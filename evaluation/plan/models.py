@@ -140,8 +140,8 @@ class Assessment(models.Model):
     """
 
     code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
-    plan = models.ForeignKey(Plan, models.PROTECT, related_name="assessments")
-    mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="assessments")
+    plan = models.ForeignKey(Plan, models.PROTECT, related_name="assessments", db_index=False)
+    mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="assessments", db_index=False)
     group = models.ForeignKey(DeputyGroup, models.PROTECT, null=True, blank=True, related_name="assessments")
     order = models.PositiveSmallIntegerField(_("order"), default=0)
     participation = models.CharField(
@@ -179,12 +179,12 @@ class Closing(models.Model):
     So the record shows both. `turn` counts from 1: two people who press at once cannot close it twice.
     """
 
-    assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="%(class)ss")
+    assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="%(class)ss", db_index=False)
     turn = models.PositiveSmallIntegerField()
     closed_at = models.DateTimeField()
-    closed_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
+    closed_by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     reopened_at = models.DateTimeField(null=True, blank=True)
-    reopened_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
+    reopened_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+", db_index=False)
     reason = models.CharField(max_length=200, blank=True)  # why it was opened again
 
     class Meta:

@@ -52,7 +52,7 @@ class Result(models.Model):
     warnings = models.TextField(blank=True)  # what the plan says beside such votes; nothing follows by itself
     made_at = models.DateTimeField(auto_now_add=True)
     told_at = models.DateTimeField(null=True, blank=True)  # announced or fed back
-    told_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
+    told_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+", db_index=False)
     acknowledged_at = models.DateTimeField(null=True, blank=True)
     feedback_text = models.TextField(blank=True)  # 评议意见 in the feedback letter
 
@@ -66,7 +66,7 @@ class Result(models.Model):
 class GradeCount(models.Model):
     """How many ballots gave one grade to one deputy."""
 
-    result = models.ForeignKey(Result, models.CASCADE, related_name="grades")
+    result = models.ForeignKey(Result, models.CASCADE, related_name="grades", db_index=False)
     order = models.PositiveSmallIntegerField()
     grade = models.CharField(max_length=20)
     count = models.PositiveIntegerField()

@@ -13,14 +13,14 @@ from workflows.pruning.runners import prune_every_night
 
 
 @pytest.mark.django_db
-def test_what_was_done_and_said_a_year_ago_is_gone_and_what_waits_is_not(people: People) -> None:
+def test_what_was_done_and_said_six_months_ago_is_gone_and_what_waits_is_not(people: People) -> None:
     announce(congress_id=people.town.pk, to=[people.deputy.user_id], key="old", text="Old.", outward=False)
     done, waits = (jobs.enqueue(kind="test.nothing", key=key, congress_id=None) for key in ("done", "waits"))
     Job.objects.filter(pk=done.pk).update(state=Job.State.DONE)
-    with time_machine.travel(timezone.now() + timedelta(days=400), tick=False):
+    with time_machine.travel(timezone.now() + timedelta(days=184), tick=False):
         announce(congress_id=people.town.pk, to=[people.deputy.user_id], key="new", text="New.", outward=False)
         prune_every_night()
-    with time_machine.travel(timezone.now() + timedelta(days=402), tick=False):
+    with time_machine.travel(timezone.now() + timedelta(days=186), tick=False):
         run(Job.objects.get(kind="pruning.prune").pk)
 
     assert [job.pk for job in Job.objects.filter(kind="test.nothing")] == [waits.pk]

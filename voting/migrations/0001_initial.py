@@ -139,7 +139,7 @@ class Migration(migrations.Migration):
                 ('recused', models.PositiveSmallIntegerField(default=0, verbose_name='voters who must leave the row blank')),
                 ('recused_ref', models.CharField(blank=True, max_length=100)),
                 ('recused_absent', models.PositiveSmallIntegerField(default=0)),
-                ('poll', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='questions', to='voting.poll')),
+                ('poll', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.CASCADE, related_name='questions', to='voting.poll')),
             ],
             options={
                 'ordering': ['number'],
@@ -174,7 +174,7 @@ class Migration(migrations.Migration):
                 ('may_vote', models.BooleanField(default=True, verbose_name='eligible to vote')),
                 ('attendance', models.CharField(choices=[('absent', 'Absent'), ('present', 'Present'), ('left', 'Left')], default='absent', max_length=10, verbose_name='attendance')),
                 ('drawn', models.BooleanField(default=False, verbose_name='collection status')),
-                ('poll', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='roll', to='voting.poll')),
+                ('poll', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.CASCADE, related_name='roll', to='voting.poll')),
             ],
             options={
                 'ordering': ['order'],

@@ -7,7 +7,7 @@ from django.db import models
 
 
 class PackedText(models.TextField):  # type: ignore[type-arg]  # generic in the stubs only
-    """PostgreSQL would compress a long text by itself, SQLite would not."""
+    """SQLite compresses no text by itself, PostgreSQL only a long one. The database cannot search it."""
 
     def get_internal_type(self) -> str:
         return "BinaryField"

@@ -93,7 +93,7 @@ class Poll(models.Model):
 class Question(models.Model):
     """One thing that is rated. `ref`: the reference of whoever prepared the poll."""
 
-    poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="questions")
+    poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="questions", db_index=False)
     number = models.PositiveSmallIntegerField(pgettext_lazy("question", "number"))
     title = models.CharField(_("title"), max_length=200)
     subtitle = models.CharField(_("subtitle"), max_length=200, blank=True)

@@ -11,7 +11,7 @@ from voting.states import Attendance
 
 
 class RollEntry(models.Model):
-    poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="roll")
+    poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="roll", db_index=False)
     order = models.PositiveIntegerField(_("order"))
     name = models.CharField(_("name"), max_length=60)
     kind = models.CharField(_("kind"), max_length=50, blank=True)

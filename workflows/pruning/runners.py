@@ -7,15 +7,17 @@ from django.utils import timezone
 from evaluation.core import jobs
 from evaluation.core.models import Job, Notice
 from evaluation.log.moving import move_old_events
+from evaluation.plan.states import PlanState
 from evaluation.roster.models import Congress
-from workflows.jobs.registry import runner
+from workflows.account.runners import KEPT
+from workflows.jobs.registry import Style, runner
 from workflows.jobs.sweeper import on_sweep
 from workflows.jobs.work import Work
 from workflows.lists.runners import delete_old_lists
+from workflows.processes import thin_out_cycles
 
 NIGHT = 3  # o'clock
 JOBS_DONE = timedelta(days=90)  # until then a page may show how one ended
-NOTICES = timedelta(days=365)
 
 
 @on_sweep
@@ -24,7 +26,7 @@ def prune_every_night() -> None:
     jobs.enqueue(kind="pruning.prune", key=f"prune:{tonight:%Y-%m-%d}", congress_id=None, due_at=tonight)
 
 
-@runner("pruning.prune")
+@runner("pruning.prune", style=Style.LONG)  # in one transaction the log would stay locked until the last office
 def prune(_work: Work) -> None:
     delete_what_is_over()
 
@@ -33,7 +35,10 @@ def delete_what_is_over() -> None:
     now = timezone.now()
     delete_old_lists()  # before the rows that know where the files are
     Job.objects.filter(state=Job.State.DONE, due_at__lt=now - JOBS_DONE).delete()
-    Notice.objects.filter(made_at__lt=now - NOTICES).delete()
-    last_year = timezone.localdate().replace(month=1, day=1) - timedelta(days=1)
+    Notice.objects.filter(made_at__lt=now - KEPT).delete()
+    thin_out_cycles(now - KEPT)
     for congress in Congress.objects.order_by("pk"):
-        move_old_events(congress, last_year.replace(month=1, day=1))  # its record stays at hand for a whole year
+        # the record of a year under way stays at hand, however long the year takes
+        begun = congress.plans.filter(state=PlanState.RUNNING).values_list("published_at", flat=True)
+        needed_from = timezone.localdate(min([now - KEPT, *filter(None, begun)]))
+        move_old_events(congress, needed_from.replace(day=1))  # one file a month, not one a night

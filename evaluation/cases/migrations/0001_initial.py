@@ -35,12 +35,11 @@ class Migration(migrations.Migration):
                 ('action', models.CharField(max_length=60)),
                 ('words', models.TextField(blank=True)),
                 ('due_on', models.DateField(blank=True, null=True)),
-                ('by', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
-                ('case', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.CASCADE, related_name='steps', to='cases.case')),
+                ('by', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
+                ('case', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='steps', to='cases.case')),
             ],
             options={
                 'ordering': ['pk'],
-                'indexes': [models.Index(fields=['case', 'action'], name='step_found')],
             },
         ),
         migrations.CreateModel(

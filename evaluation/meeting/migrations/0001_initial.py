@@ -45,7 +45,7 @@ class Migration(migrations.Migration):
                 ('used_seconds', models.PositiveIntegerField(default=0)),
                 ('running_since', models.DateTimeField(blank=True, null=True)),
                 ('assessment', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='meeting_places', to='plan.assessment')),
-                ('meeting', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='deputies', to='meeting.meeting')),
+                ('meeting', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.PROTECT, related_name='deputies', to='meeting.meeting')),
             ],
             options={
                 'ordering': ['order', 'pk'],
@@ -62,7 +62,7 @@ class Migration(migrations.Migration):
                 ('is_problem', models.BooleanField(default=False)),
                 ('at', models.DateTimeField(auto_now_add=True)),
                 ('agenda_item', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='remarks', to='meeting.agendaitem')),
-                ('by', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
+                ('by', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
             ],
             options={
                 'ordering': ['pk'],
@@ -76,9 +76,9 @@ class Migration(migrations.Migration):
                 ('at', models.DateTimeField(auto_now_add=True)),
                 ('facts', models.JSONField(default=dict)),
                 ('undone_at', models.DateTimeField(blank=True, null=True)),
-                ('by', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
+                ('by', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
                 ('meeting', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='steps_done', to='meeting.meeting')),
-                ('undone_by', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
+                ('undone_by', models.ForeignKey(blank=True, db_index=False, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
             ],
             options={
                 'ordering': ['pk'],
@@ -117,7 +117,7 @@ class Migration(migrations.Migration):
                 ('member', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='roster.standingmember')),
                 ('others', models.ManyToManyField(to='meeting.attendee')),
                 ('voter', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='roster.voterrep')),
-                ('meeting', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='attendees', to='meeting.meeting')),
+                ('meeting', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.PROTECT, related_name='attendees', to='meeting.meeting')),
             ],
             options={
                 'ordering': ['order', 'pk'],

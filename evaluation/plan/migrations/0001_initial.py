@@ -62,10 +62,10 @@ class Migration(migrations.Migration):
                 ('reports_in', models.PositiveSmallIntegerField(blank=True, editable=False, null=True)),
                 ('made_at', models.DateTimeField(auto_now_add=True)),
                 ('group', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='assessments', to='roster.deputygroup')),
-                ('mandate', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='assessments', to='roster.mandate')),
+                ('mandate', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.PROTECT, related_name='assessments', to='roster.mandate')),
                 ('replaced_by', models.OneToOneField(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='replaces', to='plan.assessment')),
                 ('reviewer', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='reviews', to='roster.membership', verbose_name='reviewer')),
-                ('plan', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='assessments', to='plan.plan')),
+                ('plan', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.PROTECT, related_name='assessments', to='plan.plan')),
             ],
             options={
                 'ordering': ['order', 'pk'],

@@ -4,6 +4,7 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.plan.models import Assessment
 from evaluation.report.states import ReportState
 from evaluation.roster.models import Membership
+from voting.models.packed import PackedText
 
 
 class DutyReport(models.Model):
@@ -15,7 +16,7 @@ class DutyReport(models.Model):
     lock_version = models.PositiveIntegerField(default=0)  # grows with every save; a form with an older one is refused
     saved_as = models.CharField(max_length=24, blank=True)  # which attempt of a browser saved last
     saved_at = models.DateTimeField(null=True, blank=True)
-    saved_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
+    saved_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+", db_index=False)
     due_on = models.DateField(null=True, blank=True)  # the plan's date or an extension of it
     extension_reason = models.CharField(max_length=200, blank=True)
     accepted = models.OneToOneField("ReportVersion", models.PROTECT, null=True, blank=True, related_name="accepted_for")
@@ -39,13 +40,13 @@ class DutyReport(models.Model):
 class ReportVersion(models.Model):
     """A kept version: frozen text with its word counts as Word counts."""
 
-    report = models.ForeignKey(DutyReport, models.PROTECT, related_name="versions")
+    report = models.ForeignKey(DutyReport, models.PROTECT, related_name="versions", db_index=False)
     number = models.PositiveSmallIntegerField()
-    text = models.TextField()
+    text = PackedText()
     words_low = models.PositiveIntegerField()
     words_high = models.PositiveIntegerField()
     kept_at = models.DateTimeField(auto_now_add=True)
-    kept_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
+    kept_by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     submitted = models.BooleanField(default=False)
     file_name = models.CharField(max_length=120, blank=True)  # when it came as a file
     covered = models.JSONField(default=list)  # orders of the content items the deputy says are spoken about
@@ -83,7 +84,7 @@ class ReportReview(models.Model):
     remarks = models.TextField(blank=True)
     missing = models.JSONField(default=list)  # orders of the content items that the reviewer misses
     at = models.DateTimeField(auto_now_add=True)
-    by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
+    by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
 
     class Meta:
         ordering = ["pk"]

@@ -40,7 +40,7 @@ class Migration(migrations.Migration):
                 ('acknowledged_at', models.DateTimeField(blank=True, null=True)),
                 ('feedback_text', models.TextField(blank=True)),
                 ('assessment', models.OneToOneField(on_delete=django.db.models.deletion.PROTECT, related_name='result', to='plan.assessment')),
-                ('told_by', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
+                ('told_by', models.ForeignKey(blank=True, db_index=False, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
             ],
             options={
                 'ordering': ['pk'],
@@ -82,7 +82,7 @@ class Migration(migrations.Migration):
                 ('order', models.PositiveSmallIntegerField()),
                 ('grade', models.CharField(max_length=20)),
                 ('count', models.PositiveIntegerField()),
-                ('result', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='grades', to='result.result')),
+                ('result', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.CASCADE, related_name='grades', to='result.result')),
             ],
             options={
                 'ordering': ['order'],

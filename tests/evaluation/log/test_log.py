@@ -27,6 +27,7 @@ from evaluation.roster.actions import set_user_active
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import never_by_link
 from evaluation.roster.states import Role
+from tests.factories import make_plan
 from tests.people import People, join, make_user
 from workflows.pruning.runners import delete_what_is_over
 
@@ -111,6 +112,21 @@ def test_old_parts_move_into_files_that_prove_themselves(people: People, signed_
     assert len((tmp_path / "log.tsv").read_text().splitlines()) == first.events
     with pytest.raises(DatabaseError, match="never changed"), transaction.atomic():
         AuditEvent.objects.all().delete()  # protected again
+
+
+@pytest.mark.parametrize(
+    ("days", "state", "moved"), [(182, "finished", False), (216, "finished", True), (216, "running", False)]
+)
+def test_events_stay_six_months_and_while_their_year_runs(
+    people: People, days: int, state: str, *, moved: bool
+) -> None:
+    make_plan(people.town)
+    people.town.plans.update(state=state, published_at=timezone.now())
+    close_and_open(people, 1)
+    sealed(people)
+    with time_machine.travel(timezone.now() + timedelta(days=days)):
+        delete_what_is_over()
+    assert AuditEvent.objects.filter(congress=people.town).exists() != moved
 
 
 def test_a_seal_with_a_wrong_date_costs_no_events(people: People) -> None:

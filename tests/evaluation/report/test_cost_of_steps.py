@@ -1,0 +1,43 @@
+"""What the everyday steps ask of the database, and in which order they lock."""
+
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from django.db import connection, transaction
+
+from documents.errors import Refusal
+from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.states import Participation
+from evaluation.report import actions
+from evaluation.report.models import DutyReport
+from tests.bench.pages import STEP_QUERIES, steps
+from tests.evaluation.report.test_report_transitions import make_report
+from tests.people import People
+
+
+def test_no_step_takes_more_queries_than_the_floor(people: People) -> None:
+    assert not [(step, queries) for step, queries in steps(people) if queries > STEP_QUERIES[0]]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_an_action_waits_for_the_plan_first_and_sees_what_was_done_meanwhile(people: People) -> None:
+    if connection.vendor != "postgresql":
+        pytest.skip("SQLite has one writer and no row locks")
+    report = make_report(people)
+    waiting = "SELECT 1 FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY(pg_blocking_pids(pid))"
+
+    def hand_in() -> None:
+        try:
+            actions.submit_report(report=report, by=people.deputy)
+        finally:
+            connection.close()
+
+    with ThreadPoolExecutor() as pool, transaction.atomic(), connection.cursor() as cursor:
+        Plan.objects.select_for_update().get()
+        other = pool.submit(hand_in)
+        while not other.done() and not cursor.execute(waiting).fetchone():
+            time.sleep(0.01)
+        DutyReport.objects.select_for_update(nowait=True).get()
+        Assessment.objects.update(participation=Participation.DEFERRED, reports_in=None)
+    assert isinstance(other.exception(), Refusal)

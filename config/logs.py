@@ -4,9 +4,19 @@ Neither addresses, nor bodies, nor local variables are written. The audit record
 LOG_FILE=path writes to a file that logrotate may move; keep it for six months or longer (网络安全法).
 """
 
+import json
+import logging
 from typing import Any
 
 import environ
+
+
+class JsonLine(logging.Formatter):
+    """For a collector of logs: the facts of a plain line as one object, which holds the traceback as well."""
+
+    def format(self, record: logging.LogRecord) -> str:
+        facts = {"time": record.created, "level": record.levelname, "logger": record.name}
+        return json.dumps(facts | {"message": super().format(record)}, ensure_ascii=False)
 
 
 def log_settings(env: environ.Env) -> dict[str, Any]:
@@ -19,10 +29,11 @@ def log_settings(env: environ.Env) -> dict[str, Any]:
             "delay": True,
             "formatter": "line",
         }
+    plain = {"format": "{asctime} {levelname} {name}: {message}", "style": "{"}
     return {
         "version": 1,
         "disable_existing_loggers": False,
-        "formatters": {"line": {"format": "{asctime} {levelname} {name}: {message}", "style": "{"}},
+        "formatters": {"line": {"()": JsonLine} if env.bool("LOG_JSON", default=False) else plain},
         "handlers": handlers,
         "root": {"handlers": list(handlers), "level": env("LOG_LEVEL", default="WARNING")},
         "loggers": {

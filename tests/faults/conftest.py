@@ -1,3 +1,4 @@
+import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from pathlib import Path
@@ -5,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from tests.throwaway import Postgres
-from tests.voting.installation import Installation, Web
+from tests.voting.installation import TIMEOUT, Installation, Web
 
 
 @pytest.fixture
@@ -35,6 +36,11 @@ def serve(ending: ExitStack) -> Callable[[Installation], Web]:
     def start(installation: Installation) -> Web:
         web = Web(installation)
         ending.callback(web.kill)
+        # each worker listens by itself: killing the only one that has started would leave nobody to answer
+        deadline = time.monotonic() + TIMEOUT
+        while (told := web.log.read_text()).count("Started worker") < told.count("Spawning worker"):
+            assert time.monotonic() < deadline, told
+            time.sleep(0.05)
         return web
 
     return start

@@ -1,4 +1,4 @@
-"""A city's database fails over to its standby, or stands behind a pooler: no acknowledged ballot is lost or doubled."""
+"""A city's database restarts, fails over or stands behind a pooler: no acknowledged ballot is lost or doubled."""
 
 import os
 import signal
@@ -45,6 +45,20 @@ def test_the_standby_has_every_acknowledged_ballot(
     before = [answer.result() for answer in answers]
     again = [answer["answer"] for answer in cast_all(installation, vote)]
     assert {new for old, new in zip(before, again, strict=True) if old == "counted"} == {"already counted"}
+    assert web.cast(vote, vote.ballots[0]) == "counted"  # nobody restarted the pages
+    finish(installation, vote)
+
+
+def test_a_vote_goes_on_when_the_database_starts_again(first: Postgres, city: City, serve: Serve) -> None:
+    installation = city(first)
+    vote = prepare(installation, VOTERS)
+    web = serve(installation)
+    assert {web.cast(vote, ballot) for ballot in vote.ballots[:10]} == {"counted"}
+    first.kill()
+    assert ask(web, "/sign-in/")[0].status == 503
+    first.start()
+    again = [answer["answer"] for answer in cast_all(installation, vote)]
+    assert again == ["already counted"] * 10 + ["counted"] * (VOTERS - 10)
     assert web.cast(vote, vote.ballots[0]) == "counted"  # nobody restarted the pages
     finish(installation, vote)
 

@@ -4,6 +4,7 @@ import json
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from datetime import timedelta
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -12,8 +13,10 @@ from zipfile import ZipFile
 import pytest
 import time_machine
 from django.core.management import call_command
+from django.db import transaction
 from django.utils import timezone
 from pytest_django import DjangoDbBlocker
+from viewflow.workflow.models import Task
 
 from documents.papers import render
 from evaluation.archive.catalogue import entries
@@ -27,7 +30,11 @@ from evaluation.roster.models import Membership, User
 from tests.evaluation.archive.agreement import contradictions_in
 from tests.golden.reading_back import lines_of
 from tests.people import PASSWORD, sign_in
+from workflows.chart import draw
+from workflows.flows import CycleFlow
 from workflows.inbox import lines, todos_of
+from workflows.processes import cycle_of
+from workflows.pruning.runners import delete_what_is_over
 from workflows.rehearsal import names
 from workflows.rehearsal.year import NONE, play_year
 
@@ -144,6 +151,15 @@ def test_papers_say_the_same_whenever_they_are_printed(year: Played) -> None:
     told = [text for key, text in first.items() if key.startswith("feedback_letter")]
     named = any("提出了以下问题和建议" in text for text in told)
     assert named != ("评议中未提出需要整改的问题" in first["upward"]), "the report upward knows what the letters say"
+
+
+def test_pruning_changes_neither_the_papers_nor_the_drawing(year: Played) -> None:
+    with transaction.atomic(), time_machine.travel(year.plan.upward_report.at + timedelta(days=220)):
+        before, tasks = (texts_of(year.plan), draw(CycleFlow, cycle_of(year.plan))), Task.objects.count()
+        delete_what_is_over()
+        assert (texts_of(year.plan), draw(CycleFlow, cycle_of(year.plan))) == before
+        assert Task.objects.count() < tasks or year.scheme == "county"  # a county has one round
+        transaction.set_rollback(True)
 
 
 def texts_of(plan: Plan) -> dict[str, str]:

@@ -71,7 +71,7 @@ def test_a_short_job_that_fails_leaves_nothing_behind_and_waits_for_another_atte
     Job.objects.update(due_at=timezone.now())
     run(job.pk)
     assert state_of(job) == State.FAILED
-    assert "program" in job.error
+    assert "system error" in job.error
     assert "attempt" not in job.error
 
 

@@ -31,6 +31,15 @@ WCAG = {
     "preload": False,  # our pages have no media, and their style sheets are read anyway
     "iframes": False,
 }
+# A sticky bar passes over every field in turn, and axe-core takes the sliver beside it for the size of the field.
+# So bars are judged in their own place in the page; `scroll-padding` keeps the focused field clear of them.
+VIOLATIONS = """async (options) => {
+  const bars = [...document.querySelectorAll("main *")].filter((one) => getComputedStyle(one).position === "sticky");
+  for (const bar of bars) bar.style.position = "static";
+  const { violations } = await axe.run(options); // to hand over all that passed takes longer than to check it
+  for (const bar of bars) bar.style.position = "";
+  return violations;
+}"""
 SIZES, SHAPE = ((Path(__file__).parent / name).read_text(encoding="utf-8") for name in ("sizes.js", "shape.js"))
 LARGEST_PAGE = 100 * 1024  # bytes of HTML
 REFUSALS = (400, 403, 404, 409, 410, 422, 429)  # answers that are pages too
@@ -54,8 +63,7 @@ def _count(line: str) -> None:
 def barriers(page: Page) -> list[str]:
     """What axe-core finds on the page that is open."""
     page.evaluate(f"{AXE}; null")
-    # only these: to hand over all that passed takes longer than to check it
-    violations = page.evaluate("async (options) => (await axe.run(options)).violations", WCAG)
+    violations = page.evaluate(VIOLATIONS, WCAG)
     return [
         f"{violation['id']}: {violation['help']}: {node['html'][:200]} ({node.get('failureSummary', '')})"
         for violation in violations

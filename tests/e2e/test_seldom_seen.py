@@ -5,6 +5,7 @@ import pytest
 from evaluation.opinion.actions import make_poster
 from evaluation.report.actions import open_report, save_draft
 from evaluation.report.models import DutyReport
+from tests.e2e.browser import barriers
 from tests.e2e.conftest import Opens
 from tests.e2e.givens import PARAGRAPH
 from tests.evaluation.meeting.hall import Hall
@@ -53,3 +54,18 @@ def test_the_paper_sheet_presumes_nobody(people: People, phone: Opens, language:
 @LANGUAGES
 def test_the_longest_choice_of_a_table_is_no_wider_than_a_phone(people: People, phone: Opens, language: str) -> None:
     phone(people.insider, language=language).opens("/tables/")
+
+
+def test_a_field_under_a_sticky_bar_comes_out_with_the_focus(people: People, phone: Opens) -> None:
+    here = Hall.make(people, "county", 12).prepare()
+    page = phone(people.insider).opens(f"/meetings/{here.meeting.code}/desk/paper/").page
+    field, button = page.locator("main select").nth(7), page.locator("main .primary")
+    edge = "element => element.getBoundingClientRect()"
+    below = round(field.evaluate(edge)["top"] - button.evaluate(edge)["top"])
+    page.set_viewport_size({"width": 360, "height": 740 + below + 19})
+    assert field.evaluate(edge)["bottom"] > button.evaluate(edge)["top"], "all but a sliver is covered"
+    assert not barriers(page)
+    field.focus()
+    assert field.evaluate(edge)["bottom"] < button.evaluate(edge)["top"]
+    field.evaluate("field => field.style.translate = '0 -46px'")
+    assert "target-size" in "".join(barriers(page)), "what no scrolling uncovers is a finding"

@@ -30,13 +30,17 @@ from evaluation.roster.models import Congress
 register = template.Library()
 
 FEW_ROWS = 10  # are seen at once, without a search
-STYLES = ("values", "base", "page", "menu", "forms", "parts", "steps", "tables", "notices", "charts", "print")
+# in the order of the cascade
+STYLES = (
+    "values", "base", "layout", "page", "buttons", "menu", "forms", "notices", "cards", "lists", "tables", "drawings",
+    "steps", "time", "sheets", "print",
+)  # fmt: skip
 
 
 @register.simple_tag
-def ui_styles(*extra: str) -> SafeString:
-    """Links to the style sheets; `extra` names further ones (`wall`)."""
-    links = ((static(f"config/ui/{name}.css"),) for name in (*STYLES, *extra))
+def ui_styles(*only: str) -> SafeString:
+    """Links to the style sheets; a page that must be light names the `only` ones it needs."""
+    links = ((static(f"config/ui/{name}.css"),) for name in only or STYLES)
     return format_html_join("\n    ", '<link rel="stylesheet" href="{}">', links)
 
 
@@ -172,14 +176,6 @@ def figures(items: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
 def timeline(items: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
     """`items`: mappings with `at` (a date or datetime), `what` and perhaps `who` and `note`."""
     return {"items": items}
-
-
-@register.inclusion_tag("ui/grades.html")
-def grades(
-    name: str, options: Iterable[tuple[str, Any]], legend: str, chosen: str = "", quiet: str = ""
-) -> dict[str, Any]:
-    """One choice by thumb. `options`: (value, words); `quiet` is the value of a lesser one (“不评价”)."""
-    return {"name": name, "options": options, "legend": legend, "chosen": chosen, "quiet": quiet}
 
 
 @register.inclusion_tag("ui/progress.html")

@@ -67,14 +67,14 @@ def _grades() -> list[tuple[str, str]]:
 
 def _colours() -> list[tuple[str, str, str]]:
     return [
-        ("c-ink", pgettext("sample", "Ink"), pgettext("sample", "text, and work in progress")),
-        ("c-soft", pgettext("sample", "Soft ink"), pgettext("sample", "help text")),
-        ("c-red", pgettext("sample", "Red"), pgettext("sample", "once per page: the next action")),
-        ("c-hall", pgettext("sample", "Hall red"), pgettext("sample", "hall screen, poster, sign-in")),
-        ("c-gold", pgettext("sample", "Gold"), pgettext("sample", "lines only")),
-        ("c-wait", pgettext("sample", "Ochre"), pgettext("sample", "unfinished, waiting for someone")),
-        ("c-done", pgettext("sample", "Pine"), pgettext("sample", "finished")),
-        ("c-ground", pgettext("sample", "Paper"), pgettext("sample", "page background")),
+        ("ink", pgettext("sample", "Ink"), pgettext("sample", "text, and work in progress")),
+        ("soft", pgettext("sample", "Soft ink"), pgettext("sample", "help text")),
+        ("red", pgettext("sample", "Red"), pgettext("sample", "once per page: the next action")),
+        ("red-hall", pgettext("sample", "Hall red"), pgettext("sample", "hall screen, poster, sign-in")),
+        ("gold", pgettext("sample", "Gold"), pgettext("sample", "lines only")),
+        ("wait", pgettext("sample", "Ochre"), pgettext("sample", "unfinished, waiting for someone")),
+        ("done", pgettext("sample", "Pine"), pgettext("sample", "finished")),
+        ("ground", pgettext("sample", "Paper"), pgettext("sample", "page background")),
     ]
 
 

@@ -31,5 +31,5 @@ def test_what_is_typed_from_a_card_stands_in_one_line(people: People, desk: Open
     for medium, size in (("print", A4), ("screen", {"width": 360, "height": 740})):
         page.emulate_media(media=medium)  # type: ignore[arg-type]
         page.set_viewport_size(size)  # type: ignore[arg-type]
-        typed = page.locator(".card-code, .card-address").all()
+        typed = page.locator(".cut-out code, .cut-out li > p:last-child").all()
         assert {line.evaluate(lines) for line in typed} == {1}

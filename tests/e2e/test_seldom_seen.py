@@ -46,7 +46,7 @@ def test_a_poster_says_when_no_phone_will_find_it(people: People, desk: Opens, p
 def test_the_paper_sheet_presumes_nobody(people: People, phone: Opens, language: str) -> None:
     here = Hall.make(people, "county", 7).prepare()
     sheet = phone(people.insider, language=language).opens(f"/meetings/{here.meeting.code}/desk/paper/")
-    chosen = sheet.page.locator(".paper-sheet select").evaluate_all("lists => lists.map(list => list.value)")
+    chosen = sheet.page.locator(".rows select").evaluate_all("lists => lists.map(list => list.value)")
     assert chosen
     assert not any(chosen)
 

@@ -5,7 +5,7 @@
 
   const form = document.getElementById("typing");
   if (form) {
-    const fields = Array.from(form.querySelectorAll(".typing-rows input"));
+    const fields = Array.from(form.querySelectorAll(".entry input"));
     fields.forEach((field, index) => {
       field.inputMode = "numeric";
       field.addEventListener("focus", () => field.select());

@@ -110,7 +110,7 @@
       back.setAttribute("aria-label", `${list.dataset.change} ${name(index)}`);
       back.addEventListener("click", () => { only("booth"); lead(index); });
       row.append(element("span", name(index)), element("strong", radio(index) ? radio(index).parentElement.textContent : list.dataset.blank), back);
-      row.classList.toggle("blank", !radio(index));
+      row.classList.toggle("marked", !radio(index));
       if (state.remarks[index]) row.append(element("span", state.remarks[index], "tracker"));
       return row;
     }));

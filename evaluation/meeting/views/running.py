@@ -16,7 +16,7 @@ from evaluation.core.qr import qr
 from evaluation.meeting import actions, steps
 from evaluation.meeting.actions import Agreed
 from evaluation.meeting.forms import MOST_ROWS, ScrutineerForm, SkipForm
-from evaluation.meeting.live import timed
+from evaluation.meeting.live import timed, version_shown
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.officers_form import OfficersForm
 from evaluation.meeting.presenters.run_sheet import sheet_of
@@ -53,11 +53,12 @@ def run_sheet(request: MemberRequest, code: str) -> HttpResponse:
 def run_sheet_now(request: MemberRequest, code: str) -> HttpResponse:
     """What is true at this moment. When another computer has gone on, the whole page follows."""
     meeting = meeting_of(request, code, DO_STEP)
+    version = version_shown(meeting)
     sheet = sheet_of(meeting)
     shown = (sheet.now.step.key, sheet.now.waits) if sheet.now else ("", "")
     if (request.GET.get("step", ""), request.GET.get("waits", "")) != shown:
         return HttpResponse(status=204, headers=_reload(request, reverse("run_sheet", args=[code])))
-    return timed(render(request, "meeting/parts/live.html", live(meeting, sheet, poll_of(meeting))))
+    return timed(render(request, "meeting/parts/live.html", live(meeting, sheet, poll_of(meeting), version)))
 
 
 def _reload(request: MemberRequest, sheet: str) -> dict[str, str]:

@@ -49,9 +49,11 @@ def pressed_there(request: MemberRequest) -> bool:
     return request.POST.get("back") == "run_sheet"
 
 
-def live(meeting: Meeting, sheet: Sheet, poll: Poll | None) -> dict[str, object]:
-    """What the page asks for again and again: the host's sentence, the conditions, what is amiss, the one button."""
-    version = version_shown(meeting)  # first: what happens in between is asked for once more
+def live(meeting: Meeting, sheet: Sheet, poll: Poll | None, version: str) -> dict[str, object]:
+    """What the page asks for again and again: the host's sentence, the conditions, what is amiss, the one button.
+
+    `version` was read before `sheet` and `poll`, so that what happened in between is asked for once more.
+    """
     voting = sheet.now is not None and sheet.now.step.kind == steps.CLOSE_VOTE
     cast, issued = cast_and_issued(poll) if voting else (0, 0)
     return {
@@ -85,6 +87,7 @@ def _is_ahead(meeting: Meeting) -> bool:
 
 
 def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
+    version = version_shown(meeting)
     sheet, poll = sheet_of(meeting), poll_of(meeting)
     kind = sheet.now.step.kind if sheet.now else ""
     voters = _voters_present(meeting, poll) if kind in {steps.SLIPS, *DRAWING_STILL} else []
@@ -92,7 +95,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     leads = CALL_VOTE.may(request.membership, meeting)
     confirming = sheet.now is not None and kind in OFFICERS_ACT and not sheet.now.waits
     return {
-        **live(meeting, sheet, poll),
+        **live(meeting, sheet, poll, version),
         "poll": poll,
         "leads": leads,
         "is_early": leads and kind == steps.SIGN_IN and not meeting.practice and _is_ahead(meeting),

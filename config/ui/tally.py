@@ -19,8 +19,8 @@ def tally(done: int, of: int, words: str) -> SafeString:
 def _sign(strokes: list[tuple[str, bool]], last: int) -> SafeString:
     """`last`: which stroke was written last, if it is one of these."""
     kinds = ["last" if index == last else "" if done else "off" for index, (_path, done) in enumerate(strokes)]
-    paths = ((kind, path) for kind, (path, _done) in zip(kinds, strokes, strict=True))
+    paths = [(kind, path) for kind, (path, _done) in zip(kinds, strokes, strict=True)]
     return format_html(
         '<svg viewBox="0 0 24 24" aria-hidden="true">{}</svg>',
-        format_html_join("", '<path class="{}" d="{}"/>', paths),
+        format_html_join("", '<path class="{}" d="{}"/>', reversed(paths)),  # pale strokes lie underneath
     )

@@ -3,9 +3,11 @@
 from datetime import timedelta
 
 import pytest
+from django.urls import reverse
 from django.utils.timezone import localdate
 from playwright.sync_api import expect
 
+from evaluation.rectification.actions import return_item
 from evaluation.rectification.models import Item
 from evaluation.report.models import DutyReport
 from tests.e2e.conftest import Opens
@@ -85,3 +87,8 @@ def test_a_deputy_reads_the_result_and_works_off_a_problem(people: People, phone
     visitor.sees("申请销号")
     item.refresh_from_db()
     assert item.state == "handed_in"
+
+    # and when it is returned, the button is in the first screen, however long the reason
+    return_item(item=item, remarks="请附上通话记录。" * 20, by=people.colleague)
+    visitor.opens(reverse("item", args=[item.code])).sees("请附上通话记录")
+    expect(visitor.control("申请销号")).to_be_in_viewport(ratio=1)

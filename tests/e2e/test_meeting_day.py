@@ -139,7 +139,7 @@ def test_trial_slips_that_are_shown_once_are_not_lost_on_a_slow_line(here: Hall,
     clerk.presses("开始投票").sees("试投用的投票码")
     # when a colleague goes on elsewhere, the page follows and sends nothing again
     end_trial_vote(meeting=here.fresh(), by=here.by)
-    expect(clerk.page.locator("#now")).to_contain_text("开箱计票")
+    expect(clerk.page.locator("h1")).to_contain_text("开箱计票")
     assert clerk.page.url.endswith("/run/")
 
 
@@ -207,7 +207,7 @@ def test_from_the_sign_in_to_the_result(here: Hall, people: People, desk: Opens,
     here.speak_on().hand_out().do("slips")
 
     # another computer has gone on: the clerk's page follows; two scrutineers confirm beside the clerk
-    expect(clerk.page.locator("#now")).to_contain_text("开始投票")
+    expect(clerk.page.locator("h1")).to_contain_text("开始投票")
     confirms(clerk, "开始投票", 1, 2)
     expect(scene).to_contain_text("请投票")
     here.cast(*BALLOTS)

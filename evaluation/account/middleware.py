@@ -20,7 +20,7 @@ from evaluation.core.tables import wants_excel
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import HELD, MeetingState
 from evaluation.roster.middleware import DIRECTORY
-from evaluation.roster.requests import MemberRequest, page_before
+from evaluation.roster.requests import MemberRequest, page_before, safe_path
 from evaluation.roster.states import GUARDED_ROLES
 
 if TYPE_CHECKING:
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 FIELD = "password_again"
 A_DAY = 12 * 60  # minutes
-SENT_ANEW = {FIELD, "looked", "csrfmiddlewaretoken"}
+SENT_ANEW = {FIELD, "looked", "cancel_to", "csrfmiddlewaretoken"}
 # what opens an account or gives it more rights, and files that a button asks for
 NEEDS_PASSWORD = frozenset(
     {
@@ -122,4 +122,5 @@ def _asked_again(request: MemberRequest) -> HttpResponse | None:
         return redirect(request.get_full_path()) if "looked" in request.POST else None
     kept = [(name, value) for name, values in request.POST.lists() for value in values if name not in SENT_ANEW]
     facts = {"kept": kept, "wrong": typed is not None, "looked": request.method == "GET" or "looked" in request.POST}
-    return render(request, "account/ask_password.html", facts)
+    cancel_to = safe_path(request, request.POST.get("cancel_to") or page_before(request))
+    return render(request, "account/ask_password.html", facts | {"cancel_to": cancel_to})

@@ -1,9 +1,12 @@
 """Views of signing in and out."""
 
+from datetime import timedelta
+
 from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth import login, logout, update_session_auth_hash
 from django.contrib.auth.decorators import login_not_required
+from django.contrib.auth.forms import AuthenticationForm
 from django.contrib.auth.views import LoginView
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import redirect, render
@@ -18,9 +21,11 @@ from evaluation.roster.backend import BACKEND
 from evaluation.roster.forms.signing import ChangePasswordForm, CodeForm, SignInForm
 from evaluation.roster.middleware import BY_LINK, CHOSEN, must_change_password
 from evaluation.roster.models import Congress
-from evaluation.roster.queries import link_behind
-from evaluation.roster.requests import MemberRequest, safe_path
+from evaluation.roster.queries import link_behind, memberships_of, usual_role
+from evaluation.roster.requests import MemberRequest, name_office, safe_path
 from evaluation.roster.views.guard import posted
+
+OFFICE = "office"  # cookie, for the sign-in page only: the congress of whoever signed in last on this device
 
 
 @method_decorator(login_not_required, name="dispatch")
@@ -37,7 +42,18 @@ class SignIn(LoginView):
             return redirect("set_up")
         return super().get(request, *args, **kwargs)
 
+    def form_valid(self, form: AuthenticationForm) -> HttpResponse:
+        response = super().form_valid(form)
+        if role := usual_role(memberships_of(form.get_user())):
+            response.set_signed_cookie(
+                OFFICE, str(role.congress_id), max_age=timedelta(days=180), path=self.request.path,
+                httponly=True, samesite="Lax", secure=self.request.is_secure(),
+            )  # fmt: skip
+        return response
+
     def get_context_data(self, **facts: object) -> dict[str, object]:
+        if office := Congress.objects.filter(pk=self.request.get_signed_cookie(OFFICE, None) or 0).first():
+            name_office(self.request, office)
         facts |= {"idle": self.request.GET.get("idle") == "1", "directory": settings.OIDC_RP_CLIENT_ID}
         facts["unknown_there"] = "directory" in self.request.GET
         return super().get_context_data(**facts)

@@ -2,7 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Collection
-from datetime import date
+from datetime import date, timedelta
 
 from django.db.models import Exists, F, OuterRef, Prefetch, Q, QuerySet
 
@@ -12,6 +12,7 @@ from evaluation.core.transitions import NOBODY
 from evaluation.opinion.models import CollectionClosing, Opinion, OpinionPoster, OpinionTopic
 from evaluation.opinion.states import OpinionState
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import current_closing, rules_of
 from evaluation.plan.relations import interested, office, reviewer
 from evaluation.plan.states import PlanState, Stage
@@ -165,3 +166,8 @@ def recent_posts(poster: OpinionPoster, day: date) -> int:
     if poster.assessment_id:
         found = found.filter(assessment_id=poster.assessment_id)
     return found.count()
+
+
+def last_look_up_day(opinion: Opinion) -> date:
+    """Until when its private code works."""
+    return opinion.made_on + timedelta(days=Rules.of(opinion.assessment.plan.parameters).anonymous_lookup_days)

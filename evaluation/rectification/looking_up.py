@@ -9,6 +9,7 @@ from django.views.decorators.http import require_http_methods
 
 from evaluation.opinion.actions import look_up as opinion_of
 from evaluation.opinion.errors import UnknownCode
+from evaluation.opinion.queries import last_look_up_day
 from evaluation.rectification import actions
 from evaluation.rectification.forms import LookUpForm, ResolvedForm
 from evaluation.rectification.presenters import history_of
@@ -65,6 +66,7 @@ def _shown(
     name_office(request, opinion.assessment.plan.congress)
     facts = {
         "opinion": opinion,
+        "last_day": last_look_up_day(opinion),
         "items": [
             (item, list(history_of(item, outside=True)), public_history(item.taken_up_as)) for item in items_of(opinion)
         ],

@@ -33,11 +33,15 @@ def test_a_voter_says_something_and_looks_it_up(form: str, phone: Opens, scripte
     opinion = Opinion.objects.get()
     assert {cookie["name"] for cookie in voter.page.context.cookies()} - before <= {"csrftoken"}
 
+    # and the code tells when it came and what comes next
+    voter.presses("查询意见办理情况").writes("查询码", code).presses("查询")
+    voter.sees(f"{opinion.made_on.day}日收到").sees("下一步")
+
     # and when something was done about it, the code tells
     Item.objects.create(
         assessment=opinion.assessment, source="opinion", problem="走访偏少", measure="每月走访一次", opinion=opinion
     )
-    voter.presses("查询意见办理情况").writes("查询码", code).presses("查询").sees("希望多到村里来").sees("每月走访一次")
+    voter.opens("/look-up/").writes("查询码", code).presses("查询").sees("希望多到村里来").sees("每月走访一次")
     voter.chooses("还没有解决").writes("补充说明", "还没有来过").presses("提交评价").sees("您的评价已收到")
     opinion.refresh_from_db()
     assert opinion.resolved is False

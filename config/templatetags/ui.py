@@ -1,6 +1,7 @@
 """`{% load ui %}`: the components of the product's pages. Each is shown on the page /ui/."""
 
 import json
+import re
 from collections.abc import Iterable, Mapping
 from datetime import date, datetime
 from operator import attrgetter
@@ -42,6 +43,16 @@ def ui_styles(*only: str) -> SafeString:
     """Links to the style sheets; a page that must be light names the `only` ones it needs."""
     links = ((static(f"config/ui/{name}.css"),) for name in only or STYLES)
     return format_html_join("\n    ", '<link rel="stylesheet" href="{}">', links)
+
+
+@register.filter
+def highlight(text: str, typed: str) -> SafeString:
+    """The text with the words of a search marked. What is HTML already, such as a date, stays as it is."""
+    if isinstance(text, SafeString) or not typed.split():
+        return format_html("{}", text)
+    parts = re.split(f"({'|'.join(map(re.escape, typed.split()))})", text, flags=re.IGNORECASE)
+    marked = format_html_join("", "{}<mark>{}</mark>", zip(parts[::2], parts[1::2], strict=False))
+    return format_html("{}{}", marked, parts[-1])
 
 
 @register.simple_tag

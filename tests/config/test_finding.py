@@ -7,6 +7,7 @@ from dataclasses import fields
 import pytest
 from django.test import Client
 
+from config.templatetags.ui import highlight
 from config.ui.finding import MOST
 from evaluation.roster.models import Deputy, Membership
 from evaluation.suggestion.actions import confine, submit
@@ -49,7 +50,7 @@ def test_nobody_finds_what_they_cannot_open(people: People, signed_in: SignedIn)
         links = set(re.findall(r'href="(/(?:deputies|suggestions|activities)/\w+/)"', pages))
         assert all(browser.get(link).status_code == 200 for link in links), name
         for title in found:
-            found[title] |= {name} if f"柳湾的{title}" in pages else set()
+            found[title] |= {name} if f"<mark>柳湾</mark>的{title}" in pages else set()
     assert found["草稿"] == {"deputy"}
     assert found["秘密"] == {"deputy", "insider", "roads"}
     assert {"other_deputy", "presidium"} < found["路灯"]
@@ -85,3 +86,7 @@ def test_what_does_not_fit_is_in_the_list_of_its_kind(people: People, signed_in:
 def test_nothing_found_says_what_to_do(people: People, signed_in: SignedIn) -> None:
     page = _page(signed_in(people.insider), "没有这样的字")
     assert "没有找到" in page, page[page.index("<main") :]
+
+
+def test_what_was_typed_is_marked_and_nothing_becomes_html() -> None:
+    assert highlight("<b>Lamp & 路灯(", "lamp ( amp") == "&lt;b&gt;<mark>Lamp</mark> &amp; 路灯<mark>(</mark>"

@@ -20,7 +20,8 @@ def _sign(strokes: list[tuple[str, bool]], last: int) -> SafeString:
     """`last`: which stroke was written last, if it is one of these."""
     kinds = ["last" if index == last else "" if done else "off" for index, (_path, done) in enumerate(strokes)]
     paths = [(kind, path) for kind, (path, _done) in zip(kinds, strokes, strict=True)]
+    paths.sort(key=lambda stroke: stroke[0] != "off")  # pale strokes lie underneath
     return format_html(
         '<svg viewBox="0 0 24 24" aria-hidden="true">{}</svg>',
-        format_html_join("", '<path class="{}" d="{}"/>', reversed(paths)),  # pale strokes lie underneath
+        format_html_join("", '<path class="{}" d="{}"/>', paths),
     )

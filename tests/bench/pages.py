@@ -11,7 +11,7 @@ import statistics
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
@@ -33,7 +33,7 @@ STEP_QUERIES = (19, 12)
 
 
 def queries_of(visit: Callable[[], Any]) -> int:
-
+    visit()  # the first one of a minute writes the session
     with CaptureQueriesContext(connection) as asked:
         answer = visit()
     assert answer.status_code == 200, answer.status_code
@@ -55,10 +55,11 @@ def processor_seconds() -> float:
     return time.process_time() + int(figures.split()[0]) / 1e9
 
 
-def measured(visit: Callable[[], Any]) -> tuple[int, float, int]:
-    """(queries, median milliseconds, bytes) of a visit that may be repeated."""
-    queries = queries_of(visit)
-    return queries, statistics.median(milliseconds_of(visit) for _ in range(ROUNDS)), len(visit().content)
+def measured(visits: Sequence[Callable[[], Any]]) -> list[tuple[int, float]]:
+    """(queries, median milliseconds) of each. Every round opens all: a machine's slow spell hits no page twice."""
+    queries = [queries_of(visit) for visit in visits]
+    rounds = [[milliseconds_of(visit) for visit in visits] for _ in range(ROUNDS)]
+    return list(zip(queries, map(statistics.median, zip(*rounds, strict=True)), strict=True))
 
 
 def set_up(folder: Path, database: str = "") -> None:
@@ -75,17 +76,15 @@ def set_up(folder: Path, database: str = "") -> None:
     settings.ALLOWED_HOSTS.append("testserver")  # no test environment: it copies the context of every template
 
 
-def within(pages: Iterable[tuple[Any, str, float]], most_queries: int) -> bool:
+def within(pages: Sequence[tuple[Any, str, float]], most_queries: int) -> bool:
     """Open pages (who, address, milliseconds at most); return whether all are quick. `None`: nobody signed in."""
     from django.test import Client  # noqa: PLC0415 - after django.setup()
 
     from tests.people import sign_in  # noqa: PLC0415
 
+    visits = [partial((sign_in(who) if who else Client()).get, url) for who, url, _most in pages]
     slow = 0
-    for who, url, most in pages:
-        client = sign_in(who) if who else Client()
-        client.get(url)  # the first visit writes the session
-        queries, milliseconds, _size = measured(partial(client.get, url))
+    for (who, url, most), (queries, milliseconds) in zip(pages, measured(visits), strict=True):
         late = queries > most_queries or milliseconds > most
         sys.stdout.write(f"{who.role if who else '-'} {url}: {queries} queries, {milliseconds:.0f} ms{' <' * late}\n")
         sys.stdout.flush()
@@ -133,10 +132,9 @@ def main() -> int:
         if not Congress.objects.exists():
             make_city()
             connection.cursor().execute("VACUUM")  # as it would have by itself in ten years
-        seen = []
-        for who, visit in pages_of_city():
-            queries, milliseconds, _size = measured(visit)
-            seen.append((queries, milliseconds))
+        pages = dict(pages_of_city())
+        seen = measured(list(pages.values()))
+        for who, (queries, milliseconds) in zip(pages, seen, strict=True):
             if queries > PAGE_QUERIES[1] or milliseconds > PAGE_MS[1]:
                 sys.stdout.write(f"{who}: {queries} queries, {milliseconds:.0f} ms\n")
         with transaction.atomic():

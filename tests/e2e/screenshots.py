@@ -85,7 +85,7 @@ SHOTS = (
     Shot("write-report", "report.draft", "deputy", _page("write_report", _one), typed=REPORT),
     Shot("review-report", "report.review", "group_leader", _page("review_report", _other), ("desk",)),
     Shot("deputies", "report.review", "organiser", _page("deputies")),
-    Shot("opinions", "cycle.ready", "group_leader", _page("list_opinions")),
+    Shot("opinions", "cycle.ready", "organiser", _page("list_opinions")),
     Shot("rectification", "rectification.carry_out", "deputy", _page("list_items")),
     Shot("papers", "", "organiser", _of_plan("list_papers"), ("desk",)),
     Shot("archive", "", "organiser", _of_plan("archive"), ("desk",)),

@@ -16,6 +16,7 @@ from urllib.parse import urlencode
 import pytest
 
 from tests.attack.desk import enter_paper
+from tests.scanning import runs_of
 from tests.voting.hall import Hall
 from tests.voting.installation import TIMEOUT, Installation, Vote, Web, prepare
 from tests.voting.views.phones import form
@@ -47,10 +48,12 @@ def processes_of(group: int) -> set[Path]:
 def found_in_memory(group: int, words: list[str]) -> set[str]:
     """Which of these words stand in the memory of any process of this group."""
     pattern = re.compile("|".join(map(re.escape, words)).encode())
+    letters, shortest = "".join(words).encode(), min(map(len, words))
     found: set[str] = set()
     for process in processes_of(group):
         with suppress(FileNotFoundError, ProcessLookupError):  # it has just ended
-            found |= {word.decode() for part in memory_of(process) for word in pattern.findall(part)}
+            runs = {run for part in memory_of(process) for run in runs_of(letters, part, at_least=shortest)}
+            found |= {word.decode() for run in runs for word in pattern.findall(run)}
     return found
 
 

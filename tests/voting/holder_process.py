@@ -7,8 +7,10 @@ import os
 import sys
 
 import django
+from django.conf import settings
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
+settings.INSTALLED_APPS = ["voting"]  # it calls no others, and starts in half the time
 django.setup()
 
 from voting import key_holder  # noqa: E402 - Django first

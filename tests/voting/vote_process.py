@@ -13,11 +13,13 @@ import sys
 from typing import TYPE_CHECKING, Any
 
 import django
+from django.conf import settings
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
+if sys.argv[1] != "serve":  # one that is started to be killed calls no other app, and starts in half the time
+    settings.INSTALLED_APPS = ["voting"]
 django.setup()
 
-from django.conf import settings  # noqa: E402 - Django first
 from django.core.management import call_command  # noqa: E402 - Django first
 from django.db import connection  # noqa: E402 - Django first
 

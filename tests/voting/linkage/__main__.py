@@ -6,8 +6,11 @@ Prints one line. Exit status 0: no source is better than chance, 1: one is.
 
 import argparse
 import os
-import subprocess
 import sys
+from contextlib import ExitStack
+
+import django
+from django.conf import settings
 
 from tests.throwaway import Postgres
 
@@ -27,21 +30,19 @@ def main(arguments: list[str]) -> int:
     parser.add_argument("--meetings", type=int, default=100)
     parser.add_argument("--leak", default="none")
     parser.add_argument("--postgres", action="store_true")
-    parser.add_argument("--inside", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args(arguments)
-    if options.inside:
-        from tests.voting.linkage.inside import attack  # noqa: PLC0415 - needs Django, which this process has set up
+    os.environ.pop("DATABASE_URL", None)
+    os.environ.update(DJANGO_SETTINGS_MODULE="tests.settings", SQL_LOG="1")
+    with ExitStack() as servers:
+        if options.postgres:
+            server = servers.enter_context(Postgres(durable=False, settings=KEEP_ALL))
+            os.environ.update(DATABASE_URL=server.url(), LINKAGE_CLUSTER=str(server.folder))
+        if options.leak != "none":  # for a planted leak the tables of the vote are enough; without one all are searched
+            settings.INSTALLED_APPS = ["voting"]
+        django.setup()
+        from tests.voting.linkage.inside import attack  # noqa: PLC0415 - Django first
 
         return attack(options.leak, options.meetings)
-    command = [sys.executable, "-m", "tests.voting.linkage", "--inside", "--leak", options.leak]
-    command += ["--meetings", str(options.meetings)]
-    environment = os.environ | {"DJANGO_SETTINGS_MODULE": "tests.settings", "SQL_LOG": "1"}
-    if not options.postgres:
-        environment.pop("DATABASE_URL", None)
-        return subprocess.run(command, check=False, env=environment).returncode
-    with Postgres(durable=False, settings=KEEP_ALL) as server:
-        environment |= {"DATABASE_URL": server.url(), "LINKAGE_CLUSTER": str(server.folder)}
-        return subprocess.run(command, check=False, env=environment).returncode
 
 
 if __name__ == "__main__":

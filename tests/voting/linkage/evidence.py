@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING
 
 from django.db import connection
 
+from tests.scanning import runs_of
 from tests.voting.linkage.meeting import PLACE, QUESTIONS, Meeting
 from voting.actions.cast_ballot import whole_trackers
 from voting.codes import tracker_parts
@@ -26,7 +27,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
 Guess = list[str]
-WORD = re.compile(rb"[2-9A-HJ-NP-Z]{10}")
+LETTERS, LENGTH = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ", 10  # of a tracker
 LAYOUT = Layout(QUESTIONS, 3, 20)
 SYSTEM = {
     "sqlite": ["rowid"],
@@ -66,14 +67,18 @@ def from_files(owner: dict[str, str], files: Iterable[Path]) -> Iterator[tuple[s
         last: dict[str, int] = {}
         position = 0
         for file in sorted(members):
-            for hit in WORD.finditer(file.read_bytes()):
-                word = hit.group().decode()
+            for word in words_in(file):
                 if word in owner:
                     position += 1
                     seen.setdefault(word, position)
                     last[word] = position
         yield f"{kind}: first appearance", sorted(seen, key=seen.__getitem__)
         yield f"{kind}: last appearance", sorted(last, key=last.__getitem__)
+
+
+def words_in(file: Path) -> Iterator[str]:
+    for run in runs_of(LETTERS, file.read_bytes(), at_least=LENGTH):
+        yield from (run[start : start + LENGTH].decode() for start in range(0, len(run), LENGTH))
 
 
 def kind_of(file: Path) -> str:

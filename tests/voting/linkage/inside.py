@@ -11,20 +11,16 @@ import sys
 import tempfile
 from pathlib import Path
 
-import django
+from django.conf import settings
+from django.core.management import call_command
+from django.db import connection
 
-django.setup()
-
-from django.conf import settings  # noqa: E402 - Django first
-from django.core.management import call_command  # noqa: E402 - Django first
-from django.db import connection  # noqa: E402 - Django first
-
-from tests.throwaway import Postgres  # noqa: E402 - Django first
-from tests.voting.hall import make_tables  # noqa: E402 - Django first
-from tests.voting.linkage.evidence import guesses  # noqa: E402 - Django first
-from tests.voting.linkage.figures import judge, score  # noqa: E402 - Django first
-from tests.voting.linkage.leaks import LEAKS  # noqa: E402 - Django first
-from tests.voting.linkage.meeting import Meeting, hold  # noqa: E402 - Django first
+from tests.throwaway import Postgres
+from tests.voting.hall import make_tables
+from tests.voting.linkage.evidence import guesses
+from tests.voting.linkage.figures import judge, score
+from tests.voting.linkage.leaks import LEAKS
+from tests.voting.linkage.meeting import Meeting, hold
 
 BACKUPS = 3  # meetings in which a backup is taken in the middle of the vote; no planted leak needs one
 
@@ -33,7 +29,6 @@ def attack(leak_name: str, wanted: int) -> int:
     """Print the verdict; returns 1 when a source is better than chance."""
     loot = Path(tempfile.mkdtemp(prefix="duty-linkage-"))
     try:
-        # for a planted leak the tables of the vote are enough; without one all tables are searched
         if leak_name == "none":
             call_command("migrate", verbosity=0)
         else:

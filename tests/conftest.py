@@ -1,5 +1,6 @@
 """What every test shares. Roles stand in tests/people.py, made-up data in tests/factories.py."""
 
+import gc
 from pathlib import Path
 
 import hypothesis
@@ -52,6 +53,19 @@ def pytest_configure(config: pytest.Config) -> None:
     if first and compile_all():
         translation_file_changed(None, Path("django.mo"))  # Django may have read the old ones by now
     vars(flush).update(sql_flush=_but_types, emit_post_migrate_signal=lambda *_facts, **_more: None)
+    _reserve_stack()
+
+
+def _reserve_stack() -> None:
+    """CPython keeps its frames in blocks of 16 KB, and asks the system for a new one at every call that crosses the end
+    of a block: a tenth of the time of a request. One huge frame below all tests gets a block with as much to spare.
+    """
+    calls_tests = vars(pytest.CallInfo)["from_call"].__func__
+    calls_tests.__code__ = calls_tests.__code__.replace(co_stacksize=2**15)
+
+
+def pytest_collection_finish() -> None:
+    gc.freeze()  # modules and tests stay to the end: no need to look for garbage among them
 
 
 def _but_types(style: Style, connection: BaseDatabaseWrapper, **more: bool) -> list[str]:

@@ -23,6 +23,7 @@ if "sqlite" in DATABASES["default"]["ENGINE"]:
     # a real file: threads meet real locks. The tests' data need not survive a power cut.
     DATABASES["default"]["TEST"] = {"NAME": str(_data / "test.sqlite3")}
     DATABASES["default"]["OPTIONS"]["init_command"] = "PRAGMA journal_mode=WAL; PRAGMA synchronous=OFF;"
+    DATABASES["default"]["OPTIONS"]["cached_statements"] = 4000  # test after test sends the same ones
 
 LIVE_PAGES_SECONDS = 0  # a test asks at once whether something has happened
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]

@@ -8,7 +8,7 @@ from urllib.parse import urljoin, urlsplit
 
 from django.apps import apps
 from django.db import models
-from lxml import html
+from lxml import etree
 
 from documents.bundle.retention import RETAINED
 from documents.facts import PAPERS
@@ -27,19 +27,19 @@ QUOTED = re.compile(r"“[^”]*”|《[^》]*》|[\u4e00-\u9fff]+(?= \([a-z ]+\
 class Page:
     def __init__(self, path: str, text: str) -> None:
         self.path = path
-        self.root = html.document_fromstring(text)
+        self.root = etree.HTML(text)
         self.language = self.root.get("lang", "")
 
     @cached_property
     def words(self) -> list[str]:
         """Every text that a person reads or hears, except what is marked to be in another language."""
         found: list[str] = []
-        languages: dict[html.HtmlElement, str] = {}
+        languages: dict[object, str] = {}
         for element in self.root.iter("*"):
             language = element.get("lang") or languages.get(element.getparent(), "")
             languages[element] = language
             if element.tag not in UNSPOKEN and language == self.language:
-                found += (element.get(name, "") for name in SPOKEN)
+                found += (str(words) for name, words in element.items() if name in SPOKEN)
                 found += (element.text or "", *(child.tail or "" for child in element))
         return [words for words in found if words and not words.isspace()]
 

@@ -3,6 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator
+from functools import cache
 
 import pytest
 from django.db import connection, reset_queries
@@ -68,6 +69,7 @@ def _walk(client: Client, language: str, in_data: InData, alike: Counter[str], *
                 _wait(waiting, seen, page.links(), path)
 
 
+@cache
 def _name(path: str) -> str:
     """The name of the page behind an address; "" when there is none."""
     try:
@@ -77,7 +79,7 @@ def _name(path: str) -> str:
 
 
 def _wait(waiting: dict[str, str], seen: set[str], paths: set[str], came_from: str) -> None:
-    waiting.update({path: came_from for path in paths if path.startswith("/") and path not in seen | set(waiting)})
+    waiting.update({path: came_from for path in paths - seen if path.startswith("/") and path not in waiting})
 
 
 @pytest.fixture

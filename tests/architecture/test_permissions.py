@@ -32,6 +32,7 @@ from django.urls import URLPattern, URLResolver, get_resolver, reverse
 from django.utils.http import urlencode
 
 from evaluation.meeting.models import Meeting
+from evaluation.meeting.transitions import AtMeeting, accounts_for
 from evaluation.roster.backend import BACKEND
 from evaluation.roster.middleware import SEEN
 from evaluation.roster.models import Membership
@@ -122,8 +123,20 @@ def test_everybody_gets_what_the_table_says(people: People, stage: str) -> None:
     assert not wrong, "\n".join(wrong)
 
 
+@pytest.fixture
+def substitutes_found_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A refusal names who can do it instead: slow to find out, and the same for everybody who is refused."""
+    found: dict[object, list[Membership]] = {}
+
+    def find(transition: AtMeeting, meeting: Meeting) -> list[Membership]:
+        key = transition.name, meeting.pk
+        return found.get(key) or found.setdefault(key, accounts_for(transition, meeting))
+
+    monkeypatch.setattr("evaluation.meeting.transitions.accounts_for", find)
+
+
 @pytest.mark.once
-@pytest.mark.usefixtures("unrendered")
+@pytest.mark.usefixtures("unrendered", "substitutes_found_once")
 @pytest.mark.parametrize("stage", ["meeting", "voting", "result", "archive"])
 def test_whoever_is_evaluated_gets_no_staff_page_of_the_meeting_or_its_vote(people: People, stage: str) -> None:
     """In whatever role, or with a second account: nothing opens that is not open to every deputy on the agenda."""

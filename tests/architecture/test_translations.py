@@ -3,6 +3,7 @@
 import ast
 import re
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
 import polib
@@ -59,10 +60,9 @@ def _asked() -> Iterator[tuple[Key, str]]:
                 yield from ((key, f"{file.relative_to(ROOT)}:{line}") for key, line in _in_template(file))
 
 
-def _entries() -> Iterator[tuple[Path, polib.POEntry]]:
-    for catalogue in catalogues():
-        for entry in polib.pofile(str(catalogue)):
-            yield catalogue.relative_to(ROOT), entry
+@cache
+def _entries() -> list[tuple[Path, polib.POEntry]]:
+    return [(file.relative_to(ROOT), entry) for file in catalogues() for entry in polib.pofile(str(file))]
 
 
 def _chinese(entry: polib.POEntry) -> str:

@@ -14,11 +14,18 @@ from documents.errors import Refusal
 from evaluation.core.errors import NotAllowed
 from evaluation.core.models import AuditEvent
 from evaluation.core.transitions import Transition, allowed
+from evaluation.plan.models import Plan
+from evaluation.plan.states import PlanState
+from evaluation.rectification.actions import carry_over_items
+from evaluation.rectification.models import Item
+from evaluation.rectification.states import ItemState
+from evaluation.rectification.transitions import CARRY_OVER
 from evaluation.report.models import DutyReport
 from evaluation.report.states import ReportState
 from evaluation.roster.models import Membership
 from tests.architecture.test_closed_years import CLOSED, STAGES, actions_of, given, told
 from tests.evaluation.report.test_report_transitions import ALL, DO, GIVEN, everybody, make_report
+from tests.factories import make_assessment, make_plan
 from tests.people import People
 
 Action = Callable[..., object]
@@ -56,7 +63,8 @@ def test_what_is_offered_can_be_done_and_nothing_else(people: People, seed: int)
     for _ in range(250):
         stage, name, action, transition = chance.choice(tried)
         by = chance.choice(list(everybody(people).values()))
-        known |= {key: type(row)._base_manager.get(pk=row.pk) for key, row in known.items() if isinstance(row, Model)}
+        rows = {key: known.get(key) for key in ("attendee", *inspect.signature(action).parameters)}
+        known |= {key: type(row)._base_manager.get(pk=row.pk) for key, row in rows.items() if isinstance(row, Model)}
         row = known[next(iter(inspect.signature(action).parameters))]
         offered, state = allowed(by, transition, row), getattr(row, "state", None)
         with transaction.atomic():
@@ -68,6 +76,27 @@ def test_what_is_offered_can_be_done_and_nothing_else(people: People, seed: int)
         if answer is None:
             done.add(name)
     assert len(done) > 5
+
+
+@pytest.mark.once
+@pytest.mark.parametrize("state", ItemState)
+def test_what_is_offered_is_carried_over_and_nothing_else(people: People, state: ItemState) -> None:
+    """The action takes many rows and passes over those that it may not move, so a walk would meet no refusal."""
+    last, following = (make_assessment(make_plan(people.town, year=y), people.leader_mandate) for y in (2026, 2027))
+    item = Item.objects.create(assessment=last, problem="走访偏少", source="opinion", state=state)
+    Plan.objects.filter(year=2026).update(state=PlanState.FINISHED)
+    able = set()
+    for by in everybody(people).values():
+        offered = allowed(by, CARRY_OVER, item)
+        with transaction.atomic():
+            moved = [new.came_from for new in carry_over_items(assessments=[following], by=by)]
+            found = moved, Item.objects.get(pk=item.pk).state
+            transaction.set_rollback(True)
+        assert found == (([item], ItemState.CARRIED_OVER) if offered else ([], state)), by
+        if moved:
+            able.add(by)
+    assert (people.insider in able) == (state not in {ItemState.CLOSED, ItemState.CARRIED_OVER})
+    assert not able & {people.colleague, people.stranger}  # the item is about the former
 
 
 @pytest.mark.django_db(transaction=True)

@@ -26,6 +26,7 @@ from evaluation.roster.models import (
     VoterRep,
 )
 from evaluation.roster.states import GroupRole, Level, Role
+from tests.replay import replayed
 
 PASSWORD = "Qinghe-2026-rain"
 
@@ -136,6 +137,7 @@ def make_people() -> People:
 
 
 @pytest.fixture
+@replayed
 def people(db: None) -> People:
     return make_people()
 

@@ -13,6 +13,7 @@ from typing import Any
 
 import pytest
 
+from tests.replay import replayed
 from tests.voting.hall import Hall, more_than_half
 from voting.book import book_text, verifier
 from voting.queries.results import book_bytes, totals_bytes
@@ -73,6 +74,7 @@ def recompute(book: Book) -> bytes:
 
 
 @pytest.fixture
+@replayed
 def files(hall: Callable[..., Hall], dice: random.Random) -> tuple[bytes, bytes]:
     room = hall().print().hand_out(30).open()
     for slip in room.slips:

@@ -9,6 +9,7 @@ from evaluation.plan.actions import choose_deputies, create_plan
 from evaluation.plan.models import Assessment, Plan
 from tests.factories import publish
 from tests.people import People
+from tests.replay import replayed
 
 # runs what waits for the commit at the end of the block: parents of finished child processes go on there
 Committed = Callable[[], AbstractContextManager[object]]
@@ -20,6 +21,7 @@ def committed(django_capture_on_commit_callbacks: Callable[..., AbstractContextM
 
 
 @pytest.fixture
+@replayed
 def town_plan(people: People, committed: Committed) -> Plan:
     """The town's plan under way: one deputy in each of two groups."""
     plan = create_plan(congress=people.town, scheme="town", year=2026, by=people.insider)
@@ -29,6 +31,7 @@ def town_plan(people: People, committed: Committed) -> Plan:
 
 
 @pytest.fixture
+@replayed
 def county_plan(people: People, committed: Committed) -> Plan:
     """A plan by the county's scheme under way, with the same two deputies heard by a committee."""
     plan = create_plan(congress=people.town, scheme="county", year=2026, by=people.insider)

@@ -7,6 +7,7 @@ import pytest
 from evaluation.plan.models import Assessment, Plan
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import People
+from tests.replay import replayed
 
 
 @pytest.fixture(autouse=True)
@@ -15,11 +16,13 @@ def own_files(tmp_path: Path, settings: object) -> None:
 
 
 @pytest.fixture
+@replayed
 def plan(people: People) -> Plan:
     return make_plan(people.town)
 
 
 @pytest.fixture
+@replayed
 def finished(plan: Plan, people: People) -> Assessment:
     """A deputy whose report is accepted and whose result was told."""
     from evaluation.report.actions import accept_report, open_report, save_draft, submit_report  # noqa: PLC0415

@@ -29,6 +29,7 @@ from tests.evaluation.opinion.test_opinion_pages import sheet
 from tests.factories import make_assessment, make_plan
 from tests.locks import locks_before
 from tests.people import People, make_deputy
+from tests.replay import replayed
 from tests.workflows import play
 
 SignIn = Callable[[Membership], Client]
@@ -36,6 +37,7 @@ DAY = date(2026, 11, 8)
 
 
 @pytest.fixture
+@replayed
 def open_one(people: People) -> Assessment:
     """Another deputy of the same group, about whom opinions are collected."""
     plan = make_plan(people.town, channels=["visit", "web"])
@@ -43,6 +45,7 @@ def open_one(people: People) -> Assessment:
 
 
 @pytest.fixture
+@replayed
 def closed_one(open_one: Assessment, people: People) -> Assessment:
     """唐小溪: the leader of the group has closed the collection; one poster hung."""
     assessment = make_assessment(open_one.plan, people.deputy_mandate)

@@ -4,9 +4,11 @@ from evaluation.plan.actions import choose_deputies, create_plan
 from evaluation.plan.models import Assessment, Plan
 from tests.factories import publish
 from tests.people import People
+from tests.replay import replayed
 
 
 @pytest.fixture
+@replayed
 def draft(people: People) -> Plan:
     """The town's draft for 2026, with two deputies of two groups chosen."""
     plan = create_plan(congress=people.town, scheme="town", year=2026, by=people.insider)
@@ -15,6 +17,7 @@ def draft(people: People) -> Plan:
 
 
 @pytest.fixture
+@replayed
 def plan(draft: Plan, people: People) -> Plan:
     """The same plan, published."""
     return publish(plan=draft, by=people.insider)

@@ -9,7 +9,6 @@ from evaluation.core.models import AuditEvent, Notice
 from evaluation.plan.models import Assessment
 from evaluation.rectification.actions import (
     add_item,
-    carry_over_items,
     close_list,
     escalate_item,
     hand_in_item,
@@ -25,16 +24,13 @@ from evaluation.rectification.errors import (
     EditedElsewhere,
     NotNow,
     NotRectified,
-    StillOpen,
     WordsNeeded,
 )
 from evaluation.rectification.models import Item
 from evaluation.rectification.presenters import ItemPage
 from evaluation.rectification.queries import (
     escalated_to,
-    left_from_last_year,
     overdue,
-    unresolved,
     visible_to,
 )
 from evaluation.rectification.states import ItemState
@@ -42,20 +38,9 @@ from evaluation.roster.errors import NotAllowed, NotYourself
 from evaluation.roster.queries import system_membership
 from tests.factories import make_assessment, make_plan
 from tests.people import People
-from workflows.deployment import deploy_some
 from workflows.expiry import escalate_overdue
 
 DUE = date(2026, 12, 10)
-
-
-@pytest.fixture
-def assessment(people: People) -> Assessment:
-    return make_assessment(make_plan(people.town), people.deputy_mandate)
-
-
-@pytest.fixture
-def item(assessment: Assessment, people: People) -> Item:
-    return add_item(assessment=assessment, source="question", problem="走访选民偏少", by=people.colleague)
 
 
 def planned(item: Item, people: People) -> Item:
@@ -188,25 +173,6 @@ def test_a_sign_off_by_mistake_is_undone_on_the_record(item: Item, people: Peopl
     assert [step.words for step in item.steps.all()][-2:] == ["销号", "误点"]
 
 
-def test_what_is_open_goes_to_the_top_of_next_year(item: Item, people: People) -> None:
-    item = planned(item, people)
-    with pytest.raises(StillOpen) as refused:
-        close_list(assessment=item.assessment, by=people.colleague)
-    assert refused.value.facts == {"count": 1}
-    close_list(assessment=item.assessment, leave_open=True, by=people.colleague)
-    following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
-    (new,) = carry_over_items(assessments=[following], by=people.insider)
-    assert (new.came_from, new.problem, new.state) == (item, "走访选民偏少", ItemState.OPEN)
-    assert left_from_last_year(following).get() == new
-    assert not unresolved(item.assessment).exists()
-
-
-def test_an_item_is_not_carried_to_another_deputy(item: Item, people: People) -> None:
-    other = make_assessment(make_plan(people.town, year=2027), people.other_mandate)
-    assert carry_over_items(assessments=[other], by=people.insider) == []
-    assert Item.objects.get().state == ItemState.OPEN
-
-
 def test_overdue_is_past_the_date_and_not_signed_off(item: Item, people: People) -> None:
     item = planned(item, people)
     assert not overdue(DUE).exists()
@@ -285,18 +251,3 @@ def test_the_plan_says_after_how_many_days(people: People, days: int) -> None:
 def test_only_the_product_escalates(item: Item, people: People) -> None:
     with pytest.raises(NotAllowed):
         escalate_item(item=planned(item, people), by=people.insider)
-
-
-@pytest.mark.parametrize(("left_open", "comes_along"), [(True, True), (False, False)])
-def test_what_nobody_signed_off_comes_along_once_its_list_is_closed(
-    item: Item, people: People, *, left_open: bool, comes_along: bool
-) -> None:
-    """Until then the leader of that year is still asked to sign it off."""
-    item = handed_in(item, people)
-    if left_open:
-        close_list(assessment=item.assessment, leave_open=True, by=people.colleague)
-    following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
-    deploy_some([following], people.insider)
-    assert [new.came_from for new in left_from_last_year(following)] == ([item] if comes_along else [])
-    item.refresh_from_db()
-    assert (item.state == ItemState.CARRIED_OVER) is comes_along

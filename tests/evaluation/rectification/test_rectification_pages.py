@@ -14,15 +14,9 @@ from evaluation.opinion.actions import add_opinion
 from evaluation.plan.models import Assessment
 from evaluation.rectification.models import Item
 from evaluation.roster.models import Membership
-from tests.factories import make_assessment, make_plan
 from tests.people import People
 
 SignIn = Callable[[Membership], Client]
-
-
-@pytest.fixture
-def assessment(people: People) -> Assessment:
-    return make_assessment(make_plan(people.town), people.deputy_mandate)
 
 
 def test_from_an_opinion_to_the_sign_off(assessment: Assessment, people: People, signed_in: SignIn) -> None:

@@ -17,12 +17,14 @@ from evaluation.report.models import DutyReport, ReportBatch
 from evaluation.roster.models import Membership
 from tests.factories import make_assessment, make_plan
 from tests.people import People
+from tests.replay import replayed
 from workflows.jobs.run import run_due
 
 SignIn = Callable[[Membership], Client]
 
 
 @pytest.fixture
+@replayed
 def plan(people: People) -> Plan:
     """唐小溪, 苏映荷 and 阿依古丽·买买提 report, with a limit of 30 words."""
     plan = make_plan(people.town, word_limit=30)

@@ -27,9 +27,11 @@ from evaluation.report.states import ReportState
 from evaluation.roster.errors import NotAllowed, NotYourself
 from tests.factories import make_assessment, make_plan
 from tests.people import People
+from tests.replay import replayed
 
 
 @pytest.fixture
+@replayed
 def report(people: People) -> DutyReport:
     """The deputy's report, opened for drafting, with a limit of 20 words."""
     plan = make_plan(people.town, word_limit=20)

@@ -16,11 +16,13 @@ from evaluation.report.models import DutyReport
 from evaluation.roster.models import Membership
 from tests.factories import make_assessment, make_plan
 from tests.people import People
+from tests.replay import replayed
 
 SignIn = Callable[[Membership], Client]
 
 
 @pytest.fixture
+@replayed
 def report(people: People) -> DutyReport:
     return open_report(assessment=make_assessment(make_plan(people.town), people.deputy_mandate), by=people.insider)
 

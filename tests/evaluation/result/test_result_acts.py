@@ -38,6 +38,7 @@ from evaluation.result.states import ResultState
 from evaluation.roster.errors import NotAllowed, NotYourself
 from evaluation.roster.models import Membership
 from tests.evaluation.meeting.hall import Hall
+from tests.replay import replayed
 from voting.actions.enrol_officer import renew_pin
 from voting.actions.void_poll import void_poll
 from voting.errors import ResultAltered
@@ -53,6 +54,7 @@ GOOD = ("00",) * 6
 
 
 @pytest.fixture
+@replayed
 def town(hall: Make) -> Hall:
     """A town meeting whose count is certified: the deputy's result, then the leader's own."""
     here = hall("town").to_certified(*GOOD)
@@ -61,6 +63,7 @@ def town(hall: Make) -> Hall:
 
 
 @pytest.fixture
+@replayed
 def county(hall: Make) -> Hall:
     here = hall("county").to_certified(*GOOD)
     announce_results(meeting=here.meeting, by=here.by)

@@ -17,22 +17,26 @@ from evaluation.suggestion.moves import MOVES
 from evaluation.suggestion.queries import visible_to
 from tests.factories import hand_over, make_department, make_suggestion
 from tests.people import People
+from tests.replay import replayed
 
 SignedIn = Callable[[Membership], Client]
 
 
 @pytest.fixture
+@replayed
 def roads(people: People) -> Membership:
     return make_department(people.insider)
 
 
 @pytest.fixture
+@replayed
 def power(people: People) -> Membership:
     """Another department, which helps."""
     return make_department(people.insider, "供电所", "电安")
 
 
 @pytest.fixture
+@replayed
 def handled(people: People, roads: Membership, power: Membership) -> Suggestion:
     suggestion = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
     return hand_over(suggestion, people.insider, roads, power)

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
+from tests.replay import replayed
 from tests.voting.hall import Hall
 from voting import rate_limit
 from voting.views import booth
@@ -18,5 +19,6 @@ def _fresh() -> Iterator[None]:
 
 
 @pytest.fixture
+@replayed
 def room(hall: Callable[..., Hall]) -> Hall:
     return hall().print().hand_out(30).open()

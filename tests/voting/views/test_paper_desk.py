@@ -10,6 +10,7 @@ from django.urls import reverse
 from openpyxl import load_workbook
 
 from tests.people import People
+from tests.replay import replayed
 from tests.voting.hall import ORGANISER, PIN, Hall
 from voting.access import StaffAccess, hooks
 from voting.actions.end_casting import end_casting
@@ -36,6 +37,7 @@ def _staff_access(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture
+@replayed
 def room(hall: Callable[..., Hall]) -> Hall:
     made = hall().print(paper=10).hand_out(20, 6).open()
     for slip in made.slips[:20]:

@@ -1,0 +1,55 @@
+"""What a year leaves open goes on to the next."""
+
+import pytest
+
+from evaluation.rectification.actions import (
+    carry_over_items,
+    close_list,
+)
+from evaluation.rectification.errors import (
+    StillOpen,
+)
+from evaluation.rectification.models import Item
+from evaluation.rectification.queries import (
+    left_from_last_year,
+    unresolved,
+)
+from evaluation.rectification.states import ItemState
+from tests.evaluation.rectification.test_rectification_acts import handed_in, planned
+from tests.factories import make_assessment, make_plan
+from tests.people import People
+from workflows.deployment import deploy_some
+
+
+def test_what_is_open_goes_to_the_top_of_next_year(item: Item, people: People) -> None:
+    item = planned(item, people)
+    with pytest.raises(StillOpen) as refused:
+        close_list(assessment=item.assessment, by=people.colleague)
+    assert refused.value.facts == {"count": 1}
+    close_list(assessment=item.assessment, leave_open=True, by=people.colleague)
+    following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
+    (new,) = carry_over_items(assessments=[following], by=people.insider)
+    assert (new.came_from, new.problem, new.state) == (item, "走访选民偏少", ItemState.OPEN)
+    assert left_from_last_year(following).get() == new
+    assert not unresolved(item.assessment).exists()
+
+
+def test_an_item_is_not_carried_to_another_deputy(item: Item, people: People) -> None:
+    other = make_assessment(make_plan(people.town, year=2027), people.other_mandate)
+    assert carry_over_items(assessments=[other], by=people.insider) == []
+    assert Item.objects.get().state == ItemState.OPEN
+
+
+@pytest.mark.parametrize(("left_open", "comes_along"), [(True, True), (False, False)])
+def test_what_nobody_signed_off_comes_along_once_its_list_is_closed(
+    item: Item, people: People, *, left_open: bool, comes_along: bool
+) -> None:
+    """Until then the leader of that year is still asked to sign it off."""
+    item = handed_in(item, people)
+    if left_open:
+        close_list(assessment=item.assessment, leave_open=True, by=people.colleague)
+    following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
+    deploy_some([following], people.insider)
+    assert [new.came_from for new in left_from_last_year(following)] == ([item] if comes_along else [])
+    item.refresh_from_db()
+    assert (item.state == ItemState.CARRIED_OVER) is comes_along

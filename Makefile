@@ -8,7 +8,7 @@
 SHELL := /bin/bash
 PY := .venv/bin/python
 JOBS ?= $(shell nproc)
-PYTEST := $(PY) -m pytest -n $(JOBS) --dist worksteal
+PYTEST = $(PY) -m pytest -n $(JOBS) --dist worksteal
 # the tests start many programs: each module is compiled once, whatever the machine's habit
 export PYTHONDONTWRITEBYTECODE :=
 
@@ -46,9 +46,17 @@ FOLDER ?= dist/$(if $(filter %.zip,$(PYTHON)),windows,linux)
 folder: setup  # everything in one folder to carry to an office's computer
 	@$(PY) -m config.portable_folder $(PYTHON) $(FOLDER) $(if $(WHEELS),--wheels $(WHEELS))
 
-test: SAME_SQL := --same-sql=.venv/same-sql  # see tests/second_database.py
-test: lint types contracts migrations test-sqlite test-services e2e
+# Two parts run at a time, so that no core idles while a test waits for a server or a page; each prints when it ends.
+test: lint contracts
+	@$(MAKE) --no-print-directory -o setup -j2 --output-sync TOGETHER=yes test-sqlite types migrations e2e test-services
 	@echo "make test: all parts ended well"
+ifdef TOGETHER
+SAME_SQL := --same-sql=.venv/same-sql  # see tests/second_database.py
+test-services: test-sqlite
+# browsers get half as many workers, and come first when the cores are busy
+e2e: override JOBS := $(shell echo $$((($(JOBS) + 1) / 2)))
+test-sqlite test-services: PYTEST := nice -n 3 $(PYTEST)
+endif
 
 quick: setup  # style, types and the tests of the part that you edit: make quick PART=evaluation/report
 	.venv/bin/ruff check . && .venv/bin/ruff format --check -q .
@@ -67,8 +75,8 @@ contracts: setup
 OWN_APPS = $(notdir $(patsubst %/migrations,%,$(wildcard */migrations */*/migrations)))
 migrations: setup
 	@data=$$(mktemp -d); trap "rm -rf $$data" EXIT; export DATA_DIR=$$data; set -x; \
-	  $(PY) manage.py check && $(PY) manage.py makemigrations --check --dry-run && \
-	  $(PY) manage.py lintmigrations --quiet ok ignore --no-cache --project-root-path . \
+	  $(PY) manage.py check && $(PY) manage.py makemigrations --skip-checks --check --dry-run && \
+	  $(PY) manage.py lintmigrations --skip-checks --quiet ok ignore --no-cache --project-root-path . \
 	    --ignore-name 0001_initial --include-apps $(OWN_APPS)
 
 test-sqlite: setup
@@ -76,7 +84,7 @@ test-sqlite: setup
 test-services: setup  # every test to which the database or the broker could make a difference
 	$(PY) -m tests.with_services $(PYTEST) $(SAME_SQL) -m "not e2e and not once and not faults"
 e2e: setup
-	$(PYTEST) -m e2e
+	$(PYTEST) -m e2e tests/e2e
 
 screenshots: setup  # pictures of the documentation, into config/gallery/
 	E2E_SHARPNESS=2 $(PY) -m pytest -q -p no:randomly tests/e2e/screenshots.py

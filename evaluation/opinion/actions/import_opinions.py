@@ -53,16 +53,11 @@ def _read(
 ) -> Opinion | None:
     assessment = homes.get(row.deputy)
     if assessment is None:
-        faults.append(
-            (
-                row.row,
-                "代表",
-                _(
-                    "No deputy with this name is reporting in your group this year. If deputies share a name, add the"
-                    " unit: 张伟（石桥村）."
-                ),
-            )
+        words = _(
+            "No deputy with this name is reporting in your group this year. If deputies share a name, add the"
+            " unit: 张伟（石桥村）."
         )
+        faults.append((row.row, "代表", words))
         return None
     if row.heard_on is None:
         faults.append((row.row, "日期", _("The date is not recognised. Use the format 2026-11-08.")))

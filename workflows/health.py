@@ -7,7 +7,7 @@ before every other middleware: who asks has neither the site's name nor its encr
 import shutil
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import cache
 from pathlib import Path
 from time import time
@@ -32,6 +32,7 @@ LONGEST_SILENCE = 180  # seconds; a sweep comes every few seconds
 OLDEST_BACKUP = 8 * 86400  # seconds; one a week, and a day for whoever makes it
 LONGEST_WAIT = 900  # seconds; the year's papers of a county take some minutes
 STARTED = time()
+FAILED = Q(state__in=(Job.State.FAILED, Job.State.UNCERTAIN))
 LOOPBACK = ("127.0.0.1", "::1")
 
 
@@ -59,6 +60,7 @@ def _happened(what: str) -> float:
 class Sign:
     """`now`: what to do about it."""
 
+    name: str
     well: bool
     words: str | Promise
     now: str | Promise = ""
@@ -68,11 +70,13 @@ def around() -> Iterator[Sign]:
     """What needs no database: cheap enough for a first page."""
     free = shutil.disk_usage(settings.DATA_DIR).free
     yield Sign(
+        "disk",
         free >= LEAST_FREE,
         _("%(gigabytes).1f GB free for documents, images and votes.") % {"gigabytes": free / 1024**3},
         _("Free up space on the disk with the data folder, or contact your IT department."),
     )
     yield Sign(
+        "sweep",
         (silent := _silence()) < LONGEST_SILENCE,
         _("Reminders, documents and deadlines are being processed.")
         if silent < LONGEST_SILENCE
@@ -86,11 +90,13 @@ def inside() -> Iterator[Sign]:
     jobs = jobs_now()
     waits = jobs["oldest"] < LONGEST_WAIT
     yield Sign(
+        "delays",
         waits,
         _("No jobs are delayed.") if waits else _("Jobs waiting: %(count)s.") % {"count": jobs["waiting"]},
         _("Wait a few minutes. If nothing changes, restart the system."),
     )
     yield Sign(
+        "failures",
         not jobs["failed"],
         _("No jobs have failed.") if not jobs["failed"] else _("Failed jobs: %(count)s.") % {"count": jobs["failed"]},
         _("The reason is in the log. Contact the person who installed the system."),
@@ -98,12 +104,14 @@ def inside() -> Iterator[Sign]:
     if not isinstance(default_storage, FileSystemStorage):
         answers = _files_answer()
         yield Sign(
+            "storage",
             answers,
             _("File storage is working.") if answers else _("File storage is not responding."),
             _("Contact the person who maintains it. Uploads and documents will work again as soon as it is back."),
         )
     saved = _happened("backup")
     yield Sign(
+        "backup",
         time() - saved < OLDEST_BACKUP,
         _("Last backup: %(day)s.")
         % {"day": date_format(datetime.fromtimestamp(saved, timezone.get_current_timezone()))}
@@ -111,6 +119,14 @@ def inside() -> Iterator[Sign]:
         else _("The system has not been backed up yet."),
         _("Ask the person who installed the system to run a backup: manage.py back_up"),
     )
+
+
+def worth_a_notice() -> list[Sign]:
+    """What is wrong, except for old failures: those stay on record for good."""
+    if time() - STARTED < LONGEST_WAIT:  # a laptop that was off at night is still catching up
+        return []
+    failed_lately = Job.objects.filter(FAILED, finished_at__gt=timezone.now() - timedelta(days=1)).exists()
+    return [sign for sign in (*around(), *inside()) if not sign.well and (sign.name != "failures" or failed_lately)]
 
 
 def _files_answer() -> bool:
@@ -131,7 +147,7 @@ def jobs_now() -> dict[str, float]:
     found = Job.objects.aggregate(
         waiting=Count("pk", filter=waiting),
         since=Min("due_at", filter=waiting),
-        failed=Count("pk", filter=Q(state__in=(Job.State.FAILED, Job.State.UNCERTAIN))),
+        failed=Count("pk", filter=FAILED),
     )
     oldest = (timezone.now() - found["since"]).total_seconds() if found["since"] else 0
     return {"waiting": found["waiting"], "oldest": oldest, "failed": found["failed"]}

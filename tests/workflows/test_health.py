@@ -2,20 +2,27 @@
 
 import shutil
 from collections.abc import Callable
+from datetime import timedelta
 from pathlib import Path
 from typing import NamedTuple
 
 import pytest
+import time_machine
+from django.core import mail
 from django.db import OperationalError, connection
 from django.test import Client
 from django.urls import reverse
+from django.utils import timezone
 from pytest_django import Settings
 
-from evaluation.core.models import Job
-from evaluation.roster.models import Membership
+from evaluation.core.models import Job, Notice
+from evaluation.roster.models import Membership, User
 from tests.people import People
 from workflows import health
+from workflows.jobs import sweeper
+from workflows.jobs.run import run_due
 from workflows.jobs.sweeper import sweep
+from workflows.notices.runners import check_health_every_hour
 
 pytestmark = pytest.mark.django_db
 
@@ -77,3 +84,28 @@ def test_who_looks_after_the_program_reads_it_in_sentences(
     seen = tmp_path / "last-sweep"
     seen.write_text(str(float(seen.read_text()) - 3600))
     assert "已停止处理" in browser.get(reverse("health")).content.decode()
+
+
+def test_the_administrator_is_told_of_each_problem_once_a_day(
+    people: People, settings: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    settings.DATA_DIR, settings.MAIL_LEAVES = tmp_path, True
+    User.objects.update(email="office@example.org")
+    morning = timezone.localtime().replace(hour=8, minute=1) + timedelta(days=1)
+    assert check_health_every_hour in sweeper._functions
+    monkeypatch.setattr(sweeper, "_functions", [health.swept, check_health_every_hour])
+    monkeypatch.setattr(health, "STARTED", (morning + timedelta(hours=1)).timestamp())
+
+    def told_after(hours: int) -> list[str]:
+        with time_machine.travel(morning + timedelta(hours=hours)):
+            sweep(lambda _jobs: None)
+            run_due()
+        return [notice.about.split(":")[1] for notice in Notice.objects.filter(user=people.administrator.user)]
+
+    assert told_after(0) == told_after(1) == [], "only just started"
+    assert told_after(2) == told_after(3) == ["backup"]
+    assert "尚未备份" in mail.outbox[0].body
+    Job.objects.create(kind="papers.make", key="one", state=Job.State.FAILED, finished_at=morning)
+    assert told_after(4) == ["failures", "backup"]
+    assert told_after(25) == ["backup", "failures", "backup"]
+    assert not Notice.objects.exclude(user__memberships__role=people.administrator.role)

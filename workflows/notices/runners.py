@@ -1,16 +1,25 @@
 """The background jobs of notices."""
 
+from datetime import timedelta
 from typing import Any
 
 from django.db.models import QuerySet
+from django.urls import reverse
+from django.utils import timezone, translation
+from django.utils.translation import gettext_noop
 
 from evaluation.core import jobs
 from evaluation.core.models import Call, GroupChat, Notice
+from evaluation.core.notices import announce
 from evaluation.roster.models import Deputy, Membership
 from evaluation.roster.states import Role
+from workflows.health import worth_a_notice
 from workflows.jobs.registry import Ending, Style, runner
+from workflows.jobs.sweeper import on_sweep
 from workflows.jobs.work import Work
 from workflows.notices import group_chat, mail
+
+UNWELL = gettext_noop("The system needs attention. %(problem)s %(remedy)s")
 
 
 @runner("notices.deliver")
@@ -74,3 +83,28 @@ def send_to_group(work: Work) -> None:
     facts = {name.removeprefix("fact."): fact for name, fact in work.facts.items() if name.startswith("fact.")}
     chat = GroupChat.objects.get(pk=work.facts["chat"])
     group_chat.send(chat.address, work.facts["text"], facts, work.facts["link"])
+
+
+@on_sweep
+def check_health_every_hour() -> None:
+    hour = timezone.localtime().replace(minute=0, second=0, microsecond=0) + timedelta(hours=1)
+    jobs.enqueue(kind="notices.health", key=f"health:{hour:%Y-%m-%dT%H}", congress_id=None, due_at=hour)
+
+
+@runner("notices.health", style=Style.LONG)  # the file storage may be slow to answer
+def report_health(_work: Work) -> Ending:
+    """Tell of each problem once a day. A town cannot mend its city's server, so the highest office hears of it."""
+    administrators = Membership.objects.filter(role=Role.ADMINISTRATOR, ended_at=None, user__is_active=True)
+    found = []
+    for reader in administrators.filter(congress__parent=None) or administrators:
+        with translation.override(reader.user.language):
+            found += [(reader, sign.name, str(sign.words), str(sign.now)) for sign in worth_a_notice()]
+
+    def tell() -> None:
+        for reader, name, problem, remedy in found:
+            announce(
+                congress_id=reader.congress_id, to=[reader.user_id], key=f"health:{name}:{timezone.localdate()}",
+                text=UNWELL, facts={"problem": problem, "remedy": remedy}, link=reverse("health"),
+            )  # fmt: skip
+
+    return tell

@@ -86,8 +86,8 @@ AUTHENTICATION_BACKENDS = [
 ]
 
 MIDDLEWARE = [
-    "evaluation.meeting.live.NothingNew",  # a thousand times a second
     "workflows.health.Watched",  # before the name of the host is looked at
+    "evaluation.meeting.live.NothingNew",  # a thousand times a second
     "django.middleware.security.SecurityMiddleware",
     "config.middleware.ContentSecurityPolicy",
     "voting.middleware.FastPath",  # before anything that could set a cookie

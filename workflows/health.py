@@ -6,9 +6,11 @@ before every other middleware: who asks has neither the site's name nor its encr
 
 import shutil
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cache
+from http import HTTPStatus
 from pathlib import Path
 from time import time
 
@@ -183,16 +185,27 @@ def metrics(request: HttpRequest) -> HttpResponse:
     """In the format of Prometheus; figures only, and only for a program on this machine."""
     if request.META.get("REMOTE_ADDR") not in LOOPBACK or "X-Forwarded-For" in request.headers:
         return _plain("ask on the machine itself", 404)
-    jobs = jobs_now()
     figures = {
         "duty_disk_free_bytes": shutil.disk_usage(settings.DATA_DIR).free,
         "duty_seconds_since_sweep": _silence(),
-        "duty_jobs_waiting": jobs["waiting"],
-        "duty_oldest_job_seconds": jobs["oldest"],
-        "duty_jobs_failed": jobs["failed"],
-        "duty_votes_open": Poll.objects.filter(state=State.OPEN).count(),
+        "duty_server_errors_total": _errors().stat().st_size if _errors().exists() else 0,
+        "duty_database_up": 0,
     }
-    return _plain("\n".join(f"{name} {value:g}" for name, value in figures.items()))
+    with suppress(Error):
+        jobs = jobs_now()
+        figures |= {
+            "duty_database_up": 1,
+            "duty_jobs_waiting": jobs["waiting"],
+            "duty_oldest_job_seconds": jobs["oldest"],
+            "duty_jobs_failed": jobs["failed"],
+            "duty_votes_open": Poll.objects.filter(state=State.OPEN).count(),
+        }
+    return _plain("\n".join(f"{name} {value:.0f}" for name, value in figures.items()))
+
+
+def _errors() -> Path:
+    """One dot for each server error: all processes of a machine append to it, with no lock and no database."""
+    return Path(settings.DATA_DIR) / "server-errors"
 
 
 def _plain(words: str, status: int = 200) -> HttpResponse:
@@ -207,5 +220,10 @@ class Watched:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        answer = ANSWERS.get(request.path_info, self.get_response)
-        return answer(request)
+        if answer := ANSWERS.get(request.path_info):
+            return answer(request)
+        response = self.get_response(request)
+        if response.status_code >= HTTPStatus.INTERNAL_SERVER_ERROR:
+            with suppress(OSError), _errors().open("ab") as tally:  # the disk may be full
+                tally.write(b".")
+        return response

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from datetime import timedelta
 from pathlib import Path
 from typing import NamedTuple
+from unittest.mock import patch
 
 import pytest
 import time_machine
@@ -109,3 +110,16 @@ def test_the_administrator_is_told_of_each_problem_once_a_day(
     assert told_after(4) == ["failures", "backup"]
     assert told_after(25) == ["backup", "failures", "backup"]
     assert not Notice.objects.exclude(user__memberships__role=people.administrator.role)
+
+
+def test_server_errors_are_counted_without_the_database(settings: Settings, tmp_path: Path) -> None:
+    settings.DATA_DIR = tmp_path
+    browser = Client(raise_request_exception=False)
+    assert browser.get("/v/ABCDEF/").status_code == 404
+    assert "duty_server_errors_total 0\nduty_database_up 1\n" in ask("/metrics")[1]
+    with patch.object(connection, "cursor", side_effect=OperationalError):
+        assert {browser.get("/v/ABCDEF/").status_code, browser.get("/sign-in/").status_code, ask("/readyz")[0]} == {503}
+        assert "duty_server_errors_total 2\nduty_database_up 0\n" in ask("/metrics")[1]
+        assert (tmp_path / "server-errors").read_text() == "..", "nothing about who asked for what"
+        settings.DATA_DIR = tmp_path / "lost"
+        assert browser.get("/sign-in/").status_code == 503

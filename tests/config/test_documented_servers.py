@@ -13,9 +13,12 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
+from django.conf import settings
 
 from config import programs
+from evaluation.core.long_lists import MAKE_LIST
 from tests.throwaway import free_port, wait_until_answers
+from workflows.jobs.registry import BULK, OUTGOING, URGENT, kinds
 
 SERVERS = Path(__file__).parents[2] / "deploy" / "servers"
 NGINX = Path("/usr/sbin/nginx")
@@ -37,6 +40,16 @@ def test_a_unit_starts_its_program_with_the_options_of_the_laptop(unit: str) -> 
     line, wanted = started_by(unit), RUNNING[unit]
     assert Path(line[0]).name == wanted[2]  # python -m …
     assert {word for word in line if word.startswith("-")} == {word for word in wanted[3:] if word.startswith("-")}
+
+
+def test_what_people_wait_for_shares_no_worker_with_bulk_work() -> None:
+    lines = started_by("duty-worker"), started_by("duty-sender"), programs.worker()
+    worker, sender, laptop = (set(line[line.index("--queues") + 1].split(",")) for line in lines)
+    assert worker == {URGENT} == {settings.CELERY_TASK_DEFAULT_QUEUE}  # which carries the sweep
+    assert sender == {BULK, OUTGOING}
+    assert laptop == worker | sender
+    assert {"archive.make_kit", "archive.seal_bundle"} <= set(kinds(URGENT))
+    assert {MAKE_LIST, "notices.deliver", "points.count_daily"} <= set(kinds(BULK))
 
 
 def test_systemd_finds_no_fault_in_the_units(tmp_path: Path) -> None:

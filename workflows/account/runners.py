@@ -28,7 +28,7 @@ def seal_every_day() -> None:
     jobs.enqueue(kind="log.seal", key=f"log-seal:{timezone.localdate()}", congress_id=None)
 
 
-@runner("log.seal", style=Style.LONG)
+@runner("log.seal", style=Style.LONG, bulk=True)
 def seal_logs(work: Work) -> Ending | None:
     congresses = list(Congress.objects.order_by("pk"))
     for number, congress in enumerate(congresses, 1):

@@ -37,7 +37,7 @@ def remind_at_the_end_of_the_month() -> None:
         )
 
 
-@runner("duty.remind_deputies")
+@runner("duty.remind_deputies", bulk=True)
 def remind_deputies(work: Work) -> Ending | None:
     """Every deputy with an account, where activities are kept and the office has not switched it off."""
     until = last_day(timezone.localdate(work.job.due_at))

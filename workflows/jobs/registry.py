@@ -9,6 +9,7 @@ if TYPE_CHECKING:
     from workflows.jobs.work import Work
 
 Ending = Callable[[], object]
+URGENT, BULK, OUTGOING = "jobs", "bulk", "outgoing"  # the queues
 
 
 class Style(Enum):
@@ -32,22 +33,27 @@ class Runner:
     function: Callable[["Work"], Ending | None]
     style: Style = Style.SHORT
     attempts: int = 5
+    queue: str = URGENT
 
 
 _runners: dict[str, Runner] = {}
 
 
 def runner(
-    kind: str, *, style: Style = Style.SHORT, attempts: int = 5
+    kind: str, *, style: Style = Style.SHORT, attempts: int = 5, bulk: bool = False
 ) -> Callable[[Callable[["Work"], Ending | None]], Callable[["Work"], Ending | None]]:
-    """Register the function that runs jobs of this kind. Two for one kind are a mistake: ValueError."""
+    """Register the function that runs jobs of this kind. Two for one kind are a mistake: ValueError.
+
+    `bulk`: they take minutes or come by the hundred, and must not hold up what a person waits for.
+    """
+    queue = OUTGOING if style is Style.EXTERNAL else BULK if bulk else URGENT
 
     def register(function: Callable[["Work"], Ending | None]) -> Callable[["Work"], Ending | None]:
         known = _runners.get(kind)
         if known is not None and known.function.__qualname__ != function.__qualname__:
             message = f"two runners for {kind}"
             raise ValueError(message)
-        _runners[kind] = Runner(kind, function, style, attempts)
+        _runners[kind] = Runner(kind, function, style, attempts, queue)
         return function
 
     return register
@@ -58,6 +64,6 @@ def find(kind: str) -> Runner | None:
     return _runners.get(kind)
 
 
-def kinds(style: Style) -> list[str]:
-    """The kinds that are run in this style."""
-    return sorted(known.kind for known in _runners.values() if known.style is style)
+def kinds(queue: str) -> list[str]:
+    """The kinds that wait in this queue."""
+    return sorted(known.kind for known in _runners.values() if known.queue == queue)

@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from evaluation.core.models import Job
 from workflows.jobs import claim
-from workflows.jobs.registry import Style, find, kinds
+from workflows.jobs.registry import BULK, OUTGOING, Style, find, kinds
 from workflows.jobs.run import INTERRUPTED, PROGRAM_ERROR
 
 logger = logging.getLogger(__name__)
@@ -32,8 +32,10 @@ def sweep(wake_workers: Callable[[Sequence[Job]], object]) -> None:
             function()
         except Exception:
             logger.exception("%s failed in a sweep", function.__name__)
-    due, outgoing = Job.objects.filter(state=State.WAITING, due_at__lte=timezone.now()), kinds(Style.EXTERNAL)
-    if found := [*due.exclude(kind__in=outgoing)[:AT_ONCE], *due.filter(kind__in=outgoing)[:AT_ONCE]]:
+    due = Job.objects.filter(state=State.WAITING, due_at__lte=timezone.now())
+    bulk, outgoing = kinds(BULK), kinds(OUTGOING)
+    queues = due.exclude(kind__in=bulk + outgoing), due.filter(kind__in=bulk), due.filter(kind__in=outgoing)
+    if found := [job for queue in queues for job in queue[:AT_ONCE]]:
         wake_workers(found)
 
 

@@ -1,6 +1,6 @@
 """Celery tasks. They carry the numbers of jobs, nothing else.
 
-What people wait for and what is sent to other houses have a queue each: ten thousand mails hold up no paper.
+What people wait for, bulk work and outgoing messages have a queue each: neither exports nor mails hold up a paper.
 """
 
 import logging
@@ -14,7 +14,7 @@ from celery import shared_task
 
 from evaluation.core.models import Job
 from workflows.jobs import sweeper
-from workflows.jobs.registry import Style, kinds
+from workflows.jobs.registry import URGENT, find
 from workflows.jobs.run import run
 
 logger = logging.getLogger(__name__)
@@ -57,7 +57,7 @@ def _send_woken() -> None:
             woken += _woken.get()
         by_queue = defaultdict(list)
         for job in woken:
-            by_queue["outgoing" if job.kind in kinds(Style.EXTERNAL) else "jobs"].append(job.pk)
+            by_queue[known.queue if (known := find(job.kind)) else URGENT].append(job.pk)
         for queue, ids in by_queue.items():
             _send(ids, queue)
 

@@ -24,7 +24,7 @@ KEPT = timedelta(days=7)
 READY = gettext_noop("The Excel file “%(list)s” is ready.")
 
 
-@runner(MAKE_LIST, style=Style.LONG, attempts=2)
+@runner(MAKE_LIST, style=Style.LONG, attempts=2, bulk=True)
 def make_list(work: Work) -> Ending | None:
     """Ask the list's own page, so that the file holds what its reader may see, and nothing else."""
     by = Membership.objects.select_related("user", "congress").get(pk=work.facts["by"], ended_at=None)

@@ -22,7 +22,7 @@ from workflows.notices import group_chat, mail
 UNWELL = gettext_noop("The system needs attention. %(problem)s %(remedy)s")
 
 
-@runner("notices.deliver")
+@runner("notices.deliver", bulk=True)
 def deliver(work: Work) -> None:
     """Each new notice of one announcement goes by e-mail, or onto the list of calls."""
     notices = Notice.objects.filter(about=work.facts["about"], pk__gte=work.facts["since"]).select_related("user")

@@ -37,7 +37,7 @@ def count_all(work: Work) -> Ending | None:
     return None
 
 
-@runner("points.count_daily", style=Style.LONG)
+@runner("points.count_daily", style=Style.LONG, bulk=True)
 def count_daily(work: Work) -> Ending | None:
     """Count this year, and last year while it is still corrected; what depends on it; seal the ledger once a month."""
     today, congress = timezone.localdate(), Congress.objects.get(pk=work.facts["congress"])

@@ -26,7 +26,8 @@ def prune_every_night() -> None:
     jobs.enqueue(kind="pruning.prune", key=f"prune:{tonight:%Y-%m-%d}", congress_id=None, due_at=tonight)
 
 
-@runner("pruning.prune", style=Style.LONG)  # in one transaction the log would stay locked until the last office
+# in one transaction the log would stay locked until the last office
+@runner("pruning.prune", style=Style.LONG, bulk=True)
 def prune(_work: Work) -> None:
     delete_what_is_over()
 

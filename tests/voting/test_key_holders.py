@@ -52,8 +52,12 @@ class Machine:
 
 @pytest.fixture(scope="module")
 def certificate(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return make_certificate(tmp_path_factory.mktemp("keys"))
+
+
+def make_certificate(folder: Path) -> Path:
     """Made as the guide says."""
-    file = tmp_path_factory.mktemp("keys") / "duty-keys.pem"
+    file = folder / "duty-keys.pem"
     guide = Path(__file__).parents[2] / "docs" / "operate" / "keys-on-several-machines.md"
     [command] = (line.strip() for line in guide.read_text("utf-8").splitlines() if "openssl req" in line)
     subprocess.run(command.replace("/etc/duty-keys.pem", str(file)), shell=True, check=True, capture_output=True)  # noqa: S602 - our own guide

@@ -32,7 +32,7 @@ from voting.actions.count_poll import count_poll  # noqa: E402 - Django first
 from voting.actions.end_casting import end_casting  # noqa: E402 - Django first
 from voting.ballot_store import find_slip  # noqa: E402 - Django first
 from voting.codes import new_tracker, tracker_parts  # noqa: E402 - Django first
-from voting.key_errors import KeyMissing  # noqa: E402 - Django first
+from voting.key_errors import KeyMissing, KeysUnreachable  # noqa: E402 - Django first
 from voting.models import Poll  # noqa: E402 - Django first
 from voting.models.ballot import Envelope  # noqa: E402 - Django first
 from voting.queries.figures import turnout  # noqa: E402 - Django first
@@ -139,7 +139,7 @@ def finish(code: str) -> None:
     count_poll(poll=poll, by=officer(poll, Role.CHIEF))
     try:
         keys.box_key(code)
-    except KeyMissing:
+    except (KeyMissing, KeysUnreachable):  # no holder that is still running has it
         key_left = False
     else:
         key_left = True

@@ -13,9 +13,9 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
-from django.conf import settings
 
 from config import programs
+from config.celery import app
 from evaluation.core.long_lists import MAKE_LIST
 from tests.throwaway import free_port, wait_until_answers
 from workflows.jobs.registry import BULK, OUTGOING, URGENT, kinds
@@ -45,7 +45,7 @@ def test_a_unit_starts_its_program_with_the_options_of_the_laptop(unit: str) -> 
 def test_what_people_wait_for_shares_no_worker_with_bulk_work() -> None:
     lines = started_by("duty-worker"), started_by("duty-sender"), programs.worker()
     worker, sender, laptop = (set(line[line.index("--queues") + 1].split(",")) for line in lines)
-    assert worker == {URGENT} == {settings.CELERY_TASK_DEFAULT_QUEUE}  # which carries the sweep
+    assert worker == {URGENT} == {app.conf.task_default_queue}  # which carries the sweep
     assert sender == {BULK, OUTGOING}
     assert laptop == worker | sender
     assert {"archive.make_kit", "archive.seal_bundle"} <= set(kinds(URGENT))

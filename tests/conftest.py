@@ -13,6 +13,7 @@ from django.utils import translation
 from django.utils.translation.reloader import translation_file_changed
 
 from config.catalogues import compile_all
+from config.stack import reserve_stack
 
 # the day of the run; the people and a rehearsed year are fixtures of every test
 pytest_plugins = ["tests.clock.plugin", "tests.people", "tests.year", "tests.second_database"]
@@ -53,15 +54,7 @@ def pytest_configure(config: pytest.Config) -> None:
     if first and compile_all():
         translation_file_changed(None, Path("django.mo"))  # Django may have read the old ones by now
     vars(flush).update(sql_flush=_but_types, emit_post_migrate_signal=lambda *_facts, **_more: None)
-    _reserve_stack()
-
-
-def _reserve_stack() -> None:
-    """CPython keeps its frames in blocks of 16 KB, and asks the system for a new one at every call that crosses the end
-    of a block: a tenth of the time of a request. One huge frame below all tests gets a block with as much to spare.
-    """
-    calls_tests = vars(pytest.CallInfo)["from_call"].__func__
-    calls_tests.__code__ = calls_tests.__code__.replace(co_stacksize=2**15)
+    reserve_stack(vars(pytest.CallInfo)["from_call"].__func__)  # which calls every test and fixture
 
 
 def pytest_collection_finish() -> None:

@@ -22,8 +22,9 @@ from evaluation.suggestion.wording import SYSTEM_WORDS
 SECTIONS = {
     "received": pgettext_lazy("section of figures", "Received"),
     "units": pgettext_lazy("section of figures", "Units and replies"),
-    "handling": pgettext_lazy("section of figures", "Progress and promises"),
+    "handling": pgettext_lazy("section of figures", "Progress"),
     "satisfaction": pgettext_lazy("section of figures", "Satisfaction"),
+    "promises": pgettext_lazy("section of figures", "Promises"),
 }
 BETWEEN_SESSIONS = Q(series__contains="闭会")
 # whose departments they are: by a word of their name, else the government's
@@ -99,7 +100,7 @@ class Figures:
         """Those that have a figure, in the order of the procedure: of these `SECTIONS`, or of all."""
         counting = {
             "received": self._received, "units": self._departments, "handling": self._handled,
-            "satisfaction": self._ratings,
+            "satisfaction": self._ratings, "promises": self._promises,
         }  # fmt: skip
         found = (block for name in sections or SECTIONS for block in counting[name]())
         return [block for block in found if any(line.count for line in block.lines)]
@@ -186,7 +187,6 @@ class Figures:
             Line(_("Key suggestions supervised by chairpersons"), counts["chair"], self.total),
             Line(_("Key suggestions supervised by committees"), counts["committee"], self.total),
         ))  # fmt: skip
-        yield self._promises()
 
     def _ratings(self) -> Iterator[Block]:
         """How satisfied they were at first and in the end: of each suggestion what the least content say."""
@@ -204,14 +204,14 @@ class Figures:
                 ]
             yield Block(title, tuple(lines))
 
-    def _promises(self) -> Block:
+    def _promises(self) -> Iterator[Block]:
         late = Q(outcome=Outcome.OPEN, due_on__lt=timezone.localdate())
         promises = Promise.objects.filter(case__in=self.suggestions.values("pk")).exclude(outcome=Outcome.REPLACED)
         found = promises.aggregate(
             all=Count("pk"), kept=Count("pk", filter=Q(outcome=Outcome.KEPT)),
             missed=Count("pk", filter=Q(outcome=Outcome.MISSED) | late),
         )  # fmt: skip
-        return Block(_("Promises"), (
+        yield Block(_("Promises"), (
             Line(_("Promised"), found["all"]),
             Line(_("Kept"), found["kept"], found["all"], leads=True),
             Line(_("Not delivered on time"), found["missed"], found["all"]),

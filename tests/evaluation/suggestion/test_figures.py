@@ -129,7 +129,7 @@ def test_a_promise_that_is_late_stands_in_the_report(people: People, signed_in: 
     assert f"更换路灯{one.pk}" in printed
     assert f"更换路灯{secret.pk}" not in printed
     client = signed_in(people.presidium)
-    assert "66.7%" in client.get(reverse("handling_report")).content.decode()
+    assert "66.7%" in client.get(reverse("handling_report"), {"show": "promises"}).content.decode()
     assert client.get(reverse("handling_report"), {"format": "xlsx"}).headers["Content-Disposition"].endswith(".xlsx")
 
 

@@ -192,12 +192,14 @@ def render_list(
         table.order_by = request.GET["sort"]
     if excel and wants_excel(request):
         return leave_to_worker(request, table) or _file_of(request, table)
-    numbers = _numbers(table, table.data.data, request.GET.get("page", ""))
+    numbers = _numbers(table, table.data.data, request.GET.get("page", ""), searched=bool(typed))
     table.paginator = Paginator(table.rows, table.per_page)
     table.page = table.paginator.get_page(request.GET.get("page"))
     shown = table.page.object_list
     here = slice(max(table.page.start_index() - 1, 0), table.page.end_index())
-    shown.data = _completed(table, shown.data if numbers is None else _by_number(table, shown.data, numbers[here]))
+    shown.data = _completed(
+        table, shown.data if numbers is None else _by_number(table, shown.data, list(numbers[here]))
+    )
     return render(request, template, {"table": table, **(context or {})})
 
 
@@ -214,14 +216,18 @@ def _file_of(request: HttpRequest, table: Table) -> HttpResponse:
         return as_excel(str(table.title), heading, rows)
 
 
-def _numbers(table: Table, rows: QuerySet[Any] | Sequence[Any], page: str) -> list[Any] | None:
-    """The numbers of the rows up to this page and some way beyond: one query finds, sorts and counts them."""
+def _numbers(table: Table, rows: QuerySet[Any] | Sequence[Any], page: str, *, searched: bool) -> Any:
+    """The numbers of the rows, in their order. They are counted up to this page and some way beyond."""
     if not _is_of_rows(rows):
         return None
     most = (int(page[:6]) if page.isdecimal() else 1) * table.per_page + table.counted_ahead
-    numbers = list(rows.values_list("pk", flat=True)[: most + 1])
-    table.has_more = len(numbers) > most
-    table.data._length = min(len(numbers), most)  # noqa: SLF001 - where the library keeps its own count
+    numbers: Any = rows.values_list("pk", flat=True)
+    if searched:  # asked once: to search costs more than all the rest
+        numbers = list(numbers[: most + 1])
+    # counted unsorted: along the index of the order, a database would read millions of rows for a few hundred
+    count = len(numbers) if searched else numbers.order_by()[: most + 1].count()
+    table.has_more = count > most
+    table.data._length = min(count, most)  # noqa: SLF001 - where the library keeps its own count
     return numbers
 
 

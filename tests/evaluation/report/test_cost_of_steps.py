@@ -20,10 +20,9 @@ def test_no_step_takes_more_queries_than_the_floor(people: People) -> None:
     assert not [(step, queries) for step, queries in steps(people) if queries > STEP_QUERIES[0]]
 
 
+@pytest.mark.services  # SQLite has one writer and no row locks
 @pytest.mark.django_db(transaction=True)
 def test_an_action_waits_for_the_plan_first_and_sees_what_was_done_meanwhile(people: People) -> None:
-    if connection.vendor != "postgresql":
-        pytest.skip("SQLite has one writer and no row locks")
     report = make_report(people)
     waiting = "SELECT 1 FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY(pg_blocking_pids(pid))"
 

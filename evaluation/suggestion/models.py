@@ -58,7 +58,9 @@ class Suggestion(Case):
                 fields=["term", "case_ptr", "state", "clock_from", "is_confidential", "kind", "supervision"],
                 name="suggestion_listed",
             ),
-            models.Index(fields=["term", "state", "clock_from", "case_ptr"], name="suggestion_waiting"),
+            models.Index(
+                fields=["term", "state", "clock_from", "is_confidential", "case_ptr"], name="suggestion_waiting"
+            ),
             models.Index(
                 fields=[
                     "accepted_on",

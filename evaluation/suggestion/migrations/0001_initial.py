@@ -131,7 +131,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddIndex(
             model_name='suggestion',
-            index=models.Index(fields=['term', 'state', 'clock_from', 'case_ptr'], name='suggestion_waiting'),
+            index=models.Index(fields=['term', 'state', 'clock_from', 'is_confidential', 'case_ptr'], name='suggestion_waiting'),
         ),
         migrations.AddIndex(
             model_name='rating',

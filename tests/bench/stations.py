@@ -34,7 +34,8 @@ CASE WHEN old THEN CASE i % 10 WHEN 0 THEN 'referred' WHEN 1 THEN 'answered' ELS
      ELSE CASE i % 4 WHEN 0 THEN 'heard' WHEN 1 THEN 'passed_on' ELSE 'answered' END END,
 day, day, 0, i % 30 = 0, '', '', '', 'd' || i, '', '夜里看不见路，请派人来看看。' FROM made"""
 TEXTS = """INSERT INTO cases_casetext (case_id, pairs)
-SELECT id, (id % 900) || ' ' || (SELECT pairs FROM matters WHERE matters.id = cases_case.id % 8) FROM cases_case"""
+SELECT id, (id % 900) || ' heard{congress} station' || ({first} + id % {stations}) || ' '
+|| (SELECT pairs FROM matters WHERE matters.id = cases_case.id % 8) FROM cases_case"""
 
 
 def fill(people: Any) -> None:

@@ -56,7 +56,7 @@ def list_opinions(request: MemberRequest) -> HttpResponse:
     about = with_heard(about.defer(None).only("code", "reviewer", *name_of("mandate__deputy")))[:NAMED]
     running = collecting(by)
     reviewed = set(reviewed_by(by).filter(pk__in=[one.pk for one in about]).order_by().values_list("pk", flat=True))
-    found = visible_to(by).order_by("-pk")
+    found = visible_to(by).order_by("-assessment__plan__year", "-pk")  # by number alone, a whole city's would be read
     is_narrowed = bool(running) and not typed and request.GET.get("show") != "all"
     table = OpinionsTable(found.filter(assessment__plan__in=running) if is_narrowed else found)
     facts = {

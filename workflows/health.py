@@ -25,7 +25,7 @@ from django.utils.formats import date_format
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.models import Job
+from evaluation.core.models import Job, LastRun
 from voting.models import Poll
 from voting.states import State
 
@@ -40,22 +40,22 @@ LOOPBACK = ("127.0.0.1", "::1")
 
 def swept() -> None:
     """The background work is alive: called in every sweep."""
-    _last("sweep").write_text(f"{time():.0f}")
+    _note("sweep")
 
 
 def backed_up() -> None:
     """Called after every backup."""
-    _last("backup").write_text(f"{time():.0f}")
+    _note("backup")
 
 
-def _last(what: str) -> Path:
-    return Path(settings.DATA_DIR) / f"last-{what}"
+def _note(what: str) -> None:
+    LastRun.objects.update_or_create(name=what, defaults={"at": timezone.now()})
 
 
 def _happened(what: str) -> float:
     """When, in seconds since 1970; 0: never."""
-    file = _last(what)
-    return float(file.read_text() or 0) if file.exists() else 0
+    last = LastRun.objects.filter(name=what).first()
+    return last.at.timestamp() if last else 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,8 +68,8 @@ class Sign:
     now: str | Promise = ""
 
 
-def around() -> Iterator[Sign]:
-    """What needs no database: cheap enough for a first page."""
+def vital_signs() -> Iterator[Sign]:
+    """What stops all work. Cheap enough for a home page."""
     free = shutil.disk_usage(settings.DATA_DIR).free
     yield Sign(
         "disk",
@@ -87,8 +87,8 @@ def around() -> Iterator[Sign]:
     )
 
 
-def inside() -> Iterator[Sign]:
-    """What the database knows."""
+def further_signs() -> Iterator[Sign]:
+    """What takes longer to find out."""
     jobs = jobs_now()
     waits = jobs["oldest"] < LONGEST_WAIT
     yield Sign(
@@ -128,7 +128,11 @@ def worth_a_notice() -> list[Sign]:
     if time() - STARTED < LONGEST_WAIT:  # a laptop that was off at night is still catching up
         return []
     failed_lately = Job.objects.filter(FAILED, finished_at__gt=timezone.now() - timedelta(days=1)).exists()
-    return [sign for sign in (*around(), *inside()) if not sign.well and (sign.name != "failures" or failed_lately)]
+    return [
+        sign
+        for sign in (*vital_signs(), *further_signs())
+        if not sign.well and (sign.name != "failures" or failed_lately)
+    ]
 
 
 def _files_answer() -> bool:
@@ -187,7 +191,6 @@ def metrics(request: HttpRequest) -> HttpResponse:
         return _plain("ask on the machine itself", 404)
     figures = {
         "duty_disk_free_bytes": shutil.disk_usage(settings.DATA_DIR).free,
-        "duty_seconds_since_sweep": _silence(),
         "duty_server_errors_total": _errors().stat().st_size if _errors().exists() else 0,
         "duty_database_up": 0,
     }
@@ -195,6 +198,7 @@ def metrics(request: HttpRequest) -> HttpResponse:
         jobs = jobs_now()
         figures |= {
             "duty_database_up": 1,
+            "duty_seconds_since_sweep": _silence(),
             "duty_jobs_waiting": jobs["waiting"],
             "duty_oldest_job_seconds": jobs["oldest"],
             "duty_jobs_failed": jobs["failed"],

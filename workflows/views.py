@@ -20,7 +20,7 @@ from evaluation.roster.views.guard import only_who_may
 from workflows.chart import draw
 from workflows.first_page import FirstPage
 from workflows.flows import CycleFlow
-from workflows.health import around, inside
+from workflows.health import further_signs, vital_signs
 from workflows.inbox import done_by
 from workflows.newcomer import newcomer
 from workflows.onboarding import onboarding_steps
@@ -51,7 +51,7 @@ def my_todos(request: MemberRequest) -> HttpResponse:
         "beginning": beginning,
         "first_open": next((step for step in beginning if not step.done), None),
         "done": done_by(who),
-        "signs": [sign for sign in around() if not sign.well] if CREATE_CONGRESS.role_may(who) else [],
+        "signs": [sign for sign in vital_signs() if not sign.well] if CREATE_CONGRESS.role_may(who) else [],
     }
     return render(request, "workflows/my_todos.html", facts)
 
@@ -60,7 +60,7 @@ def my_todos(request: MemberRequest) -> HttpResponse:
 @only_who_may(CREATE_CONGRESS)
 def health(request: MemberRequest) -> HttpResponse:
     """For who looks after the program; `health.Watched` tells the same to other programs."""
-    return render(request, "workflows/health.html", {"signs": [*around(), *inside()]})
+    return render(request, "workflows/health.html", {"signs": [*vital_signs(), *further_signs()]})
 
 
 READERS = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER})

@@ -59,6 +59,16 @@ class Job(models.Model):
         return f"{self.kind} {self.key} {self.state}"
 
 
+class LastRun(models.Model):
+    """When the sweep or the backup last ran, on whichever machine."""
+
+    name = models.CharField(max_length=20, primary_key=True)
+    at = models.DateTimeField()
+
+    def __str__(self) -> str:
+        return f"{self.name} {self.at:%Y-%m-%d %H:%M}"
+
+
 class Notice(models.Model):
     """A message to one person inside the product, once for each announcement.
 

@@ -16,7 +16,7 @@ from django.urls import reverse
 from django.utils import timezone
 from pytest_django import Settings
 
-from evaluation.core.models import Job, Notice
+from evaluation.core.models import Job, LastRun, Notice
 from evaluation.roster.models import Membership, User
 from tests.people import People
 from workflows import health
@@ -80,10 +80,12 @@ def test_who_looks_after_the_program_reads_it_in_sentences(
     assert "没有失败的后台任务" in page
     assert "尚未备份" in page
     health.backed_up()
-    assert "尚未备份" not in browser.get(reverse("health")).content.decode()
+    settings.DATA_DIR = tmp_path.parent  # as on another machine
+    page = browser.get(reverse("health")).content.decode()
+    assert "尚未备份" not in page
+    assert "已停止处理" not in page
 
-    seen = tmp_path / "last-sweep"
-    seen.write_text(str(float(seen.read_text()) - 3600))
+    LastRun.objects.update(at=timezone.now() - timedelta(hours=1))
     assert "已停止处理" in browser.get(reverse("health")).content.decode()
 
 

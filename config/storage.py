@@ -1,9 +1,26 @@
 """Where uploaded files, papers and archives are kept: in the data folder, or on S3-compatible storage of the city."""
 
+import os
+from pathlib import Path
 from typing import Any
 from urllib.parse import unquote, urlsplit
 
 import environ
+from django.core.files.storage import FileSystemStorage
+
+from documents.portable import sync_folder
+
+
+class DurableFiles(FileSystemStorage):
+    """A file is on the disk before the database refers to it: a power cut leaves no row with an empty file."""
+
+    def save(self, name: str | None, content: Any, max_length: int | None = None) -> str:
+        name = super().save(name, content, max_length)
+        with self.open(name, "rb+") as file:
+            os.fsync(file.fileno())
+        for folder in Path(name).parents:  # any of them may be new
+            sync_folder(Path(self.location) / folder)
+        return name
 
 
 def file_storage(env: environ.Env) -> dict[str, Any]:
@@ -13,7 +30,7 @@ def file_storage(env: environ.Env) -> dict[str, Any]:
     """
     url = urlsplit(env("FILES_URL", default=""))
     if not url.hostname:
-        return {"BACKEND": "django.core.files.storage.FileSystemStorage"}
+        return {"BACKEND": "config.storage.DurableFiles"}
     from botocore.config import Config  # noqa: PLC0415 - only servers have it
 
     options = {

@@ -12,7 +12,7 @@ import environ
 import pytest
 import time_machine
 from django.core.files.base import ContentFile
-from django.core.files.storage import default_storage
+from django.core.files.storage import default_storage, storages
 from django.test import Client
 from django.urls import reverse
 
@@ -98,3 +98,11 @@ def test_a_backup_holds_the_files_and_brings_them_to_another_storage(
     assert restored.returncode == 0, restored.stderr
     with default_storage.open("papers/plan.docx") as paper:
         assert paper.read().decode() == "一份文件"
+
+
+def test_a_saved_file_and_its_folders_are_written_to_the_disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    written: list[int] = []
+    monkeypatch.setattr(os, "fsync", lambda handle: written.append(os.fstat(handle).st_ino))
+    storage = storages.create_storage(file_storage(environ.Env()) | {"OPTIONS": {"location": tmp_path}})
+    file = tmp_path / storage.save("texts/one.txt", ContentFile(b"text"))
+    assert written == [path.stat().st_ino for path in (file, file.parent, tmp_path)]

@@ -158,7 +158,7 @@ def _year(congress: Congress, mandates: list[Mandate], year: int, by: Membership
 
 def _finish(plan: Plan, assessments: list[Assessment], reports: list[DutyReport], by: Membership) -> None:
     ReportVersion.objects.bulk_create(
-        ReportVersion(report=r, number=1, text=r.text, words_low=320, words_high=320, kept_by=by, submitted=True)
+        ReportVersion(report=r, number=1, text_in_row=r.text, words_low=320, words_high=320, kept_by=by, submitted=True)
         for r in reports
     )
     facts = {"plan": plan, "title": "述职评议会", "starts_at": f"{plan.year}-11-28T01:00:00Z", "state": "closed"}

@@ -5,14 +5,14 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.appraisal.rules import Scheme
 from evaluation.appraisal.schemes import scheme_from
 from evaluation.appraisal.states import AppraisalState
-from evaluation.core.codes import public_code
+from evaluation.core.codes import CodeField
 from evaluation.roster.models import Congress, Mandate, Membership
 
 
 class Appraisal(models.Model):
     """The appraisal (年度考核) of all deputies of a congress for one year."""
 
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
+    code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="appraisals")
     year = models.PositiveSmallIntegerField(_("Year"))
     data = models.JSONField()  # as `schemes.scheme_from` reads it

@@ -12,6 +12,7 @@ from documents.papers import title_of
 from evaluation.archive.catalogue import meeting_name
 from evaluation.archive.keeping import classes_of
 from evaluation.archive.models import Paper
+from evaluation.archive.register import kept_papers
 from evaluation.archive.templating import render_own
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.meeting.states import MeetingState, Presence
@@ -37,8 +38,7 @@ PRESENCE_WORDS = {
 
 def papers(plan: Plan) -> list[Paper]:
     """Kept papers in the order of the year; of several makings of one paper the last counts."""
-    kept = Paper.objects.filter(plan=plan).select_related("assessment__mandate__deputy", "letter__number")
-    last = {(paper.kind, paper.file_name): paper for paper in kept.order_by("pk")}
+    last = {(paper.kind, paper.file_name): paper for paper in kept_papers(plan)}
     kinds, meetings = list(KINDS), ["", *plan.meetings.order_by("starts_at", "pk").values_list("code", flat=True)]
 
     def place(paper: Paper) -> tuple[int, int, int, str]:

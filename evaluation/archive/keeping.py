@@ -5,13 +5,13 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 
-from django.db.models import Count
 from django.utils import timezone
 
 from documents.bundle.retention import RetentionClass, classes, may_be_destroyed_from
 from documents.facts import KINDS
-from evaluation.archive.models import Destruction, Paper
+from evaluation.archive.models import Destruction
 from evaluation.archive.queries import plans_visible_to
+from evaluation.archive.register import count_papers
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Source
@@ -50,9 +50,8 @@ def keepings(by: Membership) -> Iterator[Keeping]:
     """Every class of every year that a person may look into, the oldest year first."""
     today = timezone.localdate()
     plans = list(plans_visible_to(by).prefetch_related("destructions__by__user", "destructions__witnessed_by__user"))
-    papers = Paper.objects.filter(plan__in=plans).order_by().values_list("plan", "kind")
     files = Counter[tuple[int, str]]()
-    for number, kind, count in papers.annotate(count=Count("pk")):
+    for (number, kind), count in count_papers(plans).items():
         files[number, KINDS[kind].retention] += count
     for plan in plans:
         destroyed = {record.retention_class: record for record in plan.destructions.all()}

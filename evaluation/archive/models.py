@@ -8,7 +8,7 @@ from evaluation.roster.models import Congress, Membership
 
 
 class Paper(models.Model):
-    """A paper that was made (公文): its kind, whom it is about, and the file that was kept."""
+    """A paper that was made (公文): its kind, whom it is about, and its file. Read them through `register.py`."""
 
     # None: a letter about suggestions, which belong to no yearly evaluation
     plan = models.ForeignKey(Plan, models.PROTECT, null=True, blank=True, related_name="papers")
@@ -28,6 +28,17 @@ class Paper(models.Model):
 
     def __str__(self) -> str:
         return self.file_name
+
+
+class PrunedPapers(models.Model):
+    """Rows of `Paper` that have moved into a file."""
+
+    plan = models.ForeignKey(Plan, models.PROTECT, related_name="+")
+    file = models.FileField(upload_to="registers/%Y")
+    counts = models.JSONField()  # by kind
+
+    def __str__(self) -> str:
+        return str(self.file)
 
 
 class OwnTemplate(models.Model):

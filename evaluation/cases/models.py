@@ -8,7 +8,7 @@ from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.cases.states import Outcome
-from evaluation.core.codes import public_code
+from evaluation.core.codes import CodeField
 from evaluation.core.search import SearchText
 from evaluation.roster.models import Congress, Membership
 
@@ -16,7 +16,7 @@ from evaluation.roster.models import Congress, Membership
 class Case(models.Model):
     """What all kinds of cases have: a name, what happened, and what was promised."""
 
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
+    code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="cases")
     title = models.CharField(_("Title"), max_length=100)
     made_at = models.DateTimeField(auto_now_add=True)

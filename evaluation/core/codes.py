@@ -1,6 +1,9 @@
 """Random public codes: what stands in addresses instead of primary keys."""
 
 import secrets
+from typing import Any
+
+from django.db import models
 
 # without 0/O, 1/I/L: people read these aloud and type them
 ALPHABET = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
@@ -9,3 +12,14 @@ ALPHABET = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
 def public_code(length: int = 10) -> str:
     """A random code of `length` letters (31 possibilities each; 10 letters are 49 bits)."""
     return "".join(secrets.choice(ALPHABET) for _ in range(length))
+
+
+class CodeField(models.CharField):  # type: ignore[type-arg]  # generic in the stubs only
+    """The public code of a row."""
+
+    def __init__(self, **options: Any) -> None:
+        super().__init__(**{"max_length": 12, "unique": True, "default": public_code, "editable": False} | options)
+
+    def db_type(self, connection: Any) -> str:  # noqa: ARG002 - as in Django
+        """Under the name `varchar` Django would add a second index on PostgreSQL, for searches by the first letters."""
+        return f"character varying({self.max_length})"

@@ -3,7 +3,7 @@ from django.db.models import F, Q
 from django.utils.formats import date_format
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.codes import public_code
+from evaluation.core.codes import CodeField
 from evaluation.duty.kinds import Kind, Part
 from evaluation.duty.states import ActivityState, Answer, Origin, Presence, Reason, RecordState
 from evaluation.roster.models import Congress, DeputyGroup, Mandate, Membership
@@ -28,7 +28,7 @@ class WorkPlan(models.Model):
 class Activity(models.Model):
     """Something that deputies are invited to. `groups`: whom it concerns; empty means everybody."""
 
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
+    code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="activities")
     kind = models.CharField(_("Kind"), max_length=24, choices=Kind)
     title = models.CharField(_("Title"), max_length=120)
@@ -153,7 +153,7 @@ class Month(models.Model):
 class Record(models.Model):
     """Something that a deputy did and no list of an activity holds."""
 
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
+    code = CodeField()
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="records")
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="+")  # of the mandate: lists begin with it
     month = models.ForeignKey(Month, models.PROTECT, related_name="records")

@@ -1,7 +1,7 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.codes import public_code
+from evaluation.core.codes import CodeField
 from evaluation.core.search import SearchText
 from evaluation.library.states import Shelf
 from evaluation.roster.models import Congress, Mandate
@@ -10,7 +10,7 @@ from evaluation.roster.models import Congress, Mandate
 class Text(models.Model):
     """A law, a rule, something to learn from, or a template; loaded by an office."""
 
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
+    code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="texts")
     shelf = models.CharField(_("Category"), max_length=10, choices=Shelf)
     title = models.CharField(_("Title"), max_length=150)

@@ -4,7 +4,7 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import override
 
-from evaluation.core.codes import public_code
+from evaluation.core.codes import CodeField
 from evaluation.meeting.states import Capacity, ClockState, MeetingState, Presence, RemarkKind, SignInWay
 from evaluation.plan.models import Assessment, Plan
 from evaluation.roster.models import Congress, Deputy, DeputyGroup, Membership, StandingMember, VoterRep
@@ -23,7 +23,7 @@ class RealMeetings(models.Manager["Meeting"]):
 class Meeting(models.Model):
     """One report and evaluation meeting (述职评议会); a plan has one or more, each with its own vote."""
 
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
+    code = CodeField()
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="meetings")
     group = models.ForeignKey(DeputyGroup, models.PROTECT, null=True, blank=True, related_name="meetings")
     title = models.CharField(_("Meeting name"), max_length=120)
@@ -101,15 +101,15 @@ class AttendeeManager(models.Manager["Attendee"]):
 class Attendee(models.Model):
     """One person on the list of a meeting, once, whatever the person is there: a member who reports is one row."""
 
-    meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="attendees", db_index=False)
+    meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="attendees")
     name = models.CharField(_("name"), max_length=60)  # as this list shows it: namesakes carry their unit
     title = models.CharField(_("post"), max_length=120, blank=True)
     votes = models.BooleanField(_("Can vote"), default=False)
     staff = models.BooleanField(_("Staff"), default=False)
     # who this is on the lists of the roster, as far as somebody has said so
-    member = models.ForeignKey(StandingMember, models.SET_NULL, null=True, blank=True, related_name="+")
-    voter = models.ForeignKey(VoterRep, models.SET_NULL, null=True, blank=True, related_name="+")
-    deputy = models.ForeignKey(Deputy, models.SET_NULL, null=True, blank=True, related_name="+")
+    member = models.ForeignKey(StandingMember, models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)
+    voter = models.ForeignKey(VoterRep, models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)
+    deputy = models.ForeignKey(Deputy, models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)
     others = models.ManyToManyField("self")  # namesakes who are other people: somebody has said so
     presence = models.CharField(max_length=8, choices=Presence, default=Presence.EXPECTED)
     leave_reason = models.CharField(max_length=200, blank=True)
@@ -119,7 +119,7 @@ class Attendee(models.Model):
     order = models.PositiveSmallIntegerField(default=0)
     initials = models.CharField(max_length=30, blank=True, editable=False)
     pinyin = models.CharField(max_length=120, blank=True, editable=False)
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)  # QR of the invitation
+    code = CodeField()  # QR of the invitation
 
     reports: bool  # comes with every row that is read: see the manager
 
@@ -128,9 +128,12 @@ class Attendee(models.Model):
     class Meta:
         ordering = ["order", "pk"]
         constraints = [
-            models.UniqueConstraint(fields=["meeting", "member"], name="attendee_member_once"),
-            models.UniqueConstraint(fields=["meeting", "voter"], name="attendee_voter_once"),
-            models.UniqueConstraint(fields=["meeting", "deputy"], name="attendee_deputy_once"),
+            *(
+                models.UniqueConstraint(
+                    fields=[who, "meeting"], condition=Q((f"{who}__isnull", False)), name=f"attendee_{who}_once"
+                )
+                for who in ("member", "voter", "deputy")
+            ),
             models.CheckConstraint(condition=~Q(votes=True, staff=True), name="attendee_staff_without_vote"),
         ]
 

@@ -19,8 +19,8 @@ from evaluation.roster.states import Role
 from voting.counting import UNACCOUNTED
 from voting.discrepancies import describe
 from voting.models import Poll
-from voting.queries.figures import early_discrepancies, present_by_ref
-from voting.states import SlipStatus, State
+from voting.queries.figures import early_discrepancies, present_by_ref, slips_cast
+from voting.states import State
 
 WHOLE_CONGRESS = frozenset({Role.ORGANISER, Role.TELLER, Role.PRESIDIUM, Role.ADMINISTRATOR, Role.SYSTEM})
 
@@ -199,8 +199,7 @@ def cast_and_issued(poll: Poll | None) -> tuple[int, int]:
     """已投 and 发出 at this moment: pieces of paper, never a grade. In practice those of the trial."""
     if poll is None:
         return 0, 0
-    spent = poll.credentials.filter(status=SlipStatus.SPENT, batch__trial=poll.state == State.TRIAL)
-    return spent.count(), poll.roll.filter(drawn=True).count()
+    return slips_cast(poll, trial=poll.state == State.TRIAL), poll.roll.filter(drawn=True).count()
 
 
 def early_discrepancies_of(meeting: Meeting) -> list[str]:

@@ -1,7 +1,7 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.codes import public_code
+from evaluation.core.codes import CodeField
 from evaluation.opinion.states import Channel, OpinionState
 from evaluation.plan.models import Assessment, Closing, Plan
 from evaluation.roster.models import Constituency, Membership
@@ -56,7 +56,7 @@ class Opinion(models.Model):
 class OpinionPoster(models.Model):
     """The address of an anonymous web form, printed as a QR poster: for one deputy or one constituency."""
 
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
+    code = CodeField()
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="posters")
     assessment = models.ForeignKey(Assessment, models.PROTECT, null=True, blank=True, related_name="posters")
     constituency = models.ForeignKey(Constituency, models.PROTECT, null=True, blank=True, related_name="posters")

@@ -4,7 +4,7 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.codes import public_code
+from evaluation.core.codes import CodeField
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.roster.models import Congress, DeputyGroup, Mandate, Membership, Term
 
@@ -16,7 +16,7 @@ class Plan(models.Model):
     the typed reading of it is `parameters.Rules.of(plan.parameters)`.
     """
 
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
+    code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="plans")
     term = models.ForeignKey(Term, models.PROTECT, related_name="plans", null=True, blank=True)
     year = models.PositiveSmallIntegerField(_("year"))
@@ -139,7 +139,7 @@ class Assessment(models.Model):
     It belongs to the congress that evaluates (the plan's), which need not be the one that elected.
     """
 
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
+    code = CodeField()
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="assessments", db_index=False)
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="assessments", db_index=False)
     group = models.ForeignKey(DeputyGroup, models.PROTECT, null=True, blank=True, related_name="assessments")

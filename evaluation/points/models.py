@@ -4,7 +4,7 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.codes import public_code
+from evaluation.core.codes import CodeField
 from evaluation.points.rules import Table
 from evaluation.points.schemes import table_from
 from evaluation.points.states import QuarterState, TableState
@@ -14,7 +14,7 @@ from evaluation.roster.models import Congress, Mandate, Membership
 class PointsTable(models.Model):
     """One version of the office's table of points. It never changes once it is adopted: the next one follows it."""
 
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
+    code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="points_tables")
     year = models.PositiveSmallIntegerField(_("First year in force"))
     data = models.JSONField()  # as `schemes.table_from` reads it
@@ -106,7 +106,7 @@ class Seal(models.Model):
 class Quarter(models.Model):
     """The points of a quarter: first every deputy checks the own line, then all lines are published."""
 
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
+    code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="points_quarters")
     year = models.PositiveSmallIntegerField(_("year"))
     number = models.PositiveSmallIntegerField(_("Quarter"))

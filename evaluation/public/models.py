@@ -1,7 +1,7 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.codes import public_code
+from evaluation.core.codes import CodeField
 from evaluation.public.states import Kind
 from evaluation.roster.models import Congress, Deputy, Membership
 
@@ -42,7 +42,7 @@ class Profile(models.Model):
 class Article(models.Model):
     """News, a notice or a report, with what government websites ask for beside it."""
 
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
+    code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="articles")
     kind = models.CharField(_("Kind"), max_length=8, choices=Kind, default=Kind.NEWS)
     title = models.CharField(_("Title"), max_length=120)

@@ -3,7 +3,7 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.cases.models import Case
-from evaluation.core.codes import public_code
+from evaluation.core.codes import CodeField
 from evaluation.duty.models import Activity
 from evaluation.roster.models import Congress, Department, Mandate, Membership
 from evaluation.station.states import WAITING, State, Way
@@ -13,7 +13,7 @@ from evaluation.suggestion.models import Suggestion
 class Station(models.Model):
     """A place where voters meet deputies (代表联络站)."""
 
-    code = models.CharField(max_length=12, unique=True, default=public_code, editable=False)
+    code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="stations")
     name = models.CharField(_("Station name"), max_length=60)
     address = models.CharField(_("Address"), max_length=120)

@@ -135,7 +135,7 @@ def test_a_certified_result_cannot_be_changed_before_it_is_announced(hall: Calla
         room.cast(slip, "000")
     room.close().count().certify()
     signed, totals = SignedBook.objects.get(), room.poll.totals
-    SignedBook.objects.update(text=signed.text.replace(",0]", ",2]"))
+    SignedBook.objects.update(text_in_row=signed.text.replace(",0]", ",2]"))
     with pytest.raises(ResultAltered):
         room.announce()
     signed.save()
@@ -152,7 +152,7 @@ def test_a_certified_result_cannot_be_changed_before_it_is_announced(hall: Calla
 def test_a_planted_book_is_not_counted(hall: Callable[..., Hall]) -> None:
     room = voted(hall).close()
     right = tally(room.poll)
-    SignedBook.objects.create(poll=room.poll, text=build_book(room.poll).decode().replace(",0]", ",2]"))
+    SignedBook.objects.create(poll=room.poll, text_in_row=build_book(room.poll).decode().replace(",0]", ",2]"))
     assert count_poll(poll=room.poll, by=room.chief) == right
 
 

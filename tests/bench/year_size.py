@@ -87,6 +87,9 @@ def main() -> int:
             "town", year=2026, seed=1, out=folder, tables=(None, None), password="Qingfeng-2026-yu",
             on_progress=lambda *_progress: None,
         ).plan  # fmt: skip
+        for paper in plan.papers.all():  # a server keeps a PDF beside each
+            paper.pk = None
+            paper.save()
         deputies, ended = plan.assessments.count(), plan.upward_report.at
         report("after the year", deputies)
         with time_machine.travel(ended + timedelta(days=1)):

@@ -1,4 +1,6 @@
 from datetime import timedelta
+from itertools import chain, repeat
+from unittest.mock import patch
 
 import pytest
 import time_machine
@@ -7,9 +9,10 @@ from django.utils import timezone
 from evaluation.core import jobs
 from evaluation.core.models import Job, Notice
 from evaluation.core.notices import announce
+from evaluation.roster.models import Congress
 from tests.people import People
 from workflows.jobs.run import run
-from workflows.pruning.runners import prune_every_night
+from workflows.pruning.runners import delete_what_is_over, prune_every_night
 
 
 @pytest.mark.django_db
@@ -25,3 +28,13 @@ def test_what_was_done_and_said_six_months_ago_is_gone_and_what_waits_is_not(peo
 
     assert [job.pk for job in Job.objects.filter(kind="test.nothing")] == [waits.pk]
     assert [notice.about for notice in Notice.objects.all()] == ["new"]
+
+
+@pytest.mark.django_db
+def test_a_fault_in_one_office_stops_no_other_and_is_not_hidden(people: People) -> None:
+    with (
+        patch("workflows.pruning.runners.move_old_events", side_effect=chain([KeyError], repeat(None))) as moved,
+        pytest.raises(KeyError),
+    ):
+        delete_what_is_over()
+    assert moved.call_count == Congress.objects.count() > 1

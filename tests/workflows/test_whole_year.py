@@ -8,10 +8,12 @@ from datetime import timedelta
 from pathlib import Path
 from random import Random
 from typing import Any
+from unittest.mock import patch
 from zipfile import ZipFile
 
 import pytest
 import time_machine
+from django.core.files.storage import default_storage
 from django.core.management import call_command
 from django.db import transaction
 from django.utils import timezone
@@ -20,16 +22,24 @@ from viewflow.workflow.models import Task
 
 from documents.papers import render
 from evaluation.archive.catalogue import entries
-from evaluation.archive.models import Bundle
+from evaluation.archive.contents import bundle_entries
+from evaluation.archive.models import Bundle, Paper
+from evaluation.archive.register import count_papers
 from evaluation.core import todos
 from evaluation.core.models import Todo
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import taking_part
 from evaluation.plan.states import PlanState
+from evaluation.report.models import ReportVersion
 from evaluation.roster.models import Membership, User
 from tests.evaluation.archive.agreement import contradictions_in
 from tests.golden.reading_back import lines_of
 from tests.people import PASSWORD, sign_in
+from voting.book import is_frozen
+from voting.models import Credential, Poll, PollEvent
+from voting.models.ballot import SignedBook
+from voting.queries.figures import printings, turnout
+from voting.queries.results import tally
 from workflows.chart import draw
 from workflows.flows import CycleFlow
 from workflows.inbox import lines, todos_of
@@ -153,13 +163,42 @@ def test_papers_say_the_same_whenever_they_are_printed(year: Played) -> None:
     assert named != ("评议中未提出需要整改的问题" in first["upward"]), "the report upward knows what the letters say"
 
 
-def test_pruning_changes_neither_the_papers_nor_the_drawing(year: Played) -> None:
-    with transaction.atomic(), time_machine.travel(year.plan.upward_report.at + timedelta(days=220)):
-        before, tasks = (texts_of(year.plan), draw(CycleFlow, cycle_of(year.plan))), Task.objects.count()
-        delete_what_is_over()
-        assert (texts_of(year.plan), draw(CycleFlow, cycle_of(year.plan))) == before
-        assert Task.objects.count() < tasks or year.scheme == "county"  # a county has one round
+@pytest.fixture
+def months_later(year: Played) -> Iterator[Plan]:
+    with transaction.atomic(), time_machine.travel(year.plan.upward_report.at + timedelta(days=220), tick=False):
+        yield year.plan
         transaction.set_rollback(True)
+
+
+def test_pruning_changes_no_figure_no_paper_and_no_byte_of_the_archive(months_later: Plan) -> None:
+    plan, models = months_later, (Paper, Credential, PollEvent)
+
+    def everything() -> tuple[object, ...]:
+        votes = [(turnout(poll), tally(poll), printings(poll), is_frozen(poll)) for poll in Poll.objects.order_by("pk")]
+        shown = count_papers([plan]), texts_of(plan), draw(CycleFlow, cycle_of(plan))
+        return votes, shown, [(entry.name, b"".join(entry.content())) for entry in bundle_entries(plan)]
+
+    before, rows = everything(), {model: model.objects.count() for model in models}
+    tasks = Task.objects.count()
+    for _night in range(2):  # the second one finds the papers that were needed again
+        delete_what_is_over()
+        assert [model for model in models if model.objects.count() == rows[model]] == []
+        assert {row.text_in_row for model in (ReportVersion, SignedBook) for row in model.objects.all()} == {""}
+        assert everything() == before
+
+    call_command("loaddata", *(poll.pruned_rows.path for poll in Poll.objects.all()), verbosity=0)
+    assert [model for model in models if model.objects.count() != rows[model]] == []
+    assert Task.objects.count() < tasks or plan.meetings.count() == 1  # one round leaves nothing to thin out
+
+
+def test_a_year_stays_in_the_database_for_six_months_and_while_the_disk_is_full(months_later: Plan) -> None:
+    before = Paper.objects.count(), Credential.objects.count()
+    with time_machine.travel(months_later.upward_report.at + timedelta(days=180)):
+        delete_what_is_over()
+    with patch.object(default_storage, "save", side_effect=OSError("full")), pytest.raises(OSError, match="full"):
+        delete_what_is_over()
+    assert (Paper.objects.count(), Credential.objects.count()) == before
+    assert all(version.text_in_row for version in ReportVersion.objects.all())
 
 
 def texts_of(plan: Plan) -> dict[str, str]:

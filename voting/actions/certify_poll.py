@@ -46,7 +46,7 @@ def certify_poll(*, poll: Poll, by: Actor, second: Second) -> None:
     poll.totals = build_sheet(poll, counted, signers)
     total = total_of(counted.channels)
     poll.printed, poll.issued, poll.returned = poll.printed_figures.printed, total.issued, total.returned
-    SignedBook.objects.create(poll=poll, text=book_text.decode())
+    SignedBook.objects.create(poll=poll, text_in_row=book_text.decode())
     Ballot.objects.filter(question__poll=poll).delete()  # the book holds them all
     sign(poll, "result", _result_digests(poll, book_text))
     log_event(poll, by, "certify_poll", second=second, book=poll.book_sha256)

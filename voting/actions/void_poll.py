@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -33,7 +34,9 @@ def destroy_unread(poll: Poll, by: Actor, second: Second, reason: str) -> None:
     PaperEntry.objects.filter(poll=poll).delete()
     for model in (Ballot, Remark):
         model.objects.filter(question__poll=poll).delete()
-    SignedBook.objects.filter(poll=poll).delete()
+    for book in SignedBook.objects.filter(poll=poll):
+        book.delete()
+        transaction.on_commit(partial(book.text_in_file.delete, save=False))
     poll.credentials.exclude(status=SlipStatus.SPENT).update(status=SlipStatus.UNUSED)
     set_box_key(poll, "")
     log_event(poll, by, "void_poll", second=second, reason=reason, was=poll.state)

@@ -17,7 +17,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Officer',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('name', models.CharField(max_length=60, verbose_name='name')),
                 ('role', models.CharField(choices=[('organiser', 'Organiser'), ('host', 'Chair'), ('chief_scrutineer', 'Chief scrutineer'), ('scrutineer', 'Scrutineer'), ('teller', 'Teller')], max_length=20, verbose_name='role in the vote')),
                 ('ref', models.CharField(blank=True, max_length=100)),
@@ -31,7 +31,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Poll',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('code', models.CharField(default=voting.models.poll.new_code, editable=False, max_length=10, unique=True)),
                 ('title', models.CharField(max_length=200, verbose_name='title')),
                 ('hall_address', models.CharField(blank=True, max_length=200, verbose_name='hall web address')),
@@ -52,6 +52,8 @@ class Migration(migrations.Migration):
                 ('missing_reason', models.CharField(blank=True, max_length=300, verbose_name='why they are missing')),
                 ('due', models.PositiveIntegerField(default=0, verbose_name='expected')),
                 ('present', models.PositiveIntegerField(default=0, verbose_name='present')),
+                ('pruned_rows', models.FileField(blank=True, upload_to='votes/%Y')),
+                ('pruned_slips_cast', models.PositiveIntegerField(default=0)),
                 ('box_faults', models.PositiveIntegerField(default=0, verbose_name='unreadable or missing ballots')),
                 ('totals', voting.models.packed.PackedText(blank=True)),
                 ('book_sha256', models.CharField(blank=True, max_length=64)),
@@ -69,7 +71,8 @@ class Migration(migrations.Migration):
             name='SignedBook',
             fields=[
                 ('poll', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, primary_key=True, related_name='+', serialize=False, to='voting.poll')),
-                ('text', voting.models.packed.PackedText()),
+                ('text_in_row', voting.models.packed.PackedText()),
+                ('text_in_file', models.FileField(blank=True, upload_to='texts/%Y')),
             ],
         ),
         migrations.CreateModel(
@@ -99,7 +102,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='ChannelCount',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('channel', models.CharField(choices=[('slip', 'Slip'), ('paper', 'Paper ballot')], max_length=10, verbose_name='channel')),
                 ('issued', models.PositiveIntegerField(verbose_name='issued')),
                 ('returned', models.PositiveIntegerField(verbose_name='returned')),
@@ -114,7 +117,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='PollEvent',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('at', models.DateTimeField(auto_now_add=True)),
                 ('action', models.CharField(max_length=40)),
                 ('name', models.CharField(max_length=60)),
@@ -131,7 +134,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Question',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('number', models.PositiveSmallIntegerField(verbose_name='number')),
                 ('title', models.CharField(max_length=200, verbose_name='title')),
                 ('subtitle', models.CharField(blank=True, max_length=200, verbose_name='subtitle')),
@@ -165,7 +168,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='RollEntry',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('order', models.PositiveIntegerField(verbose_name='order')),
                 ('name', models.CharField(max_length=60, verbose_name='name')),
                 ('kind', models.CharField(blank=True, max_length=50, verbose_name='kind')),
@@ -183,7 +186,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='SlipBatch',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('count', models.PositiveIntegerField(verbose_name='slips')),
                 ('trial', models.BooleanField(default=False)),
                 ('confirmed', models.BooleanField(default=False, verbose_name='printed in full')),

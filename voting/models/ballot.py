@@ -8,7 +8,7 @@ import uuid
 
 from django.db import models
 
-from voting.models.packed import PackedText
+from voting.models.packed import StoredText
 from voting.models.poll import Poll, Question
 
 ABSTAIN = -1
@@ -58,14 +58,13 @@ class Remark(models.Model):
         return "remark"
 
 
-class SignedBook(models.Model):
+class SignedBook(StoredText):
     """The text of the signed ballot book, in place of its ballots.
 
     A later version of the program may write the same book differently.
     """
 
     poll = models.OneToOneField(Poll, on_delete=models.CASCADE, primary_key=True, related_name="+")
-    text = PackedText()
 
     def __str__(self) -> str:
         return "signed book"

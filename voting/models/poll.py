@@ -56,6 +56,9 @@ class Poll(models.Model):
     printed = models.PositiveIntegerField(_("printed"), default=0)
     issued = models.PositiveIntegerField(_("issued"), default=0)
     returned = models.PositiveIntegerField(_("returned"), default=0)
+    # written months later (voting.pruning)
+    pruned_rows = models.FileField(upload_to="votes/%Y", blank=True)
+    pruned_slips_cast = models.PositiveIntegerField(default=0)
 
     class Meta:
         verbose_name = _("vote")

@@ -75,6 +75,12 @@ def _by_channel(poll: Poll, drawn: int) -> Mapping[str, int]:
     return {Channel.SLIP: drawn - paper, Channel.PAPER: paper}
 
 
+def slips_cast(poll: Poll, *, trial: bool = False) -> int:
+    if poll.pruned_rows:
+        return poll.pruned_slips_cast
+    return poll.credentials.filter(status=SlipStatus.SPENT, batch__trial=trial).count()
+
+
 def turnout(poll: Poll) -> Turnout:
     groups = _by_group(poll)
     due, present, issued = (sum(column) for column in zip((0, 0, 0), *groups.values(), strict=True))
@@ -85,7 +91,7 @@ def turnout(poll: Poll) -> Turnout:
         present=present,
         issued=issued,
         paper_returned=poll.paper_returned,
-        cast=poll.credentials.filter(status=SlipStatus.SPENT, batch__trial=False).count(),
+        cast=slips_cast(poll),
         printed_slips=sum(batches.values_list("count", flat=True)),
         printed_paper=poll.printed_paper,
         destroyed=poll.destroyed,

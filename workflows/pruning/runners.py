@@ -1,20 +1,27 @@
 """What is over leaves the database every night."""
 
-from datetime import timedelta
+import logging
+from datetime import datetime, timedelta
 
 from django.utils import timezone
 
+from evaluation.archive.register import prune_papers
 from evaluation.core import jobs
 from evaluation.core.models import Job, Notice
 from evaluation.log.moving import move_old_events
+from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
+from evaluation.report.models import ReportVersion
 from evaluation.roster.models import Congress
+from voting.pruning import prune_polls
 from workflows.account.runners import KEPT
 from workflows.jobs.registry import Style, runner
 from workflows.jobs.sweeper import on_sweep
 from workflows.jobs.work import Work
 from workflows.lists.runners import delete_old_lists
 from workflows.processes import thin_out_cycles
+
+logger = logging.getLogger(__name__)
 
 NIGHT = 3  # o'clock
 JOBS_DONE = timedelta(days=90)  # until then a page may show how one ended
@@ -38,8 +45,29 @@ def delete_what_is_over() -> None:
     Job.objects.filter(state=Job.State.DONE, due_at__lt=now - JOBS_DONE).delete()
     Notice.objects.filter(made_at__lt=now - KEPT).delete()
     thin_out_cycles(now - KEPT)
+    failure = None
     for congress in Congress.objects.order_by("pk"):
-        # the record of a year under way stays at hand, however long the year takes
-        begun = congress.plans.filter(state=PlanState.RUNNING).values_list("published_at", flat=True)
-        needed_from = timezone.localdate(min([now - KEPT, *filter(None, begun)]))
-        move_old_events(congress, needed_from.replace(day=1))  # one file a month, not one a night
+        try:
+            _move_log(congress, now - KEPT)
+            for plan in congress.plans.filter(state=PlanState.FINISHED, upward_report__at__lt=now - KEPT):
+                _move_year(plan)
+        except Exception as error:
+            logger.exception("pruning failed for congress %s", congress.pk)
+            failure = error
+    if failure:  # only now: one office's broken row stops no other office
+        raise failure
+
+
+def _move_log(congress: Congress, before: datetime) -> None:
+    # the record of a year under way stays at hand, however long the year takes
+    begun = congress.plans.filter(state=PlanState.RUNNING).values_list("published_at", flat=True)
+    needed_from = timezone.localdate(min([before, *filter(None, begun)]))
+    move_old_events(congress, needed_from.replace(day=1))  # one file a month, not one a night
+
+
+def _move_year(plan: Plan) -> None:
+    """Into files. Pages, papers and the archive stay as they are."""
+    prune_papers(plan)
+    prune_polls(plan.meetings.values_list("poll_code", flat=True))
+    for version in ReportVersion.objects.filter(report__assessment__plan=plan, text_in_file=""):
+        version.move_text_to_file()

@@ -20,6 +20,7 @@ from evaluation.archive.contents import content_of
 from evaluation.archive.errors import AnotherPerson, TooEarly
 from evaluation.archive.keeping import classes_of
 from evaluation.archive.models import Destruction, Kit, Paper
+from evaluation.archive.register import kept_papers
 from evaluation.archive.templating import render_own
 from evaluation.archive.transitions import DESTROY, KEEP, MAKE_KIT
 from evaluation.core.transitions import Logged, action
@@ -49,10 +50,10 @@ def keep_paper(
 
     A sealed bundle stays as it is; what is kept after it stands in the next correction.
     """
-    facts = {"plan": plan, "assessment": assessment, "kind": kind, "meeting_code": meeting_code}
-    if known := Paper.objects.filter(**facts, sha256=hashlib.sha256(data).hexdigest()).first():
-        return Logged(known, facts=None)
-    paper = store_paper(data=data, file_name=file_name, by=by, written_on=written_on, **facts)
+    facts = {"assessment": assessment, "kind": kind, "meeting_code": meeting_code}
+    if known := kept_papers(plan, sha256=hashlib.sha256(data).hexdigest(), **facts):
+        return Logged(known[0], facts=None)
+    paper = store_paper(data=data, file_name=file_name, by=by, plan=plan, written_on=written_on, **facts)
     return Logged(paper, {"kind": kind}, about=paper)
 
 
@@ -75,7 +76,7 @@ def keep_papers(
     not made anew; correcting a kept paper is what `correct_bundle` is for.
     """
     with_pdf = pdf and find_libreoffice() is not None
-    known = set(Paper.objects.filter(plan=plan).values_list("kind", "file_name"))
+    known = {(paper.kind, paper.file_name) for paper in kept_papers(plan)}
     wanted = [entry for entry in entries(plan) if KINDS[entry.kind].filed]
     of = len(wanted) * (2 if with_pdf else 1)
     papers: list[Paper] = []
@@ -104,7 +105,7 @@ def keep_papers(
 
 def _keep_pdfs(plan: Plan, by: Membership, progress: Callable[[int], object]) -> list[Paper]:
     """A PDF beside each Word file that has none; what LibreOffice cannot convert stays without."""
-    last = {(paper.kind, paper.file_name): paper for paper in Paper.objects.filter(plan=plan).order_by("pk")}
+    last = {(paper.kind, paper.file_name): paper for paper in kept_papers(plan)}
     lacking = [paper for paper in last.values() if paper.file_name.endswith(".docx") and not _has_pdf(paper, last)]
     pdfs: list[Paper] = []
     for start in range(0, len(lacking), BATCH):
@@ -170,7 +171,7 @@ def destroy_material(
     if first is None or timezone.localdate().year < first:
         raise TooEarly(until=first - 1 if first else "∞")
     kinds = [key for key, kind in KINDS.items() if kind.retention == retention_class]
-    papers = list(Paper.objects.filter(plan=plan, kind__in=kinds))
+    papers = kept_papers(plan, kind__in=kinds)
     destruction = Destruction.objects.create(
         plan=plan,
         retention_class=retention_class,

@@ -24,6 +24,7 @@ from evaluation.archive.queries import (
     last_job,
     plans_visible_to,
 )
+from evaluation.archive.register import count_papers, kept_papers
 from evaluation.archive.tables import ArchivesTable, RetentionTable
 from evaluation.archive.transitions import KEEP, REPORT
 from evaluation.archive.unfinished import unfinished
@@ -65,7 +66,7 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
         "job": job,
         "work": job_label(job) if job else "",
         "is_running": is_running(job),
-        "kept": plan.papers.count(),
+        "kept": count_papers([plan]).total(),
         "correction": CorrectionForm(auto_id="correct_%s"),
         "destruction": DestructionForm(plan=plan, by=request.membership, auto_id="destroy_%s"),
         "destroyed": _destroyed(plan),
@@ -148,7 +149,7 @@ def export_kept_papers(request: MemberRequest, code: str) -> HttpResponse:
             paper.size,
             paper.sha256,
         ]
-        for paper in plan.papers.order_by("pk").select_related("assessment__mandate__deputy", "made_by__user")
+        for paper in kept_papers(plan)
     ]
     return as_excel(_("Documents filed for %(year)s") % {"year": plan.year}, heading, rows)
 

@@ -16,8 +16,8 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Meeting',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('code', models.CharField(default=evaluation.core.codes.public_code, editable=False, max_length=12, unique=True)),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('code', evaluation.core.codes.CodeField(default=evaluation.core.codes.public_code, editable=False, max_length=12, unique=True)),
                 ('title', models.CharField(max_length=120, verbose_name='Meeting name')),
                 ('place', models.CharField(blank=True, max_length=120, verbose_name='place')),
                 ('starts_at', models.DateTimeField(verbose_name='start time')),
@@ -39,7 +39,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='AgendaItem',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('order', models.PositiveSmallIntegerField()),
                 ('clock', models.CharField(choices=[('waiting', 'Not yet speaking'), ('running', 'Speaking'), ('paused', 'Paused'), ('done', 'Finished speaking')], default='waiting', max_length=8)),
                 ('used_seconds', models.PositiveIntegerField(default=0)),
@@ -54,7 +54,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Remark',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('kind', models.CharField(choices=[('question', 'Question'), ('comment', 'Comment'), ('leadership', "Leaders' remarks")], max_length=10)),
                 ('text', models.TextField()),
                 ('raised_by', models.CharField(blank=True, max_length=60, verbose_name='raised by')),
@@ -71,7 +71,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='StepDone',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('step', models.CharField(max_length=40)),
                 ('at', models.DateTimeField(auto_now_add=True)),
                 ('facts', models.JSONField(default=dict)),
@@ -87,7 +87,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='HostWords',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('step', models.CharField(max_length=16)),
                 ('text', models.CharField(max_length=500)),
                 ('congress', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='host_words', to='roster.congress')),
@@ -99,7 +99,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Attendee',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('name', models.CharField(max_length=60, verbose_name='name')),
                 ('title', models.CharField(blank=True, max_length=120, verbose_name='post')),
                 ('votes', models.BooleanField(default=False, verbose_name='Can vote')),
@@ -112,16 +112,16 @@ class Migration(migrations.Migration):
                 ('order', models.PositiveSmallIntegerField(default=0)),
                 ('initials', models.CharField(blank=True, editable=False, max_length=30)),
                 ('pinyin', models.CharField(blank=True, editable=False, max_length=120)),
-                ('code', models.CharField(default=evaluation.core.codes.public_code, editable=False, max_length=12, unique=True)),
-                ('deputy', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='roster.deputy')),
-                ('member', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='roster.standingmember')),
+                ('code', evaluation.core.codes.CodeField(default=evaluation.core.codes.public_code, editable=False, max_length=12, unique=True)),
+                ('deputy', models.ForeignKey(blank=True, db_index=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='roster.deputy')),
+                ('member', models.ForeignKey(blank=True, db_index=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='roster.standingmember')),
                 ('others', models.ManyToManyField(to='meeting.attendee')),
-                ('voter', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='roster.voterrep')),
-                ('meeting', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.PROTECT, related_name='attendees', to='meeting.meeting')),
+                ('voter', models.ForeignKey(blank=True, db_index=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='roster.voterrep')),
+                ('meeting', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='attendees', to='meeting.meeting')),
             ],
             options={
                 'ordering': ['order', 'pk'],
-                'constraints': [models.UniqueConstraint(fields=('meeting', 'member'), name='attendee_member_once'), models.UniqueConstraint(fields=('meeting', 'voter'), name='attendee_voter_once'), models.UniqueConstraint(fields=('meeting', 'deputy'), name='attendee_deputy_once'), models.CheckConstraint(condition=models.Q(('staff', True), ('votes', True), _negated=True), name='attendee_staff_without_vote')],
+                'constraints': [models.UniqueConstraint(condition=models.Q(('member__isnull', False)), fields=('member', 'meeting'), name='attendee_member_once'), models.UniqueConstraint(condition=models.Q(('voter__isnull', False)), fields=('voter', 'meeting'), name='attendee_voter_once'), models.UniqueConstraint(condition=models.Q(('deputy__isnull', False)), fields=('deputy', 'meeting'), name='attendee_deputy_once'), models.CheckConstraint(condition=models.Q(('staff', True), ('votes', True), _negated=True), name='attendee_staff_without_vote')],
             },
         ),
         migrations.AddConstraint(

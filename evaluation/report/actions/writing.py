@@ -36,7 +36,7 @@ def freeze_version(
     return ReportVersion.objects.create(
         report=report,
         number=(last.number if last else 0) + 1,
-        text=report.text,
+        text_in_row=report.text,
         words_low=counted.words_low,
         words_high=counted.words_high,
         kept_by=by,

@@ -18,7 +18,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='DutyReport',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('state', models.CharField(choices=[('drafting', 'Being written'), ('submitted', 'Submitted for review'), ('returned', 'Returned for revision'), ('accepted', 'Accepted')], default='drafting', max_length=10)),
                 ('draft', models.TextField(blank=True, verbose_name='text')),
                 ('lock_version', models.PositiveIntegerField(default=0)),
@@ -36,7 +36,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='ReportBatch',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('made_at', models.DateTimeField(auto_now_add=True)),
                 ('by', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='+', to='roster.membership')),
                 ('plan', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='report_batches', to='plan.plan')),
@@ -48,7 +48,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='ReportFile',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('name', models.CharField(max_length=120)),
                 ('data', models.BinaryField()),
                 ('text', models.TextField(blank=True)),
@@ -63,9 +63,10 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='ReportVersion',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('number', models.PositiveSmallIntegerField()),
-                ('text', voting.models.packed.PackedText()),
+                ('text_in_row', voting.models.packed.PackedText()),
+                ('text_in_file', models.FileField(blank=True, upload_to='texts/%Y')),
                 ('words_low', models.PositiveIntegerField()),
                 ('words_high', models.PositiveIntegerField()),
                 ('kept_at', models.DateTimeField(auto_now_add=True)),
@@ -82,7 +83,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='ReportReview',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('accepted', models.BooleanField()),
                 ('remarks', models.TextField(blank=True)),
                 ('missing', models.JSONField(default=list)),
@@ -97,7 +98,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='PassageRemark',
             fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('quote', models.TextField()),
                 ('text', models.CharField(max_length=500)),
                 ('made_at', models.DateTimeField(auto_now_add=True)),

@@ -4,7 +4,7 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.plan.models import Assessment
 from evaluation.report.states import ReportState
 from evaluation.roster.models import Membership
-from voting.models.packed import PackedText
+from voting.models.packed import StoredText
 
 
 class DutyReport(models.Model):
@@ -37,12 +37,11 @@ class DutyReport(models.Model):
         self.draft = written
 
 
-class ReportVersion(models.Model):
+class ReportVersion(StoredText):
     """A kept version: frozen text with its word counts as Word counts."""
 
     report = models.ForeignKey(DutyReport, models.PROTECT, related_name="versions", db_index=False)
     number = models.PositiveSmallIntegerField()
-    text = PackedText()
     words_low = models.PositiveIntegerField()
     words_high = models.PositiveIntegerField()
     kept_at = models.DateTimeField(auto_now_add=True)

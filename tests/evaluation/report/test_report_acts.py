@@ -166,7 +166,7 @@ def test_versions_are_kept_side_by_side(report: DutyReport, people: People) -> N
     keep_version(report=report, by=people.deputy)
     report = written(report, people, "二稿")
     keep_version(report=report, by=people.deputy, file_name="二稿.docx")
-    assert list(report.versions.values_list("number", "text", "file_name")) == [
+    assert list(report.versions.values_list("number", "text_in_row", "file_name")) == [
         (1, "一稿", ""),
         (2, "二稿", "二稿.docx"),
     ]

@@ -84,7 +84,7 @@ def test_two_writers_choose_passage_by_passage_and_lose_nothing(
     browser.post(url("merge_texts", report), given | {"passage-1": "both", "passage-3": "mine"})
     report.refresh_from_db()
     assert report.text == "一、走访\n办公室写的。\n代表写的。\n谢谢。\n又及。"
-    assert {"一、走访\n办公室写的。\n谢谢。", mine} == set(report.versions.values_list("text", flat=True))
+    assert {"一、走访\n办公室写的。\n谢谢。", mine} == set(report.versions.values_list("text_in_row", flat=True))
 
 
 @pytest.mark.parametrize(("mine", "theirs"), [("", "一"), ("一\n二", "二\n三"), ("一\n\n二", "一\n二"), ("一", "一")])
@@ -103,7 +103,7 @@ def take(browser: Client, report: DutyReport, data: bytes, name: str = "述职�
 def test_a_file_chosen_just_after_typing_loses_nothing(report: DutyReport, people: People, signed_in: SignIn) -> None:
     answer = take(signed_in(people.deputy), report, "新的文字".encode(), text="刚刚输入的文字")
     assert "新的文字" in answer.content.decode()
-    assert list(report.versions.values_list("text", flat=True)) == ["刚刚输入的文字", "新的文字"]
+    assert list(report.versions.values_list("text_in_row", flat=True)) == ["刚刚输入的文字", "新的文字"]
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,7 @@
 from django.apps import AppConfig
+from django.db.backends.signals import connection_created
+
+from config.databases import keep_more_statements
 
 
 class ConfigConfig(AppConfig):
@@ -6,3 +9,5 @@ class ConfigConfig(AppConfig):
 
     def ready(self) -> None:
         from config import checks  # noqa: F401, PLC0415 - registers itself, once the models are there
+
+        connection_created.connect(keep_more_statements)

@@ -5,6 +5,8 @@ from typing import Any
 
 import environ
 
+PREPARED = 500  # statements a connection; the driver's 100 are those of a dozen pages
+
 
 def database(env: environ.Env, data: Path) -> dict[str, Any]:
     """The one database. DATABASE_URL (postgres://user:password@host:port/name) replaces the file."""
@@ -30,3 +32,9 @@ def database(env: environ.Env, data: Path) -> dict[str, Any]:
         else:
             chosen["DISABLE_SERVER_SIDE_CURSORS"] = True
     return chosen
+
+
+def keep_more_statements(connection: Any, **_signal: object) -> None:
+    """For every new connection. PostgreSQL takes longer to plan most queries of a page than to run them."""
+    if connection.vendor == "postgresql":
+        connection.connection.prepared_max = PREPARED

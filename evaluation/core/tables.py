@@ -117,14 +117,14 @@ class TemplateColumn(django_tables2.TemplateColumn):
 class Table(django_tables2.Table):
     title: str | Promise = ""
     search: Sequence[str] = ()  # lookups; one of them must match
-    unread: Sequence[str] = ()  # long columns of the database that no cell shows
-    reads: Sequence[str] = ()  # or, where the rows are wide, the only ones that cells and links need
+    reads: Sequence[str] = ()  # where the rows are wide: the only columns that cells and links need
     excel_language: str | None = None  # of the headings, if it is not the reader's
     has_excel = True
     per_page = 50
     # on a phone: "cards brief" runs the values on in one line, "cards brief named" each after its heading
     looks = "cards"
     counted_ahead = 1000  # rows behind the page: to count ten years of them would take longer than all the rest
+    sorts_by_index = True  # False: the database reads every row to sort, so it is not asked again to count
     has_more = False  # than were counted
 
     def __init__(self, rows: QuerySet[Any] | Sequence[Any], **options: Any) -> None:
@@ -222,10 +222,11 @@ def _numbers(table: Table, rows: QuerySet[Any] | Sequence[Any], page: str, *, se
         return None
     most = (int(page[:6]) if page.isdecimal() else 1) * table.per_page + table.counted_ahead
     numbers: Any = rows.values_list("pk", flat=True)
-    if searched:  # asked once: to search costs more than all the rest
+    if searched or not table.sorts_by_index:
         numbers = list(numbers[: most + 1])
-    # counted unsorted: along the index of the order, a database would read millions of rows for a few hundred
-    count = len(numbers) if searched else numbers.order_by()[: most + 1].count()
+        count = len(numbers)
+    else:  # unsorted: along the index of the order, a database would read millions of rows for a few hundred
+        count = numbers.order_by()[: most + 1].count()
     table.has_more = count > most
     table.data._length = min(count, most)  # noqa: SLF001 - where the library keeps its own count
     return numbers
@@ -238,7 +239,7 @@ def _is_of_rows(data: QuerySet[Any] | Sequence[Any]) -> TypeGuard[QuerySet[Any]]
 
 def _narrowed(table: Table, rows: QuerySet[Any]) -> QuerySet[Any]:
     if not table.reads:
-        return rows.defer(*table.unread)
+        return rows.all()
     joined = {path.rpartition("__")[0] for path in table.reads} - {""}
     return rows.select_related(None).select_related(*joined).only(*table.reads) if joined else rows.only(*table.reads)
 

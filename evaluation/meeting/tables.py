@@ -15,6 +15,7 @@ from evaluation.meeting.states import MeetingState
 class MeetingsTable(Table):
     looks = "cards brief"
     title = _("Meetings")
+    sorts_by_index = False
     name = Column(_("Meeting"), accessor="title", linkify=("meeting", [A("code")]))
     starts_at = Column(_("Start time"), order_by="starts_at")
     place = Column(_("Place"))

@@ -9,7 +9,8 @@ from evaluation.plan.states import PlanState
 
 class PlansTable(Table):
     title = _("Plans")
-    unread = ("parameters",)
+    sorts_by_index = False
+    reads = "code", "title", "year", "state", "published_at", "congress__name"
     plan = Column(_("Plan"), accessor="title", linkify=("plan", [A("code")]))
     year = Column(_("Year"), order_by="year")
     congress = Column(_("Congress"), accessor="congress__name", order_by="congress__code")

@@ -9,6 +9,7 @@ from evaluation.rectification.models import Item
 
 class ItemsTable(Table):
     title = _("Rectification")
+    sorts_by_index = False
     looks = "cards brief"
     reads = (
         "code",

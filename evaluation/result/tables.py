@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
 class ResultsTable(Table):
     title = _("Results")
+    sorts_by_index = False
     reads = (
         "grade",
         "state",

@@ -128,6 +128,7 @@ class UsersTable(Table):
     """For the office's review of accounts, too. `names` tells namesakes apart."""
 
     title = _("People and roles")
+    sorts_by_index = False
     search = "name__contains", "username__istartswith"
     looks = "cards brief"
     name = Column(_("Name"), order_by="username", linkify=("user", [A("pk")]))

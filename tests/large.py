@@ -30,6 +30,7 @@ from workflows.flows import CycleFlow
 YEARS, THIS_YEAR = 10, 2026
 DEPUTIES = {Level.CITY: 400, Level.COUNTY: 250, Level.TOWN: 47}
 OPINIONS, EVENTS = 3, 25  # about one deputy in one year
+UNDER_WAY = ("submitted", "drafting")  # half of this year's reports wait for the office
 SURNAMES, GIVEN = "沈钟吕武姚朱张邵魏孙袁黎", "文青梅兰远德安宁和平春华"
 
 
@@ -135,8 +136,17 @@ def _year(congress: Congress, mandates: list[Mandate], year: int, by: Membership
     )
     over = year < THIS_YEAR
     reports = DutyReport.objects.bulk_create(
-        DutyReport(assessment=a, state="accepted" if over else "drafting", draft="一年来走访选民。" * 40, saved_by=by)
+        DutyReport(
+            assessment=a,
+            state="accepted" if over else UNDER_WAY[a.order % 2],
+            draft="一年来走访选民。" * 40,
+            saved_by=by,
+        )
         for a in assessments
+    )
+    facts: dict[str, Any] = {"number": 1, "words_low": 320, "words_high": 320, "kept_by": by, "submitted": True}
+    ReportVersion.objects.bulk_create(
+        ReportVersion(report=r, text_in_row=r.text, **facts) for r in reports if r.state != "drafting"
     )
     day = date(year, 11, 8)
     Opinion.objects.bulk_create(
@@ -152,15 +162,11 @@ def _year(congress: Congress, mandates: list[Mandate], year: int, by: Membership
     # `bulk_create` refuses a model that has a parent
     cast("Any", Item.objects.all())._batched_insert(items, Item._meta.local_fields, None)
     if over:
-        _finish(plan, assessments, reports, by)
+        _finish(plan, assessments)
     return plan
 
 
-def _finish(plan: Plan, assessments: list[Assessment], reports: list[DutyReport], by: Membership) -> None:
-    ReportVersion.objects.bulk_create(
-        ReportVersion(report=r, number=1, text_in_row=r.text, words_low=320, words_high=320, kept_by=by, submitted=True)
-        for r in reports
-    )
+def _finish(plan: Plan, assessments: list[Assessment]) -> None:
     facts = {"plan": plan, "title": "述职评议会", "starts_at": f"{plan.year}-11-28T01:00:00Z", "state": "closed"}
     groups = dict.fromkeys(a.group_id for a in assessments)
     meetings = {one.group_id: one for one in Meeting.objects.bulk_create(Meeting(group_id=g, **facts) for g in groups)}

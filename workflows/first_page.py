@@ -1,9 +1,11 @@
 """Everybody's first page: what I do next in all my roles, whom I wait for, and what comes then."""
 
+from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
+from itertools import chain
 from typing import Any
 
 from django.db.models import Exists, OuterRef
@@ -13,6 +15,7 @@ from django.utils.translation import ngettext, pgettext
 
 from documents.names import marked
 from evaluation.core.asks import Reply, asked_of
+from evaluation.core.models import Todo
 from evaluation.core.tables import name_of
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import open_plans
@@ -21,14 +24,15 @@ from evaluation.plan.todos import period_of
 from evaluation.plan.transitions import CHOOSE
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import escalated_to
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Role
-from workflows.inbox import SOON, collections_of, lines_of
+from workflows.inbox import SOON, collections_of, lines, todos_of
 from workflows.waiting import Waiting, todos_seen_by, waiting_for, with_waiting_facts
 from workflows.year import Year, stages_asked
 from workflows.year_charts import YearCharts
 
 SHOWN = 7  # acts; the others are folded away
+OF_A_KIND = 20  # to-dos; the others are counted, and listed on request
 ELSEWHERE = {Role.DEPARTMENT, Role.KEEPER}  # their work does not follow the year of the evaluation
 UNDER_WAY = ("now", "late")
 
@@ -43,15 +47,14 @@ class Act:
     about: str = ""
     due_on: date | None = None
     links: tuple[tuple[str, str], ...] = ()
-    todo: int = 0
     reply: Reply | None = None
 
 
 class FirstPage:
     """For the person who has these memberships and acts in `who`."""
 
-    def __init__(self, who: Membership, mine: Iterable[Membership], today: date) -> None:
-        self.who, self.today = who, today
+    def __init__(self, who: Membership, mine: Iterable[Membership], today: date, *, lists_all: bool = False) -> None:
+        self.who, self.today, self.lists_all = who, today, lists_all
         self.mine = [who, *(one for one in mine if one.pk != who.pk)]
 
     @cached_property
@@ -63,6 +66,19 @@ class FirstPage:
             for act in (*self._escalated(one), *self._collections(one), *self._todos(one), *self._asked(one))
         ]
         return sorted(found, key=lambda act: act.due_on or date.max)
+
+    @cached_property
+    def _own(self) -> dict[Membership, list[Todo]]:
+        read = "kind", "subject_type", "subject_id", "period", "due_on", "group__name"
+        return {one: list(todos_of(one).select_related("group").only(*read)) for one in self.mine}
+
+    @cached_property
+    def unlisted(self) -> set[Todo]:
+        """Of hundreds of reports to review, all but the earliest."""
+        by_kind = defaultdict(list)
+        for todo in chain(*self._own.values()):
+            by_kind[todo.kind].append(todo)
+        return set() if self.lists_all else {todo for alike in by_kind.values() for todo in alike[OF_A_KIND:]}
 
     @property
     def names_roles(self) -> bool:
@@ -98,7 +114,7 @@ class FirstPage:
 
     @cached_property
     def waiting(self) -> list[Waiting]:
-        own = {act.todo for act in self.acts}
+        own = {todo.pk for todo in chain(*self._own.values())}
         return waiting_for(self.who, (todo for todo in self._seen if todo.seen and todo.pk not in own), self.plans)
 
     @cached_property
@@ -108,7 +124,8 @@ class FirstPage:
     @cached_property
     def _open(self) -> list[Plan]:
         items = Item.objects.filter(assessment__plan=OuterRef("pk"), escalated_at__isnull=False)
-        plans = open_plans(*self.mine).annotate(has_escalations=Exists(items))
+        below = Congress.objects.filter(parent=OuterRef("congress"))
+        plans = open_plans(*self.mine).annotate(has_escalations=Exists(items), has_subordinates=Exists(below))
         return list(with_waiting_facts(plans, self.who).prefetch_related("schedule"))
 
     @cached_property
@@ -160,10 +177,11 @@ class FirstPage:
     @property
     def title(self) -> str:
         """The answer to “what now?”, as a sentence."""
-        count = len(self.acts)
+        count = len(self.acts) + len(self.unlisted)
         if not count:
             return self._title_without_acts()
         days = [act.due_on for act in self.acts if act.due_on]
+        days += [todo.due_on for todo in self.unlisted if todo.due_on]
         every = ngettext("%d thing to do", "%d things to do", count) % count
         if today := sum(day <= self.today for day in days):
             return every + _(", %d due today") % today
@@ -218,7 +236,6 @@ class FirstPage:
         return [
             Act(
                 line.title, line.url, who, self.of_year(years.get(line.todo.period), line.about), line.todo.due_on,
-                todo=line.todo.pk,
             )
-            for line in lines_of(who, self.today)
+            for line in lines((todo for todo in self._own[who] if todo not in self.unlisted), self.today)
         ]  # fmt: skip

@@ -1,9 +1,8 @@
 """What a superior sees of the congresses below it: progress and what was published, never drafts or opinions."""
 
 from dataclasses import dataclass
-from typing import Any
 
-from django.db.models import Case, CharField, Count, FilteredRelation, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models import Case, CharField, Count, F, FilteredRelation, OuterRef, Q, Subquery, When
 from django.db.models import Value as Text
 from django.db.models.expressions import Combinable
 from django.db.models.functions import Cast, Coalesce, Concat
@@ -13,7 +12,7 @@ from evaluation.core.models import Todo
 from evaluation.core.tables import number_of
 from evaluation.plan.models import Assessment
 from evaluation.plan.queries import plans_seen_by
-from evaluation.plan.states import Participation
+from evaluation.plan.states import Participation, PlanState
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Level, Role
@@ -24,36 +23,42 @@ ABOVE = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM})
 
 @dataclass(frozen=True, slots=True)
 class Subordinate:
-    """One congress with the latest plan that it published, if there is one."""
+    """One congress with the latest plan that it published. Without a plan everything but its name is None."""
 
-    congress: Congress
-    plan: Any  # with the figures of `_progress` and `_results`
+    name: str
+    code: str | None = None
+    title: str | None = None
+    year: int | None = None
+    state: str | None = None
+    deputies: int | None = None
+    accepted: int | None = None
+    late: int | None = None
+    due_first: str | None = None  # a kind of to-do
+    counted: int | None = None
+    published: int | None = None
+
+    @property
+    def status(self) -> str:
+        return str(PlanState(self.state).label) if self.state else ""
 
     @property
     def stage(self) -> str:
-        """Where the year stands: the stage of what is due first."""
-        return str(kinds()[self.plan.stage_now][1].label) if self.plan and self.plan.stage_now else ""
-
-
-def subordinate_congresses(who: Membership) -> QuerySet[Congress]:
-    """The congresses directly below that of the reader."""
-    return Congress.objects.filter(parent=who.congress_id).order_by("code")
+        return str(kinds()[self.due_first][1].label) if self.due_first else ""
 
 
 def progress_of_subordinates(who: Membership, *, with_results: bool = True) -> list[Subordinate]:
-    """All of them with their latest plans, in one query."""
+    """The congresses directly below that of the reader, in one query."""
     if who.congress.level == Level.TOWN:
         return []
     latest = plans_seen_by(who).filter(congress=OuterRef("pk")).order_by("-year", "-pk").values("pk")[:1]
     joined = FilteredRelation("plans", condition=Q(plans__pk=Subquery(latest)))
-    figures = _progress() | (_results() if with_results else {})
-    congresses = subordinate_congresses(who).annotate(plan=joined).select_related("plan")  # type: ignore[misc]  # just joined
-    found = congresses.annotate(**{f"plan_{name}": figure for name, figure in figures.items()})
-    lines = [Subordinate(one, getattr(one, "plan", None)) for one in found]
-    for line in lines:
-        for name in figures if line.plan else ():
-            setattr(line.plan, name, getattr(line.congress, f"plan_{name}"))
-    return lines
+    congresses = Congress.objects.filter(parent=who.congress_id).annotate(plan=joined).order_by("code")
+    facts = {name: F(f"plan__{name}") for name in ("code", "title", "year", "state")} | _progress()
+    facts |= _results() if with_results else {}
+    return [
+        Subordinate(name, **dict(zip(facts, values, strict=True))) if any(values) else Subordinate(name)
+        for name, *values in congresses.values_list("name", *facts.values())
+    ]
 
 
 def _deputies(*conditions: Q) -> Coalesce:
@@ -66,8 +71,8 @@ def _progress() -> dict[str, Combinable]:
     return {
         "deputies": _deputies(),
         "accepted": _deputies(Q(report__state="accepted")),
-        "late": Subquery(late.annotate(found=Count("*")).values("found")),
-        "stage_now": Subquery(waiting.order_by("due_on", "pk").values("kind")[:1]),
+        "late": Coalesce(Subquery(late.annotate(found=Count("*")).values("found")), 0),
+        "due_first": Subquery(waiting.order_by("due_on", "pk").values("kind")[:1]),
     }
 
 

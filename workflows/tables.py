@@ -86,6 +86,7 @@ class YearTable(Table):
     """The year at a glance: each deputy × each stage."""
 
     search = by_name("mandate__deputy__")
+    sorts_by_index = False
     looks = "cards brief named"
     reads = (
         "code",
@@ -138,7 +139,7 @@ class PartColumn(NumberColumn):
     """How many of the reporting deputies: 3/9 on the page, 3 in the Excel file."""
 
     def render(self, value: int | None, record: Subordinate) -> str:  # type: ignore[override]  # called by name
-        return f"{value}/{record.plan.deputies}" if record.plan else ""
+        return f"{value}/{record.deputies}" if record.code else ""
 
     def value(self, value: int | None) -> int | None:
         return value
@@ -148,20 +149,20 @@ class SubordinatesTable(Table):
     """What the congresses below have come to; a congress without a plan is a line with empty cells."""
 
     title = _("Lower-level congresses")
-    congress = Column(_("Congress"), accessor="congress__name", order_by="congress__name")
+    congress = Column(_("Congress"), accessor="name", order_by="name")
     plan = Column(
         _("Plan"),
-        accessor="plan__title",
-        linkify=lambda record: reverse("year_of", args=[record.plan.code]) if record.plan else None,
+        accessor="title",
+        linkify=lambda record: reverse("year_of", args=[record.code]) if record.code else None,
     )
-    year = Column(_("Year"), accessor="plan__year", visible=False)
-    state = Column(_("Status"), accessor="plan__state", visible=False)
+    year = Column(_("Year"), visible=False)
+    state = Column(_("Status"), accessor="status", visible=False)
     stage = Column(_("Current stage"))
-    deputies = NumberColumn(_("Reporting deputies"), accessor="plan__deputies", visible=False)
-    accepted = PartColumn(_("Reports accepted"), accessor="plan__accepted")
-    counted = PartColumn(_("Counted"), accessor="plan__counted")
-    published = NumberColumn(_("Results published"), accessor="plan__published")
-    late = NumberColumn(_("Late"), accessor="plan__late")
+    deputies = NumberColumn(_("Reporting deputies"), visible=False)
+    accepted = PartColumn(_("Reports accepted"))
+    counted = PartColumn(_("Counted"))
+    published = NumberColumn(_("Results published"))
+    late = NumberColumn(_("Late"))
 
     def __init__(self, lines: Sequence[Subordinate]) -> None:
         super().__init__(lines)
@@ -170,10 +171,7 @@ class SubordinatesTable(Table):
         return value or gettext("No plan has been published yet.")
 
     def render_stage(self, record: Subordinate, value: str) -> str:
-        return " · ".join(filter(None, [record.plan.get_state_display(), value])) if record.plan else ""
+        return " · ".join(filter(None, [record.status, value]))
 
     def value_stage(self, value: str) -> str:
         return value
-
-    def render_late(self, record: Subordinate, value: int | None) -> int | None:
-        return value or 0 if record.plan else None

@@ -5,6 +5,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.vary import vary_on_headers
 
 from documents.pictures.chart import picture_of
 from evaluation.core.pictures import as_picture
@@ -41,13 +42,16 @@ def my_todos(request: MemberRequest) -> HttpResponse:
     who, today = request.membership, timezone.localdate()
     if who.role == Role.AUDITOR:  # is asked for nothing, and reads one page
         return redirect("event_log")
-    first = FirstPage(who, request.memberships, today)
+    first = FirstPage(who, request.memberships, today, lists_all=request.GET.get("show") == "all")
     beginning = [] if first.years else onboarding_steps(who, first.draft)
+    is_above = who.role in ABOVE
     facts = {
         "first": first,
         "newcomer": newcomer(who, first.years),
         "today": today,
-        "below": progress_of_subordinates(who, with_results=False) if who.role in ABOVE else [],
+        # under the office's own year, the card is fetched when the reader scrolls to it
+        "below_later": is_above and any(vars(year.plan)["has_subordinates"] for year in first.years),
+        "below": progress_of_subordinates(who, with_results=False) if is_above and not first.years else [],
         "beginning": beginning,
         "first_open": next((step for step in beginning if not step.done), None),
         "done": done_by(who),
@@ -86,10 +90,14 @@ def year(request: MemberRequest) -> HttpResponse:
 
 
 @require_safe
+@vary_on_headers("HX-Request")
 def subordinates(request: MemberRequest) -> HttpResponse:
     """What the congresses below have come to, for the office that answers for them."""
     if request.membership.role not in ABOVE:
         raise Http404
+    if request.htmx:
+        below = progress_of_subordinates(request.membership, with_results=False)
+        return render(request, "workflows/below.html", {"below": below})
     return render_list(
         request, SubordinatesTable(progress_of_subordinates(request.membership)), "workflows/subordinates.html"
     )

@@ -106,7 +106,7 @@ def with_subjects(todos: Iterable[Todo]) -> list[tuple[Todo, Any, str]]:
     rows: dict[str, dict[int, Any]] = {}
     for name in {todo.subject_type for todo in todos}:
         ids = [todo.subject_id for todo in todos if todo.subject_type == name]
-        rows[name] = _subjects[name].rows().in_bulk(ids)
+        rows[name] = _subjects[name].rows().order_by().in_bulk(ids)
     about = ((todo, rows[todo.subject_type][todo.subject_id]) for todo in todos)
     return [(todo, row, _subjects[todo.subject_type].words(row)) for todo, row in about]
 

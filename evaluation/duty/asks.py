@@ -45,7 +45,8 @@ def _held_by(who: Membership) -> Iterator[Ask]:
     objecting = SETTLE.open_to(who).filter(activity=OuterRef("pk"))
     planned_here = PUT_DOWN.open_to(who).exclude(by_name=True, kind=Kind.STATION_DUTY)  # the station's own work
     planned = Q(state=ActivityState.PLANNED) & (Exists(asking) | Q(ends_at__lt=timezone.now()))
-    for activity in planned_here.select_related(None).filter(planned | Exists(objecting)):
+    shown = planned_here.select_related(None).only("code", "title", "state", "begins_at", "ends_at")
+    for activity in shown.filter(planned | Exists(objecting)):
         if activity.state == ActivityState.HELD:
             yield Ask(_("Reply to attendance objection"), _page(activity.code), activity.title)
         elif activity.ends_at < timezone.now():

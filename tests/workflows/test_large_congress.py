@@ -71,8 +71,11 @@ def test_first_pages_stay_small(people: People, signed_in: Callable[[Membership]
                 too_much.append(f"{name}?q={sought}: {len(asked)} queries, {len(page.content)} bytes")
     post_init.disconnect(count)
     assert too_much == []
-    (waiting,) = browser.get("/").context["first"].waiting
-    assert (len(waiting.shown), waiting.more, waiting.of) == (5, 1142, 1147)
+    some, every = (browser.get("/", asked).context["first"] for asked in ({}, {"show": "all"}))
+    assert [(len(page.acts), len(page.unlisted)) for page in (some, every)] == [(20, 553), (573, 0)]
+    assert some.title == every.title
+    (waiting,) = some.waiting
+    assert (len(waiting.shown), waiting.more, waiting.of) == (5, 569, 1147)
     last = plan.assessments.latest("order")
     pages = (browser.get(reverse("list_opinions"), asked) for asked in ({}, {"q": last.mandate.deputy.name}))
     assert [last.code in page.text for page in pages] == [False, True]
@@ -89,9 +92,7 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
     make_city(counties=1, towns=1)
     deputy, organiser = (Membership.objects.filter(congress__code="city", role=of)[0] for of in ("deputy", "organiser"))
     assert list(deputies_behind(deputy.user)) == [deputy.deputy_id]  # each congress has a namesake
-    assert [(one.plan.year, one.plan.deputies, one.plan.counted) for one in progress_of_subordinates(organiser)] == [
-        (2026, 15, 0)
-    ]
+    assert [(one.year, one.deputies, one.counted) for one in progress_of_subordinates(organiser)] == [(2026, 15, 0)]
     browser = signed_in(deputy)
     pages = list(pages_of(browser))
     assert reverse("my_opinions") in pages

@@ -189,7 +189,7 @@ def metrics(request: HttpRequest) -> HttpResponse:
     """In the format of Prometheus; figures only, and only for a program on this machine."""
     if request.META.get("REMOTE_ADDR") not in LOOPBACK or "X-Forwarded-For" in request.headers:
         return _plain("ask on the machine itself", 404)
-    figures = {
+    figures: dict[str, float] = {
         "duty_disk_free_bytes": shutil.disk_usage(settings.DATA_DIR).free,
         "duty_server_errors_total": _errors().stat().st_size if _errors().exists() else 0,
         "duty_database_up": 0,

@@ -1,7 +1,7 @@
 """Random public codes: what stands in addresses instead of primary keys."""
 
 import secrets
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from django.db import models
 
@@ -14,11 +14,18 @@ def public_code(length: int = 10) -> str:
     return "".join(secrets.choice(ALPHABET) for _ in range(length))
 
 
-class CodeField(models.CharField):  # type: ignore[type-arg]  # generic in the stubs only
+if TYPE_CHECKING:
+    CharField = models.CharField[str, str]
+else:
+    CharField = models.CharField  # generic in the stubs only
+
+
+class CodeField(CharField):
     """The public code of a row."""
 
     def __init__(self, **options: Any) -> None:
-        super().__init__(**{"max_length": 12, "unique": True, "default": public_code, "editable": False} | options)
+        options = {"max_length": 12, "unique": True, "default": public_code, "editable": False, **options}
+        super().__init__(**options)
 
     def db_type(self, connection: Any) -> str:  # noqa: ARG002 - as in Django
         """Under the name `varchar` Django would add a second index on PostgreSQL, for searches by the first letters."""

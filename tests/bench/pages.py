@@ -166,7 +166,8 @@ def main() -> int:
             transaction.set_rollback(True)
     for words, queries in taken.items():
         sys.stdout.write(f"step, {words}: {queries} queries (floor and goal: {STEP_QUERIES})\n")
-    middle, most = (Cost(*map(of, zip(*seen, strict=True))) for of in (statistics.median_high, max))
+    columns = list(zip(*seen, strict=True))
+    middle, most = Cost._make(map(statistics.median_high, columns)), Cost._make(map(max, columns))
     sys.stdout.write(
         f"{len(seen)} pages. Median: {middle}. At most: {most} (floor and goal: {PAGE_QUERIES}, {PAGE_MS})\n"
     )

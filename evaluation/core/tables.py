@@ -25,7 +25,7 @@ Rows may be a queryset or a list; fetch what the cells show (`select_related`), 
 from __future__ import annotations
 
 from datetime import datetime
-from functools import cached_property, reduce
+from functools import reduce
 from operator import or_
 from typing import TYPE_CHECKING, Any, ClassVar, TypeGuard, cast
 
@@ -40,6 +40,7 @@ from django.template import Context
 from django.template.context_processors import csrf
 from django.template.loader import get_template
 from django.utils import timezone, translation
+from django.utils.functional import cached_property
 from django.utils.html import format_html
 from django.utils.http import content_disposition_header
 from django.utils.safestring import SafeString

@@ -1,9 +1,9 @@
 """How a grade comes about, as the page shows it: known rules as cards, the rule in parts, its sentence, a simulator."""
 
 from collections.abc import Iterator
-from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
+from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
 from evaluation.plan.drawing import VotesBar

@@ -1,9 +1,9 @@
 """Who reviews each deputy: by the plan's rule, unless somebody was named; never whoever is an interested party."""
 
 from collections.abc import Collection
-from functools import cached_property
 
 from django.db.models import Q
+from django.utils.functional import cached_property
 
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import reviewers, rules_of, taking_part

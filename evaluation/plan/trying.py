@@ -6,8 +6,9 @@ Counting and grading are those of real votes: `voting.rules`.
 from bisect import bisect_left
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
 from itertools import accumulate
+
+from django.utils.functional import cached_property
 
 from evaluation.plan.kinds import ResultWarning
 from evaluation.plan.parameters import Rules

@@ -1,12 +1,12 @@
 """Who sees which stations and concerns, by which rules, and what is due when."""
 
 from datetime import date
-from functools import cached_property
 from typing import Any
 
 from django.db.models import Count, OuterRef, Prefetch, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from evaluation.core.calendar import working_days_from
 from evaluation.duty.models import Attendance

@@ -1,8 +1,7 @@
 """An appraisal for its page."""
 
-from functools import cached_property
-
 from django.db.models import Count
+from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
 from evaluation.appraisal.models import Appraisal

@@ -1,9 +1,9 @@
 """A change of term (换届) on one page: the files of the old one, what is still open, and whose accounts end."""
 
-from functools import cached_property
 from typing import Any
 
 from django.db.models import QuerySet
+from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
 from documents.tables import Value

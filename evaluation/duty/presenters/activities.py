@@ -1,8 +1,7 @@
 """What pages show about activities."""
 
-from functools import cached_property
-
 from django.utils import timezone
+from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 

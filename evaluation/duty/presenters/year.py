@@ -1,9 +1,9 @@
 """Who took part in a year: in all, and by group."""
 
 from collections.abc import Sequence
-from functools import cached_property
 from typing import Any
 
+from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
 from evaluation.duty.queries import SUMS_OF_YEARS, by_group, by_level, people_in

@@ -1,4 +1,4 @@
-"""Actions without a transition of their own: creating a row, say."""
+"""A decorator for actions that have no transition."""
 
 import functools
 import inspect
@@ -12,7 +12,7 @@ R = TypeVar("R")
 
 
 def atomic_action(function: Callable[P, R]) -> Callable[P, R]:
-    """Run the function in one transaction. It takes keywords only, `by=` the acting membership among them."""
+    """Run the function in a transaction. Arguments must be keyword-only and include `by`, the acting membership."""
     parameters = inspect.signature(function).parameters
     if "by" not in parameters or any(p.kind not in {p.KEYWORD_ONLY, p.VAR_KEYWORD} for p in parameters.values()):
         message = f"{function.__module__}.{function.__name__}: an action takes keywords only, `by` among them"

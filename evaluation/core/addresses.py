@@ -1,4 +1,4 @@
-"""Under which addresses this computer can be reached in a local network. Nothing is sent anywhere to find out."""
+"""Find this computer's local network addresses."""
 
 import ipaddress
 import socket
@@ -10,7 +10,7 @@ from django.conf import settings
 from documents.portable import interface_address
 
 OPEN_TO_PHONES = settings.DATA_DIR / "open-to-phones"
-"""While this file exists `manage.py serve` listens on all addresses of the computer; it looks again all the time."""
+"""While this file exists, `manage.py serve` listens on all interfaces. The server polls for it."""
 ASK_FOR_ADDRESS = 0x8915  # SIOCGIFADDR of Linux (Debian, Kylin, UOS)
 
 
@@ -22,7 +22,7 @@ def own_addresses() -> list[str]:
 
 
 def by_name() -> Iterator[str]:
-    """What the system knows of its own name; on Windows these are all addresses."""
+    """Addresses that the host name resolves to; on Windows, all of them."""
     try:
         known = socket.getaddrinfo(socket.gethostname(), None, socket.AF_INET)
     except OSError:
@@ -42,10 +42,10 @@ def by_interface() -> Iterator[str]:
 
 
 def answers_phones() -> bool:
-    """Whether the site listens on more than this computer. True where `manage.py serve` does not run it."""
+    """Whether the site listens beyond localhost. True if it was not started by `manage.py serve`."""
     return settings.LISTENS_ON not in {"127.0.0.1", "localhost", "::1"}
 
 
 def can_be_switched() -> bool:
-    """Whether the button works: not where the site was started for the network, or runs as a service."""
+    """Whether phone access can be toggled. False if the site was started for the network or as a service."""
     return not answers_phones() or OPEN_TO_PHONES.exists()

@@ -1,4 +1,4 @@
-"""Rows that are written once: the database itself refuses to change or delete them. First migrations call `protect`."""
+"""Append-only tables: database triggers reject updates and deletes. Initial migrations call `protect`."""
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -8,7 +8,7 @@ from django.db import connection, transaction
 
 
 def protect(table: str) -> Callable[[Any, Any], None]:
-    """For RunPython: from then on nobody who uses the product changes a row of this table."""
+    """Return a RunPython function that makes the table append-only."""
 
     def run(_apps: Any, schema_editor: Any) -> None:
         for statement in statements(table, schema_editor.connection.vendor):
@@ -30,7 +30,7 @@ def statements(table: str, vendor: str) -> list[str]:
 
 @contextmanager
 def unprotected(table: str) -> Iterator[None]:
-    """For commands that move old rows elsewhere: within it they can be deleted. Nothing else may use it."""
+    """Drop the triggers for the duration of the block. Only for commands that move old rows elsewhere."""
     made = statements(table, connection.vendor)
     with transaction.atomic(), connection.cursor() as cursor:
         if connection.vendor == "postgresql":

@@ -1,6 +1,6 @@
-"""What somebody is asked now and no row keeps: read from the rows of a stage whenever the first page is opened.
+"""Prompts on the home page that are computed on each request instead of being stored.
 
-For what thousands are asked at once, such as an invitation: to-dos (`evaluation.core.todos`) would be as many rows.
+Use them for what goes to thousands of people, such as invitations, where to-dos would need a row per person.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class Reply:
-    """The usual answer, given on the first page by one button; for any other, `otherwise` leads to the page."""
+    """A one-click reply on the home page. `otherwise` labels the link to the other options."""
 
     url: str
     field: tuple[str, str]  # what the button posts
@@ -39,7 +39,7 @@ _questions: list[Question] = []
 
 
 def asks(question: Question) -> Question:
-    """Register a function that says what a membership is asked now; it is called for every first page."""
+    """Register a function that returns a membership's prompts. It runs on every home page request."""
     if question not in _questions:
         _questions.append(question)
     return question

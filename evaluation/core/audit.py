@@ -1,7 +1,7 @@
-"""The log of events: who did what, written in the transaction of the action.
+"""The audit log: who did what, written in the action's transaction.
 
-Other layers may listen. `workflows` moves the year's process on after each event, so a page, a command and the
-rehearsal drive the same process.
+Other layers can register listeners. `workflows` uses one to advance the yearly process, so views, commands and the
+rehearsal all drive it the same way.
 """
 
 from __future__ import annotations
@@ -27,12 +27,12 @@ def on_event(listener: Listener) -> None:
 
 
 def log_event(by: Membership, action: str, target: Model, **facts: str | int | bool | None) -> None:
-    """Log that `by` did `action` ("<stage>.<action>") to `target`. Facts hold no secret and no long text."""
+    """Log that `by` did `action` ("<stage>.<action>") to `target`. Keep secrets and long text out of `facts`."""
     log_events(by, action, [target], **facts)
 
 
 def log_events(by: Membership, action: str, targets: Sequence[Model], **facts: str | int | bool | None) -> None:
-    """One event for each of several targets of one kind."""
+    """Log one event per target; all must be of one model."""
     AuditEvent.objects.bulk_create(
         AuditEvent(
             congress_id=by.congress_id,

@@ -1,8 +1,7 @@
-"""Working days of mainland China, and the moments of reminders. Pure: no clock.
+"""Working days in mainland China, and reminder times. Never reads the clock.
 
-Source: the State Council's yearly notices, as the package chinesecalendar keeps them (2004 to the last year
-announced; 2019, the year of both schemes, included). A year that is not announced yet has no public holidays
-here, only weekends, and `is_known` says so, so that a page can.
+Holidays come from the State Council's annual notices, via chinesecalendar (2004 onwards). For a year that the package
+does not cover, only weekends are days off; pages can use `is_known` to warn about this.
 """
 
 from collections.abc import Iterable
@@ -13,7 +12,7 @@ from zoneinfo import ZoneInfo
 import chinese_calendar
 
 SHANGHAI = ZoneInfo("Asia/Shanghai")
-MORNING = time(9)  # when offices read what came in
+MORNING = time(9)  # when reminders are due
 SATURDAY = 5
 
 
@@ -28,13 +27,13 @@ def is_known(year: int) -> bool:
 
 
 def is_working_day(day: date) -> bool:
-    """Whether offices work on this day: moved holidays (调休) counted, weekends only in an unknown year."""
+    """Whether offices work on this day, allowing for moved holidays (调休). In an unknown year: Mon-Fri."""
     if is_known(day.year):
         return bool(chinese_calendar.is_workday(day))
     return day.weekday() < SATURDAY
 
 
-@lru_cache(maxsize=4096)  # a list asks for the same few days again and again
+@lru_cache(maxsize=4096)  # lists repeat the same few dates
 def working_days_from(day: date, count: int) -> date:
     """The working day that lies `count` working days after `day` (before it when negative).
 
@@ -50,7 +49,7 @@ def working_days_from(day: date, count: int) -> date:
 
 
 def working_days_between(first: date, last: date) -> int:
-    """How many working days lie after `first`, up to and with `last`; negative when `last` is earlier."""
+    """Count working days after `first`, up to and including `last`; negative if `last` is earlier."""
     if last < first:
         return -working_days_between(last, first)
     return sum(is_working_day(first + timedelta(days=n)) for n in range(1, (last - first).days + 1))
@@ -62,7 +61,7 @@ def morning(day: date) -> datetime:
 
 
 def moments(due_on: date, *, before: Iterable[int], after: Iterable[int]) -> list[datetime]:
-    """When to remind: so many working days before, on the day itself, so many working days after. Ascending."""
+    """Sorted reminder times: the due date, plus the given offsets in working days before and after it."""
     days = {working_days_from(due_on, -count) for count in before}
     days |= {due_on}
     days |= {working_days_from(due_on, count) for count in after}
@@ -75,6 +74,6 @@ def latest(due: Iterable[datetime], now: datetime) -> datetime | None:
 
 
 def holiday_on(day: date) -> "chinese_calendar.Holiday | None":
-    """The public holiday on which offices are closed; its `value` is the English name, `chinese` the other."""
+    """The public holiday on this day, if any. `value` is its English name, `chinese` its Chinese name."""
     off, name = chinese_calendar.get_holiday_detail(day) if is_known(day.year) else (False, None)
     return chinese_calendar.Holiday(name) if off and name else None

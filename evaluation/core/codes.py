@@ -1,4 +1,4 @@
-"""Random public codes: what stands in addresses instead of primary keys."""
+"""Random public codes, used in URLs instead of primary keys."""
 
 import secrets
 from typing import TYPE_CHECKING, Any
@@ -28,5 +28,5 @@ class CodeField(CharField):
         super().__init__(**options)
 
     def db_type(self, connection: Any) -> str:  # noqa: ARG002 - as in Django
-        """Under the name `varchar` Django would add a second index on PostgreSQL, for searches by the first letters."""
+        """Avoid the name `varchar`, for which Django adds a second index on PostgreSQL for LIKE queries."""
         return f"character varying({self.max_length})"

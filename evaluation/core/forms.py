@@ -1,4 +1,4 @@
-"""Fields that several stages use."""
+"""Shared form fields."""
 
 from typing import Any
 
@@ -10,7 +10,7 @@ class SeveralFiles(forms.ClearableFileInput):
 
 
 class FilesField(forms.FileField):
-    """Many files in one field; each is read for itself later."""
+    """A file field that accepts multiple files."""
 
     widget = SeveralFiles
 

@@ -1,7 +1,7 @@
-"""Background work: an action writes a job in its transaction, a worker runs it after the commit.
+"""Background jobs: an action creates a job in its transaction, and a worker runs it after the commit.
 
-The layer `workflows` registers who wakes the worker. If nobody does (a command, a broker that is down), the sweeper
-finds the waiting job some seconds later.
+`workflows` registers the listener that wakes the worker. If that fails (say, the broker is down), the sweeper picks
+the job up a few seconds later.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -33,7 +33,7 @@ def enqueue(
     due_at: datetime | None = None,
     of: int = 0,
 ) -> Job:
-    """Write a job in the caller's transaction, unless there is one with this key."""
+    """Create a job in the caller's transaction, unless one with this key exists."""
     values = {
         "kind": kind, "congress_id": congress_id, "facts": dict(facts or {}), "due_at": due_at or timezone.now(),
         "of": of,
@@ -45,9 +45,9 @@ def enqueue(
 
 
 class _Commit(list[Job]):
-    """The jobs of one transaction. It lives as long as the transaction's hooks, so a rollback forgets it.
+    """The jobs of one transaction. Only its on-commit hooks keep it alive, so a rollback discards it.
 
-    Jobs of a savepoint that was rolled back may stay among them: a worker finds no such row.
+    Jobs from a rolled-back savepoint may remain; the worker finds no row for them.
     """
 
 
@@ -64,7 +64,7 @@ def wake_worker_after_commit(job: Job) -> None:
 
 
 def _wake(commit: _Commit) -> None:
-    """The first hook speaks for all."""
+    """The first hook sends all jobs."""
     waiting = list(commit)
     commit.clear()
     for listener in _listeners if waiting else ():

@@ -1,4 +1,4 @@
-"""Excel files of long lists: a worker asks the page for them again, in the name of whoever wanted one."""
+"""Background Excel export of long lists: a worker repeats the request as the user who made it."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ if TYPE_CHECKING:
     from evaluation.core.tables import Table
 
 MAKE_LIST = "lists.make_file"
-AT_ONCE = 2_000  # rows that a page puts into a file while its reader waits: about a second
+AT_ONCE = 2_000  # most rows exported within the request; takes about a second
 
 
 def leave_to_worker(request: HttpRequest, table: Table) -> HttpResponse | None:
-    """The page that shows how far the file is; None for a short list, and for the worker itself."""
+    """Queue the export and redirect to its progress page. None for a short list or in the worker."""
     rows, by = table.data.data, getattr(request, "membership", None)
     if by is None or hasattr(request, "tell_progress"):
         return None

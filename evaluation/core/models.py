@@ -25,7 +25,7 @@ class AuditEvent(models.Model):
 
 
 class Job(models.Model):
-    """Background work. The row is written in the transaction that asks for it; the broker carries only its number.
+    """A background job. The row is created in the caller's transaction; the broker carries only its ID.
 
     `kind` names a function registered in `workflows`; `facts` holds ids and flags, never a secret.
     """
@@ -38,7 +38,7 @@ class Job(models.Model):
         UNCERTAIN = "uncertain"  # the worker died while sending: it may have been sent
 
     kind = models.CharField(max_length=40)
-    # one job a key: nothing is done twice
+    # idempotency key
     key = models.CharField(max_length=120, unique=True)
     congress = models.ForeignKey("roster.Congress", models.PROTECT, null=True, related_name="+")
     facts = models.JSONField(default=dict)
@@ -48,8 +48,8 @@ class Job(models.Model):
     claimed_at = models.DateTimeField(null=True, blank=True)
     finished_at = models.DateTimeField(null=True, blank=True)
     done = models.PositiveIntegerField(default=0)  # progress
-    of = models.PositiveIntegerField(default=0)  # its end; 0 when unknown
-    error = models.TextField(blank=True)  # a sentence for the person who reads it
+    of = models.PositiveIntegerField(default=0)  # total; 0 if unknown
+    error = models.TextField(blank=True)  # shown to the user
 
     class Meta:
         ordering = ["due_at", "pk"]
@@ -70,15 +70,15 @@ class LastRun(models.Model):
 
 
 class Notice(models.Model):
-    """A message to one person inside the product, once for each announcement.
+    """An in-app notification: one per user and announcement.
 
-    `text` is the English sentence as it stands in the catalogue and `facts` fill it, so the reader's language
-    decides when it is read (`evaluation.core.wording`). `link` is an address inside the product.
+    `text` is the English msgid and `facts` holds its parameters; it is translated when displayed
+    (`evaluation.core.wording`). `link` is a URL on this site.
     """
 
     congress = models.ForeignKey("roster.Congress", models.PROTECT, related_name="+")
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.PROTECT, related_name="notices", db_index=False)
-    about = models.CharField(max_length=100)  # the announcement that it belongs to
+    about = models.CharField(max_length=100)  # the `key` passed to `announce`
     text = models.CharField(max_length=300)
     facts = models.JSONField(default=dict)
     link = models.CharField(max_length=200, blank=True)
@@ -96,7 +96,7 @@ class Notice(models.Model):
 
 
 class Call(models.Model):
-    """A notice that somebody must say by telephone or SMS: its reader has no e-mail that works."""
+    """A notification to pass on by phone or SMS because the recipient has no working e-mail."""
 
     notice = models.OneToOneField(Notice, models.CASCADE, related_name="call")
     phone = models.CharField(_("phone"), max_length=30, blank=True)
@@ -118,11 +118,11 @@ class Call(models.Model):
 
 
 class GroupChat(models.Model):
-    """A robot in a work group of WeCom, DingTalk or Feishu, which repeats reminders there."""
+    """A WeCom, DingTalk or Feishu bot that posts reminders to a group chat."""
 
     congress = models.ForeignKey("roster.Congress", models.PROTECT, related_name="group_chats")
     name = models.CharField(_("Group chat name"), max_length=60)
-    # the robot's address holds its secret: shown to administrators only, written into no log
+    # the webhook URL contains a secret: show it only to administrators and never log it
     address = models.CharField(_("Bot address"), max_length=300)
     is_active = models.BooleanField(_("active"), default=True)
 
@@ -134,26 +134,26 @@ class GroupChat(models.Model):
 
 
 class Todo(models.Model):
-    """Something that somebody has to do now, by when (待办).
+    """An open to-do (待办) with its assignee and due date.
 
-    It holds no fact of its own: `evaluation.core.todos.refresh` writes it from the rows of its subject and deletes
-    it when they ask for it no longer. What was done, and by whom, stands in the log of events.
+    Derived data: `evaluation.core.todos.refresh` creates and deletes these rows to match the state of their subject.
+    The audit log records what was done and by whom.
     """
 
-    key = models.CharField(max_length=120, unique=True)  # "<kind>:<subject>": nobody is asked twice
+    key = models.CharField(max_length=120, unique=True)  # "<kind>:<subject>"; prevents duplicates
     kind = models.CharField(max_length=60)  # "report.draft"
     subject_type = models.CharField(max_length=40)  # "plan.assessment", "suggestion.suggestion"
     subject_id = models.BigIntegerField()
-    period = models.CharField(max_length=40, blank=True)  # "plan:12"; empty for what belongs to no year
+    period = models.CharField(max_length=40, blank=True)  # "plan:12"; empty outside an annual plan
     congress = models.ForeignKey("roster.Congress", models.CASCADE, related_name="+")
-    # who: a membership, else a deputy, else whoever holds the role (in the group or the department)
+    # assignee: the member, else the deputy, else anyone with the role (in the group or department)
     role = models.CharField(max_length=14)
     group = models.ForeignKey("roster.DeputyGroup", models.CASCADE, null=True, related_name="+")
     department = models.ForeignKey("roster.Department", models.CASCADE, null=True, related_name="+")
     deputy = models.ForeignKey("roster.Deputy", models.CASCADE, null=True, related_name="+")
     member = models.ForeignKey("roster.Membership", models.CASCADE, null=True, related_name="+")
     due_on = models.DateField(null=True)
-    expires_on = models.DateField(null=True)  # after this day nobody is asked any more
+    expires_on = models.DateField(null=True)  # the last day on which it applies
     opened_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:

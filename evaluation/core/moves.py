@@ -1,4 +1,4 @@
-"""What can be done with a row on its page: a button for each transition, and the form that it asks for."""
+"""Action buttons on a detail page, each with its transition and form."""
 
 from __future__ import annotations
 
@@ -18,24 +18,24 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class Move(Generic[M]):
-    """`name` stands in the address, `button` on the page; `help` says what follows."""
+    """`name` is the URL slug, `button` the label; `help` explains the effect."""
 
     name: str
     transition: Transition[M]
     do: Callable[..., object]
-    form: Callable[..., Form]  # a class that takes the row and the reader besides
+    form: Callable[..., Form]  # a form class that takes extra arguments
     button: str | Promise
     help: str | Promise = ""
-    is_aside: bool = False  # possible, but nobody waits for it
+    is_aside: bool = False  # optional; nobody is waiting for it
 
     @property
     def asks(self) -> bool:
-        """Whether it needs more than a press of its button."""
+        """Whether it has form fields or help text to show."""
         return bool(cast("type[Form]", self.form).base_fields) or bool(self.help)
 
 
 def possible(moves: Iterable[Move[M]], row: M, by: Membership) -> list[Move[M]]:
-    """Those that this person can do with it now, in one query."""
+    """The moves `by` may perform on the row now, in one query."""
     known = list(moves)
     may = allowed_among(by, [move.transition for move in known], row)
     return [move for move in known if move.transition in may]

@@ -1,4 +1,4 @@
-"""Notices: messages inside the product, also sent by e-mail or put on the list of calls."""
+"""In-app notifications, also sent by e-mail or added to the call list."""
 
 from collections.abc import Iterable, Mapping
 from datetime import date
@@ -22,12 +22,11 @@ def announce(
     outward: bool = True,
     in_group: bool = False,
 ) -> list[Notice]:
-    """Write a notice to each user (primary keys) in the caller's transaction; return the new ones.
+    """Notify the users in `to` (primary keys) in the caller's transaction; return the new notices.
 
-    The same key tells the same person once, however often it is called. `text` is an English sentence marked
-    with `gettext_noop` in the caller's module; `facts` fill its %(name)s. `outward`: also by e-mail, or on the
-    list of calls for people without one. `in_group`: also in the office's group chats, so it must hold nothing
-    that not everybody there may read.
+    Each user is notified once per `key`. `text` is an English message marked with `gettext_noop`; `facts` fills its
+    placeholders. `outward`: also send an e-mail, or add users without one to the call list. `in_group`: also post to
+    the office's group chats, so the text must be safe for all their members to read.
     """
     people = set(to)
     known = set(Notice.objects.filter(about=key, user_id__in=people).values_list("user_id", flat=True))
@@ -50,5 +49,5 @@ def announce(
 
 
 def mark_read(notice: Notice) -> None:
-    """Note that its reader saw it; the first time counts."""
+    """Record when the notice was first read."""
     Notice.objects.filter(pk=notice.pk, read_at__isnull=True).update(read_at=timezone.now())

@@ -1,4 +1,4 @@
-"""Papers as answers of a page."""
+"""Document download responses."""
 
 from django.http import HttpResponse
 from django.utils.http import content_disposition_header

@@ -1,6 +1,6 @@
-"""Answers that are worked out once for a page: each of its buttons asks who the reader is.
+"""A per-request cache for queries that a page repeats, such as permission lookups.
 
-Only while a GET request is answered. Actions and jobs change rows, so they always ask the database.
+Active only during GET requests. Actions and jobs change rows, so they always query the database.
 """
 
 from collections.abc import Callable, Hashable
@@ -21,7 +21,7 @@ def is_page() -> bool:
 
 
 def once_per_page(query: Callable[[A], R]) -> Callable[[A], R]:
-    """Decorate a query of one argument. Its callers share the answer and must not change it."""
+    """Cache a one-argument query. Callers share the result and must not mutate it."""
 
     @wraps(query)
     def cached(about: A) -> R:

@@ -1,4 +1,4 @@
-"""Photographs that people send: one field for forms, and made small and without metadata before they are kept."""
+"""Photo uploads: a form field, plus resizing and metadata removal before storage."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ class NoPhotograph(Refusal):
 
 
 class PhotosField(FilesField):
-    """Photographs that may be left out, at most so many."""
+    """An optional upload of up to `most` photos."""
 
     def __init__(self, *, most: int, **options: Any) -> None:
         self.most = most
@@ -50,7 +50,7 @@ class PhotosField(FilesField):
 
 
 def shrunk(photos: Iterable[File[bytes]]) -> Iterator[tuple[ContentFile[bytes], date | None]]:
-    """Each as a small JPEG, with the day on which it was taken. Raises NoPhotograph."""
+    """Yield (small JPEG, date taken) for each photo. Raises NoPhotograph."""
     for photo in photos:
         try:
             small = shrink(photo.read())

@@ -1,4 +1,4 @@
-"""Drawn pages as answers: the picture itself, or the same as PDF."""
+"""Serve an SVG drawing as SVG or PDF."""
 
 from django.http import Http404, HttpResponse
 

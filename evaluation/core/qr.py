@@ -1,4 +1,4 @@
-"""QR codes as SVG in the page itself: nothing is asked of another host, nothing of the style policy."""
+"""QR codes as inline SVG, with no external requests or inline styles."""
 
 import io
 
@@ -7,7 +7,7 @@ from django.utils.safestring import SafeString, mark_safe
 
 
 def qr(text: str) -> SafeString:
-    """The code of `text`, error correction M, with the quiet zone that the standard asks for; the page sizes it."""
+    """Render `text` with error correction M and the standard quiet zone. The page sets the size."""
     drawn = io.BytesIO()
     segno.make(text, error="m", micro=False).save(
         drawn, kind="svg", border=4, xmldecl=False, svgns=True, nl=False, omitsize=True, light="#fff"

@@ -1,7 +1,7 @@
 """Search in Chinese, on both databases.
 
-Chinese has no blanks between words, and neither database splits it. So a text is kept as its pairs of neighbouring
-characters (农村道路 → 农村 村道 道路), and a word of two and more is found by its pairs:
+Chinese has no spaces between words, and neither database tokenises it. So text is stored as bigrams, pairs of adjacent
+characters (农村道路 → 农村 村道 道路), and a word is found by its bigrams:
 
     class CaseText(SearchText):                                          # one row for each subject
         case = models.OneToOneField(Case, models.CASCADE, primary_key=True)
@@ -9,7 +9,7 @@ characters (农村道路 → 农村 村道 道路), and a word of two and more i
     CaseText.objects.update_or_create(case=case, defaults={"pairs": pairs_of(case.title, ...)})
     visible_to(by).filter(matching(CaseText, "路灯"))
 
-Where a table holds texts of several kinds, each text gets a word for its kind besides (`raised7`), and a search names
+If a table holds several kinds of text, add a tag for the kind to each (`raised7`) and filter by
 it: `matching(CaseText, "路灯", "raised7")`.
 
 The index is made after migrating: FTS5 on SQLite, kept by triggers, and GIN on PostgreSQL.
@@ -30,7 +30,7 @@ ADD = "INSERT INTO {table}_index(rowid, pairs) VALUES (new.{key}, new.pairs);"
 REMOVE = "INSERT INTO {table}_index({table}_index, rowid, pairs) VALUES ('delete', old.{key}, old.pairs);"
 TRIGGER = "CREATE TRIGGER IF NOT EXISTS {{table}}_{0} AFTER {0} ON {{table}} BEGIN {1} END"
 FTS = "fts5(pairs, content='{table}', content_rowid='{key}', detail=none, tokenize='unicode61')"
-# of a table and its primary key
+# {key} is the primary key
 SQLITE = (
     f"CREATE VIRTUAL TABLE IF NOT EXISTS {{table}}_index USING {FTS}",
     TRIGGER.format("insert", ADD),
@@ -41,11 +41,11 @@ VECTOR = "array_to_tsvector(string_to_array(pairs, ' '))"  # no parser: it would
 POSTGRESQL = (f"CREATE INDEX IF NOT EXISTS {{table}}_index ON {{table}} USING gin ({VECTOR})",)
 
 
-LATEST = 20_000  # of the texts that match: who searches for a word that is everywhere gets no older ones
+LATEST = 20_000  # a search returns at most this many matches, keeping the newest
 
 
 class SearchText(models.Model):
-    """The texts of one subject, as `pairs_of` makes them; its primary key is the subject's."""
+    """One object's search text, built by `pairs_of`. Shares that object's primary key."""
 
     pairs = models.TextField()
 
@@ -54,7 +54,7 @@ class SearchText(models.Model):
 
 
 def pairs_of(*texts: str) -> str:
-    """All pairs of characters, each once; words in Latin letters and numbers as they are."""
+    """The distinct bigrams of the texts; Latin words and numbers are kept whole."""
     found: set[str] = set()
     for run in RUN.findall(unicodedata.normalize("NFKC", "\n".join(texts)).casefold()):
         found |= {run} if not re.match(f"[{HAN}]", run) else {run[-1], *map("".join, pairwise(run))}
@@ -62,9 +62,9 @@ def pairs_of(*texts: str) -> str:
 
 
 def matching(model: type[SearchText], typed: str, *within: str) -> Q:
-    """The subjects in which everything that was typed occurs; a single character or the beginning of a word will do.
+    """A Q for objects that contain every search term. A single character or a word prefix also matches.
 
-    `within`: words for kinds; one of them has to be there, too.
+    `within`: tags, at least one of which must be present.
     """
     words = [pair for run in RUN.findall(unicodedata.normalize("NFKC", typed).casefold()) for pair in _asked(run)]
     if not words:
@@ -83,13 +83,13 @@ def matching(model: type[SearchText], typed: str, *within: str) -> Q:
 
 
 def _asked(run: str) -> list[str]:
-    """`*`: anything that begins so."""
+    """`*` marks a prefix search."""
     pairs = ["".join(pair) for pair in pairwise(run)] if re.match(f"[{HAN}]", run) else []
     return pairs or [f"{run}*"]
 
 
 def make_indexes(sender: Any, using: str, **_signal: Any) -> None:
-    """After migrating an app: the index of each of its search texts, unless it is there."""
+    """post_migrate handler: create any missing indexes for the app's SearchText models."""
     vendor = connections[using].vendor
     for model in sender.get_models():
         if issubclass(model, SearchText):

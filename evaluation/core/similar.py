@@ -10,7 +10,7 @@ from functools import lru_cache
 from heapq import nsmallest
 from itertools import chain, pairwise
 
-ALIKE = 0.5  # from trials on made-up opinions: lower joins different troubles, higher misses rewordings
+ALIKE = 0.5  # tuned on made-up opinions: lower groups unrelated problems, higher misses rewordings
 
 
 @lru_cache(maxsize=4096)  # a year of titles is compared with each new one
@@ -26,7 +26,7 @@ def likeness(one: str, other: str) -> float:
 
 
 class Likeness:
-    """Compares with many texts at once: only those are looked at that share a pair."""
+    """An inverted index of bigrams, for comparing one text with many."""
 
     def __init__(self, texts: Sequence[str]) -> None:
         self.lengths = [len(_pairs(text)) for text in texts]
@@ -36,7 +36,7 @@ class Likeness:
                 self.having[pair].append(number)
 
     def likest(self, text: str, most: int = 1) -> list[tuple[float, int]]:
-        """(likeness, place in the list), the likest first; of equals the first."""
+        """The best matches as (score, index); ties keep the list's order."""
         pairs = _pairs(text)
         shared = Counter(chain.from_iterable(self.having.get(pair, ()) for pair in pairs))
         length, lengths = len(pairs), self.lengths

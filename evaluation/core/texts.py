@@ -1,4 +1,4 @@
-"""Typed text is saved as it is or refused: never cut."""
+"""Reject over-long input instead of truncating it."""
 
 from django.utils.translation import gettext_lazy as _
 
@@ -13,7 +13,7 @@ class TextTooLong(Refusal):
 
 
 def clean_text(text: str, max_length: int) -> str:
-    """The text without blanks around it. Raises TextTooLong."""
+    """Strip surrounding whitespace. Raises TextTooLong."""
     text = text.strip()
     if len(text) > max_length:
         raise TextTooLong(length=len(text), room=max_length)

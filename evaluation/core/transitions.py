@@ -1,7 +1,7 @@
-"""Transitions: who may do what to a row, in which states, and where it leads.
+"""Transitions: who may do what to a row, in which states, and the resulting state.
 
-A stage writes its own down in `<stage>/transitions.py`. The same line guards the action, shows the button and
-finds the rows that wait for somebody; `evaluation/report` is the example to read.
+Each module declares them in its `transitions.py`. One declaration guards the action, controls the button and finds
+the rows a user can act on. See `evaluation/report` for an example.
 """
 
 from __future__ import annotations
@@ -30,14 +30,14 @@ P = ParamSpec("P")
 R = TypeVar("R")
 T = TypeVar("T")
 
-Relation = Callable[["Membership"], Q]  # how a person stands to rows: those for which the Q is true
+Relation = Callable[["Membership"], Q]  # selects the rows that a membership is related to
 Facts = Mapping[str, str | int | bool | None]
 
 NOBODY = Q(pk__in=[])
 
 
 def through(field: str, asked: Q) -> Q:
-    """The same about the row that `field` leads to, by a join: for a subquery the database would read all of them."""
+    """Prefix each lookup in the Q with `field`. This gives a join; a subquery would scan the related table."""
     parts = (
         through(field, part) if isinstance(part, Q) else (f"{field}__{part[0]}", part[1])
         for part in cast("list[Q | tuple[str, object]]", asked.children)
@@ -46,18 +46,18 @@ def through(field: str, asked: Q) -> Q:
 
 
 class Logged(NamedTuple, Generic[R]):
-    """What an action returns: the result for its caller, and what the log keeps of it."""
+    """An action's return value: the caller's result and the data for the audit log."""
 
     result: R
-    facts: Facts | None = MappingProxyType({})  # None: no line in the log
-    about: Model | None = None  # a row that the action made; None: the row that it was done to
+    facts: Facts | None = MappingProxyType({})  # None: log nothing
+    about: Model | None = None  # the row to log against; None: the action's subject
 
 
 @dataclass(frozen=True, slots=True)
 class Condition:
-    """What must be true of a row, and what is answered when it is not.
+    """A precondition on a row, and the refusal raised if it fails.
 
-    The words of the refusal may name %(role)s, %(state)s and %(name)s.
+    The refusal's messages may use %(role)s, %(state)s and %(name)s.
     """
 
     holds: Q
@@ -66,15 +66,15 @@ class Condition:
 
 @dataclass(frozen=True, slots=True)
 class Transition(Generic[M]):
-    """One thing that people do to rows of one kind.
+    """The rules for one action on one model.
 
-    name      as it stands in the log: "<stage>.<action>"
-    rows      the rows it is about
-    who       who may do it, and for whom it is closed all the same (`never`)
-    within    the states in which it is possible; `not_now` is answered in others. Empty: in every state
-    to        the state it leads to; None: the state stays
-    needs     what must be true besides
-    locks     the rows around it that must stay as they are meanwhile, from the plan down; others wait for each of them
+    name      the name in the audit log: "<stage>.<action>"
+    rows      returns the base queryset
+    who       who may do it; `never` excludes people even if `who` matches
+    within    the allowed source states (empty: any); other states raise `not_now`
+    to        the target state; None leaves it unchanged
+    needs     further preconditions
+    locks     related rows to lock as well, from the plan down; other actions that lock them will wait
     """
 
     name: str
@@ -89,14 +89,14 @@ class Transition(Generic[M]):
     locks: Sequence[str] = ()
 
     def people(self, by: Membership) -> list[Condition]:
-        """What is asked of the person, whatever the moment."""
+        """The permission checks, regardless of state."""
         return [
             Condition(~self.never(by), NotYourself),
             Condition(self.who(by) if by.ended_at is None else NOBODY, NotAllowed),
         ]
 
     def conditions(self, by: Membership) -> list[Condition]:
-        """All of them, in the order in which they are answered: the person, what surrounds the row, its state."""
+        """All conditions in the order they are checked: permission, `needs`, state."""
         return [
             *self.people(by),
             *self.needs,
@@ -108,41 +108,41 @@ class Transition(Generic[M]):
         return self.rows().filter(*(condition.holds for condition in self.conditions(by)))
 
     def flag(self, by: Membership) -> ExpressionWrapper[Q]:
-        """For `annotate` on its rows: whether `by` may do this now, without a query of its own."""
+        """An expression for `annotate`: whether `by` may do this now. Saves a query per row."""
         return _all_of(self.conditions(by))
 
     def check(self, by: Membership, row: M) -> None:
-        """Raise the refusal that says why `by` may not do this to the row now, if they may not."""
+        """Check permission, `needs` and state; raise the refusal for the first that fails."""
         if not allowed(by, self, row):
             self._refuse(by, row, self.conditions(by))
 
     def may(self, by: Membership, row: M) -> bool:
-        """Whether `by` may do this to the row at some time."""
+        """Whether `by` has permission, in any state."""
         return self.rows().filter(*(condition.holds for condition in self.people(by)), pk=row.pk).exists()
 
     def role_may(self, by: Membership) -> bool:
-        """Whether there can be rows to which somebody in this role may do this; asks no database."""
+        """Whether this membership could have permission for any row at all."""
         return by.ended_at is None and self.who(by) != NOBODY
 
     def permit_role(self, by: Membership) -> None:
-        """Raise the refusal for a page on which somebody in this role has nothing to do."""
+        """Raise NotAllowed unless `role_may` is true."""
         if not self.role_may(by):
             raise NotAllowed(role=by.get_role_display())
 
     def permit(self, by: Membership, row: M) -> None:
-        """Raise the refusal if `by` may never do this to the row: said before what is wrong with a form."""
+        """Check permission only, and raise if it is missing. Call this before validating a form."""
         self._refuse(by, row, self.people(by))
 
     def row_of(self, subject: Model) -> M:
-        """The row that an action's subject belongs to: here itself."""
+        """The row to check and lock; by default the subject itself."""
         return cast("M", subject)
 
     def lock(self, by: Membership, subject: Model) -> tuple[M, Model]:
-        """Lock that row. Return it, and the subject, as they are now; raise the refusal if `by` may not go on."""
+        """Lock the row and check all conditions. Return the reloaded (row, subject), or raise the refusal."""
         pk = self.row_of(subject).pk
-        # PostgreSQL locks the tables in the order in which they are named, and that is the same everywhere
+        # PostgreSQL locks in the order listed; using the same order everywhere prevents deadlocks
         locking = self.rows().select_for_update(of=(*self.locks, "self"), no_key=True).filter(pk=pk)
-        # after waiting for the rows around it, what was joined to them is stale: it is read again, with the check
+        # joined data may be stale after waiting for the locks, so reload the row while checking it
         row = self.open_to(by).filter(pk=pk).first() if self.locks and locking.first() else None
         if row is None:
             row = locking.get()
@@ -161,15 +161,15 @@ class Transition(Generic[M]):
 
 
 def allowed(by: Membership, transition: Transition[M], subject: Model) -> bool:
-    """Whether `by` may do this to the row now: what shows a button."""
+    """Whether `by` may do this to the row now. Use it to show a button."""
     row = transition.row_of(subject)
     if transition.within and cast("Any", row).state not in transition.within:
-        return False  # a page asks for every button: most answers need no query
+        return False  # saves a query for most buttons on a page
     return transition.open_to(by).filter(pk=row.pk).exists()
 
 
 def allowed_among(by: Membership, transitions: Collection[Transition[M]], row: M) -> list[Transition[M]]:
-    """Those that `by` may do to the row now, asked in one query: for a page with many buttons."""
+    """The transitions `by` may apply to the row now, in one query. For pages with many buttons."""
     state = getattr(row, "state", None)
     fitting = [one for one in transitions if one.role_may(by) and (not one.within or state in one.within)]
     if not fitting:
@@ -178,7 +178,7 @@ def allowed_among(by: Membership, transitions: Collection[Transition[M]], row: M
 
 
 def who_may(accounts: Sequence[Membership], transition: Transition[M], row: M) -> list[Membership]:
-    """Those who may do this to the row at some time, asked in one query."""
+    """The accounts with permission for this row, in any state. One query."""
     return _open(accounts, transition.rows().filter(pk=row.pk), [transition.people(by) for by in accounts])
 
 
@@ -194,11 +194,11 @@ def _open(choices: Sequence[T], same: QuerySet[Any], conditions: Sequence[Sequen
 
 
 def action(transition: Transition[M]) -> Callable[[Callable[P, Logged[R]]], Callable[P, R]]:
-    """Make a function the action of a transition, done whole or not at all.
+    """Turn a function into the atomic action for a transition.
 
-    The function takes keywords only: the row first, and `by`. It is handed the row locked and as it is now, after
-    everything that the transition asks for was found true; else the refusal is raised. It saves what it changes, but
-    for the state, which is moved on for it, and returns `Logged(result, facts)`; the caller gets the result.
+    Its arguments are keyword-only: the row first, and `by`. The decorator locks and reloads the row, then checks the
+    transition, which may raise a refusal. The function saves its own changes and returns `Logged(result, facts)`.
+    The decorator then sets the state, writes the audit log and returns `result`.
     """
 
     def make(function: Callable[P, Logged[R]]) -> Callable[P, R]:

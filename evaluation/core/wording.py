@@ -13,12 +13,12 @@ ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
 
 
 def serialise(facts: Mapping[str, Fact]) -> dict[str, str | int]:
-    """Facts as they are stored: days in ISO form."""
+    """Convert dates to ISO strings for storage."""
     return {name: fact.isoformat() if isinstance(fact, date) else fact for name, fact in facts.items()}
 
 
 def format_message(text: str, facts: Mapping[str, Any]) -> str:
-    """The sentence in the active language. A fact `what` is itself such a sentence; days are written out."""
+    """Translate and fill in the message. The `what` parameter is translated too; ISO dates are localised."""
     shown = {name: _shown(fact) for name, fact in facts.items()}
     if "what" in facts:
         shown["what"] = gettext(str(facts["what"])) % shown
@@ -26,7 +26,7 @@ def format_message(text: str, facts: Mapping[str, Any]) -> str:
 
 
 def join_words(words: Iterable[object]) -> str:
-    """Names or numbers side by side, as the active language divides them."""
+    """Join values with the active language's list separator."""
     return pgettext("between words", ", ").join(map(str, words))
 
 

@@ -1,4 +1,4 @@
-"""What differs between two texts. Pure: texts in, segments or passages out."""
+"""Diff two texts into segments or passages. Pure functions."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from difflib import SequenceMatcher
 from typing import Literal
 
-# clauses, not characters: a reader sees rewritten clauses, not single characters
+# diff by clause, which is easier to read than a diff by character
 _CLAUSE = re.compile(r"[^，。；：！？、\n]*[，。；：！？、\n]?")
 
 
@@ -39,7 +39,7 @@ def _segments(before: list[str], after: list[str]) -> Iterator[Segment]:
 
 
 def _runs(before: Sequence[str], after: Sequence[str]) -> Iterator[tuple[bool, Sequence[str], Sequence[str]]]:
-    """Whether both have it, and what the first and the second have there."""
+    """Yield (equal, old slice, new slice) for each run of the diff."""
     for tag, b1, b2, a1, a2 in SequenceMatcher(a=before, b=after, autojunk=False).get_opcodes():
         yield tag == "equal", before[b1:b2], after[a1:a2]
 
@@ -49,7 +49,7 @@ Choice = Literal["mine", "theirs", "both"]
 
 @dataclass(frozen=True, slots=True)
 class Passage:
-    """Some paragraphs as two people wrote them at the same time; None where one of them has nothing."""
+    """Both sides of a run of paragraphs in an edit conflict; None for a side that lacks it."""
 
     same: bool
     mine: str | None
@@ -57,7 +57,7 @@ class Passage:
 
     @property
     def complete(self) -> Choice | None:
-        """The choice that loses nothing because the other has nothing there."""
+        """The side that has the passage, if only one of them does."""
         return "mine" if self.theirs is None else "theirs" if self.mine is None else None
 
     @property

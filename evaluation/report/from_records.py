@@ -1,6 +1,6 @@
-"""Verified duty records as a draft of the report: for each content item the figures first, then examples.
+"""Draft a report from verified duty records: totals, then examples, for each content item.
 
-No sentence is invented: what stands there is counted or quoted, and the deputy writes the rest. Pure.
+All generated text is counted or quoted from the records; the deputy writes the rest. Pure functions.
 """
 
 from collections import Counter, defaultdict
@@ -12,8 +12,8 @@ from evaluation.duty.kinds import Kind
 
 ORDER: dict[str, int] = {kind: number for number, kind in enumerate(Kind)}
 LEFT_OPEN = "上年以来还没有办完的事项"  # heading
-EXAMPLES = 5  # the latest ones of an item
-# words of a content item → what belongs to it; the first item that has the earliest of these words takes it
+EXAMPLES = 5  # per content item, the latest
+# record kinds → keywords in priority order; a record goes under the first content item that matches
 BELONGS: tuple[tuple[tuple[Kind, ...], tuple[str, ...]], ...] = (
     ((Kind.SESSION, Kind.COMMITTEE_SESSION, Kind.SPEECH), ("出席", "会议")),
     ((Kind.MOTION, Kind.SUGGESTION, Kind.KEY_SUGGESTION), ("议案", "建议", "出席")),
@@ -38,7 +38,7 @@ UNITS = {
 
 @dataclass(frozen=True, slots=True)
 class Deed:
-    """One verified thing. `name`: its kind as papers call it."""
+    """A verified duty record. `name` is the label of its kind."""
 
     kind: str
     name: str
@@ -48,7 +48,7 @@ class Deed:
 
 
 def with_records(text: str, items: Sequence[str], deeds: Iterable[Deed]) -> str:
-    """The text with what is on record under its content items; what stands there already is not repeated."""
+    """Insert the records under their content items, skipping lines that are already in the text."""
     found: dict[str, list[Deed]] = defaultdict(list)
     for deed in sorted(deeds, key=lambda deed: (deed.day, ORDER[deed.kind])):
         if item := _item_of(deed.kind, items):
@@ -64,7 +64,7 @@ def with_records(text: str, items: Sequence[str], deeds: Iterable[Deed]) -> str:
 
 
 def with_left_open(text: str, lines: Iterable[str]) -> str:
-    """The text with what is still open from last year on top; what stands there already is not repeated."""
+    """Add last year's open points at the top, skipping lines that are already in the text."""
     fresh = "\n".join(line for line in lines if line not in text)
     if not fresh:
         return text
@@ -85,7 +85,7 @@ def _lines(deeds: list[Deed]) -> list[str]:
         count[deed.kind] += deed.quantity
     names: Mapping[str, str] = {deed.kind: deed.name for deed in deeds}
     figures = "，".join(f"{names[kind]}{number}{_unit(kind)}" for kind, number in count.items())
-    occasions = dict.fromkeys((deed.day, deed.title) for deed in deeds)  # who spoke was there: one example
+    occasions = dict.fromkeys((deed.day, deed.title) for deed in deeds)  # one example per event
     latest = [f"{day.month}月{day.day}日，{title}" for day, title in list(occasions)[-EXAMPLES:]]
     return [f"{figures}。", f"其中：{'；'.join(latest)}。"]
 

@@ -1,6 +1,6 @@
-"""What is still open from last year stands on top of a report that is drafted from the records.
+"""Open points from earlier years, listed at the top of a report drafted from duty records.
 
-Later stages know more of it than this one: they register a function that says it.
+This module cannot import later ones, so they register their own sources.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -17,7 +17,7 @@ _sources: list[Source] = []
 
 
 def register_open_points(source: Source) -> Source:
-    """Register a function that names what is open of a deputy from earlier years, a line each, in Chinese."""
+    """Register a function that yields a deputy's open points from earlier years, one Chinese line each."""
     if source not in _sources:
         _sources.append(source)
     return source

@@ -1,6 +1,6 @@
-"""Whose report is a file? Read from its name, its title, its signature and how it begins. Pure.
+"""Match files to deputies by file name, title, signature and opening lines.
 
-A name in running text proves nothing: deputies name each other. Whatever is not certain is asked.
+A name in the body is not enough, as deputies mention each other. The user confirms uncertain matches.
 """
 
 import re
@@ -13,16 +13,16 @@ from pathlib import PurePath
 # separators inside names, as people type them: 张　伟, 阿依古丽•买买提
 _SEPARATOR = re.compile(r"[\s·•・．.‧_\-]+")
 _HAN = r"\u3400-\u9fff\U00020000-\U0003ffff"
-# what may stand right before and after a name in a title; another sign may belong to a longer name
+# what may come directly before and after a name; any other character may be part of a longer name
 _BEFORE = re.compile(rf"(?:^|[^{_HAN}]|[镇乡村县区市州省局院校所组团司厂店会办长员记任表人是叫年届])$")
 _AFTER = re.compile(rf"[^{_HAN}]|$|述职|履职|代表|同志|先生|女士|的|报告|工作|发言|总结|年|第|[初终定修改新旧副]")
 _INTRODUCTION = re.compile(r"(?:我是|我叫|本人)[^。；！]{0,40}")
 _SIGNATURE = re.compile(rf"(?:述职人|报告人|述职代表|汇报人|姓名)[:：]?([{_HAN}]{{2,4}})$")
-HEAD, TAIL, LINE = 6, 4, 40  # lines of the title and of the signature; characters of a line that is one
+HEAD, TAIL, LINE = 6, 4, 40  # lines searched for the title and signature; their maximum length
 
 
 class Doubt(Enum):
-    """Why a file is asked about."""
+    """Why a match is uncertain."""
 
     NO_NAME = "no_name"
     SEVERAL = "several"
@@ -43,14 +43,14 @@ class Candidate:
 
 @dataclass(frozen=True, slots=True)
 class Match:
-    """`candidates`: whose report it may be, the likeliest first; certain when there is no doubt."""
+    """`candidates`: the possible reports. The match is certain if `doubt` is None."""
 
     candidates: tuple[int, ...]
     doubt: Doubt | None = None
 
 
 def match_files(files: Iterable[tuple[str, str]], candidates: Sequence[Candidate]) -> list[Match]:
-    """For each file name and text. Two files of one deputy are both asked about."""
+    """Match each (file name, text). Two files for one deputy are both uncertain."""
     found = [match_file(name, text, candidates) for name, text in files]
     certain = Counter(match.candidates[0] for match in found if match.doubt is None)
     return [
@@ -89,7 +89,7 @@ def match_file(file_name: str, text: str, candidates: Sequence[Candidate]) -> Ma
 
 
 def _tell_apart(people: Collection[int], candidates: Sequence[Candidate], told: str) -> Match:
-    """Namesakes: by the unit or the group that one of them has and the title names."""
+    """Tell namesakes apart by a unit or group mentioned in the title."""
     namesakes = [one for one in candidates if one.pk in people]
     often = Counter(mark for one in namesakes for mark in set(one.marks))
     fitting = [one.pk for one in namesakes if any(mark and often[mark] == 1 and mark in told for mark in one.marks)]
@@ -99,7 +99,7 @@ def _tell_apart(people: Collection[int], candidates: Sequence[Candidate], told: 
 
 
 def _named(lines: Iterable[str], names: Collection[str]) -> set[str]:
-    """The names that stand in these lines by themselves. The longest wins: 张伟明 is not 张伟."""
+    """The names that appear whole in these lines. The longest match wins: 张伟明 is not 张伟."""
     if not names:
         return set()
     pattern = re.compile("|".join(map(re.escape, sorted(names, key=len, reverse=True))))

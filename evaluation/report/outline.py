@@ -1,6 +1,6 @@
-"""Which of the plan's content items a report speaks about, as far as its words tell. Pure.
+"""Guess from keywords which of the plan's content items a report covers.
 
-It helps the deputy to forget nothing. What counts is what the deputy ticks when handing in.
+This is only a reminder. What counts is what the deputy ticks when submitting.
 """
 
 import re
@@ -13,15 +13,15 @@ COMMON = {
     *("代表", "人大", "工作", "情况", "履职", "职务", "群众", "选民", "活动", "会议", "履行", "职责"),
     *("执行", "能力", "提高", "意见", "重要", "其他", "原选"),
 }
-# what the last part of nearly every report is about, in other words
+# synonyms for the closing topics of nearly every report
 ALSO = {"不足": ("存在问题", "存在的问题", "差距", "短板", "不够"), "改进": ("打算", "努力方向", "下一步", "今后")}
 HEADING = 60  # characters; a longer paragraph is no heading
-ENOUGH = 2  # telling pairs of characters in one paragraph
+ENOUGH = 2  # distinctive bigrams needed in one paragraph
 
 
 @dataclass(frozen=True, slots=True)
 class ContentLine:
-    """One content item of the plan and what text, deputy and reviewer say about it."""
+    """A content item's status according to the text, the deputy and the reviewer."""
 
     order: int
     text: str
@@ -38,7 +38,7 @@ def spoken_about(text: str, items: Sequence[str]) -> list[bool]:
 
 
 def with_outline(text: str, items: Sequence[str]) -> str:
-    """The text with a heading for each item that it does not speak about yet."""
+    """Append a heading for each item that the text does not cover yet."""
     missing = [item for item, found in zip(items, spoken_about(text, items), strict=True) if not found]
     fresh = [item for item in missing if item not in text]
     return "\n\n".join([text.rstrip(), *fresh]).strip() + "\n" if fresh else text

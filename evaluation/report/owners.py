@@ -1,4 +1,4 @@
-"""Whose report each file of a batch is, as far as it can be told: the table that asks for the rest."""
+"""Data for the page on which the user confirms which deputy each uploaded file belongs to."""
 
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
@@ -29,12 +29,12 @@ DOUBTS = {
 
 @dataclass(frozen=True, slots=True)
 class FileLine:
-    """One file that was read, whose it seems to be, and what is in doubt."""
+    """A parsed file, its likely reports and any doubt about the match."""
 
     file: ReportFile
     likely: list[DutyReport]
     doubt: Doubt | None
-    closed: bool  # the deputy's report was handed in: a file cannot replace it
+    closed: bool  # the matching report cannot be edited, so no file can replace it
 
     @property
     def is_sure(self) -> bool:
@@ -82,12 +82,12 @@ class BatchPage:
 
     @cached_property
     def reports(self) -> list[DutyReport]:
-        """Every report of the plan, also those that were handed in: a file may be by their deputies."""
+        """All of the plan's reports, including submitted ones, since a file may match those too."""
         return list(reports().filter(assessment__plan=self.batch.plan).order_by("assessment__order", "pk"))
 
     @cached_property
     def lines(self) -> list[FileLine]:
-        """Files with a text; what is asked stands first."""
+        """Readable files, uncertain matches first."""
         readable = [file for file in self.files if file.text and not file.refusal]
         matches = match_files([(file.name, file.text) for file in readable], [_candidate(one) for one in self.reports])
         lines = [self._line(file, match) for file, match in zip(readable, matches, strict=True)]

@@ -1,4 +1,4 @@
-"""The papers about an accepted report."""
+"""Data for the duty report document."""
 
 from documents.facts import DutyReport as DutyReportPaper
 from evaluation.plan.days import day_of

@@ -6,7 +6,7 @@ _BLANK = re.compile(r"\s+")
 
 
 def find_quote(quote: str, text: str) -> str:
-    """The passage as the text has it, or "". Blanks and line ends do not matter: a browser quotes its own."""
+    """The matching passage in the text, or "". Ignores whitespace, which browsers alter in selections."""
     words = _BLANK.sub("", quote)
     if not words:
         return ""

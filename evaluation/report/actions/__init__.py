@@ -1,4 +1,4 @@
-"""What people do with a report."""
+"""Actions on reports."""
 
 from evaluation.report.actions.batches import keep_files, read_files, take_batch
 from evaluation.report.actions.opening import extend_report, open_report, open_reports

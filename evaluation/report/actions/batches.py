@@ -1,4 +1,4 @@
-"""Many reports at once: files are kept, read in the background, and saved when it is clear whose they are."""
+"""Bulk upload: store the files, extract their text in the background, then save each as a deputy's report."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -29,9 +29,9 @@ MOST_FILES = 300
 
 @action(TAKE_FILES)
 def keep_files(*, plan: Plan, files: Sequence[tuple[str, bytes]], by: Membership) -> Logged[ReportBatch]:
-    """Keep files and have them read; the documents in a zip count one by one. Raises TooManyFiles.
+    """Store the files, unpacking zips, and queue text extraction. Raises TooManyFiles.
 
-    The person's earlier batch and those that were forgotten are removed.
+    Deletes this user's previous batch for the plan and all expired batches.
     """
     ReportBatch.objects.filter(plan=plan, by=by).delete()
     ReportBatch.objects.filter(made_at__lt=timezone.now() - KEPT_FOR).delete()
@@ -57,7 +57,7 @@ def _documents(batch: ReportBatch, name: str, data: bytes) -> list[ReportFile]:
 
 
 def read_files(*, batch: ReportBatch, progress: Callable[[int, int], None]) -> None:
-    """Read what was not read yet, each file for itself: started anew it goes on where it stopped."""
+    """Extract text from unread files, saving each in turn so that a retry can resume."""
     files = batch.files.defer("data", "text")
     for done, file in enumerate(files, 1):
         if file.read_at is None:
@@ -72,7 +72,7 @@ def read_files(*, batch: ReportBatch, progress: Callable[[int, int], None]) -> N
 
 @dataclass(frozen=True, slots=True)
 class TakenFile:
-    """What became of one file. `refusal`: why it was not saved, or saved and not handed in."""
+    """The outcome for one file. `refusal`: why saving or submitting it failed."""
 
     file: ReportFile
     report: DutyReport
@@ -85,9 +85,9 @@ class TakenFile:
 def take_batch(
     *, batch: ReportBatch, chosen: Mapping[ReportFile, DutyReport], hand_in: bool, by: Membership
 ) -> list[TakenFile]:
-    """Save each file as the report of its deputy, and hand it in if asked; earlier text is kept as a version.
+    """Save each file as its deputy's report and optionally submit it. Earlier text is kept as a version.
 
-    One that is refused does not stop the others.
+    A refused file does not stop the others.
     """
     TAKE_FILES.check(by, batch.plan)
     items = [item.text for item in batch.plan.content_items.all()]

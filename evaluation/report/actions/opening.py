@@ -1,4 +1,4 @@
-"""A report is opened for its deputy, and may get a later date."""
+"""Create reports and extend their deadlines."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -27,7 +27,7 @@ def open_report(*, assessment: Assessment, by: Membership) -> DutyReport:
 
 @atomic_action
 def open_reports(*, assessments: Sequence[Assessment], by: Membership) -> None:
-    """The same for many assessments of one plan, in a few statements: a county may deploy a thousand."""
+    """Bulk `open_report` for assessments of one plan; a county may have a thousand."""
     known = set(DutyReport.objects.filter(assessment__in=assessments).values_list("assessment_id", flat=True))
     fresh = [assessment for assessment in assessments if assessment.pk not in known]
     if fresh:
@@ -39,7 +39,7 @@ def open_reports(*, assessments: Sequence[Assessment], by: Membership) -> None:
 
 @action(EXTEND)
 def extend_report(*, report: DutyReport, due_on: date, reason: str, by: Membership) -> Logged[DutyReport]:
-    """Give one deputy a later date (延期), with a reason. Raises NotAnExtension for an earlier date or no reason."""
+    """Extend one deputy's deadline (延期). Raises NotAnExtension without a later date and a reason."""
     if (report.due_on and due_on <= report.due_on) or not reason.strip():
         raise NotAnExtension(due_on=date_format(report.due_on, "DATE_FORMAT") if report.due_on else "—")
     report.due_on, report.extension_reason = due_on, reason.strip()

@@ -1,4 +1,4 @@
-"""The reviewer reads what was handed in: remarks beside passages, then a decision."""
+"""Review actions: comment on passages, then accept or return the report."""
 
 from collections.abc import Sequence
 
@@ -15,7 +15,7 @@ from evaluation.roster.models import Membership
 
 @action(ACCEPT)
 def accept_report(*, report: DutyReport, by: Membership, remarks: str = "") -> Logged[DutyReport]:
-    """Accept the version handed in last; it is frozen and is what the meeting hears."""
+    """Accept the latest submitted version as the final text for the meeting."""
     version = handed_in(report)
     ReportReview.objects.create(version=version, accepted=True, remarks=remarks, by=by)
     report.accepted, report.draft = version, ""
@@ -27,9 +27,9 @@ def accept_report(*, report: DutyReport, by: Membership, remarks: str = "") -> L
 def return_report(
     *, report: DutyReport, remarks: str, by: Membership, missing: Sequence[int] = ()
 ) -> Logged[DutyReport]:
-    """Return a report with remarks, also about passages, or missing content items; also an accepted one, on the record.
+    """Return a submitted or accepted report for revision.
 
-    Raises RemarksNeeded when none of them says what to change.
+    Raises RemarksNeeded unless there is a general comment, a passage comment or a missing content item.
     """
     version = handed_in(report)
     if not remarks.strip() and not missing and not version.passage_remarks.exists():
@@ -43,15 +43,15 @@ def return_report(
 
 
 def handed_in(report: DutyReport) -> ReportVersion:
-    """The version that the reviewer reads."""
+    """The latest submitted version."""
     return report.versions.filter(submitted=True).latest("number")
 
 
 @action(REMARK)
 def remark_on_passage(*, report: DutyReport, quote: str, text: str, by: Membership) -> Logged[PassageRemark]:
-    """Write a remark about a passage of the version handed in; the deputy sees it when the report is returned.
+    """Comment on a passage of the submitted version. The deputy sees it when the report is returned.
 
-    Raises NoSuchPassage when the version does not hold the quotation.
+    Raises NoSuchPassage if the quote is not found or the comment is empty.
     """
     version = handed_in(report)
     quote = find_quote(quote, version.text)
@@ -64,14 +64,14 @@ def remark_on_passage(*, report: DutyReport, quote: str, text: str, by: Membersh
 
 @action(REMOVE_REMARK)
 def remove_remark(*, report: DutyReport, remark: int, by: Membership) -> Logged[None]:
-    """Take a remark back before the report is returned."""
+    """Delete a comment before the report is returned."""
     handed_in(report).passage_remarks.filter(pk=remark).delete()
     return Logged(None)
 
 
 @action(RESOLVE)
 def resolve_remark(*, report: DutyReport, remark: int, resolved: bool, by: Membership) -> Logged[None]:
-    """The deputy has dealt with a remark, or takes that back."""
+    """Mark a comment as resolved or unresolved."""
     found = PassageRemark.objects.filter(version__report=report, pk=remark)
     found.update(resolved_at=timezone.now() if resolved else None)
     return Logged(None, {"remark": remark, "resolved": resolved})

@@ -1,4 +1,4 @@
-"""The deputy, or the office on the deputy's behalf, writes the report and hands it in."""
+"""Actions for writing and submitting a report, by the deputy or the office."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
@@ -20,7 +20,7 @@ LONGEST_ROW = 150  # characters
 
 @action(KEEP)
 def keep_version(*, report: DutyReport, by: Membership, file_name: str = "") -> Logged[ReportVersion]:
-    """Keep the present text as a numbered version that can be compared with later ones."""
+    """Save the current text as a numbered version for later comparison."""
     version = freeze_version(report, by, file_name=file_name)
     return Logged(version, {"version": version.number})
 
@@ -56,12 +56,12 @@ def save_draft(
     attempt: str = "",
     unanswered: Collection[str] = (),
 ) -> Logged[DutyReport]:
-    """Keep the working text. `lock_version` is the one the writer saw; the saved row carries the next.
+    """Save the draft. `lock_version` is an optimistic lock, incremented on each change.
 
-    A browser names each `attempt`, and those whose answer never came: one of them may have been saved all the same,
-    and that is no change by somebody else. Nor is the same text.
-    Autosaves come every few seconds, so they leave no line in the log; who saved last stands on the report.
-    Raises EditedElsewhere when another text was saved since.
+    The browser gives each save an ID (`attempt`) and lists those that got no response (`unanswered`). A stale
+    `lock_version` is accepted if the last save was one of those, or if the text is unchanged.
+    Autosaves are frequent, so they are not logged; the report records who saved last.
+    Raises EditedElsewhere on a conflict.
     """
     text = text.replace("\r\n", "\n")
     if text != report.text or not report.saved_at:
@@ -77,9 +77,9 @@ def save_draft(
 
 @action(SAVE)
 def merge_texts(*, report: DutyReport, mine: str, chosen: str, lock_version: int, by: Membership) -> Logged[DutyReport]:
-    """Save what was chosen of two texts that were written at the same time; what either holds besides is kept.
+    """Resolve an edit conflict by saving `chosen`. Each original that differs from it is kept as a version.
 
-    Raises EditedElsewhere when the other text was changed once more.
+    Raises EditedElsewhere if the report has changed again.
     """
     if report.lock_version != lock_version:
         raise EditedElsewhere
@@ -96,10 +96,10 @@ def merge_texts(*, report: DutyReport, mine: str, chosen: str, lock_version: int
 def upload_draft(
     *, report: DutyReport, data: bytes, file_name: str, lock_version: int, by: Membership
 ) -> ExtractedText:
-    """Read a Word file and make its text the working text; the text before it and the new one are kept as versions.
+    """Replace the draft with a Word file's text, keeping the old and new texts as versions.
 
-    The file is read in a process of its own before the transaction begins, and what is refused leaves no version.
-    Raises the refusals of `documents.extraction` for a file that cannot be trusted or read, and those of `save_draft`.
+    The file is parsed in a subprocess before the transaction starts, so a rejected file creates no version.
+    Raises the refusals of `documents.extraction` (unsafe or unreadable file) and of `save_draft`.
     """
     SAVE.check(by, report)
     reading = extract_text(data, file_name)
@@ -108,7 +108,7 @@ def upload_draft(
 
 
 def text_of(reading: ExtractedText) -> str:
-    """The text with each row of a table on one line; a form that holds whole paragraphs stays as it is."""
+    """The text with each short table row joined into one line. Longer rows keep their paragraphs."""
     rows = [(start, end) for start, end in reading.rows if sum(map(len, reading.paragraphs[start:end])) <= LONGEST_ROW]
     return replace(reading, rows=tuple(rows)).text_with_rows.strip()
 
@@ -116,7 +116,7 @@ def text_of(reading: ExtractedText) -> str:
 def replace_text(
     *, report: DutyReport, text: str, lock_version: int, by: Membership, file_name: str = ""
 ) -> DutyReport:
-    """Make a text that comes from elsewhere the working text; the text before it and the new one are kept."""
+    """Replace the draft with imported text, keeping the old and new texts as versions."""
     with transaction.atomic():
         last = report.versions.order_by("number").last()
         if report.text.strip() and (last is None or last.text != report.text):
@@ -129,20 +129,20 @@ def replace_text(
 
 @action(SUBMIT)
 def submit_report(*, report: DutyReport, by: Membership, covered: Sequence[int] = ()) -> Logged[DutyReport]:
-    """Hand in the present text as a version. `covered` are the orders of the content items it speaks about.
+    """Submit the current text as a version. `covered` holds the `order` of each content item it covers.
 
-    Over the plan's limit is refused; counted as Word counts, by the lower reading.
+    Raises OverLimit if the lower word count exceeds the plan's limit.
     """
     version = freeze_version(report, by, submitted=True, covered=tuple(covered))
     limit = Rules.of(report.assessment.plan.parameters).word_limit
     if limit and version.words_low > limit:
         raise OverLimit(words=version.words_low, limit=limit, excess=version.words_low - limit)
-    if version.number > 1:  # taken back while it was reviewed: the remarks so far belong to what is reviewed now
+    if version.number > 1:  # if it was withdrawn during review, move the pending comments to the new version
         PassageRemark.objects.filter(version__report=report, version__reviews=None).update(version=version)
     return Logged(report, {"version": version.number, "words": version.words_low})
 
 
 @action(WITHDRAW)
 def withdraw_report(*, report: DutyReport, by: Membership) -> Logged[DutyReport]:
-    """Take a report back that was handed in by mistake, as long as nobody has reviewed it."""
+    """Withdraw a submitted report that has not been reviewed yet."""
     return Logged(report)

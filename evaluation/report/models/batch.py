@@ -5,7 +5,7 @@ from evaluation.roster.models import Membership
 
 
 class ReportBatch(models.Model):
-    """Word files that came in one go, until it is confirmed whose they are."""
+    """Files uploaded together, kept until they are assigned to deputies."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="report_batches")
     by = models.ForeignKey(Membership, models.CASCADE, related_name="+")
@@ -24,13 +24,13 @@ class ReportBatch(models.Model):
 
 
 class ReportFile(models.Model):
-    """One of these files. `data` is emptied when it was read."""
+    """A file in a batch. `data` is cleared once it is read."""
 
     batch = models.ForeignKey(ReportBatch, models.CASCADE, related_name="files")
     name = models.CharField(max_length=120)
     data = models.BinaryField()
     text = models.TextField(blank=True)
-    refusal = models.TextField(blank=True)  # why it cannot be read, in the language of whoever sent it
+    refusal = models.TextField(blank=True)  # why it cannot be read, in the uploader's language
     read_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:

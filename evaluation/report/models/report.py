@@ -8,13 +8,13 @@ from voting.models.packed import StoredText
 
 
 class DutyReport(models.Model):
-    """The duty report (述职报告) of one assessment. Versions are what was kept of it."""
+    """The duty report (述职报告) of one assessment. Versions are its snapshots."""
 
     assessment = models.OneToOneField(Assessment, models.PROTECT, related_name="report")
     state = models.CharField(max_length=10, choices=ReportState, default=ReportState.DRAFTING)
     draft = models.TextField(_("text"), blank=True)  # empty once a version is accepted, which holds the text
-    lock_version = models.PositiveIntegerField(default=0)  # grows with every save; a form with an older one is refused
-    saved_as = models.CharField(max_length=24, blank=True)  # which attempt of a browser saved last
+    lock_version = models.PositiveIntegerField(default=0)  # optimistic lock, incremented when the text changes
+    saved_as = models.CharField(max_length=24, blank=True)  # the browser's ID for the last save
     saved_at = models.DateTimeField(null=True, blank=True)
     saved_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+", db_index=False)
     due_on = models.DateField(null=True, blank=True)  # the plan's date or an extension of it
@@ -38,7 +38,7 @@ class DutyReport(models.Model):
 
 
 class ReportVersion(StoredText):
-    """A kept version: frozen text with its word counts as Word counts."""
+    """A snapshot of the text, with Word-compatible word counts."""
 
     report = models.ForeignKey(DutyReport, models.PROTECT, related_name="versions", db_index=False)
     number = models.PositiveSmallIntegerField()
@@ -48,7 +48,7 @@ class ReportVersion(StoredText):
     kept_by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     submitted = models.BooleanField(default=False)
     file_name = models.CharField(max_length=120, blank=True)  # when it came as a file
-    covered = models.JSONField(default=list)  # orders of the content items the deputy says are spoken about
+    covered = models.JSONField(default=list)  # `order` of each content item that the deputy ticked
 
     class Meta:
         ordering = ["number"]
@@ -59,10 +59,10 @@ class ReportVersion(StoredText):
 
 
 class PassageRemark(models.Model):
-    """What a reviewer remarks about one passage; the deputy sees it once the report is returned."""
+    """A reviewer's comment on a passage. The deputy sees it once the report is returned."""
 
     version = models.ForeignKey(ReportVersion, models.PROTECT, related_name="passage_remarks")
-    quote = models.TextField()  # the passage as it stands in the version: finds it again in a revised text
+    quote = models.TextField()  # the exact passage, used to locate it in a revised text
     text = models.CharField(max_length=500)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
     made_at = models.DateTimeField(auto_now_add=True)
@@ -76,12 +76,12 @@ class PassageRemark(models.Model):
 
 
 class ReportReview(models.Model):
-    """What a reviewer decided about one handed-in version."""
+    """A reviewer's decision on a submitted version."""
 
     version = models.ForeignKey(ReportVersion, models.PROTECT, related_name="reviews")
     accepted = models.BooleanField()
     remarks = models.TextField(blank=True)
-    missing = models.JSONField(default=list)  # orders of the content items that the reviewer misses
+    missing = models.JSONField(default=list)  # `order` of each content item marked as missing
     at = models.DateTimeField(auto_now_add=True)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
 

@@ -10,7 +10,7 @@ from evaluation.report.quotes import find_quote
 
 @dataclass(frozen=True, slots=True)
 class Paragraph:
-    """`parts`: its text in pieces, each with whether a remark quotes it."""
+    """`parts`: (text, whether a comment quotes it) for each fragment."""
 
     text: str
     parts: list[tuple[str, bool]]
@@ -19,16 +19,16 @@ class Paragraph:
 
 @dataclass(frozen=True, slots=True)
 class RemarkToAnswer:
-    """A remark for the deputy. `here`: the passage as it stands in the present text; empty: it was changed."""
+    """A comment for the deputy. `here` is its passage in the current text, or empty if that has changed."""
 
     remark: PassageRemark
     here: str
 
 
 def paragraphs(text: str, remarks: Sequence[PassageRemark]) -> list[Paragraph]:
-    """The paragraphs of a version; a remark stands beside the one in which its quotation begins.
+    """Split the text into paragraphs, attaching each comment to the one where its quote begins.
 
-    Remarks whose passage was changed since stand first, beside no text.
+    Comments whose quote is gone come first, in an empty paragraph.
     """
     found = []
     left = list(remarks)
@@ -51,9 +51,9 @@ def _parts(line: str, quotes: Sequence[str]) -> list[tuple[str, bool]]:
 
 
 def remarks_to_answer(report: DutyReport) -> list[RemarkToAnswer]:
-    """What the deputy was told beside passages: first where the text was changed since, then in the text's order.
+    """Passage comments for the deputy: those whose passage has changed first, then the rest in text order.
 
-    What was dealt with for an earlier return is left out.
+    Resolved comments from earlier returns are omitted.
     """
     returned = PassageRemark.objects.filter(version__report=report, version__reviews__accepted=False).distinct()
     last = max((remark.version_id for remark in returned), default=None)

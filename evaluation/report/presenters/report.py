@@ -30,7 +30,7 @@ from evaluation.roster.states import Role
 
 
 class ReportPage:
-    """A report as its pages see it: limits, counts, the checklist of content items, what may be done."""
+    """Data for one user's view of a report: limits, counts, content checklist and allowed actions."""
 
     def __init__(self, report: DutyReport, reader: Membership) -> None:
         self.report = report
@@ -65,7 +65,7 @@ class ReportPage:
 
     @property
     def expected(self) -> bool:
-        """Whether the deputy still takes part: nobody writes for a round that is over or goes on without them."""
+        """Whether a report is still expected: the plan is running and the deputy is taking part."""
         return self.assessment.participation == Participation.ACTIVE and self.plan.state == PlanState.RUNNING
 
     @property
@@ -101,7 +101,7 @@ class ReportPage:
 
     @cached_property
     def returnable(self) -> bool:
-        """Accepted by mistake: it can be returned after all, and the record shows both."""
+        """Whether the report is accepted and this user may still return it."""
         return self.report.state == ReportState.ACCEPTED and allowed(self.reader, RETURN, self.report)
 
     @cached_property
@@ -114,7 +114,7 @@ class ReportPage:
 
     @cached_property
     def as_deputy(self) -> Membership | None:
-        """The role in which the reader writes and takes back the own report, when it is not the present one."""
+        """The deputy membership that the user must switch to in order to edit or withdraw their own report."""
         if not self.own or self.report.state == ReportState.ACCEPTED or self.reader.role == Role.DEPUTY:
             return None
         mine = memberships_of(self.reader.user).filter(congress_id=self.plan.congress_id, role=Role.DEPUTY)
@@ -139,7 +139,7 @@ class ReportPage:
 
     @property
     def answered(self) -> ReportReview | None:
-        """The remarks that the version handed in answers: its reviewer reads them beside it."""
+        """The earlier review that the submitted version responds to, if any."""
         review, here = self.last_review, self.handed_in
         return review if review and here and review.version.number < here.number else None
 
@@ -164,7 +164,7 @@ class ReportPage:
 
     @property
     def draft_key(self) -> str:
-        """The name under which this browser keeps what this person wrote and the server does not have yet."""
+        """The browser storage key for this user's unsaved text."""
         return f"report:{self.reader.user_id}:{self.assessment.code}"
 
     @property
@@ -184,13 +184,13 @@ class ReportPage:
 
     @cached_property
     def paragraphs(self) -> list[Paragraph]:
-        """The version handed in, with remarks beside it."""
+        """The submitted version with its comments."""
         version = self.handed_in
         return paragraphs(version.text, list(version.passage_remarks.select_related("by__user"))) if version else []
 
     @property
     def receipt_facts(self) -> list[tuple[str, object]]:
-        """What the deputy keeps: what was handed in when, and who reads it until when."""
+        """The receipt: what was submitted and when, the reviewer and the review deadline."""
         version = self.handed_in
         if version is None:
             return []
@@ -227,7 +227,7 @@ class ReportPage:
 
     @property
     def over_limit(self) -> OverLimit | None:
-        """What handing in would be refused with: better said before the button is pressed."""
+        """The refusal that submitting would raise, so the page can warn in advance."""
         limit, words = self.rules.word_limit, self.counted.words_low
         return OverLimit(words=words, limit=limit, excess=words - limit) if limit and words > limit else None
 

@@ -1,4 +1,4 @@
-"""Many reports at once: files in, a table that asks what is doubtful, then all are saved."""
+"""Bulk upload views: upload files, confirm uncertain matches, save the reports."""
 
 from django.contrib import messages
 from django.core.files.uploadedfile import UploadedFile
@@ -50,10 +50,10 @@ def upload_reports(request: MemberRequest, code: str) -> HttpResponse:
 @never_cache
 @require_http_methods(["GET", "POST"])
 def report_batch(request: MemberRequest, code: str, number: int) -> HttpResponse:
-    """Whose report each file is; then all are saved, and handed in if asked."""
+    """Confirm each file's deputy, then save and optionally submit the reports."""
     plan = _plan_of(request, code)
     batch = ReportBatch.objects.filter(plan=plan, by=request.membership, pk=number).first()
-    if batch is None:  # somebody went back with the browser
+    if batch is None:  # e.g. after the browser's Back button
         messages.info(request, _("These files have already been imported or replaced. They were not imported again."))
         return redirect("upload_reports", code)
     page = BatchPage(batch)
@@ -71,7 +71,7 @@ def report_batch(request: MemberRequest, code: str, number: int) -> HttpResponse
 
 @require_safe
 def batch_progress(request: MemberRequest, code: str, number: int) -> HttpResponse:
-    """How far reading is; the table as soon as it is done."""
+    """The progress fragment polled while files are read."""
     batch = get_object_or_404(ReportBatch, plan=_plan_of(request, code), by=request.membership, pk=number)
     return render(request, "report/batch_job.html", {"page": BatchPage(batch)})
 

@@ -34,14 +34,14 @@ def _review_page(
 
 
 def _facts(request: MemberRequest, page: ReportPage, *, refused: bool) -> dict[str, object]:
-    """What was typed beside a passage stays on a page that comes back."""
+    """Template context; keeps the typed comment after a refusal."""
     paragraphs = [paragraph.text for paragraph in page.paragraphs if paragraph.text]
     return {"page": page, "remark": RemarkForm(request.POST if refused else None, paragraphs=paragraphs)}
 
 
 @require_http_methods(["GET", "POST"])
 def remark_on_passage(request: MemberRequest, code: str) -> HttpResponse:
-    """Add a remark beside a passage, or take one back; what was typed for the decision stays."""
+    """Add or delete a passage comment, preserving the input in the review form."""
     page = page_of(request, code)
     if request.method == "GET":
         return redirect("review_report", code)
@@ -79,7 +79,7 @@ def return_report(request: MemberRequest, code: str) -> HttpResponse:
 def _decide(
     request: MemberRequest, page: ReportPage, do: Callable[..., DutyReport], form: ReviewForm, message: str
 ) -> HttpResponse:
-    """Accept or return, with the remark that was typed beside a passage and not added yet."""
+    """Accept or return the report, first saving any passage comment still in the form."""
 
     def act(**given: object) -> DutyReport:
         if request.POST.get("about_passage", "").strip():

@@ -1,4 +1,4 @@
-"""What people do with a rectification item and the list of a deputy."""
+"""Actions on rectification items and on a deputy's list."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -71,11 +71,11 @@ def add_item(
     source: str = ItemSource.QUESTION,
     raised: Origin | None = None,
 ) -> Logged[Item]:
-    """Put a problem on the deputy's list. `raised` is what somebody said before the meeting, at it or on the ballot,
-    and gives the source; without it what a deputy writes down is the own finding (自查), whatever `source` says.
+    """Add a problem to the deputy's list, or return the existing item with the same text.
 
-    The same words for the same deputy make one item. Raises NotRectified when the plan has no such stage, and
-    ListClosed once the list is closed: nobody would work on it any more.
+    `raised` is the opinion or comment it came from, and determines the source. Without it, an item added by a deputy
+    is always self-identified (自查), regardless of `source`.
+    Raises NotRectified if the plan has no rectification stage, and ListClosed if the list is closed.
     """
     if Stage.RECTIFICATION not in rules_of(assessment.plan).stages:
         raise NotRectified
@@ -95,9 +95,9 @@ def add_item(
 
 @action(CLOSE_LIST)
 def close_list(*, assessment: Assessment, by: Membership, leave_open: bool = False) -> Logged[Assessment]:
-    """Say that rectification of this deputy is over for the year. Closing what is closed changes nothing.
+    """Close the deputy's list for the year. Idempotent.
 
-    With `leave_open` what is unresolved stays on record for next year's plan; without it StillOpen is raised.
+    Unresolved items raise StillOpen, unless `leave_open` leaves them for next year's plan.
     """
     still = unresolved(assessment).count()
     if still and not leave_open:
@@ -107,9 +107,9 @@ def close_list(*, assessment: Assessment, by: Membership, leave_open: bool = Fal
 
 @action(REOPEN_LIST)
 def reopen_list(*, assessment: Assessment, reason: str, by: Membership) -> Logged[Assessment]:
-    """Open a list again that was closed by mistake or too early; the record shows both.
+    """Reopen a closed list. The history keeps both events.
 
-    Honest until the year is sealed: its bundle says that the list was closed. Raises ListOpen, ReasonMissing.
+    Possible until the year is sealed, as the bundle records the list as closed. Raises ListOpen, ReasonMissing.
     """
     closing = reopen(ListClosing, assessment, reason, by)
     if closing is None:
@@ -122,9 +122,9 @@ OVERDUE = gettext_noop("Rectification overdue since %(date)s and escalated to yo
 
 @action(ESCALATE)
 def escalate_item(*, item: Item, by: Membership) -> Logged[Item]:
-    """Tell the organiser and whoever signs off, once for each date that passed. The product itself does it.
+    """Notify the organisers and the reviewer, once per missed deadline. Run by the system account.
 
-    Raises NotNow for an item that is not overdue long enough by its plan.
+    Raises NotNow if the plan's grace period has not yet passed.
     """
     day = escalation_day(item)
     if day is None or day > timezone.localdate():
@@ -136,7 +136,7 @@ def escalate_item(*, item: Item, by: Membership) -> Logged[Item]:
 
 
 def _notify(item: Item, text: str, key: str, **facts: str) -> None:
-    """A notice to those who answer for the item."""
+    """Notify the organisers and the reviewer."""
     announce(
         congress_id=item.congress_id,
         to=[member.user_id for member in answerable_for(item)],
@@ -151,9 +151,9 @@ def _notify(item: Item, text: str, key: str, **facts: str) -> None:
 def plan_item(
     *, item: Item, measure: str, responsible: str, due_on: date, lock_version: int, by: Membership
 ) -> Logged[Item]:
-    """Say what will be done, by whom and by when (整改方案). `lock_version` is the one that the writer saw.
+    """Set the measure, person responsible and deadline (整改方案). `lock_version` is an optimistic lock.
 
-    A day that has passed is not moved by whose day it was: the office grants more time.
+    Only the office can change a deadline that has passed.
     Raises EditedElsewhere, WordsNeeded, DayPassed.
     """
     if item.lock_version != lock_version:
@@ -164,7 +164,7 @@ def plan_item(
     if former and former != due_on and former < timezone.localdate() and by.role == Role.DEPUTY:
         raise DayPassed(day=date_format(former, "DATE_FORMAT"))
     if former != due_on:
-        item.escalated_at = None  # a new date, a new chance; what was escalated stays on the record
+        item.escalated_at = None  # the new deadline can be escalated again
     item.measure, item.responsible, item.due_on = measure.strip(), responsible.strip(), due_on
     item.lock_version += 1
     if item.state == ItemState.OPEN:
@@ -175,7 +175,7 @@ def plan_item(
 
 @action(SUGGEST)
 def suggest_item(*, item: Item, title: str, proposal: str, by: Membership) -> Logged[Suggestion]:
-    """Make a draft of a suggestion from what a department has to put right; whoever raised it can follow that, too."""
+    """Draft a suggestion for a problem that a handling unit must fix. The voter who raised it can track that too."""
     item.taken_up_as = write_suggestion(
         mandate=item.assessment.mandate, by=by, title=title, situation=item.problem, proposal=proposal, wished="",
         others=(), from_voters=True,
@@ -186,7 +186,7 @@ def suggest_item(*, item: Item, title: str, proposal: str, by: Membership) -> Lo
 
 @action(REPORT)
 def report_progress(*, item: Item, text: str, by: Membership, evidence: "File[bytes] | None" = None) -> Logged[Item]:
-    """Add what was done, with a file as evidence if there is one. Raises BadEvidence for a file that is not kept."""
+    """Record progress, with an optional evidence file. Raises BadEvidence for a wrong type or size."""
     words = _words(text)
     if evidence is not None:
         if not is_acceptable(evidence):
@@ -198,12 +198,12 @@ def report_progress(*, item: Item, text: str, by: Membership, evidence: "File[by
 
 @action(HAND_IN)
 def hand_in_item(*, item: Item, text: str, by: Membership) -> Logged[Item]:
-    """Hand an item in for sign-off (整改情况报告): in one text what was done and what came of it."""
+    """Submit an item for sign-off (整改情况报告), describing the action taken and its outcome."""
     return Logged(item, _words(text))
 
 
 def _words(text: str) -> Facts:
-    """What a step of the item's history says. Raises WordsNeeded for nothing."""
+    """The text for a history step. Raises WordsNeeded if it is blank."""
     if not text.strip():
         raise WordsNeeded(field=gettext("Written details"))
     return {"words": text.strip()}
@@ -211,7 +211,7 @@ def _words(text: str) -> Facts:
 
 @action(RETURN)
 def return_item(*, item: Item, remarks: str, by: Membership) -> Logged[Item]:
-    """Return an item that was handed in, saying what is still missing."""
+    """Return a submitted item, saying what is still missing."""
     return Logged(item, _words(remarks))
 
 
@@ -223,9 +223,9 @@ def sign_off_item(*, item: Item, by: Membership, remarks: str = "") -> Logged[It
 
 @action(REOPEN)
 def reopen_item(*, item: Item, reason: str, by: Membership) -> Logged[Item]:
-    """Open an item again that was signed off by mistake or on wrong facts; the record shows both.
+    """Reopen an item that was wrongly signed off. The history keeps both events.
 
-    A list that was closed is open again with it.
+    Also reopens the list if it is closed.
     """
     lock_assessments(item.assessment)
     words = _words(reason)
@@ -239,10 +239,10 @@ NOT_SOLVED = gettext_noop("A voter says this is not resolved: %(problem)s (%(nam
 
 @atomic_action
 def confirm_resolved(*, code: str, resolved: bool, by: Membership, note: str = "") -> Opinion:
-    """What the raiser says afterwards: resolved or not. Like the opinion itself it leaves no line in the log.
+    """Record whether the voter considers the problem resolved. Like the opinion itself, this is not logged.
 
-    Who answers for an item hears of a “no” once after each step; the deputy does not, who could tell the voter by the
-    hour. Raises UnknownCode, YearOver.
+    A “no” notifies the organisers and reviewer, at most once per step. The deputy is not notified, as the timing could
+    identify the voter. Raises UnknownCode, YearOver.
     """
     opinion = look_up(code)
     if not is_followed(opinion):
@@ -256,9 +256,9 @@ def confirm_resolved(*, code: str, resolved: bool, by: Membership, note: str = "
 
 @atomic_action
 def carry_over_items(*, assessments: Sequence[Assessment], by: Membership) -> list[Item]:
-    """Move what earlier years left open to the top of the lists of these deputies of one plan; return the new items.
+    """Carry unresolved items from earlier years over to these assessments of one plan; return the new items.
 
-    All at once: a city publishes its plan with hundreds of them.
+    Takes a batch because a city's plan can have hundreds.
     """
     coming = {one.mandate.deputy_id: one for one in assessments}
     left = left_open_before(assessments[0].plan, list(coming)).values("pk")

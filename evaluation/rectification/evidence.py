@@ -1,4 +1,4 @@
-"""Which files may stand as evidence. Decided by their first bytes, never by their name."""
+"""Validate evidence files by their magic bytes, never by file name."""
 
 from __future__ import annotations
 

@@ -12,7 +12,7 @@ class ProblemForm(forms.Form):
 
 
 class MeasureForm(forms.Form):
-    """What will be done, by whom, by when; and the version that the writer saw."""
+    """The measure, person responsible and deadline, with an optimistic lock."""
 
     measure = forms.CharField(label=_("Measure"), widget=forms.Textarea(attrs={"rows": 4}))
     responsible = forms.CharField(label=_("Person responsible"), max_length=60)

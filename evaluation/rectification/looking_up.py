@@ -1,4 +1,4 @@
-"""What became of an opinion, for whoever said it: found by a private code, without an account."""
+"""Public pages where a voter tracks an opinion by its look-up code, without an account."""
 
 from django.contrib.auth.decorators import login_not_required
 from django.http import HttpRequest, HttpResponse
@@ -25,9 +25,9 @@ from evaluation.suggestion.presenters import public_history
 @sensitive_post_parameters("code")
 @require_http_methods(["GET", "POST"])
 def look_up(request: HttpRequest) -> HttpResponse:
-    """What became of an opinion: its words, the items made of it, and how far they are.
+    """Show an opinion, the items created from it and their progress.
 
-    The code of a slip from a station leads to its own page: people have one place for every code.
+    A station slip's code redirects to its own page, so one form works for both kinds of code.
     """
     form = LookUpForm(request.POST or None)
     if request.method != "POST" or not form.is_valid():
@@ -58,7 +58,7 @@ def confirm_resolved(request: HttpRequest) -> HttpResponse:
 def _shown(
     request: HttpRequest, code: str, form: LookUpForm, *, resolved: ResolvedForm | None = None, answered: bool = False
 ) -> HttpResponse:
-    """The opinion and its items; `answered`: the raiser has just said whether it is resolved."""
+    """Render the opinion and its items. `answered`: the voter just said whether it is resolved."""
     try:
         opinion = opinion_of(code)
     except UnknownCode as refusal:

@@ -18,15 +18,15 @@ class ListClosing(Closing):
 
 
 class Item(Case):
-    """One problem that was raised and is followed until it is closed."""
+    """A problem that is tracked until it is signed off."""
 
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="items")
     source = models.CharField(_("source"), max_length=10, choices=ItemSource)
-    # what it was made from, whatever the words are by now: an opinion, a remark at the meeting or on a ballot
+    # the item's origin: an opinion, a comment at the meeting (`remark`) or on a ballot (`written`)
     opinion = models.ForeignKey(Opinion, models.PROTECT, null=True, blank=True, related_name="items")
     remark = models.ForeignKey(Remark, models.PROTECT, null=True, blank=True, related_name="items")
     written = models.ForeignKey(VoterRemark, models.SET_NULL, null=True, blank=True, related_name="items")
-    # what the deputy cannot put right alone becomes a suggestion to a department
+    # the suggestion drafted from it, if the deputy cannot fix it alone
     taken_up_as = models.ForeignKey(Suggestion, models.PROTECT, null=True, blank=True, related_name="+")
     came_from = models.OneToOneField("self", models.PROTECT, null=True, blank=True, related_name="went_to")
     problem = models.TextField(_("problem"))
@@ -56,7 +56,7 @@ class Item(Case):
 
 
 class Evidence(models.Model):
-    """A file that shows what was done about an item, kept as it was sent."""
+    """An uploaded file showing the action taken on an item, stored unchanged."""
 
     item = models.ForeignKey(Item, models.PROTECT, related_name="evidence")
     name = models.CharField(max_length=120)

@@ -1,4 +1,4 @@
-"""The papers about rectification items."""
+"""Data for rectification documents."""
 
 from typing import Any
 
@@ -23,8 +23,8 @@ from evaluation.rectification.queries import items, measures_due_on
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.transitions import HAND_IN, PLAN, REPORT, SUGGEST
 
-DEEDS = {SUGGEST.name, REPORT.name, HAND_IN.name}  # what the deputy did, not what was decided
-LAST_WORDS = Max("steps__at", filter=Q(steps__words__gt=""))  # what the product does by itself dates no paper
+DEEDS = {SUGGEST.name, REPORT.name, HAND_IN.name}  # the steps that count as progress
+LAST_WORDS = Max("steps__at", filter=Q(steps__words__gt=""))  # steps without text do not affect a document's date
 SOURCE_WORDS = {
     ItemSource.OPINION: "征求意见",
     ItemSource.QUESTION: "评议意见",
@@ -43,7 +43,7 @@ STATE_WORDS = {
 
 
 def _bare(text: str) -> str:
-    """Without the stop that the paper sets itself."""
+    """Strip end punctuation; the template adds it."""
     return text.strip().rstrip("。；;.")
 
 
@@ -81,11 +81,11 @@ def rectify_notice(assessment: Assessment) -> RectifyNotice:
     latest = max((row.due_on for row in rows if row.due_on), default=None)
     return RectifyNotice(
         round=round_of(assessment.plan, [assessment]),
-        made_on=day_of(assessment.items.aggregate(last=Max("made_at"))["last"]),  # the list as it was handed over
+        made_on=day_of(assessment.items.aggregate(last=Max("made_at"))["last"]),  # when the last item was added
         **about(assessment),
         items=rows,
         plan_due=due,
-        # the same day for plan and report would contradict itself
+        # the report must be due later than the plan
         report_due=latest if latest and due and latest > due else None,
     )
 
@@ -112,7 +112,7 @@ def rectify_report(assessment: Assessment) -> RectifyReport:
 
 
 def open_items_before(plan: Plan) -> tuple[OpenItem, ...]:
-    """What earlier years left unsettled for the deputies of this plan: it opens this year's 实施方案."""
+    """Items carried over from earlier years, listed at the start of this year's plan (实施方案)."""
     left = items().filter(assessment__plan=plan, source=ItemSource.LAST_YEAR)
     return tuple(
         OpenItem(

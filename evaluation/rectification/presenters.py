@@ -34,7 +34,7 @@ from evaluation.roster.models import Membership
 
 
 class ItemPage:
-    """An item as its page sees it, for one reader."""
+    """Data for one user's view of an item."""
 
     def __init__(self, item: Item, reader: Membership) -> None:
         self.item = item
@@ -59,7 +59,7 @@ class ItemPage:
 
     @cached_property
     def waiting(self) -> list[Item]:
-        """What else this reader signs off, the earliest first: offered once this item is decided."""
+        """Other items awaiting this user's sign-off, by due date. Shown once this one is decided."""
         if self.item.state not in {ItemState.CLOSED, ItemState.RETURNED} or not SIGN_OFF.role_may(self.reader):
             return []
         return list(SIGN_OFF.open_to(self.reader).order_by("due_on", "pk"))
@@ -120,9 +120,9 @@ class ItemPage:
 
 
 def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, object]]:
-    """What happened to the item, oldest first; a day that was set or moved among it.
+    """The item's timeline, oldest first, including deadline changes.
 
-    `outside`: for whoever raised it and comes back with a code: no names, and not what the reviewer asks for.
+    `outside`: for the voter's look-up page. Omits names and the reviewer's reason for a return.
     """
     labels = {one.name: str(ItemState(str(one.to)).label) for one in (HAND_IN, RETURN, SIGN_OFF, REOPEN, CARRY_OVER)}
     labels[ESCALATE.name] = _("Overdue and escalated")
@@ -138,7 +138,7 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
 
 
 def _span(former: date | None, day: date) -> str:
-    """The day, behind the former one if it was moved."""
+    """The date, or "old → new" if it was changed."""
     days = [former, day] if former and former != day else [day]
     return " → ".join(date_format(one, "DATE_FORMAT") for one in days)
 
@@ -162,7 +162,7 @@ class ListPage:
 
     @cached_property
     def raises(self) -> bool:
-        """Whether this reader may put a problem on the list: whoever only reads is shown no form."""
+        """Whether this user may add a problem to the list."""
         return self.closing is None and allowed(self.reader, ADD, self.assessment)
 
     @cached_property
@@ -171,7 +171,7 @@ class ListPage:
 
     @property
     def closings(self) -> list[dict[str, object]]:
-        """What was closed and opened again, oldest first."""
+        """Closings and reopenings, oldest first."""
         return history_of_closings(self.assessment.listclosings.select_related("closed_by__user", "reopened_by__user"))
 
     @property

@@ -21,12 +21,12 @@ DONE = (ItemState.CLOSED, ItemState.CARRIED_OVER)
 
 
 def items() -> QuerySet[Item]:
-    """Items with what a line about one needs, in one query."""
+    """Items with the related rows that lists display."""
     return Item.objects.select_related("assessment__plan__congress", "assessment__mandate__deputy", "assessment__group")
 
 
 def visible_to(by: Membership) -> QuerySet[Item]:
-    """The office and the presidium see all of their congress, a leader the group's, a deputy the own."""
+    """The office and presidium see their congress's items, leaders their group's, deputies their own."""
     if by.role == Role.PRESIDIUM:
         return items().filter(assessment__plan__congress=by.congress_id)
     return items().filter(of(reader)(by))
@@ -38,9 +38,9 @@ def unresolved(assessment: Assessment) -> QuerySet[Item]:
 
 
 def left_open_before(plan: Plan, deputies: list[int]) -> QuerySet[Item]:
-    """What earlier years of this congress left unresolved about these deputies, oldest first.
+    """These deputies' unresolved items from earlier years in this congress, oldest first.
 
-    An item that was handed in comes along once its list is closed or its year is over; until then its sign-off waits.
+    A submitted item is included only once its list is closed or its year is over; until then it awaits sign-off.
     """
     closed = ListClosing.objects.filter(assessment=OuterRef("assessment"), reopened_at=None)
     signed_off_there = Q(state=ItemState.HANDED_IN, assessment__plan__state=PlanState.RUNNING) & ~Exists(closed)
@@ -58,7 +58,7 @@ def closing_of(assessment: Assessment) -> ListClosing | None:
 
 
 def measures_due_on(assessment: Assessment) -> date | None:
-    """Until when the deputy has a measure for each problem; None without the stage."""
+    """The deadline for planning measures; None if the plan has no such stage."""
     result = Result.objects.filter(assessment=assessment).first()
     return measures_due(assessment.plan, told_on(result) if result else None)
 
@@ -69,7 +69,7 @@ def overdue(today: date) -> QuerySet[Item]:
 
 
 def escalation_day(item: Item) -> date | None:
-    """The first day on which the item is escalated by its plan; None while it is not the deputy's to work on."""
+    """The first day the item can be escalated; None if escalation is off or does not apply to it."""
     days = rules_of(item.assessment.plan).escalate_after_days
     if not days or item.due_on is None or item.state not in WITH_THE_DEPUTY:
         return None
@@ -77,7 +77,7 @@ def escalation_day(item: Item) -> date | None:
 
 
 def unescalated(today: date) -> QuerySet[Item]:
-    """Overdue items of running years of which nobody was told yet; `escalation_day` says when somebody is."""
+    """Overdue items in running plans that are not escalated yet. See `escalation_day` for when they will be."""
     return overdue(today).filter(
         state__in=WITH_THE_DEPUTY, escalated_at=None, assessment__plan__state=PlanState.RUNNING
     )
@@ -103,7 +103,7 @@ def escalated_to(by: Membership) -> QuerySet[Item]:
 
 
 def answerable_for(item: Item) -> QuerySet[Membership]:
-    """Whom an escalation reaches: the organisers, and whoever the plan names to sign off; never the deputy."""
+    """Who receives escalations: the organisers and the named reviewer, but never the deputy."""
     assessment = item.assessment
     inside = Membership.objects.filter(congress=assessment.plan.congress_id, ended_at=None)
     reached = inside.filter(role=Role.ORGANISER) | inside.filter(pk=assessment.reviewer_id or 0)
@@ -112,10 +112,10 @@ def answerable_for(item: Item) -> QuerySet[Membership]:
 
 
 def left_from_last_year(assessment: Assessment) -> QuerySet[Item]:
-    """What the same deputy brought along: it stands at the top of this year's list."""
+    """The deputy's items that were carried over from earlier years."""
     return assessment.items.filter(source="last_year")
 
 
 def remarks_at_meetings(assessment: Assessment) -> QuerySet[Remark]:
-    """Questions and comments on the deputy that may become items; the leadership's remarks are no problem."""
+    """Questions and comments about the deputy that may become items, excluding the leadership's remarks."""
     return remarks_about(assessment).exclude(kind="leadership")

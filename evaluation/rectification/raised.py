@@ -1,4 +1,4 @@
-"""What people said about a deputy, and the items that were made of it: by reference, never by equal words."""
+"""Links between opinions or comments and the items created from them. Matched by foreign key, not by text."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -18,7 +18,7 @@ from evaluation.rectification.states import ItemSource
 from evaluation.result.models import VoterRemark
 
 Origin = Opinion | Remark | VoterRemark
-# the item's field for each, and where an item made of it comes from
+# origin model → (foreign key on Item, source)
 FIELDS: dict[type, tuple[str, ItemSource]] = {
     Opinion: ("opinion", ItemSource.OPINION),
     Remark: ("remark", ItemSource.QUESTION),
@@ -28,7 +28,7 @@ FIELDS: dict[type, tuple[str, ItemSource]] = {
 
 @dataclass(frozen=True, slots=True)
 class Candidate:
-    """A problem that was raised and is not on the list yet: one click makes it an item. `key` finds it again."""
+    """A problem that was raised but is not on the list yet. `key` identifies it in the form."""
 
     key: str
     problem: str
@@ -37,7 +37,7 @@ class Candidate:
 
 @register_voices
 def voters_behind(case: Case) -> Iterator[Voice]:
-    """What the voters say whose opinions, alone or gathered into a topic, led to this item or this suggestion."""
+    """Feedback from the voters whose opinions led to this item or suggestion, directly or through a topic."""
     made = Item.objects.filter(Q(pk=case.pk) | Q(taken_up_as=case.pk))
     behind = Q(pk__in=made.values("opinion")) | Q(topic__in=made.values("opinion__topic"))
     for one in Opinion.objects.filter(behind, resolved__isnull=False):
@@ -45,20 +45,20 @@ def voters_behind(case: Case) -> Iterator[Voice]:
 
 
 def items_of(opinion: Opinion) -> QuerySet[Item]:
-    """The items made of this opinion or of another one of its topic, and what later years took over of them."""
+    """Items created from this opinion or another in its topic, including those carried over to later years."""
     alike = Opinion.objects.filter(topic=opinion.topic_id) if opinion.topic_id else [opinion]
     return items().filter(opinion__in=alike).select_related("taken_up_as")
 
 
 def is_followed(opinion: Opinion) -> bool:
-    """Whether its year is under way, or a later one that took a problem over from it."""
+    """Whether the opinion's year is open, or a later year that inherited its item is."""
     return is_open(opinion.assessment) or any(is_open(item.assessment) for item in items_of(opinion))
 
 
 def candidates(assessment: Assessment, items: Iterable[Item] = ()) -> Iterator[Candidate]:
-    """What is not yet behind one of `items`.
+    """Problems not yet linked to any of `items`.
 
-    Opinions that were gathered into one topic count as one, also when that happened after the item was made.
+    Opinions in the same topic count as one, even if they were grouped after the item was created.
     """
     listed = list(items)
     made = {(name, getattr(item, f"{name}_id")) for item in listed for name, _source in FIELDS.values()}

@@ -13,7 +13,7 @@ class ItemState(TextChoices):
     CARRIED_OVER = "carried_over", _("Carried over to next year")
 
 
-# the deputy has to move next
+# waiting for the deputy
 WITH_THE_DEPUTY = (ItemState.OPEN, ItemState.UNDER_WAY, ItemState.RETURNED)
 
 

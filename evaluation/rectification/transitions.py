@@ -1,4 +1,4 @@
-"""Who may do what to a rectification item or a deputy's list, when, and where it leads: the stage on one page."""
+"""Permissions and state transitions for rectification items and lists."""
 
 from functools import partial
 
@@ -18,7 +18,7 @@ OPEN, UNDER_WAY, HANDED_IN, RETURNED, CLOSED, CARRIED_OVER = ItemState
 
 
 def raiser(by: Membership) -> Q:
-    """The deputy writes down what they found themselves; the reviewer and the office what others said."""
+    """Who may add an item: the deputy, the reviewer or the office."""
     return relations.writer(by) | relations.reviewer(by)
 
 
@@ -27,7 +27,7 @@ working = partial(of_item, who=relations.of(relations.writer))
 signing = partial(of_item, who=relations.of(relations.reviewer), never=relations.of(relations.interested))
 listing = partial(Transition, rows=assessments, needs=in_open_year(""), locks=["plan"])
 
-PLAN = working("rectification.plan_item", within=set(WITH_THE_DEPUTY))  # an open item is under way from then on
+PLAN = working("rectification.plan_item", within=set(WITH_THE_DEPUTY))  # the action moves OPEN to UNDER_WAY
 SUGGEST = working(
     "rectification.suggest_item",
     within=set(WITH_THE_DEPUTY),
@@ -45,8 +45,8 @@ ESCALATE = working(
 
 RETURN = signing("rectification.return_item", within={HANDED_IN}, to=RETURNED)
 SIGN_OFF = signing("rectification.sign_off_item", within={HANDED_IN}, to=CLOSED)
-REOPEN = signing("rectification.reopen_item", within={CLOSED}, to=UNDER_WAY)  # by mistake or new facts, on the record
-# what a year left open goes on to the next, also after its end
+REOPEN = signing("rectification.reopen_item", within={CLOSED}, to=UNDER_WAY)  # after a mistake or new facts
+# also allowed after the item's year has ended
 CARRY_OVER = signing(
     "rectification.carry_over_item", within={OPEN, UNDER_WAY, HANDED_IN, RETURNED}, to=CARRIED_OVER, needs=[], locks=[]
 )

@@ -101,7 +101,7 @@ def list_of(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def add_item(request: MemberRequest, code: str) -> HttpResponse:
-    """Put a problem on the list: typed, or taken over with one click from an opinion or the meeting."""
+    """Add a problem to the list, either typed in or picked from the opinions and comments."""
     assessment = assessment_of(request.membership, code)
     form = ProblemForm(request.POST)
     if not form.is_valid():
@@ -122,7 +122,7 @@ def lists_to_close(by: Membership) -> QuerySet[Assessment]:
 
 @require_POST
 def close_lists(request: MemberRequest) -> HttpResponse:
-    """Close every list on which nothing is left to do, in one step; whoever may close none closes none."""
+    """Close all completed lists that this user may close, in one transaction."""
     CLOSE_LIST.permit_role(request.membership)
     with transaction.atomic():
         closed = [
@@ -137,7 +137,7 @@ def close_list(request: MemberRequest, code: str) -> HttpResponse:
     assessment = assessment_of(request.membership, code)
     leave_open = request.POST.get("leave_open") == "yes"
     actions.close_list(assessment=assessment, leave_open=leave_open, by=request.membership)
-    return redirect("list_of_items", code)  # the page itself says that it is closed, when and by whom
+    return redirect("list_of_items", code)  # no message: the page shows who closed it and when
 
 
 @require_POST
@@ -169,7 +169,7 @@ def _step(
     form: BaseForm,
     message: str,
 ) -> HttpResponse:
-    """Do one action with what the form holds; `name` is what the page calls the form."""
+    """Run an action with the form's data. `name` is the form's template variable."""
     page = page_of(request, code)
     transition.permit(request.membership, page.item)
     blank = {
@@ -234,7 +234,7 @@ def reopen_item(request: MemberRequest, code: str) -> HttpResponse:
 def _worded(
     request: MemberRequest, code: str, transition: Transition[Item], do: Callable[..., object], takes: str, message: str
 ) -> HttpResponse:
-    """A step that is done with words; `takes` is what the action calls them."""
+    """Run an action with one text argument, whose name is given in `takes`."""
 
     def with_words(*, words: str, **facts: object) -> None:
         do(**facts, **{takes: words})

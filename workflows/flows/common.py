@@ -1,4 +1,4 @@
-"""What every flow of ours shares."""
+"""Helpers shared by flows."""
 
 from collections.abc import Callable
 
@@ -6,12 +6,12 @@ from viewflow.workflow import Activation, lock
 
 from workflows.scope import Scope, scope_of
 
-# The engine's default takes no lock at all: two completions at once made two joins and a process that waits for ever.
+# Viewflow takes no lock by default, so concurrent completions could create two joins and stall the process.
 LOCK = lock.SelectForUpdateLock(nowait=False)
 
 
 def asked(reading: Callable[[Scope], bool]) -> Callable[[Activation], bool]:
-    """A reading as the condition of a gateway."""
+    """Adapt a Scope predicate for a gateway."""
 
     def condition(activation: Activation) -> bool:
         return reading(scope_of(activation))

@@ -1,7 +1,7 @@
-"""State changes of a job, each a conditional UPDATE; its row count says whether the worker still holds the job.
+"""Job state changes. Each is a conditional UPDATE whose row count shows whether the worker still holds the job.
 
-`attempts` grows with each claim (a fencing token): a worker that slept through its lease cannot finish a job that
-another one has taken over.
+`attempts` is a fencing token, incremented on each claim: a worker whose lease has expired cannot finish a job that
+another worker has taken over.
 """
 
 from datetime import datetime, timedelta
@@ -50,7 +50,7 @@ def renew(job: Job) -> bool:
 
 
 def report(job: Job, done: int, of: int) -> bool:
-    """Save the progress, a heartbeat too; False when the claim is lost."""
+    """Save progress and renew the claim; False if the claim is lost."""
     return bool(_claimed(job).update(done=done, of=of, claimed_at=timezone.now()))
 
 
@@ -60,21 +60,21 @@ def finish(job: Job) -> bool:
 
 
 def retry_later(job: Job, error: str) -> bool:
-    """Queue it again, after a wait."""
+    """Requeue the job with backoff."""
     later = timezone.now() + backoff(job.attempts)
     return bool(_claimed(job).update(state=State.WAITING, claimed_at=None, due_at=later, error=error))
 
 
 def release(job: Job) -> bool:
-    """Its worker died: queue it again at once. Not for jobs that send something."""
+    """Requeue a dead worker's job immediately. Not for EXTERNAL jobs."""
     return bool(_claimed(job).update(state=State.WAITING, claimed_at=None, due_at=timezone.now()))
 
 
 def fail(job: Job, error: str) -> bool:
-    """It failed for good; `error` tells people why."""
+    """Fail permanently; `error` is shown to users."""
     return bool(_claimed(job).update(state=State.FAILED, finished_at=timezone.now(), error=error))
 
 
 def mark_uncertain(job: Job, error: str) -> bool:
-    """It was interrupted while sending: a person decides."""
+    """Flag an interrupted send for a person to check."""
     return bool(_claimed(job).update(state=State.UNCERTAIN, finished_at=timezone.now(), error=error))

@@ -17,7 +17,7 @@ class Style(Enum):
 
     # the work and its state change share one transaction
     SHORT = "short"
-    # works outside a transaction (papers, imports); the function that it returns is called in the final one
+    # runs outside a transaction (documents, imports); the callback it returns runs in the final transaction
     LONG = "long"
     # sends something: never repeated after a crash
     EXTERNAL = "outside"
@@ -42,9 +42,9 @@ _runners: dict[str, Runner] = {}
 def runner(
     kind: str, *, style: Style = Style.SHORT, attempts: int = 5, bulk: bool = False
 ) -> Callable[[Callable[["Work"], Ending | None]], Callable[["Work"], Ending | None]]:
-    """Register the function that runs jobs of this kind. Two for one kind are a mistake: ValueError.
+    """Register the function that runs jobs of this kind. Raises ValueError for a duplicate.
 
-    `bulk`: they take minutes or come by the hundred, and must not hold up what a person waits for.
+    `bulk`: use the bulk queue, so that slow or numerous jobs do not delay those a user is waiting for.
     """
     queue = OUTGOING if style is Style.EXTERNAL else BULK if bulk else URGENT
 
@@ -60,7 +60,7 @@ def runner(
 
 
 def find(kind: str) -> Runner | None:
-    """The runner of this kind, or None when this version of the product knows none."""
+    """The runner registered for this kind, or None."""
     return _runners.get(kind)
 
 

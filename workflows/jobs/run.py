@@ -15,7 +15,7 @@ from workflows.jobs.work import Work, heartbeat
 
 logger = logging.getLogger(__name__)
 
-# kept as written here and translated when shown
+# stored in English, translated when shown
 UNKNOWN = gettext_noop("This version of the system cannot run this type of job. Contact your administrator.")
 PROGRAM_ERROR = gettext_noop("A system error stopped this job. Your administrator can find the details in the log.")
 DISK_FULL = gettext_noop("The server disk is full. The job will resume automatically when there is space.")
@@ -32,7 +32,7 @@ class ClaimLost(Exception):  # noqa: N818 - not a fault: somebody else took over
 
 
 def run(job_id: int) -> bool:
-    """Claim and run one job. False when there was nothing to claim. Raises nothing of the runner's."""
+    """Claim and run one job; False if it could not be claimed. Catches the runner's exceptions."""
     job = claim.claim(job_id)
     if job is None:
         return False
@@ -85,9 +85,9 @@ def _again(known: Runner, job: Job, error: str) -> None:
 
 
 def run_due(limit: int = 10_000) -> int:
-    """Run everything that is due, in this process, until nothing is; return how many ran.
+    """Run due jobs in this process, including any they enqueue; return how many ran.
 
-    For commands that play or repair without a worker. Jobs that jobs write are run too.
+    For code that runs without a worker, such as the rehearsal.
     """
     ran = 0
     while ran < limit:

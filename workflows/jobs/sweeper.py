@@ -12,7 +12,7 @@ from workflows.jobs.run import INTERRUPTED, PROGRAM_ERROR
 
 logger = logging.getLogger(__name__)
 State = Job.State
-AT_ONCE = 500  # jobs of a queue in one sweep
+AT_ONCE = 500  # jobs per queue per sweep
 
 _functions: list[Callable[[], object]] = []
 
@@ -40,7 +40,7 @@ def sweep(wake_workers: Callable[[Sequence[Job]], object]) -> None:
 
 
 def release_abandoned() -> int:
-    """Queue jobs again whose worker sends no heartbeat; return how many."""
+    """Requeue or fail jobs whose lease has expired; return how many."""
     return sum(_release(job) for job in claim.abandoned()[:AT_ONCE])
 
 

@@ -1,6 +1,6 @@
-"""Celery tasks. They carry the numbers of jobs, nothing else.
+"""Celery tasks. Messages carry job IDs, not job data.
 
-What people wait for, bulk work and outgoing messages have a queue each: neither exports nor mails hold up a paper.
+Urgent jobs, bulk jobs and outgoing messages have separate queues, so exports and e-mail do not delay documents.
 """
 
 import logging
@@ -24,7 +24,7 @@ _woken: SimpleQueue[Sequence[Job]] = SimpleQueue()
 
 @shared_task(name="jobs.run")
 def run_jobs(ids: Sequence[int], queue: str) -> None:
-    """Run the first; whoever is free next takes the others."""
+    """Requeue the rest for a free worker, then run the first."""
     if others := ids[1:]:
         _send(others, queue)
     run(ids[0])
@@ -50,7 +50,7 @@ def _messenger() -> Thread:
 
 
 def _send_woken() -> None:
-    """What was queued meanwhile, by one commit or by many, goes in one message."""
+    """Batch the pending jobs into one broker message per queue."""
     while True:
         woken = [*_woken.get()]
         while not _woken.empty():

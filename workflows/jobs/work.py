@@ -1,4 +1,4 @@
-"""What the function of a job receives."""
+"""The context passed to a job runner."""
 
 import logging
 import threading
@@ -14,7 +14,7 @@ from evaluation.core.models import Job
 from workflows.jobs import claim
 
 logger = logging.getLogger(__name__)
-PROGRESS_EVERY = 0.5  # seconds between two writes of the progress
+PROGRESS_EVERY = 0.5  # minimum seconds between progress writes
 
 
 @dataclass

@@ -1,5 +1,6 @@
 """One job from waiting to its end. What needs a real worker stands in test_killed_worker.py."""
 
+import errno
 import threading
 from contextlib import suppress
 from datetime import timedelta
@@ -47,6 +48,18 @@ def test_runs_once_however_often_it_is_queued() -> None:
     assert send("test.once") == job
     assert [run(job.pk), run(job.pk)] == [True, False]
     assert (seen, state_of(job)) == (["one"], State.DONE)
+
+
+def test_a_job_waits_for_disk_space_however_long_it_takes() -> None:
+    @runner("test.writes", attempts=2)
+    def writes(_work: Work) -> None:
+        raise OSError(errno.ENOSPC, "full")
+
+    job = send("test.writes")
+    Job.objects.update(attempts=100)
+    run(job.pk)
+    assert state_of(job) == State.WAITING
+    assert job.due_at <= timezone.now() + claim.LONGEST_WAIT
 
 
 def test_is_left_alone_before_it_is_due() -> None:

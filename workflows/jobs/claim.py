@@ -23,7 +23,7 @@ def lease() -> timedelta:
 
 def backoff(attempts: int) -> timedelta:
     """The wait after the n-th failed attempt: 10 s, 40 s, 160 s, … up to an hour."""
-    return min(timedelta(seconds=10 * 4 ** (attempts - 1)), LONGEST_WAIT)
+    return timedelta(seconds=min(10 * 4 ** (attempts - 1), LONGEST_WAIT.total_seconds()))
 
 
 def claim(job_id: int, now: datetime | None = None) -> Job | None:

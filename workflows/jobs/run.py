@@ -53,8 +53,10 @@ def run(job_id: int) -> bool:
         logger.exception("job %s (%s) failed, attempt %s", job.pk, job.kind, job.attempts)
         if known.style is Style.EXTERNAL:
             claim.mark_uncertain(job, INTERRUPTED)
+        elif is_disk_full(error):  # however long it takes to free some space
+            claim.retry_later(job, DISK_FULL)
         else:
-            _again(known, job, DISK_FULL if is_disk_full(error) else PROGRAM_ERROR)
+            _again(known, job, PROGRAM_ERROR)
     return True
 
 

@@ -24,7 +24,7 @@ from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.transitions import HAND_IN, PLAN, REPORT, SUGGEST
 
 DEEDS = {SUGGEST.name, REPORT.name, HAND_IN.name}  # the steps that count as progress
-LAST_WORDS = Max("steps__at", filter=Q(steps__words__gt=""))  # steps without text do not affect a document's date
+LAST_WRITTEN_AT = Max("steps__at", filter=Q(steps__words__gt=""))  # steps without text do not affect a document's date
 SOURCE_WORDS = {
     ItemSource.OPINION: "征求意见",
     ItemSource.QUESTION: "评议意见",
@@ -69,7 +69,7 @@ def rectify_ledger(plan: Plan) -> RectifyLedger:
     listed = items().filter(assessment__plan=plan).order_by("assessment__order", "pk").prefetch_related("steps")
     return RectifyLedger(
         round=round_of(plan),
-        made_on=day_of(listed.aggregate(last=LAST_WORDS)["last"]),
+        made_on=day_of(listed.aggregate(last=LAST_WRITTEN_AT)["last"]),
         items=tuple(LedgerRow(name=item.assessment.mandate.deputy.distinct_name, **_row(item)) for item in listed),
     )
 
@@ -105,7 +105,7 @@ def rectify_report(assessment: Assessment) -> RectifyReport:
     """整改情况报告: what was done about each problem."""
     return RectifyReport(
         round=round_of(assessment.plan, [assessment]),
-        made_on=day_of(assessment.items.aggregate(last=LAST_WORDS)["last"]),
+        made_on=day_of(assessment.items.aggregate(last=LAST_WRITTEN_AT)["last"]),
         **about(assessment),
         items=_rows(assessment),
     )

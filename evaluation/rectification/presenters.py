@@ -26,11 +26,14 @@ from evaluation.rectification.transitions import (
     PLAN,
     REOPEN,
     REOPEN_LIST,
+    REPORT,
     RETURN,
     SIGN_OFF,
     SUGGEST,
 )
 from evaluation.roster.models import Membership
+
+PUBLIC_WORDS = {step.name for step in (PLAN, SUGGEST, REPORT, HAND_IN, SIGN_OFF)}
 
 
 class ItemPage:
@@ -122,7 +125,7 @@ class ItemPage:
 def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, object]]:
     """The item's timeline, oldest first, including deadline changes.
 
-    `outside`: for the voter's look-up page. Omits names and the reviewer's reason for a return.
+    `outside`: for the voter's look-up page. Omits names, and the text of steps other than `PUBLIC_WORDS`.
     """
     labels = {one.name: str(ItemState(str(one.to)).label) for one in (HAND_IN, RETURN, SIGN_OFF, REOPEN, CARRY_OVER)}
     labels[ESCALATE.name] = _("Overdue and escalated")
@@ -132,7 +135,7 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
         if step.action == PLAN.name and step.due_on:
             what = _("Measure and deadline set") if former in {None, step.due_on} else _("Deadline changed")
             note, former = f"{note}（{_span(former, step.due_on)}）", step.due_on
-        if outside and step.action == RETURN.name:
+        if outside and step.action not in PUBLIC_WORDS:
             note = ""
         yield {"at": step.at, "what": what, "who": "" if outside else str(step.by.user), "note": note}
 
@@ -161,7 +164,7 @@ class ListPage:
         return allowed(self.reader, CLOSE_LIST, self.assessment)
 
     @cached_property
-    def raises(self) -> bool:
+    def may_add(self) -> bool:
         """Whether this user may add a problem to the list."""
         return self.closing is None and allowed(self.reader, ADD, self.assessment)
 

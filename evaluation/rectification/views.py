@@ -76,21 +76,23 @@ def list_items(request: MemberRequest) -> HttpResponse:
 
 @require_safe
 def item(request: MemberRequest, code: str) -> HttpResponse:
-    page = page_of(request, code)
+    return render(request, "rectification/item.html", _item_context(page_of(request, code)))
+
+
+def _item_context(page: ItemPage) -> dict[str, object]:
     seen = {
         "measure": page.item.measure,
         "responsible": page.item.responsible or page.deputy.distinct_name,
         "due_on": page.item.due_on,
         "lock_version": page.item.lock_version,
     }
-    facts = {
+    return {
         "page": page,
         "measure": MeasureForm(initial=seen, prefix="measure"),
         "progress": ProgressForm(prefix="progress"),
         "words": WordsForm(prefix="words"),
         "suggest": SuggestForm(prefix="suggest"),
     }
-    return render(request, "rectification/item.html", facts)
 
 
 @require_safe
@@ -172,18 +174,12 @@ def _step(
     """Run an action with the form's data. `name` is the form's template variable."""
     page = page_of(request, code)
     transition.permit(request.membership, page.item)
-    blank = {
-        "measure": MeasureForm(prefix="measure"),
-        "progress": ProgressForm(prefix="progress"),
-        "words": WordsForm(prefix="words"),
-        "suggest": SuggestForm(prefix="suggest"),
-    }
     return answer(
         request,
         partial(do, item=page.item),
         form,
         template="rectification/item.html",
-        facts={"page": page, **blank, name: form},
+        facts=_item_context(page) | {name: form},
         message=message,
         then=redirect("item", code),
     )
@@ -211,27 +207,29 @@ def report_progress(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def hand_in_item(request: MemberRequest, code: str) -> HttpResponse:
-    return _worded(request, code, HAND_IN, actions.hand_in_item, "text", _("Item submitted for sign-off."))
+    return _step_with_text(request, code, HAND_IN, actions.hand_in_item, "text", _("Item submitted for sign-off."))
 
 
 @require_POST
 def return_item(request: MemberRequest, code: str) -> HttpResponse:
-    return _worded(request, code, RETURN, actions.return_item, "remarks", _("Item returned with your comments."))
+    return _step_with_text(
+        request, code, RETURN, actions.return_item, "remarks", _("Item returned with your comments.")
+    )
 
 
 @require_POST
 def sign_off_item(request: MemberRequest, code: str) -> HttpResponse:
-    return _worded(request, code, SIGN_OFF, actions.sign_off_item, "remarks", _("Item signed off."))
+    return _step_with_text(request, code, SIGN_OFF, actions.sign_off_item, "remarks", _("Item signed off."))
 
 
 @require_POST
 def reopen_item(request: MemberRequest, code: str) -> HttpResponse:
-    return _worded(
+    return _step_with_text(
         request, code, REOPEN, actions.reopen_item, "reason", _("Item reopened. Both actions are on record.")
     )
 
 
-def _worded(
+def _step_with_text(
     request: MemberRequest, code: str, transition: Transition[Item], do: Callable[..., object], takes: str, message: str
 ) -> HttpResponse:
     """Run an action with one text argument, whose name is given in `takes`."""

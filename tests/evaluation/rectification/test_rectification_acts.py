@@ -27,7 +27,7 @@ from evaluation.rectification.errors import (
     WordsNeeded,
 )
 from evaluation.rectification.models import Item
-from evaluation.rectification.presenters import ItemPage
+from evaluation.rectification.presenters import ItemPage, history_of
 from evaluation.rectification.queries import (
     escalated_to,
     overdue,
@@ -171,6 +171,7 @@ def test_a_sign_off_by_mistake_is_undone_on_the_record(item: Item, people: Peopl
     item = reopen_item(item=item, reason="误点", by=people.colleague)
     assert item.state == ItemState.UNDER_WAY
     assert [step.words for step in item.steps.all()][-2:] == ["销号", "误点"]
+    assert [line["note"] for line in history_of(item, outside=True)][-2:] == ["销号", ""], "no voter reads the reason"
 
 
 def test_overdue_is_past_the_date_and_not_signed_off(item: Item, people: People) -> None:

@@ -47,6 +47,8 @@ def test_from_an_opinion_to_the_sign_off(assessment: Assessment, people: People,
     assert step(deputy, "plan_item", **measure, **passed) == 422
     assert step(deputy, "plan_item", **measure, **soon) == 302
     assert step(deputy, "plan_item", **measure, **soon) == 409
+    other_form = deputy.post(reverse("report_progress", args=[item.code])).context["measure"]
+    assert (other_form["measure"].value(), other_form["lock_version"].value()) == ("每月进站", 1)
     photo = SimpleUploadedFile("签到.pdf", b"%PDF-1.4 x")
     assert step(deputy, "report_progress", **{"progress-text": "进站一次", "progress-evidence": photo}) == 302
     assert step(deputy, "hand_in_item", **{"words-words": "已进站"}) == 302

@@ -9,11 +9,12 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
 from documents.errors import Refusal
-from evaluation.core.views import answer, posted
+from evaluation.core.views import answer, check_form, posted
 from evaluation.report import actions
 from evaluation.report.forms import AcceptForm, ExtensionForm, RemarkForm, ReviewForm
 from evaluation.report.models import DutyReport
 from evaluation.report.presenters import ReportPage
+from evaluation.report.transitions import EXTEND
 from evaluation.report.views.reading import page_of
 from evaluation.roster.requests import MemberRequest
 
@@ -101,6 +102,7 @@ def _decide(
 def extend_report(request: MemberRequest, code: str) -> HttpResponse:
     """Give a later date, with a reason."""
     page = page_of(request, code)
+    check_form(request, EXTEND, page.report)
     return answer(
         request,
         partial(actions.extend_report, report=page.report),

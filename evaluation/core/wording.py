@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from datetime import date
 from typing import Any
 
@@ -40,5 +41,6 @@ def labelled(what: object, words: object) -> str:
 
 def _shown(fact: object) -> object:
     if isinstance(fact, str) and ISO_DAY.fullmatch(fact):
-        return date_format(date.fromisoformat(fact), "DATE_FORMAT")
+        with suppress(ValueError):  # typed text may only look like a date
+            return date_format(date.fromisoformat(fact), "DATE_FORMAT")
     return fact

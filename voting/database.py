@@ -9,9 +9,10 @@ from typing import TYPE_CHECKING, Any
 import psycopg
 from django.db import OperationalError, connection
 
-from voting.models import Credential
+from voting.models import Credential, Poll
 from voting.models.ballot import Ballot, Envelope, Remark, SignedBook
 from voting.models.paper import PaperEntry
+from voting.states import State
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -47,18 +48,21 @@ def enable_secure_delete() -> None:
             cursor.execute("PRAGMA secure_delete = ON")
 
 
-def scrub() -> None:
+def scrub(*, at_night: bool = False) -> None:
     """Remove the remains of deleted rows: rewrite the tables (PostgreSQL) or empty the write-ahead log (SQLite).
 
     A second safeguard: what remains is sealed to a key that no longer exists. Does nothing inside a transaction. A
-    table that is in use is left for the next call: counting and every later vote call it again.
+    table that is in use is left for the next call: counting, every later vote and every night call it again.
+    Rewriting locks out all halls, so while another box is sealed the rows are only freed for reuse.
     """
     if connection.in_atomic_block:
         return
     with connection.cursor() as cursor:
         if connection.vendor == "sqlite":
             cursor.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-        elif connection.vendor == "postgresql":
+        elif not at_night and Poll.objects.filter(state__in=(State.TRIAL, State.OPEN, State.ENDED)).exists():
+            cursor.execute(f"VACUUM (SKIP_LOCKED, TRUNCATE false, INDEX_CLEANUP false) {', '.join(SCRUBBED)}")
+        else:
             cursor.execute("SELECT set_config('lock_timeout', %s, false)", [LOCK_TIMEOUT])
             try:
                 for table in SCRUBBED:

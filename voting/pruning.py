@@ -1,6 +1,6 @@
 """What nobody looks up once a vote is long over moves from the database into files.
 
-Closing any vote rewrites the tables of slips and books (voting.database.scrub), so they must not grow for years.
+Closing a vote rewrites the tables of slips and books (voting.database.scrub), so they must not grow for years.
 """
 
 import gzip

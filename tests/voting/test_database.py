@@ -7,6 +7,7 @@ import pytest
 from django.db import connection, connections
 from django.db.backends.utils import CursorWrapper
 from django.db.models import Model
+from django.test.utils import CaptureQueriesContext
 
 from tests.voting.hall import Hall
 from voting import database
@@ -54,3 +55,15 @@ def test_a_running_dump_delays_neither_closing_nor_other_votes(
         assert not caplog.records
         assert file_of(cursor, Credential) != before, "counting rewrites it"
     assert Envelope.objects.count() == 0
+
+
+def test_closing_locks_out_no_hall_that_is_still_voting(hall: Callable[..., Hall]) -> None:
+    first, _second = (hall().print().hand_out(30).open() for _each in range(2))
+    for slip in first.slips[:9]:
+        first.cast(slip, "012")
+    with CaptureQueriesContext(connection) as closing:
+        first.close().count()
+    with CaptureQueriesContext(connection) as at_night:
+        database.scrub(at_night=True)
+    rewrites = [any("VACUUM (FULL)" in query["sql"] for query in asked) for asked in (closing, at_night)]
+    assert rewrites == [False, connection.vendor == "postgresql"]

@@ -13,6 +13,7 @@ from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
 from evaluation.report.models import ReportVersion
 from evaluation.roster.models import Congress
+from voting.database import scrub
 from voting.pruning import prune_polls
 from workflows.account.runners import KEPT
 from workflows.jobs.registry import Style, runner
@@ -36,6 +37,7 @@ def prune_every_night() -> None:
 # in one transaction the log would stay locked until the last office
 @runner("pruning.prune", style=Style.LONG, bulk=True)
 def prune(_work: Work) -> None:
+    scrub(at_night=True)  # in case a forgotten vote is still open
     delete_what_is_over()
 
 

@@ -48,7 +48,7 @@ def make_zero_report(poll: Poll, trial_cast: int = 0, trial_counts: tuple[tuple[
         ballots=Ballot.objects.filter(question__poll=poll).count(),
         remarks=Remark.objects.filter(question__poll=poll).count(),
         paper_entries=PaperEntry.objects.filter(poll=poll).count(),
-        slips_spent=slips.filter(status=SlipStatus.SPENT).count(),
+        slips_spent=poll.pruned_slips_cast or slips.filter(status=SlipStatus.SPENT).count(),
         slips_ready=slips.filter(status__in=(SlipStatus.WAITING, SlipStatus.USABLE)).count(),
         trial_cast=trial_cast,
         trial_counts=trial_counts,

@@ -31,11 +31,11 @@ class Paper(models.Model):
 
 
 class PrunedPapers(models.Model):
-    """Rows of `Paper` that have moved into a file."""
+    """Rows of `Paper` that have moved into a file. A migration that renames or drops a field must rewrite these."""
 
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="+")
     file = models.FileField(upload_to="registers/%Y")
-    counts = models.JSONField()  # by kind
+    counts = models.JSONField()  # by kind; empty once the rows are back in their table
 
     def __str__(self) -> str:
         return str(self.file)

@@ -7,6 +7,7 @@ papers, gets them back from `kept_papers`; pages only count them.
 import gzip
 from collections import Counter
 from collections.abc import Collection
+from functools import partial
 
 from django.core import serializers
 from django.core.files.base import ContentFile
@@ -19,18 +20,20 @@ from evaluation.plan.states import PlanState
 
 
 def kept_papers(plan: Plan, **which: object) -> list[Paper]:
-    """In the order in which they were kept."""
+    """Of several makings of one paper, the latest comes last."""
     papers = Paper.objects.filter(plan=plan, **which)
     papers = papers.select_related("assessment__mandate__deputy", "letter__number", "made_by__user")
     if plan.state != PlanState.FINISHED:
         return list(papers)
     with transaction.atomic():
         _lock(plan)
-        for pruned in PrunedPapers.objects.filter(plan=plan):
+        for pruned in PrunedPapers.objects.filter(plan=plan).exclude(counts={}):
             with pruned.file.open("rb") as file:
-                for row in serializers.deserialize("json", gzip.decompress(file.read()), ignorenonexistent=True):
-                    row.save(force_insert=True)
-            pruned.delete()  # the file stays: a backup under way may still refer to it
+                for row in serializers.deserialize("json", gzip.decompress(file.read())):
+                    row.object.pk = None  # after a move to another database its number may be taken
+                    row.save()
+            pruned.counts = {}  # the file stays until the night: a backup under way may need it
+            pruned.save()
         return list(papers)
 
 
@@ -47,6 +50,9 @@ def count_papers(plans: Collection[Plan]) -> Counter[tuple[int, str]]:
 def prune_papers(plan: Plan) -> None:
     """For a finished year. Official letters stay: their rows refer to their papers."""
     _lock(plan)
+    for obsolete in PrunedPapers.objects.filter(plan=plan, counts={}):
+        obsolete.delete()
+        transaction.on_commit(partial(obsolete.file.delete, save=False))
     if papers := Paper.objects.filter(plan=plan, assessment__isnull=False, letter=None).exclude(kind="dispatch_sheet"):
         pruned = PrunedPapers(plan=plan, counts=Counter(paper.kind for paper in papers))
         rows = serializers.serialize("json", papers)

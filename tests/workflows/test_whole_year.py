@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from datetime import timedelta
 from pathlib import Path
@@ -16,6 +16,7 @@ import time_machine
 from django.core.files.storage import default_storage
 from django.core.management import call_command
 from django.db import transaction
+from django.test import TestCase
 from django.utils import timezone
 from pytest_django import DjangoDbBlocker
 from viewflow.workflow.models import Task
@@ -23,8 +24,8 @@ from viewflow.workflow.models import Task
 from documents.papers import render
 from evaluation.archive.catalogue import entries
 from evaluation.archive.contents import bundle_entries
-from evaluation.archive.models import Bundle, Paper
-from evaluation.archive.register import count_papers
+from evaluation.archive.models import Bundle, Paper, PrunedPapers
+from evaluation.archive.register import count_papers, kept_papers
 from evaluation.core import todos
 from evaluation.core.models import Todo
 from evaluation.plan.models import Assessment, Plan
@@ -36,6 +37,7 @@ from tests.evaluation.archive.agreement import contradictions_in
 from tests.golden.reading_back import lines_of
 from tests.people import PASSWORD, sign_in
 from voting.book import is_frozen
+from voting.box import make_zero_report
 from voting.models import Credential, Poll, PollEvent
 from voting.models.ballot import SignedBook
 from voting.queries.figures import printings, turnout
@@ -173,8 +175,10 @@ def months_later(year: Played) -> Iterator[Plan]:
 def test_pruning_changes_no_figure_no_paper_and_no_byte_of_the_archive(months_later: Plan) -> None:
     plan, models = months_later, (Paper, Credential, PollEvent)
 
+    readers: list[Callable[[Poll], object]] = [turnout, tally, printings, is_frozen, make_zero_report]
+
     def everything() -> tuple[object, ...]:
-        votes = [(turnout(poll), tally(poll), printings(poll), is_frozen(poll)) for poll in Poll.objects.order_by("pk")]
+        votes = [read(poll) for poll in Poll.objects.order_by("pk") for read in readers]
         shown = count_papers([plan]), texts_of(plan), draw(CycleFlow, cycle_of(plan))
         return votes, shown, [(entry.name, b"".join(entry.content())) for entry in bundle_entries(plan)]
 
@@ -189,6 +193,20 @@ def test_pruning_changes_no_figure_no_paper_and_no_byte_of_the_archive(months_la
     call_command("loaddata", *(poll.pruned_rows.path for poll in Poll.objects.all()), verbosity=0)
     assert [model for model in models if model.objects.count() != rows[model]] == []
     assert Task.objects.count() < tasks or plan.meetings.count() == 1  # one round leaves nothing to thin out
+
+
+def test_pruned_papers_come_back_although_their_numbers_are_taken(months_later: Plan) -> None:
+    """After a move to another database, numbering goes on from the highest row that is left."""
+    papers = kept_papers(months_later)
+    delete_what_is_over()
+    other = next(paper for paper in papers if paper.kind == "duty_report")
+    other.plan = other.assessment = None
+    other.save(force_insert=True)
+    assert sorted(paper.sha256 for paper in kept_papers(months_later)) == sorted(paper.sha256 for paper in papers)
+    obsolete = PrunedPapers.objects.get().file.path
+    with TestCase.captureOnCommitCallbacks(execute=True):
+        delete_what_is_over()
+    assert [Path(path).exists() for path in (obsolete, PrunedPapers.objects.get().file.path)] == [False, True]
 
 
 def test_a_year_stays_in_the_database_for_six_months_and_while_the_disk_is_full(months_later: Plan) -> None:

@@ -149,7 +149,7 @@ def export_kept_papers(request: MemberRequest, code: str) -> HttpResponse:
             paper.size,
             paper.sha256,
         ]
-        for paper in kept_papers(plan)
+        for paper in sorted(kept_papers(plan), key=lambda paper: paper.made_at)
     ]
     return as_excel(_("Documents filed for %(year)s") % {"year": plan.year}, heading, rows)
 

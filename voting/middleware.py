@@ -56,7 +56,7 @@ class FastPath:
         return response
 
 
-@lru_cache(maxsize=1_000)
+@lru_cache(maxsize=3_000)
 def _resolve(path: str) -> ResolverMatch:
     return resolve(path, "voting.voter_urls")
 

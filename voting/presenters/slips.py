@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 import segno
+from django.conf import settings
 from django.db.models import Count
 from django.urls import reverse
 from django.utils.safestring import SafeString, mark_safe
@@ -22,6 +23,8 @@ if TYPE_CHECKING:
 def slip_wording(poll: Poll, *, trial: bool = False) -> Wording:
     """The same for all slips of a poll, in the language of the user who prints them."""
     hall = poll.hall_address.rstrip("/")
+    own = reverse("vote", args=[poll.code])
+    typed = own if settings.BEHIND_PROXY else reverse("find_vote")  # which finds the vote only if no other is open
     return Wording(
         title=poll.title,
         lead=_("Scan with your phone to vote"),
@@ -30,8 +33,8 @@ def slip_wording(poll: Poll, *, trial: bool = False) -> Wording:
             _("2. Choose a grade for each name, check and submit."),
             _("3. One slip, one ballot. No one can trace it to you."),
         ),
-        typing=_("Cannot scan? Go to %(address)s and enter this code:") % {"address": hall + reverse("find_vote")},
-        scan=hall + reverse("vote", args=[poll.code]) + "#",
+        typing=_("Cannot scan? Go to %(address)s and enter this code:") % {"address": hall + typed},
+        scan=hall + own + "#",
         foot=_("One each · do not swap or photograph · lost slips are not replaced"),
         mark=_("TRIAL") if trial else "",
     )

@@ -34,7 +34,7 @@ from voting.workers import end_with
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-_MAX_CACHED = 300
+_MAX_CACHED = 3_000  # 500 halls, each in a few phases and text sizes
 _cached_pages: dict[tuple[object, ...], bytes] = {}
 
 
@@ -42,6 +42,8 @@ _cached_pages: dict[tuple[object, ...], bytes] = {}
 def vote(request: HttpRequest, code: str) -> HttpResponse:
     """The page that the QR code of a slip opens. It is cached by phase and display options."""
     display = DisplayOptions.of(request)
+    if code != code.upper():  # typed by hand
+        return _redirect_to_vote(code.upper(), display)
     row = find_poll(code)
     if row is None or row[0] == State.PREPARED:  # nobody has a slip yet, and the questions can still change
         return _refused(display, NoSuchVote())

@@ -8,7 +8,9 @@ from dataclasses import replace
 import pypdf
 import pytest
 import segno
+from django.test import Client
 from django.utils import translation
+from pytest_django import Settings
 
 from tests.voting.hall import ORGANISER, Hall
 from voting.actions.print_slips import print_slips
@@ -127,3 +129,14 @@ def test_a_whole_download_waits_to_be_confirmed(hall: Callable[..., Hall], wordi
     assert not batch.voided
     assert not batch.confirmed
     assert Credential.objects.count() == 50
+
+
+def test_on_a_server_of_many_halls_the_typed_address_names_the_vote(
+    hall: Callable[..., Hall], settings: Settings, client: Client
+) -> None:
+    poll = hall().print().poll
+    assert poll.code not in slip_wording(poll).typing
+    settings.BEHIND_PROXY = True
+    assert f"/v/{poll.code}/" in slip_wording(poll).typing
+    assert poll.title in client.get(f"/v/{poll.code.lower()}/", follow=True).text, "phones type small letters"
+    assert poll.title in client.get(f"/v/{poll.code}", follow=True).text

@@ -6,7 +6,7 @@ from contextlib import suppress
 from http import HTTPStatus
 from ipaddress import ip_address
 
-from django.db import DataError
+from django.db import DataError, IntegrityError
 from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import render
@@ -62,6 +62,16 @@ class Unkept(Refusal):
     now = _("Shorten it, remove any special characters and try again.")
 
 
+class SavedMeanwhile(Refusal):
+    """Two people passed the same check at once, and a unique constraint stopped the second."""
+
+    code = "typed.saved_meanwhile"
+    status = 409
+    what = _("Nothing was saved.")
+    why = _("Someone else has just saved the same name or entry.")
+    now = _("Reload the page and check before you try again.")
+
+
 class Refusals:
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
@@ -75,10 +85,20 @@ class Refusals:
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
         if isinstance(exception, DataError | OverflowError):
             return refused(request, Unkept())
+        if isinstance(exception, IntegrityError) and _is_duplicate(exception):
+            logger.warning(
+                "a unique constraint refused a request to %s", getattr(request.resolver_match, "view_name", "")
+            )
+            return refused(request, SavedMeanwhile())
         if is_disk_full(exception):
             logger.error("the disk is full: %s", exception)
             return refused(request, DiskFull())
         return refused(request, exception) if isinstance(exception, Refusal) else None
+
+
+def _is_duplicate(error: IntegrityError) -> bool:
+    """PostgreSQL says so by a code, SQLite in words."""
+    return getattr(error.__cause__, "sqlstate", "") == "23505" or str(error).startswith("UNIQUE")
 
 
 def _only_a_button_leads_here(request: HttpRequest, bare: HttpResponse) -> HttpResponse:

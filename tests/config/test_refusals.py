@@ -3,7 +3,7 @@ from pathlib import Path
 
 import pytest
 from django.contrib.auth.decorators import login_not_required
-from django.db import DataError, OperationalError, connection
+from django.db import DataError, OperationalError, connection, transaction
 from django.http import HttpRequest, HttpResponse
 from django.test import Client, RequestFactory
 from django.urls import path
@@ -16,7 +16,7 @@ from documents.errors import Refusal
 from evaluation.core.errors import NotAllowed
 from evaluation.meeting.errors import BeingEvaluated
 from evaluation.report.errors import EditedElsewhere, OverLimit
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Membership, User
 from tests.people import People
 
 SignedIn = Callable[[Membership], Client]
@@ -42,7 +42,14 @@ def overflow(request: HttpRequest) -> HttpResponse:
     raise DataError
 
 
-urlpatterns = [*real, path("refuse/", refuse), path("overflow/", overflow)]
+@login_not_required
+@transaction.atomic
+def twice(request: HttpRequest) -> HttpResponse:
+    User.objects.bulk_create([User(username="same"), User(username="same")])
+    return HttpResponse()
+
+
+urlpatterns = [*real, path("twice/", twice), path("refuse/", refuse), path("overflow/", overflow)]
 
 
 @pytest.mark.urls(__name__)
@@ -64,6 +71,14 @@ def test_what_the_database_cannot_hold_is_refused_and_no_fault_of_the_server(cli
     assert answer.status_code == 422
     assert "过长" in answer.content.decode()
     assert TYPED in answer.content.decode()
+
+
+@pytest.mark.urls(__name__)
+@pytest.mark.django_db
+def test_the_second_of_two_who_save_one_name_at_once_reads_why(client: Client) -> None:
+    answer = client.post("/twice/", {"text": TYPED})
+    assert answer.status_code == 409
+    assert TYPED in answer.text
 
 
 @pytest.mark.parametrize("typed", ["\x00", "a" * 50_001])

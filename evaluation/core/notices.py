@@ -1,12 +1,12 @@
 """In-app notifications, also sent by e-mail or added to the call list."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 
 from django.utils import timezone
 
 from evaluation.core import jobs
-from evaluation.core.models import Notice
+from evaluation.core.models import Job, Notice
 from evaluation.core.wording import Fact, serialise
 
 
@@ -28,23 +28,33 @@ def announce(
     placeholders. `outward`: also send an e-mail, or add users without one to the call list. `in_group`: also post to
     the office's group chats, so the text must be safe for all their members to read.
     """
-    people = set(to)
-    known = set(Notice.objects.filter(about=key, user_id__in=people).values_list("user_id", flat=True))
     stored = serialise(facts or {})
-    notices = Notice.objects.bulk_create(
-        Notice(congress_id=congress_id, user_id=user, about=key, text=text, facts=stored, link=link, due_on=due_on)
-        for user in sorted(people - known)
-    )
-    if notices and outward:
-        jobs.enqueue(
-            kind="notices.deliver", key=f"deliver:{key}:{notices[0].user_id}", congress_id=congress_id,
-            facts={"about": key, "since": notices[0].pk},
-        )  # fmt: skip
+    shared = {"congress_id": congress_id, "about": key, "text": text, "facts": stored, "link": link, "due_on": due_on}
+    notices = send([Notice(user_id=user, **shared) for user in sorted(to)], outward=outward)
     if in_group:
         jobs.enqueue(
             kind="notices.to_groups", key=f"groups:{key}", congress_id=congress_id,
             facts={"text": text, "link": link, **{f"fact.{name}": fact for name, fact in stored.items()}},
         )  # fmt: skip
+    return notices
+
+
+def send(wanted: Sequence[Notice], *, outward: bool = True) -> list[Notice]:
+    """Save and return those that their readers have not had yet. The number of queries does not depend on how many."""
+    each = {(notice.about, notice.user_id): notice for notice in wanted}
+    earlier = Notice.objects.filter(about__in={about for about, _ in each}, user__in={user for _, user in each})
+    known = set(earlier.values_list("about", "user_id"))
+    notices = Notice.objects.bulk_create(notice for key, notice in each.items() if key not in known)
+    first = {notice.about: notice for notice in reversed(notices)} if outward else {}
+    deliveries = (
+        Job(
+            kind="notices.deliver", key=f"deliver:{about}:{notice.pk}", congress_id=notice.congress_id,
+            facts={"about": about, "since": notice.pk},
+        )
+        for about, notice in first.items()
+    )  # fmt: skip
+    for job in Job.objects.bulk_create(deliveries):
+        jobs.wake_worker_after_commit(job)
     return notices
 
 

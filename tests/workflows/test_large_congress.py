@@ -11,10 +11,12 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
+from evaluation.core.models import Todo
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import deputies_behind
 from tests.large import analyse, fill, make_city, pages_of
 from tests.people import People
+from workflows.reminding.by_hand import remind_people
 from workflows.subordinates import progress_of_subordinates
 
 MOST_QUERIES, MOST_ROWS, MOST_BYTES = 15, 4_000, 100_000
@@ -100,3 +102,7 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
         with CaptureQueriesContext(connection) as asked:
             browser.get(path)
         assert len(asked) <= 15, path
+    plan, everybody = organiser.congress.plans.get(year=2026), Todo.objects.values_list("pk", flat=True)
+    with CaptureQueriesContext(connection) as asked:
+        assert remind_people(plan=plan, todos=everybody, by=organiser) == 8
+    assert len(asked) <= 15, "however many are reminded"

@@ -10,12 +10,14 @@ from typing import Any, cast
 from django.db import connection, transaction
 from django.test import Client
 from django.urls import resolve
+from django.utils import timezone
 
 from evaluation.cases.models import Case
 from evaluation.core import todos
 from evaluation.core.models import AuditEvent
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.opinion.models import Opinion
+from evaluation.plan.actions import choose_deputies, create_plan, record_approval
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import PlanState
 from evaluation.rectification.models import Item
@@ -42,6 +44,17 @@ def make_city(counties: int = 10, towns: int = 15, years: int = YEARS) -> None:
         for town in range(towns):
             _congress(f"town{number}-{town}", Level.TOWN, county, years)
     analyse()
+
+
+def approved_plan_of_city() -> tuple[Plan, Membership]:
+    """Next year's, with all deputies; and who may publish it."""
+    by = Membership.objects.get(congress__code="city", role=Role.ORGANISER)
+    plan = create_plan(congress=by.congress, scheme="town", year=THIS_YEAR + 1, by=by)  # it has every stage
+    plan.parameters["reporting_level"]["value"] = [Level.CITY]
+    plan.save()
+    choose_deputies(plan=plan, mandates=list(Mandate.objects.filter(deputy__congress=by.congress)), by=by)
+    record_approval(plan=plan, body="示例市人大常委会", number=5, decided_on=timezone.localdate(), by=by)
+    return plan, by
 
 
 def pages_of_city() -> Iterator[tuple[str, Callable[[], Any]]]:

@@ -110,9 +110,7 @@ def held(code: str) -> dict[str, Any]:
 def closing(voters: str, questions: str) -> dict[str, Any]:
     """Fill the box (not over HTTP, which is not what is measured here), then close, count and write the book."""
     room = opened(int(voters), int(questions))
-    envelopes = sealed(room, int(questions), random.Random(30))  # noqa: S311 - made-up votes
-    Envelope.objects.bulk_create((Envelope(poll=room.poll, sealed=e.stored) for e in envelopes), batch_size=1_000)
-    room.poll.credentials.update(status=SlipStatus.SPENT)
+    fill(room, int(questions))
     told: dict[str, Any] = {"before": peak()}
     for name, action in (("close", room.close), ("count", room.count), ("book", lambda: book_bytes(room.poll))):
         start, cpu = time.perf_counter(), time.process_time()
@@ -120,6 +118,26 @@ def closing(voters: str, questions: str) -> dict[str, Any]:
         told[name], told[f"{name}_cpu"] = time.perf_counter() - start, time.process_time() - cpu
     assert isinstance(made, bytes)
     return {**told, "bytes": len(made), "peak": peak()}
+
+
+def closings(count: str) -> dict[str, Any]:
+    """Fill so many boxes of thirty ballots. Then close and count one for each line of input, one a second."""
+    rooms = [opened(30, 12) for _ in range(int(count))]
+    for room in rooms:
+        fill(room, 12)
+    print("ready", flush=True)  # noqa: T201 - the bench waits for it
+    for room, _line in zip(rooms, sys.stdin, strict=False):
+        start = time.perf_counter()
+        room.close().count()
+        print(spent := time.perf_counter() - start, flush=True)  # noqa: T201 - as above
+        time.sleep(max(0, 1 - spent))
+    return {}
+
+
+def fill(room: Hall, questions: int) -> None:
+    envelopes = sealed(room, questions, random.Random(30))  # noqa: S311 - made-up votes
+    Envelope.objects.bulk_create((Envelope(poll=room.poll, sealed=e.stored) for e in envelopes), batch_size=1_000)
+    room.poll.credentials.update(status=SlipStatus.SPENT)
 
 
 def peak() -> float:
@@ -134,5 +152,6 @@ if __name__ == "__main__":
         "held": held,
         "halls": halls,
         "closing": closing,
+        "closings": closings,
     }
     sys.stdout.write(json.dumps(actions[sys.argv[1]](*sys.argv[2:])) + "\n")

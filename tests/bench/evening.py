@@ -3,7 +3,8 @@
     python -m tests.bench.evening [--rounds 3]
 
 As on servers the vote has a program of its own, which goes before the others. Casts go on at the pace of an evening, by
-turns with the polls and without them: their 99th percentile with polls ÷ without is what counts.
+turns with the polls and without them: their 99th percentile with polls ÷ without is what counts. A third
+turn has no polls, but another hall closes and counts its vote every second.
 """
 
 from __future__ import annotations
@@ -24,7 +25,27 @@ from tests.throwaway import Postgres, free_port
 
 HALLS, CASTS, GOAL = 500, 2_500, 2.0
 PHONES, PAUSE = 16, "50"  # about 300 casts a second: 15,000 ballots within a minute
-SECONDS = 12  # a little longer than the casts; 20,000 slips are the most of one print
+SECONDS = 12  # a little longer than the casts
+CLOSINGS = 8  # in a turn
+
+
+def other_halls(vote: Site, count: int) -> subprocess.Popen[str]:
+    command = ["nice", "-n", "5", sys.executable, "-m", "tests.bench.box", "closings", str(count)]
+    halls = subprocess.Popen(command, env=vote.env, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, bufsize=1)
+    assert halls.stdout
+    assert halls.stdout.readline() == "ready\n"
+    return halls
+
+
+def cast_while_others_close(vote: Site, halls: subprocess.Popen[str]) -> None:
+    assert halls.stdin
+    assert halls.stdout
+    halls.stdin.write("close\n" * CLOSINGS)
+    cast = vote.cast(CASTS, clients=PHONES)
+    closing = statistics.median(float(halls.stdout.readline()) for _ in range(CLOSINGS))
+    sys.stdout.write(
+        f"    with closings of {closing:.1f} s: {cast.rate:.0f} casts/s, p99 {cast.p99:.0f} ms; {cast.wrong} wrong\n"
+    )
 
 
 def main() -> int:
@@ -37,7 +58,7 @@ def main() -> int:
         server = stack.enter_context(Postgres())
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="duty-bench-")))
         assert server.process
-        vote = Site(server.url(), folder / "site", CASTS * (2 * rounds + 1), server.process.pid)
+        vote = Site(server.url(), folder / "site", CASTS * (3 * rounds + 1), server.process.pid)
         stack.callback(vote.stop)
         addresses = folder / "addresses"
         addresses.write_text("\n".join(hand(vote.env, "halls", str(HALLS))["addresses"]) + "\n")
@@ -45,6 +66,7 @@ def main() -> int:
         pages = serve(vote.env, port, niceness=5)  # a third of the weight, as the units of a server have it
         stack.callback(pages.wait)
         stack.callback(pages.terminate)
+        others = stack.enter_context(other_halls(vote, CLOSINGS * rounds))
         vote.cast(CASTS, clients=PHONES)  # warm
         for number in range(1, rounds + 1):
             quiet = vote.cast(CASTS, clients=PHONES)
@@ -69,6 +91,7 @@ def main() -> int:
                 f"a poll {spent:.2f} ms CPU, p99 {told['p99']:.0f} ms; "
                 f"{quiet.wrong + busy.wrong + told['wrong']} wrong\n"
             )
+            cast_while_others_close(vote, others)
             sys.stdout.flush()
         sys.stdout.write(f"evening: {vote.faults()}\n")
     ratio = statistics.median(among) / statistics.median(alone)

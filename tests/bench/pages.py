@@ -10,6 +10,7 @@ pages, and the limits apply to the time that a page would take on the machine fo
 """
 
 import os
+import re
 import statistics
 import sys
 import tempfile
@@ -145,6 +146,24 @@ def steps(people: Any) -> list[tuple[str, int]]:
     return counted
 
 
+def publishing() -> str:
+    """The city's organiser presses the button for next year's plan, in which all 400 deputies report."""
+    from django.test import TestCase  # noqa: PLC0415 - after django.setup()
+    from django.urls import reverse  # noqa: PLC0415
+
+    from tests.large import approved_plan_of_city  # noqa: PLC0415
+    from tests.people import sign_in  # noqa: PLC0415
+
+    plan, organiser = approved_plan_of_city()
+    browser, address = sign_in(organiser), reverse("publish_plan", args=[plan.code])
+    form = {"seen": re.findall(r'name="seen" value="(.+?)"', browser.get(address).text)[0], "reviewer": organiser.pk}
+    started = time.perf_counter()
+    with CaptureQueriesContext(connection) as asked, TestCase.captureOnCommitCallbacks(execute=True):
+        assert browser.post(address, form).status_code == 302
+    spent, opened = time.perf_counter() - started, plan.assessments.filter(report__isnull=False).count()
+    return f"publishing: {opened} reports opened, {len(asked)} queries, {spent:.2f} s (limit: 2)\n"
+
+
 def main() -> int:
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
@@ -163,6 +182,7 @@ def main() -> int:
                 sys.stdout.write(f"{who}: {cost}\n")
         with transaction.atomic():
             taken = dict(steps(make_people()))
+            sys.stdout.write(publishing())
             transaction.set_rollback(True)
     for words, queries in taken.items():
         sys.stdout.write(f"step, {words}: {queries} queries (floor and goal: {STEP_QUERIES})\n")

@@ -141,7 +141,7 @@ def _moments() -> dict[str, Any]:
             (pgettext("sample", "Deputy A"), pgettext("sample", "approved"), 18, now.date() + timedelta(days=3)),
             (pgettext("sample", "Deputy B"), pgettext("sample", "returned"), 9, now.date() - timedelta(days=1)),
         ],
-        "job": SimpleNamespace(state="claimed", done=7, of=12, trouble=""),
+        "job": SimpleNamespace(state="claimed", done=7, of=12, error=""),
     }
 
 

@@ -4,6 +4,7 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
+from django.core.paginator import Paginator
 from django.db.models import QuerySet
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -17,6 +18,8 @@ from evaluation.roster.models import Membership, User
 from evaluation.roster.queries import users_visible_to
 from evaluation.roster.requests import MemberRequest
 from workflows.inbox import lines, todos_of
+
+ON_A_PAGE = 20
 
 
 class SuccessorForm(forms.Form):
@@ -43,5 +46,6 @@ def hand_over(request: MemberRequest, number: int) -> HttpResponse:
         names = {"old": role.user.name, "new": successor.name}
         messages.success(request, _("%(new)s has taken over from %(old)s.") % names)
         return redirect("user", number=successor.pk)
-    facts = {"form": form, "role": role, "todos": lines(todos_of(role))}
+    todos = Paginator(todos_of(role), ON_A_PAGE).get_page(request.GET.get("page"))
+    facts = {"form": form, "role": role, "page": todos, "todos": lines(todos)}
     return render(request, "workflows/hand_over.html", facts, status=422 if form.errors else 200)

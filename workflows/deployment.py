@@ -2,17 +2,40 @@
 
 from collections.abc import Sequence
 
+from evaluation.core import jobs
+from evaluation.core.models import Job
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import taking_part
+from evaluation.plan.states import PlanState
 from evaluation.rectification.actions import carry_over_items
 from evaluation.report.actions import open_reports
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import system_membership
+from workflows.jobs.registry import runner
+from workflows.jobs.work import Work
+
+AT_ONCE = 100  # deputies; in a larger plan a worker carries the items over
 
 
 def deploy(plan: Plan) -> None:
     """Open a report for each deputy who takes part, and carry their unresolved items over."""
-    deploy_some(list(taking_part(plan)), system_membership(plan.congress))
+    everybody, system = list(taking_part(plan)), system_membership(plan.congress)
+    if len(everybody) <= AT_ONCE:
+        deploy_some(everybody, system)
+    else:
+        open_reports(assessments=everybody, by=system)
+        jobs.enqueue(kind="plan.deploy", key=f"deploy:{plan.pk}", congress_id=plan.congress_id, facts={"plan": plan.pk})
+
+
+@runner("plan.deploy")
+def deploy_the_rest(work: Work) -> None:
+    running = Plan.objects.select_for_update(no_key=True).filter(state=PlanState.RUNNING)
+    if plan := running.filter(pk=work.facts["plan"]).first():  # unless it was cancelled meanwhile
+        deploy_some(list(taking_part(plan)), system_membership(plan.congress))
+
+
+def unfinished_deployment(plan: Plan) -> Job | None:
+    return Job.objects.filter(key=f"deploy:{plan.pk}").exclude(state=Job.State.DONE).first()
 
 
 def deploy_some(assessments: Sequence[Assessment], system: Membership) -> None:

@@ -19,6 +19,7 @@ from evaluation.roster.states import Role
 from evaluation.roster.transitions import CREATE_CONGRESS
 from evaluation.roster.views.guard import only_who_may
 from workflows.chart import draw
+from workflows.deployment import unfinished_deployment
 from workflows.first_page import FirstPage
 from workflows.flows import CycleFlow
 from workflows.health import further_signs, vital_signs
@@ -106,8 +107,14 @@ def subordinates(request: MemberRequest) -> HttpResponse:
 @require_safe
 def year_of(request: MemberRequest, code: str) -> HttpResponse:
     plan = plan_of(request, code)
+    deploying = unfinished_deployment(plan)
+    if request.htmx and "progress" in request.GET:
+        if deploying is None:
+            return HttpResponse(headers={"HX-Refresh": "true"})
+        return render(request, "workflows/deploying.html", {"deploying": deploying})
     shown = Year(plan, request.membership)
     facts = {
+        "deploying": deploying,
         "year": shown,
         "plan": plan,
         "drawing": draw(CycleFlow, cycle_of(plan)),

@@ -47,9 +47,11 @@ def plan_of(year: int, people: int) -> "Plan":
 
 def at_once(plan: "Plan") -> float:
     from workflows.flows import CycleFlow  # noqa: PLC0415
+    from workflows.jobs.run import run_due  # noqa: PLC0415
 
     started = time.perf_counter()
     CycleFlow.start.run(_process_seed=plan)
+    run_due()
     return time.perf_counter() - started
 
 

@@ -26,6 +26,7 @@ def is_known(year: int) -> bool:
     return True
 
 
+@lru_cache(maxsize=4096)  # the library looks through all its holidays for every day
 def is_working_day(day: date) -> bool:
     """Whether offices work on this day, allowing for moved holidays (调休). In an unknown year: Mon-Fri."""
     if is_known(day.year):

@@ -40,6 +40,6 @@ def celery_settings(env: environ.Env, data: Path, broker: str, secret: str) -> d
         "CELERY_BEAT_SCHEDULER": "celery.beat:Scheduler",
         "CELERY_BEAT_SCHEDULE": {
             # sweeps that nobody fetched must not pile up; a minute, because the clocks of two machines may differ
-            "sweep": {"task": "jobs.sweep", "schedule": every, "options": {"expires": every + 60}},
+            "sweep": {"task": "jobs.sweep", "schedule": every, "options": {"queue": "sweep", "expires": every + 60}},
         },
     }

@@ -41,7 +41,7 @@ class Web:
         return [*line, "config.wsgi:application"]
 
 
-def worker(queues: str = "jobs,bulk,outgoing") -> list[str]:
+def worker(queues: str = "sweep,jobs,bulk,outgoing") -> list[str]:
     """Threads: the work waits for files and other programs, and one process is enough for SQLite."""
     line = [*CELERY, "worker", "--pool", "threads", "--concurrency", "4", "--queues", queues]
     return [*line, "--without-gossip", "--without-mingle", "--without-heartbeat", "--loglevel", "WARNING"]

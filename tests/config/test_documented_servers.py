@@ -25,6 +25,7 @@ NGINX = Path("/usr/sbin/nginx")
 RUNNING = {
     "duty-pages": programs.Web().command(), "duty-vote": programs.Web(port=8001).command(),
     "duty-worker": programs.worker(), "duty-sender": programs.worker(), "duty-beat": programs.beat(),
+    "duty-sweeper": programs.worker(),
 }  # fmt: skip
 
 
@@ -43,11 +44,12 @@ def test_a_unit_starts_its_program_with_the_options_of_the_laptop(unit: str) -> 
 
 
 def test_what_people_wait_for_shares_no_worker_with_bulk_work() -> None:
-    lines = started_by("duty-worker"), started_by("duty-sender"), programs.worker()
-    worker, sender, laptop = (set(line[line.index("--queues") + 1].split(",")) for line in lines)
-    assert worker == {URGENT} == {app.conf.task_default_queue}  # which carries the sweep
+    lines = started_by("duty-worker"), started_by("duty-sender"), started_by("duty-sweeper"), programs.worker()
+    worker, sender, sweeper, laptop = (set(line[line.index("--queues") + 1].split(",")) for line in lines)
+    assert worker == {URGENT} == {app.conf.task_default_queue}
+    assert sweeper == {app.conf.beat_schedule["sweep"]["options"]["queue"]} == laptop - worker - sender
     assert sender == {BULK, OUTGOING}
-    assert laptop == worker | sender
+    assert laptop == worker | sender | sweeper
     assert {"archive.make_kit", "archive.seal_bundle"} <= set(kinds(URGENT))
     assert {MAKE_LIST, "notices.deliver", "points.count_daily"} <= set(kinds(BULK))
 

@@ -39,7 +39,9 @@ class Installation:
             self.environment.pop(name, None)
         self.environment |= environment
         celery = [str(BIN / "celery"), "--quiet", "-A", "tests.workflows.labour"]
-        self.worker = Process("worker", [*celery, "worker", "-P", "threads", "-Q", "jobs,bulk,outgoing", "-l", "ERROR"])
+        self.worker = Process(
+            "worker", [*celery, "worker", "-P", "threads", "-Q", "sweep,jobs,bulk,outgoing", "-l", "ERROR"]
+        )
         self.beat = Process("beat", [*celery, "beat", "--pidfile", "", "-l", "ERROR"])
 
     def python(self, *arguments: str) -> str:

@@ -16,11 +16,13 @@ SOURCE = "/root/source"
 ANY_CERTIFICATE = ssl._create_unverified_context()  # noqa: S323 - its own, just made
 
 
-def run(*command: str) -> str:
+def run(*command: str, fails: bool = False, typed: str = "") -> str:
     begun = time.monotonic()
-    done = subprocess.run(command, check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+    done = subprocess.run(
+        command, check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, input=typed
+    )
     sys.stdout.write(f"{' '.join(command)}: {time.monotonic() - begun:.0f} s\n")
-    if done.returncode:
+    if bool(done.returncode) != fails:
         sys.exit(done.stdout)
     return done.stdout
 
@@ -32,6 +34,8 @@ def ask() -> int:
             return int(answer.status)
     except urllib.error.HTTPError as refused:
         return refused.code
+    except OSError:
+        return 0
 
 
 @contextlib.contextmanager
@@ -43,7 +47,7 @@ def asked_meanwhile() -> Iterator[None]:
         while not over.wait(0.05):
             statuses.append(ask())
 
-    thread = threading.Thread(target=go_on)
+    thread = threading.Thread(target=go_on, daemon=True)
     thread.start()
     yield
     over.set()
@@ -63,6 +67,37 @@ def proxy_forgets() -> None:
         if time.monotonic() > deadline:
             sys.exit("nginx remembers the ballots")
         time.sleep(1)
+
+
+def broken_upgrade_is_undone() -> None:
+    """The new version listens on its port, but never becomes ready."""
+    good = Path("/opt/duty").readlink()
+    with Path(SOURCE, "workflows/health.py").open("a") as health:
+        health.write("LEAST_FREE = 2**80\n")
+    with asked_meanwhile():
+        output = run("duty", "upgrade", SOURCE, fails=True)
+        run("duty", "back")
+    if "duty-pages is not ready" not in output or Path("/opt/duty").readlink() != good:
+        sys.exit(f"it did not return to the version that worked: {output}")
+
+
+def reload_replaces_workers() -> None:
+    def workers() -> set[str]:
+        found = set()
+        for process in Path("/proc").glob("[0-9]*"):
+            with contextlib.suppress(OSError):
+                if f"PPid:\t{granian}\n" in (process / "status").read_text():
+                    found.add(process.name)
+        return found
+
+    granian = run("systemctl", "show", "--value", "-p", "MainPID", "duty-pages").strip()
+    old, deadline = workers(), time.monotonic() + 120
+    with asked_meanwhile():
+        run("systemctl", "reload", "duty-pages")
+        while len(old - workers()) < 4:
+            if time.monotonic() > deadline:
+                sys.exit("the four workers were not replaced")
+            time.sleep(1)
 
 
 def main() -> None:
@@ -91,17 +126,11 @@ def main() -> None:
     if Path("/opt/duty").readlink() != first:
         sys.exit("it did not go back")
     run("systemctl", "start", "duty-backup")
+    broken_upgrade_is_undone()
+    reload_replaces_workers()
     proxy_forgets()
-    run(
-        "systemctl",
-        "is-active",
-        "duty-pages",
-        "duty-vote",
-        "duty-worker",
-        "duty-sender",
-        "duty-beat",
-        "duty-backup.timer",
-    )
+    for unit in ("pages", "vote", "worker", "sender", "sweeper", "beat", "backup.timer"):
+        run("systemctl", "is-active", f"duty-{unit}")  # asked for several, it is content with one
     sys.stdout.write("The server was set up, upgraded, set back and backed up.\n")
 
 

@@ -10,6 +10,7 @@ from itertools import islice
 from types import SimpleNamespace
 from typing import Any
 
+from axes.models import AccessAttempt, AccessAttemptExpiration, AccessFailureLog
 from django.apps import apps
 from django.contrib.auth.models import Permission
 from django.contrib.contenttypes.models import ContentType
@@ -18,9 +19,14 @@ from django.db import connections
 from django.db.migrations.executor import MigrationExecutor
 from django.db.models import Field, Model
 
+from evaluation.account.models import Session
+from evaluation.core.models import Job, LastRun
+
 AT_ONCE = 500  # rows in one statement
-# Django fills these by itself when it migrates; they are replaced by the source's, whose keys are referred to
-FILLED_BY_DJANGO: tuple[type[Model], ...] = (Permission, ContentType)
+# Filled before any congress or account exists: by migrations, the sweep and visitors. The source's rows replace them.
+REPLACEABLE: tuple[type[Model], ...] = (
+    Permission, ContentType, Job, LastRun, Session, AccessAttempt, AccessAttemptExpiration, AccessFailureLog,
+)  # fmt: skip
 
 
 @dataclass(frozen=True)
@@ -87,9 +93,7 @@ def occupied(alias: str) -> list[str]:
     return [
         _meta(model).db_table
         for model in tables()
-        if model not in FILLED_BY_DJANGO
-        and _meta(model).db_table in there
-        and model._base_manager.using(alias).exists()  # noqa: SLF001 - as above
+        if model not in REPLACEABLE and _meta(model).db_table in there and model._base_manager.using(alias).exists()  # noqa: SLF001 - as above
     ]
 
 
@@ -98,7 +102,7 @@ def carry(source: str, target: str) -> int:
 
     Call it inside a transaction of the target: foreign keys are checked at its end.
     """
-    for model in FILLED_BY_DJANGO:
+    for model in REPLACEABLE:
         model._base_manager.using(target).all().delete()  # noqa: SLF001 - as above
     carried = sum(_carry_table(model, source, target) for model in tables())
     ContentType.objects.clear_cache()

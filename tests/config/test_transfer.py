@@ -1,10 +1,14 @@
 from typing import Any
 
 import pytest
+from django.test import Client
 
 from config import transfer
+from evaluation.roster.models import Congress
 from tests.voting.hall import make_poll
 from voting.models.ballot import Ballot
+from workflows.jobs.run import run_due
+from workflows.jobs.sweeper import sweep
 
 
 @pytest.mark.django_db
@@ -23,3 +27,14 @@ def test_every_table_can_be_read() -> None:
     sums = {model._meta.label: transfer.summed(model, "default") for model in transfer.tables()}
     assert "roster.Deputy" in sums
     assert "core.Notice" in sums
+
+
+@pytest.mark.django_db
+def test_a_new_site_is_empty_until_it_has_a_congress(client: Client) -> None:
+    sweep(lambda _jobs: None)
+    run_due()
+    client.session.save()
+    client.post("/sign-in/", {"username": "miao", "password": "too early"})
+    assert transfer.occupied("default") == []
+    Congress.objects.create(code="qinghe", level="town")
+    assert "roster_congress" in transfer.occupied("default")

@@ -1,6 +1,7 @@
 """What the drill does inside the server that was just set up, with Debian's own Python."""
 
 import contextlib
+import re
 import ssl
 import subprocess
 import sys
@@ -13,6 +14,7 @@ from pathlib import Path
 
 SITE = "npc.example.org"
 SOURCE = "/root/source"
+OFFICE = ("青禾镇人大", "--level", "town", "--term", "19", "--since", "2026-01-01", "--administrator", "miao")
 ANY_CERTIFICATE = ssl._create_unverified_context()  # noqa: S323 - its own, just made
 
 
@@ -100,20 +102,42 @@ def reload_replaces_workers() -> None:
             time.sleep(1)
 
 
+def query(statement: str) -> str:
+    return subprocess.check_output(["runuser", "-u", "duty", "--", "psql", "-tAc", statement], text=True).strip()
+
+
+def wait_for_sweep() -> None:
+    deadline = time.monotonic() + 120
+    while not query("SELECT 1 FROM core_lastrun, core_job WHERE name = 'sweep' AND state = 'done'"):
+        if time.monotonic() > deadline:
+            sys.exit("the background work does not run")
+        time.sleep(1)
+
+
+def laptop_moves_in() -> None:
+    laptop = ("env", "DATA_DIR=/srv/old", "/opt/duty/.venv/bin/python", "/opt/duty/manage.py")
+    run(*laptop, "migrate")
+    run(*laptop, "create_congress", "laptop", *OFFICE)
+    run("chown", "-R", "duty:", "/srv/old")
+    wait_for_sweep()
+    run("duty", "manage", "move_data", "--from", "/srv/old")
+    run("duty", "manage", "create_congress", "qinghe", *OFFICE)
+
+
+def backup_is_restored() -> None:
+    """Into a running site with a new database, with the key that the installation showed."""
+    [key] = re.findall(r"AGE-SECRET-KEY-\w+", Path("/root/drill.log").read_text())
+    run("runuser", "-u", "postgres", "--", "dropdb", "--force", "duty")
+    run("runuser", "-u", "postgres", "--", "createdb", "--owner", "duty", "duty")
+    run("duty", "manage", "migrate")
+    wait_for_sweep()
+    run("duty", "manage", "restore", str(max(Path("/var/backups/duty").iterdir())), typed=key)
+    if query("SELECT count(*) FROM roster_congress") != "2" or ask() != 200:
+        sys.exit("the backup was not restored")
+
+
 def main() -> None:
-    office = (
-        "qinghe",
-        "青禾镇人大",
-        "--level",
-        "town",
-        "--term",
-        "19",
-        "--since",
-        "2026-01-01",
-        "--administrator",
-        "miao",
-    )
-    run("duty", "manage", "create_congress", *office)
+    laptop_moves_in()
     if ask() != 200:
         sys.exit("the site does not answer")
     first = Path("/opt/duty").readlink()
@@ -129,9 +153,10 @@ def main() -> None:
     broken_upgrade_is_undone()
     reload_replaces_workers()
     proxy_forgets()
+    backup_is_restored()
     for unit in ("pages", "vote", "worker", "sender", "sweeper", "beat", "backup.timer"):
         run("systemctl", "is-active", f"duty-{unit}")  # asked for several, it is content with one
-    sys.stdout.write("The server was set up, upgraded, set back and backed up.\n")
+    sys.stdout.write("The server was set up, upgraded, set back, backed up and restored.\n")
 
 
 main()

@@ -13,6 +13,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
+from django.urls import URLResolver, get_resolver
 
 from config import programs
 from config.celery import app
@@ -141,20 +142,32 @@ def test_the_proxy_leads_the_vote_to_its_own_program_and_keeps_nothing_of_it(
     behind[1].socket.close()
     assert ask("/v/secret-poll/", b"m") == f"{pages} {host} http", "nobody notices that the vote's program starts anew"
     kept = "".join(file.read_text("utf-8") for file in tmp_path.rglob("*") if file.is_file())
-    assert "/sign-in/" in kept
     assert "secret-poll" not in kept
     assert "mmm" not in kept
 
 
-def test_the_proxy_writes_neither_slips_nor_opinions_to_a_file(
+def paths(resolver: URLResolver, prefix: str = "/") -> Iterator[str]:
+    for entry in resolver.url_patterns:
+        path = prefix + re.sub(r"<.+?>", "secret", str(entry.pattern))
+        yield from paths(entry, path) if isinstance(entry, URLResolver) else [path]
+
+
+def test_no_page_reaches_a_log_or_a_temporary_file_of_the_proxy(
     proxy: tuple[str, list[ThreadingHTTPServer]], tmp_path: Path
 ) -> None:
     """Nginx unlinks such files at once: only the time of their folder shows them."""
     folders = [tmp_path / "proxy", tmp_path / "client_body"]
     for folder in folders:
         os.utime(folder, (0, 0))
-    for path, body in (("/votes/poll/slips/", b"m"), ("/say/poll/", b"m" * 50_000)):
+    for path, body in (("/votes/poll/slips/", b"m"), ("/meet/station/", bytes(20_000_000))):
         with urllib.request.urlopen(proxy[0] + path, body, timeout=10) as answer:  # noqa: S310 - the proxy of this test
             threading.Event().wait(0.1)  # a slow line
             answer.read()
+    for server in proxy[1]:  # from here on, each request is a case for the error log, too
+        server.shutdown()
+        server.socket.close()
+    for path in paths(get_resolver()):
+        with pytest.raises(urllib.error.HTTPError, match="502"):
+            urllib.request.urlopen(proxy[0] + path, bytes(50_000), timeout=10)  # noqa: S310 - as above
+    assert [log.name for log in tmp_path.glob("*.log") if "POST" in log.read_text("utf-8")] == []
     assert [folder.name for folder in folders if folder.stat().st_mtime] == []

@@ -2,6 +2,8 @@
 
 import contextlib
 import re
+import resource
+import socket
 import ssl
 import subprocess
 import sys
@@ -136,10 +138,28 @@ def backup_is_restored() -> None:
         sys.exit("the backup was not restored")
 
 
+def proxy_holds_a_city(phones: int = 16_000) -> None:
+    """All are in the middle of a request at the same time, and each gets its answer."""
+    resource.setrlimit(resource.RLIMIT_NOFILE, (phones + 100, resource.getrlimit(resource.RLIMIT_NOFILE)[1]))
+    with contextlib.ExitStack() as stack:
+        lines = []
+        for _ in range(phones):
+            lines.append(stack.enter_context(socket.create_connection(("127.0.0.1", 80), timeout=10)))
+            lines[-1].sendall(f"GET / HTTP/1.1\r\nHost: {SITE}\r\n".encode())
+        if ask() != 200:
+            sys.exit("nginx has no connection left for a page")
+        for line in lines:
+            line.sendall(b"\r\n")
+            if b" 301 " not in line.recv(999):
+                sys.exit("nginx dropped a connection")
+    sys.stdout.write(f"nginx held {phones} connections\n")
+
+
 def main() -> None:
     laptop_moves_in()
     if ask() != 200:
         sys.exit("the site does not answer")
+    proxy_holds_a_city()
     first = Path("/opt/duty").readlink()
     with asked_meanwhile():
         run("duty", "upgrade", SOURCE)

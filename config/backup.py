@@ -21,9 +21,13 @@ from django.core.files import File
 from django.core.files.storage import default_storage
 from django.db import connection, connections
 
+from config.transfer import referenced_files
+from documents.portable import sync_folder
+
 PUBLIC_KEY = Path(settings.DATA_DIR) / "backup.key"
+LOST_FILES = "lost-files.txt"  # in the data folder: names of missing files that no longer fail a backup
 # of the data folder: what makes sessions and personal links valid, and the certificate that phones know
-OWN = ("secret.key", "hall.pem", "hall.key", "demonstration", PUBLIC_KEY.name)
+OWN = ("secret.key", "hall.pem", "hall.key", "demonstration", PUBLIC_KEY.name, LOST_FILES)
 SQLITE, POSTGRES = "db.sqlite3", "db.dump"
 
 
@@ -41,30 +45,56 @@ def make_key() -> str:
     return str(identity)
 
 
-def back_up(target: Path) -> None:
-    """The site may run meanwhile: the database is saved as of one moment, the files after it."""
+def back_up(target: Path, incomplete: Path) -> list[str]:
+    """Return the files that rows refer to and that are missing. If there are any, the backup is named `incomplete`."""
     key = pyrage.x25519.Recipient.from_str(PUBLIC_KEY.read_text())
     unfinished = target.with_name(f"{target.name}.part")
     try:
-        with (
-            TemporaryDirectory(dir=settings.DATA_DIR) as folder,
-            unfinished.open("wb") as file,
-            _pipe(lambda plain: pyrage.encrypt_io(plain, file, [key]), write=True) as plain,
-            tarfile.open(fileobj=plain, mode="w|gz") as archive,
-        ):
-            database = _save_database(Path(folder))
-            archive.add(database, database.name)
-            for path in (settings.DATA_DIR / name for name in OWN):
-                if path.exists():
-                    archive.add(path, path.name)
-            for name in stored_files():
-                with suppress(FileNotFoundError), default_storage.open(name) as content:  # it may be destroyed by now
-                    entry = tarfile.TarInfo(f"files/{name}")
-                    entry.size, entry.mode = content.size, 0o600
-                    archive.addfile(entry, content)
-        unfinished.replace(target)
+        with unfinished.open("wb") as file:
+            with (
+                _pipe(lambda plain: pyrage.encrypt_io(plain, file, [key]), write=True) as plain,
+                tarfile.open(fileobj=plain, mode="w|gz") as archive,
+            ):
+                missing = _pack(archive)
+            file.flush()
+            os.fsync(file.fileno())
+        unfinished.replace(incomplete if missing else target)
+        sync_folder(target.parent)
     finally:
         unfinished.unlink(missing_ok=True)
+    return missing
+
+
+def accept_missing() -> list[str]:
+    """Record the files that are missing now as lost for good, and return them."""
+    lost = sorted(referenced_files() - set(stored_files()))
+    (settings.DATA_DIR / LOST_FILES).write_text("\n".join(lost), "utf-8")
+    return lost
+
+
+def _pack(archive: tarfile.TarFile) -> list[str]:
+    """The site may run meanwhile: the database is saved as of one moment, the files after it."""
+    expected = referenced_files()
+    with suppress(FileNotFoundError):
+        expected -= set((settings.DATA_DIR / LOST_FILES).read_text("utf-8").splitlines())
+    with TemporaryDirectory(dir=settings.DATA_DIR) as folder:
+        database = _save_database(Path(folder))
+        archive.add(database, database.name)
+    for path in (settings.DATA_DIR / name for name in OWN):
+        if path.exists():
+            archive.add(path, path.name)
+    saved = {name for name in stored_files() if _add_file(archive, name)}
+    expected &= referenced_files()  # a file that was deleted with its row meanwhile is not missing,
+    return [name for name in sorted(expected - saved) if not _add_file(archive, name)]  # nor one that was replaced
+
+
+def _add_file(archive: tarfile.TarFile, name: str) -> bool:
+    with suppress(FileNotFoundError), default_storage.open(name) as content:
+        entry = tarfile.TarInfo(f"files/{name}")
+        entry.size, entry.mode = content.size, 0o600
+        archive.addfile(entry, content)
+        return True
+    return False
 
 
 def restore(source: Path, key: str) -> None:

@@ -17,7 +17,7 @@ from django.contrib.contenttypes.models import ContentType
 from django.core.management.color import no_style
 from django.db import connections
 from django.db.migrations.executor import MigrationExecutor
-from django.db.models import Field, Model
+from django.db.models import Field, FileField, Model
 
 from evaluation.account.models import Session
 from evaluation.core.models import Job, LastRun
@@ -95,6 +95,24 @@ def occupied(alias: str) -> list[str]:
         for model in tables()
         if model not in REPLACEABLE and _meta(model).db_table in there and model._base_manager.using(alias).exists()  # noqa: SLF001 - as above
     ]
+
+
+def referenced_files() -> set[str]:
+    """Names of all files that rows refer to. A database that is not migrated yet may lack some of the columns."""
+    names: set[str] = set()
+    for model in tables():
+        for field in _fields(model):
+            if isinstance(field, FileField) and field.column in _columns(_meta(model).db_table):
+                names.update(filter(None, model._base_manager.order_by().values_list(field.name, flat=True)))  # noqa: SLF001 - as above
+    return names
+
+
+def _columns(table: str) -> list[str]:
+    database = connections["default"]
+    if table not in database.introspection.table_names():
+        return []
+    with database.cursor() as cursor:
+        return [column.name for column in database.introspection.get_table_description(cursor, table)]
 
 
 def carry(source: str, target: str) -> int:

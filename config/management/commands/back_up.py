@@ -17,6 +17,9 @@ NEW_KEY = """The key of your backups, shown only now. Nobody can restore one wit
 
 Print it or save it on a stick, and keep it in the safe, not on this computer.
 """
+INCOMPLETE = """The backup is incomplete. Missing files, listed above: {count}.
+Everything else was saved to {file}. No older backup was deleted.
+Put the files back from an older backup. If they are lost for good, run this once: back_up {folder} --accept-missing"""
 
 
 class Command(BaseCommand):
@@ -26,11 +29,14 @@ class Command(BaseCommand):
         parser.add_argument("folder", nargs="?", type=Path, help="where to put the file")
         parser.add_argument("--new-key", action="store_true", help="make the key that opens later backups, and show it")
         parser.add_argument("--keep", type=int, metavar="N", help="delete all but the newest N backups in the folder")
+        parser.add_argument("--accept-missing", action="store_true", help="stop expecting files that are missing now")
 
     def handle(self, *_args: Any, **options: Any) -> None:
         if options["new_key"]:
             self.stdout.write(NEW_KEY.format(key=backup.make_key()))
         if folder := options["folder"]:
+            for name in backup.accept_missing() if options["accept_missing"] else ():
+                self.stdout.write(f"Accepted as lost: {name}")
             self._save(folder, options["keep"])
         elif not options["new_key"]:
             raise CommandError("Name the folder for the backup: manage.py back_up FOLDER")
@@ -39,11 +45,23 @@ class Command(BaseCommand):
         if not backup.PUBLIC_KEY.exists():
             raise CommandError("There is no key for backups yet. Make one first: manage.py back_up --new-key")
         target = folder / f"duty-{timezone.localtime():%Y%m%d-%H%M%S}.tar.gz.age"
+        incomplete = folder / target.name.replace(".tar", "-incomplete.tar")
         try:
-            backup.back_up(target)
+            missing = backup.back_up(target, incomplete)
         except (OSError, subprocess.CalledProcessError) as error:
             raise CommandError(f"Nothing was saved: {error}") from error
+        if missing:
+            self.stderr.write("\n".join(missing))
+            raise CommandError(INCOMPLETE.format(count=len(missing), file=incomplete, folder=folder))
         backed_up()
         self.stdout.write(f"Saved {target} ({target.stat().st_size / 1024**2:.1f} MB).")
-        for old in sorted(folder.glob("duty-*.tar.gz.age"))[:-keep] if keep else ():
-            old.unlink()
+        if keep:
+            _rotate(folder, keep)
+
+
+def _rotate(folder: Path, keep: int) -> None:
+    """Delete what is older than the newest `keep` complete backups."""
+    backups = sorted(folder.glob("duty-*.tar.gz.age"))
+    kept = [file for file in backups if "incomplete" not in file.name][-keep:]
+    for old in backups[: backups.index(kept[0])]:
+        old.unlink()

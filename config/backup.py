@@ -29,6 +29,8 @@ LOST_FILES = "lost-files.txt"  # in the data folder: names of missing files that
 # of the data folder: what makes sessions and personal links valid, and the certificate that phones know
 OWN = ("secret.key", "hall.pem", "hall.key", "demonstration", PUBLIC_KEY.name, LOST_FILES)
 SQLITE, POSTGRES = "db.sqlite3", "db.dump"
+# options that Django does not pass on to PostgreSQL's programs
+VARIABLES = {"connect_timeout": "PGCONNECT_TIMEOUT", "target_session_attrs": "PGTARGETSESSIONATTRS"}
 
 
 class MovableFile(File):  # type: ignore[type-arg]  # generic in the stubs only
@@ -181,4 +183,6 @@ def _load_database(folder: Path) -> None:
 def _run_postgres(program: str, *arguments: str, **more: Any) -> None:
     """Django ends the line for `psql` with the name of the database."""
     line, environment = connection.client.settings_to_cmd_args_env(connection.settings_dict, arguments)
-    subprocess.run([program, *line[1:]], env=os.environ | (environment or {}), check=True, **more)  # noqa: S603 - our own command
+    options = connection.settings_dict["OPTIONS"]
+    passed = {variable: str(options[name]) for name, variable in VARIABLES.items() if name in options}
+    subprocess.run([program, *line[1:]], env=os.environ | passed | (environment or {}), check=True, **more)  # noqa: S603 - our own command

@@ -6,6 +6,14 @@ from typing import Any
 import environ
 
 PREPARED = 500  # statements a connection; the driver's 100 are those of a dozen pages
+# Without these a machine that is off or cut off keeps a request for many minutes. Slow queries are not affected.
+TIMEOUTS = {
+    "connect_timeout": 5,  # seconds for each host
+    "keepalives_idle": 5,
+    "keepalives_interval": 5,
+    "keepalives_count": 2,
+    "tcp_user_timeout": 15_000,  # milliseconds
+}
 
 
 def database(env: environ.Env, data: Path) -> dict[str, Any]:
@@ -22,13 +30,14 @@ def database(env: environ.Env, data: Path) -> dict[str, Any]:
             "init_command": "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA cache_size=-32000;",
         }
     elif "postgresql" in chosen["ENGINE"]:
+        chosen["OPTIONS"] = TIMEOUTS | chosen.get("OPTIONS", {})
         # a restarted database is noticed at the next request, not by its failure
         chosen["CONN_HEALTH_CHECKS"] = True
         # connections are few and long-lived (one a server thread), so prepared statements pay; behind a
         # pooler that gives each transaction another connection, set DATABASE_PREPARE=no: there neither prepared
         # statements nor cursors outlive their transaction
         if env.bool("DATABASE_PREPARE", default=True):
-            chosen.setdefault("OPTIONS", {}).update({"server_side_binding": True, "prepare_threshold": 2})
+            chosen["OPTIONS"].update({"server_side_binding": True, "prepare_threshold": 2})
         else:
             chosen["DISABLE_SERVER_SIDE_CURSORS"] = True
     return chosen

@@ -32,8 +32,15 @@ def test_a_server_keeps_its_connections_and_its_plans(monkeypatch: pytest.Monkey
     assert chosen["OPTIONS"]["server_side_binding"] is True
     monkeypatch.setenv("DATABASE_PREPARE", "no")
     behind_a_pooler = database(environ.Env(), tmp_path)
-    assert "OPTIONS" not in behind_a_pooler
+    assert "server_side_binding" not in behind_a_pooler["OPTIONS"]
     assert behind_a_pooler["DISABLE_SERVER_SIDE_CURSORS"] is True
+
+
+def test_the_url_overrides_the_timeouts_of_the_database(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    monkeypatch.setenv("DATABASE_URL", "postgres://duty:password@db1:5432,db2:5432/duty?connect_timeout=30")
+    chosen = database(environ.Env(), tmp_path)
+    assert chosen["HOST"] == "db1,db2"
+    assert (chosen["OPTIONS"]["connect_timeout"], chosen["OPTIONS"]["tcp_user_timeout"]) == (30, 15_000)
 
 
 def test_cookies_are_for_https_only_where_there_is_https() -> None:

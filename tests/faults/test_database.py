@@ -2,6 +2,8 @@
 
 import os
 import signal
+import socket
+import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from contextlib import ExitStack, closing
@@ -61,6 +63,19 @@ def test_a_vote_goes_on_when_the_database_starts_again(first: Postgres, city: Ci
     assert again == ["already counted"] * 10 + ["counted"] * (VOTERS - 10)
     assert web.cast(vote, vote.ballots[0]) == "counted"  # nobody restarted the pages
     finish(installation, vote)
+
+
+def test_a_page_does_not_wait_for_a_silent_database(first: Postgres, city: City, serve: Serve) -> None:
+    installation = city(first)
+    vote = prepare(installation, VOTERS)
+    web = serve(installation)
+    first.kill()
+    with socket.create_server(("127.0.0.1", first.port)):  # takes connections and never answers
+        begun = time.monotonic()
+        assert ask(web, "/sign-in/")[0].status == 503
+        assert time.monotonic() - begun < 20
+    first.start()
+    assert web.cast(vote, vote.ballots[0]) == "counted"
 
 
 def test_a_whole_vote_behind_a_pooler_while_a_web_process_dies(

@@ -53,6 +53,11 @@ def destroy(name: str) -> None:
         _ask(holder, DESTROY, name)
 
 
+def unreachable_holders() -> list[str]:
+    """Asks each for a key that does not exist, which tests the certificate too."""
+    return [holder for holder in settings.KEY_HOLDERS if _ask(holder, READ, "-") is None]
+
+
 def _ask(holder: str, command: str, name: str, content: bytes = b"") -> bytearray | None:
     """What the holder answers: a key, or nothing for MISSING and DONE; None when it cannot be reached."""
     begun = monotonic()

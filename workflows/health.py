@@ -26,6 +26,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.models import Job, LastRun
+from voting.key_network import unreachable_holders
 from voting.models import Poll
 from voting.states import State
 
@@ -83,7 +84,7 @@ def vital_signs() -> Iterator[Sign]:
         _("Reminders, documents and deadlines are being processed.")
         if silent < LONGEST_SILENCE
         else _("Reminders, documents and deadlines are not being processed."),
-        _("Restart the system. On a server, start the worker and beat."),
+        _("Restart the system. On a server, start duty-beat and duty-sweeper."),
     )
 
 
@@ -110,6 +111,16 @@ def further_signs() -> Iterator[Sign]:
             answers,
             _("File storage is working.") if answers else _("File storage is not responding."),
             _("Contact the person who maintains it. Uploads and documents will work again as soon as it is back."),
+        )
+    if settings.KEY_HOLDERS:
+        away = ", ".join(unreachable_holders())
+        yield Sign(
+            "keys",
+            not away,
+            _("Machines that hold voting keys are not responding: %(machines)s.") % {"machines": away}
+            if away
+            else _("All machines that hold voting keys are responding."),
+            _("Ask your IT department to check duty-keys there. Do not restart the other machines until it is back."),
         )
     saved = _happened("backup")
     yield Sign(
@@ -144,8 +155,8 @@ def _files_answer() -> bool:
 
 
 def _silence() -> float:
-    """Seconds since the last sweep, or since the start of this program: a laptop was off at night."""
-    return time() - max(STARTED, _happened("sweep"))
+    """Seconds since the last sweep. A laptop was off at night, so there it counts from the start of this program."""
+    return time() - max(0 if settings.BEHIND_PROXY else STARTED, _happened("sweep"))
 
 
 def jobs_now() -> dict[str, float]:
@@ -194,11 +205,13 @@ def metrics(request: HttpRequest) -> HttpResponse:
         "duty_server_errors_total": _errors().stat().st_size if _errors().exists() else 0,
         "duty_database_up": 0,
     }
+    if settings.KEY_HOLDERS:
+        figures["duty_key_holders_down"] = len(unreachable_holders())
     with suppress(Error):
         jobs = jobs_now()
         figures |= {
             "duty_database_up": 1,
-            "duty_seconds_since_sweep": _silence(),
+            "duty_seconds_since_sweep": time() - _happened("sweep"),
             "duty_jobs_waiting": jobs["waiting"],
             "duty_oldest_job_seconds": jobs["oldest"],
             "duty_jobs_failed": jobs["failed"],

@@ -86,6 +86,7 @@ def test_a_round_goes_on_when_one_machine_is_lost_and_then_the_other(
     room = voted(hall)
     code = room.poll.code
     first.kill()
+    assert key_network.unreachable_holders() == [f"127.0.0.1:{first.port}"]
     assert keys.box_key(code)
     first.start(code, f"{code}-seed")  # empty: it copies what the database calls open
     second.kill()

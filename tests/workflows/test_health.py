@@ -125,3 +125,20 @@ def test_server_errors_are_counted_without_the_database(settings: Settings, tmp_
         assert (tmp_path / "server-errors").read_text() == "..", "nothing about who asked for what"
         settings.DATA_DIR = tmp_path / "lost"
         assert browser.get("/sign-in/").status_code == 503
+
+
+def test_a_new_web_worker_does_not_hide_a_dead_beat(settings: Settings, monkeypatch: pytest.MonkeyPatch) -> None:
+    LastRun.objects.create(name="sweep", at=timezone.now() - timedelta(hours=1))
+    monkeypatch.setattr(health, "STARTED", timezone.now().timestamp())
+    assert "duty_seconds_since_sweep 36" in ask("/metrics")[1]
+    assert "sweep" in [sign.name for sign in health.vital_signs() if sign.well], "a laptop that was just switched on"
+    settings.BEHIND_PROXY = True
+    assert "sweep" in [sign.name for sign in health.vital_signs() if not sign.well]
+
+
+def test_a_key_holder_that_is_down_is_named_and_counted(settings: Settings) -> None:
+    settings.KEY_HOLDERS = ["127.0.0.1:1"]
+    [sign] = (sign for sign in health.further_signs() if sign.name == "keys")
+    assert not sign.well
+    assert "127.0.0.1:1" in str(sign.words)
+    assert "duty_key_holders_down 1\n" in ask("/metrics")[1]

@@ -48,7 +48,7 @@ def worker(queues: str = "sweep,jobs,bulk,outgoing") -> list[str]:
 
 
 def beat() -> list[str]:
-    """Exactly one in an installation; a second one would only start the same work twice."""
+    """One is enough; a second one only causes more sweeps."""
     return [*CELERY, "beat", "--pidfile", "", "--loglevel", "WARNING"]
 
 

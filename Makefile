@@ -89,7 +89,7 @@ e2e: setup
 screenshots: setup  # pictures of the documentation, into config/gallery/
 	E2E_SHARPNESS=2 $(PY) -m pytest -q -p no:randomly tests/e2e/screenshots.py
 
-faults: setup  # servers of a city fail while people vote and work; wants PostgreSQL, Redis and PgBouncer, and root for one
+faults: setup  # servers of a city fail while people vote and work; wants PostgreSQL, Redis, RabbitMQ and PgBouncer, and root for one
 	$(PY) -m pytest -m faults
 server: setup  # as root: the script for servers on a bare Debian 12 in a folder; wants debootstrap and systemd-container
 	tests/servers/drill

@@ -1,9 +1,11 @@
-"""Servers that a city has beside its PostgreSQL: a standby, and a pooler."""
+"""Servers that a city has beside its PostgreSQL: a standby, a pooler and RabbitMQ."""
 
+import os
 import shutil
 import subprocess
+from pathlib import Path
 
-from tests.throwaway import Missing, Postgres, guard, wait_until_answers
+from tests.throwaway import Missing, Postgres, Server, free_port, guard, wait_until_answers
 
 
 class Standby(Postgres):
@@ -61,3 +63,33 @@ class Pooler(Postgres):
         with (self.folder / "log").open("wb") as log:
             self.process = subprocess.Popen([*guard(), program, str(settings)], stdout=log, stderr=log, user=owner)
         wait_until_answers(self.port, self.process)
+
+
+class RabbitMQ(Server):
+    """A node that starts empty every time."""
+
+    PROGRAM = Path("/usr/lib/rabbitmq/bin/rabbitmq-server")  # the one on the PATH changes to the system's node
+
+    def start(self) -> None:
+        if not self.PROGRAM.exists():
+            raise Missing("rabbitmq-server")
+        shutil.rmtree(self.folder / "mnesia_base", ignore_errors=True)
+        paths = "MNESIA_BASE", "LOG_BASE", "CONF_ENV_FILE", "CONFIG_FILE", "ENABLED_PLUGINS_FILE"
+        environment = {f"RABBITMQ_{name}": str(self.folder / name.lower()) for name in paths} | {
+            "PATH": os.environ["PATH"],
+            "HOME": str(self.folder),
+            "RABBITMQ_NODENAME": f"duty{self.port}@localhost",
+            "RABBITMQ_NODE_IP_ADDRESS": "127.0.0.1",
+            "RABBITMQ_NODE_PORT": str(self.port),
+            "RABBITMQ_DIST_PORT": str(free_port()),
+            "RABBITMQ_ALLOW_INPUT": "yes",  # the script then becomes the node, so that killing it kills the node
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "-noinput",
+        }
+        with (self.folder / "log").open("ab") as log:
+            self.process = subprocess.Popen(
+                [*guard(), str(self.PROGRAM)], env=environment, cwd=self.folder, stdout=log, stderr=log
+            )
+        wait_until_answers(self.port, self.process, seconds=120)
+
+    def url(self) -> str:
+        return f"amqp://guest:guest@127.0.0.1:{self.port}//"

@@ -9,28 +9,31 @@ from pathlib import Path
 import pytest
 
 from config.supervisor import Process
-from tests.throwaway import Postgres, Redis
+from tests.faults.servers import RabbitMQ
+from tests.throwaway import Postgres, Redis, answers
 from tests.workflows.test_killed_worker import JOBS, Installation, wait_for
 
 pytestmark = pytest.mark.faults
 
 
-@pytest.fixture
-def broker(ending: ExitStack) -> Redis:
-    return ending.enter_context(Redis())
+@pytest.fixture(params=[Redis, RabbitMQ])
+def broker(request: pytest.FixtureRequest) -> Iterator[Redis | RabbitMQ]:
+    with request.param() as server:
+        yield server
 
 
 @pytest.fixture
-def installation(first: Postgres, broker: Redis, tmp_path: Path) -> Iterator[Installation]:
+def installation(first: Postgres, broker: Redis | RabbitMQ, tmp_path: Path) -> Iterator[Installation]:
     made = Installation(tmp_path, DATABASE_URL=first.url(), CELERY_BROKER_URL=broker.url())
     made.python("manage.py", "migrate", "-v", "0")
     yield made
     made.stop()
 
 
-def test_everything_due_happens_once(installation: Installation, broker: Redis, ending: ExitStack) -> None:
+def test_everything_due_happens_once(installation: Installation, broker: Redis | RabbitMQ, ending: ExitStack) -> None:
     installation.send(JOBS)  # their messages wait in the broker,
     broker.kill()  # which forgets them
+    assert not answers(broker.port)
     broker.start()
     installation.worker.start(installation.environment)
     installation.beat.start(installation.environment)

@@ -78,16 +78,22 @@ def test_a_unit_of_root_does_not_take_over_the_data_folder() -> None:
 class Site(BaseHTTPRequestHandler):
     """Stands for the site: says which port was asked, and what the proxy told."""
 
+    download_sent = threading.Event()
+
     def do_GET(self) -> None:
         told = [self.server.server_port, *(self.headers[name] for name in ("Host", "X-Forwarded-Proto"))]  # type: ignore[attr-defined]
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
         body = " ".join(map(str, told)).encode()
         if self.path.endswith("/slips/"):
-            body = bytes(20_000_000)
+            body = bytes(80_000_000)  # more than nginx keeps in memory
+        elif self.path == "/download/":
+            body = bytes(30_000_000)
         self.send_response(200)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)
+        if self.path == "/download/":
+            self.download_sent.set()
 
     do_POST = do_GET  # noqa: N815
 
@@ -161,7 +167,7 @@ def test_no_page_reaches_a_log_or_a_temporary_file_of_the_proxy(
         os.utime(folder, (0, 0))
     for path, body in (("/votes/poll/slips/", b"m"), ("/meet/station/", bytes(20_000_000))):
         with urllib.request.urlopen(proxy[0] + path, body, timeout=10) as answer:  # noqa: S310 - the proxy of this test
-            threading.Event().wait(0.1)  # a slow line
+            threading.Event().wait(0.5)  # a slow line
             answer.read()
     for server in proxy[1]:  # from here on, each request is a case for the error log, too
         server.shutdown()
@@ -171,3 +177,8 @@ def test_no_page_reaches_a_log_or_a_temporary_file_of_the_proxy(
             urllib.request.urlopen(proxy[0] + path, bytes(50_000), timeout=10)  # noqa: S310 - as above
     assert [log.name for log in tmp_path.glob("*.log") if "POST" in log.read_text("utf-8")] == []
     assert [folder.name for folder in folders if folder.stat().st_mtime] == []
+
+
+def test_a_slow_download_does_not_occupy_the_site(proxy: tuple[str, list[ThreadingHTTPServer]]) -> None:
+    with urllib.request.urlopen(f"{proxy[0]}/download/", timeout=10):  # noqa: S310 - the proxy of this test
+        assert Site.download_sent.wait(10)

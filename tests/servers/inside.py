@@ -128,12 +128,15 @@ def laptop_moves_in() -> None:
 
 def backup_is_restored() -> None:
     """Into a running site with a new database, with the key that the installation showed."""
+    run("systemctl", "start", "duty-backup")
+    [backup] = Path("/var/backups/duty").iterdir()
     [key] = re.findall(r"AGE-SECRET-KEY-\w+", Path("/root/drill.log").read_text())
     run("runuser", "-u", "postgres", "--", "dropdb", "--force", "duty")
     run("runuser", "-u", "postgres", "--", "createdb", "--owner", "duty", "duty")
     run("duty", "manage", "migrate")
     wait_for_sweep()
-    run("duty", "manage", "restore", str(max(Path("/var/backups/duty").iterdir())), typed=key)
+    run("duty", "manage", "restore", str(backup), typed=key)
+    backup.unlink()
     if query("SELECT count(*) FROM roster_congress") != "2" or ask() != 200:
         sys.exit("the backup was not restored")
 
@@ -160,6 +163,8 @@ def main() -> None:
     if ask() != 200:
         sys.exit("the site does not answer")
     proxy_holds_a_city()
+    reload_replaces_workers()
+    backup_is_restored()
     first = Path("/opt/duty").readlink()
     with asked_meanwhile():
         run("duty", "upgrade", SOURCE)
@@ -169,11 +174,8 @@ def main() -> None:
         run("duty", "back")
     if Path("/opt/duty").readlink() != first:
         sys.exit("it did not go back")
-    run("systemctl", "start", "duty-backup")
     broken_upgrade_is_undone()
-    reload_replaces_workers()
     proxy_forgets()
-    backup_is_restored()
     for unit in ("pages", "vote", "worker", "sender", "sweeper", "beat", "backup.timer"):
         run("systemctl", "is-active", f"duty-{unit}")  # asked for several, it is content with one
     sys.stdout.write("The server was set up, upgraded, set back, backed up and restored.\n")

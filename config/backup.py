@@ -177,7 +177,10 @@ def _load_database(folder: Path) -> None:
         for table in connection.introspection.table_names(cursor):
             cursor.execute(f"DROP TABLE {connection.ops.quote_name(table)} CASCADE")
     with (folder / POSTGRES).open("rb") as dump:
-        _run_postgres("pg_restore", "--single-transaction", "--no-owner", "--no-privileges", "--dbname", stdin=dump)
+        replace = "--clean", "--if-exists"  # the functions of triggers outlive their tables
+        _run_postgres(
+            "pg_restore", *replace, "--single-transaction", "--no-owner", "--no-privileges", "--dbname", stdin=dump
+        )
 
 
 def _run_postgres(program: str, *arguments: str, **more: Any) -> None:

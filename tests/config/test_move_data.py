@@ -124,6 +124,7 @@ def test_everything_arrives_and_goes_on_and_comes_back_from_a_backup(laptop: Pat
     with psycopg.connect(target.replace("postgres:", "postgresql:"), autocommit=True) as server:
         server.execute("CREATE DATABASE anew")
     anew = target.rpartition("/")[0] + "/anew"
+    assert python(tmp_path / "anew", "manage.py", "migrate", url=anew).returncode == 0  # as `duty install` does
     comes_back(city, tmp_path / "anew", target, anew)
     with psycopg.connect(anew.replace("postgres:", "postgresql:")) as server:
         assert server.execute(COUNT).fetchone() == (1205,)

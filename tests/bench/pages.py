@@ -5,8 +5,8 @@
 Pages are found by their links, as people of the city, a county and a town. Processor time is that of the site and of
 its PostgreSQL together. DATABASE_URL names a database on this machine in which the city is kept for the next run.
 
-Machines differ threefold, and a shared one twofold within a minute. So a fixed piece of work is timed between the
-pages, and the limits apply to the time that a page would take on the machine for which they were set.
+On a shared machine the same work takes up to twice as long from one second to the next, so the fastest visit of each
+page is given beside the median. The bench fails by the median.
 """
 
 import os
@@ -15,7 +15,6 @@ import statistics
 import sys
 import tempfile
 import time
-import timeit
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from functools import partial
@@ -23,7 +22,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import django
-import segno
 from django.conf import settings
 from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
@@ -33,10 +31,9 @@ from tests.throwaway import Postgres
 if TYPE_CHECKING:
     from django.test import Client
 
-ROUNDS = 5
+ROUNDS = 12
 PAGE_QUERIES, PAGE_MS = (20, 15), (100, 50)  # floor, goal
 STEP_QUERIES = (19, 12)
-YARDSTICK_MS = 1000 / 704  # a QR code with a fixed mask, on that machine
 
 
 def queries_of(visit: Callable[[], Any]) -> int:
@@ -62,29 +59,20 @@ def processor_seconds() -> float:
     return time.process_time() + int(figures.split()[0]) / 1e9
 
 
-def slowness() -> float:
-    """How many times longer this machine takes at this moment than the one for which the limits were set."""
-    draw = partial(segno.make, "http://192.168.1.5/v/#" + "A" * 16, error="m", mask=0)
-    return min(timeit.repeat(draw, timer=time.process_time, number=1, repeat=2)) * 1000 / YARDSTICK_MS
-
-
 class Cost(NamedTuple):
     queries: int
-    here: float  # milliseconds
-    scaled: float  # the same, divided by `slowness`
+    median: float  # milliseconds
+    fastest: float
 
     def __str__(self) -> str:
-        return f"{self.queries} queries, {self.here:.0f} ms here, {self.scaled:.0f} ms scaled"
+        return f"{self.queries} queries, {self.median:.0f} ms, fastest {self.fastest:.0f}"
 
 
 def measured(visits: Sequence[Callable[[], Any]]) -> list[Cost]:
-    """The medians of each. Every round opens all: a machine's slow spell hits no page twice."""
+    """Every round opens all: a machine's slow spell hits no page twice."""
     queries = [queries_of(visit) for visit in visits]
-    rounds = [[(spent := milliseconds_of(visit), spent / slowness()) for visit in visits] for _ in range(ROUNDS)]
-    return [
-        Cost(asked, *map(statistics.median, zip(*times, strict=True)))
-        for asked, *times in zip(queries, *rounds, strict=True)
-    ]
+    rounds = [[milliseconds_of(visit) for visit in visits] for _ in range(ROUNDS)]
+    return [Cost(asked, statistics.median(times), min(times)) for asked, *times in zip(queries, *rounds, strict=True)]
 
 
 def set_up(folder: Path, database: str = "") -> None:
@@ -110,7 +98,7 @@ def within(pages: Sequence[tuple[Any, str, float]], most_queries: int) -> bool:
     visits = [partial((sign_in(who) if who else Client()).get, url) for who, url, _most in pages]
     slow = 0
     for (who, url, most), cost in zip(pages, measured(visits), strict=True):
-        late = cost.queries > most_queries or cost.scaled > most
+        late = cost.queries > most_queries or cost.median > most
         sys.stdout.write(f"{who.role if who else '-'} {url}: {cost}{' <' * late}\n")
         sys.stdout.flush()
         slow += late
@@ -178,7 +166,7 @@ def main() -> int:
         pages = dict(pages_of_city())
         seen = measured(list(pages.values()))
         for who, cost in zip(pages, seen, strict=True):
-            if cost.queries > PAGE_QUERIES[1] or max(cost.here, cost.scaled) > PAGE_MS[1]:
+            if cost.queries > PAGE_QUERIES[1] or cost.median > PAGE_MS[1]:
                 sys.stdout.write(f"{who}: {cost}\n")
         with transaction.atomic():
             taken = dict(steps(make_people()))
@@ -191,7 +179,7 @@ def main() -> int:
     sys.stdout.write(
         f"{len(seen)} pages. Median: {middle}. At most: {most} (floor and goal: {PAGE_QUERIES}, {PAGE_MS})\n"
     )
-    quick = most.queries <= PAGE_QUERIES[0] and most.scaled <= PAGE_MS[0]
+    quick = most.queries <= PAGE_QUERIES[0] and most.median <= PAGE_MS[0]
     return 0 if quick and max(taken.values()) <= STEP_QUERIES[0] else 1
 
 

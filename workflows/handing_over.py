@@ -27,7 +27,10 @@ class SuccessorForm(forms.Form):
 
     def __init__(self, *args: Any, people: QuerySet[User], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["successor"].queryset = people  # type: ignore[attr-defined]
+        field: Any = self.fields["successor"]
+        field.queryset = people
+        names = people.values_list("pk", "name", "username")  # hundreds: no object for each
+        field.choices = [("", field.empty_label), *((pk, name or username) for pk, name, username in names)]
 
 
 @require_http_methods(["GET", "POST"])
@@ -38,7 +41,6 @@ def hand_over(request: MemberRequest, number: int) -> HttpResponse:
     role = get_object_or_404(Membership.objects.filter(congress=by.congress_id), pk=number)
     HAND_OVER.check(by, role)
     people = users_visible_to(by).filter(is_active=True).exclude(pk=role.user_id).order_by("name")
-    people = people if request.method == "POST" else people.only("name", "username")
     form = SuccessorForm(request.POST if request.method == "POST" else None, people=people)
     if form.is_valid():
         successor = form.cleaned_data["successor"]

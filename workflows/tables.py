@@ -87,6 +87,7 @@ class YearTable(Table):
 
     search = by_name("mandate__deputy__")
     sorts_by_index = False
+    per_page = 30
     looks = "cards brief named"
     reads = (
         "code",

@@ -62,8 +62,8 @@ class YearCharts:
     @cached_property
     def topics(self) -> Chart:
         """What the opinions are about. A superior congress and a deputy see none."""
-        found = self.opinions.order_by().values_list("tags", flat=True)
-        return topics_chart(Counter(tag for tags in found for tag in tags))
+        found = self.opinions.order_by().values_list("tags").annotate(times=Count("pk"))
+        return topics_chart(Counter(tag for tags, times in found for tag in tags * times))
 
     @cached_property
     def results(self) -> list[Result]:

@@ -30,7 +30,8 @@ def _invited(who: Membership) -> Iterator[Ask]:
     now, today = timezone.now(), timezone.localdate()
     unanswered = Q(answer=Answer.OPEN, activity__begins_at__gt=now)
     expected = Q(presence="", activity__begins_at__date=today) & ~Q(answer=Answer.EXCUSED)
-    for one in invitations_of(who).filter(unanswered | expected):
+    shown = invitations_of(who).only("activity__code", "activity__title", "activity__begins_at")
+    for one in shown.filter(unanswered | expected):
         activity, day = one.activity, timezone.localdate(one.activity.begins_at)
         if day == today:
             yield Ask(_("Check in on arrival"), reverse("present_here", args=[activity.code]), str(activity), day)

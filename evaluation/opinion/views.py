@@ -42,7 +42,7 @@ from evaluation.roster.parsing.sheets import UnreadableFile
 from evaluation.roster.queries import system_membership
 from evaluation.roster.requests import MemberRequest, name_office, printed_address
 
-NAMED = 60  # deputies above the list of opinions; the search finds the others
+NAMED = 50  # deputies above the list of opinions; the search finds the others
 
 
 @require_safe
@@ -59,9 +59,11 @@ def list_opinions(request: MemberRequest) -> HttpResponse:
     found = visible_to(by).order_by("-assessment__plan__year", "-pk")  # by number alone, a whole city's would be read
     is_narrowed = bool(running) and not typed and request.GET.get("show") != "all"
     table = OpinionsTable(found.filter(assessment__plan__in=running) if is_narrowed else found)
+    to_close = closable(by).count() if reviewed else 0
     facts = {
         "about": about, "named": NAMED, "reviewed": reviewed, "is_narrowed": is_narrowed,
-        "is_open": collectable(by).exists(), "to_close": closable(by).count() if reviewed else 0,
+        "is_open": bool(to_close) or collectable(by).exists(), "to_close": to_close,
+        "own": [one for one in about if one.mandate.deputy_id == by.deputy_id],
     }  # fmt: skip
     return render_list(request, table, "opinion/list_opinions.html", facts)
 

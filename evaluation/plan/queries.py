@@ -65,8 +65,11 @@ def stages_never_used(congress_id: int) -> set[str]:
 
 
 def assessments_seen_by(who: Membership) -> QuerySet[Assessment]:
-    """Assessments inside the plans that `who` sees: a deputy's own, a group leader's group, else all."""
-    seen = Assessment.objects.filter(plan__in=plans_seen_by(who))
+    return own_part(Assessment.objects.filter(plan__in=plans_seen_by(who)), who)
+
+
+def own_part(seen: QuerySet[Assessment], who: Membership) -> QuerySet[Assessment]:
+    """Of assessments in plans that `who` sees: a deputy's own, a group leader's group, else all."""
     if who.role == Role.DEPUTY:
         return seen.filter(mandate__deputy_id=who.deputy_id or 0)
     if who.role == Role.GROUP_LEADER or (who.role == Role.COLLECTOR and who.group_id):

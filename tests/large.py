@@ -14,7 +14,7 @@ from django.utils import timezone
 
 from evaluation.cases.models import Case
 from evaluation.core import todos
-from evaluation.core.models import AuditEvent
+from evaluation.core.models import AuditEvent, Job
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.opinion.models import Opinion
 from evaluation.plan.actions import choose_deputies, create_plan, record_approval
@@ -111,6 +111,7 @@ def _congress(code: str, level: Level, parent: Congress | None, years: int) -> C
         batch_size=5000,
     )
     CycleFlow.start.run(_process_seed=plan)
+    Job.objects.filter(kind="plan.deploy").update(state=Job.State.DONE)  # earlier years left nothing open
     todos.refresh(Plan, [plan.pk])
     return congress
 

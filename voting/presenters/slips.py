@@ -24,7 +24,10 @@ def slip_wording(poll: Poll, *, trial: bool = False) -> Wording:
     """The same for all slips of a poll, in the language of the user who prints them."""
     hall = poll.hall_address.rstrip("/")
     own = reverse("vote", args=[poll.code])
-    typed = own if settings.BEHIND_PROXY else reverse("find_vote")  # which finds the vote only if no other is open
+    # the short address finds a vote only if no other is open; a server's proxy adds https:// by itself
+    typed = hall + reverse("find_vote")
+    if settings.BEHIND_PROXY:
+        typed = (hall if ":" in urlsplit(hall).netloc else hall.removeprefix("https://")) + own
     return Wording(
         title=poll.title,
         lead=_("Scan with your phone to vote"),
@@ -33,7 +36,7 @@ def slip_wording(poll: Poll, *, trial: bool = False) -> Wording:
             _("2. Choose a grade for each name, check and submit."),
             _("3. One slip, one ballot. No one can trace it to you."),
         ),
-        typing=_("Cannot scan? Go to %(address)s and enter this code:") % {"address": hall + typed},
+        typing=_("Cannot scan? Go to %(address)s and enter this code:") % {"address": typed},
         scan=hall + own + "#",
         foot=_("One each · do not swap or photograph · lost slips are not replaced"),
         mark=_("TRIAL") if trial else "",

@@ -130,6 +130,11 @@ class Table(django_tables2.Table):
 
     def __init__(self, rows: QuerySet[Any] | Sequence[Any], **options: Any) -> None:
         super().__init__(rows, **{"attrs": {"class": self.looks}, "orderable": False, **options})
+        if isinstance(rows, QuerySet) and "order_by" not in options:
+            # the library sorts again by the columns that it recognises in the order, which can change that order
+            if self.data.data.query.order_by[:1] != rows.query.order_by[:1]:
+                self._order_by = None  # no heading claims it
+            self.data.data = rows
 
     def complete(self, rows: Sequence[Any]) -> None:
         """Give the rows of a page what their query leaves out: sums that would be worked out for every row to sort."""

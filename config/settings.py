@@ -128,7 +128,7 @@ TEMPLATES = [
 ]
 
 DATABASES = {"default": database(env, DATA_DIR)}
-DEFAULT_AUTO_FIELD = "django.db.models.AutoField"  # two billion rows: a city adds under a million a year to a table
+DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
 LANGUAGE_CODE = "zh-hans"
 LANGUAGES = [("zh-hans", _("Simplified Chinese")), ("en", _("English"))]

@@ -5,7 +5,6 @@ from django.db.models.signals import post_migrate
 class CoreConfig(AppConfig):
     name = "evaluation.core"
     label = "core"
-    default_auto_field = "django.db.models.BigAutoField"  # jobs and to-dos consume IDs even when no row is added
 
     def ready(self) -> None:
         from evaluation.core.search import make_indexes  # noqa: PLC0415 - models wait for all apps

@@ -20,7 +20,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Appraisal',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('code', evaluation.core.codes.CodeField(default=evaluation.core.codes.public_code, editable=False, max_length=12, unique=True)),
                 ('year', models.PositiveSmallIntegerField(verbose_name='Year')),
                 ('data', models.JSONField()),
@@ -37,7 +37,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='FileKit',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('file', models.FileField(upload_to='kits/%Y')),
                 ('made_at', models.DateTimeField(auto_now=True)),
                 ('congress', models.OneToOneField(on_delete=django.db.models.deletion.PROTECT, related_name='file_kit', to='roster.congress')),
@@ -50,7 +50,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Rating',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('source', models.CharField(max_length=20)),
                 ('points', models.DecimalField(decimal_places=2, max_digits=5)),
                 ('appraisal', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='ratings', to='appraisal.appraisal')),
@@ -63,7 +63,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Standing',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('scores', models.JSONField(default=dict)),
                 ('total', models.DecimalField(decimal_places=2, max_digits=6, null=True)),
                 ('band', models.CharField(blank=True, max_length=20)),
@@ -79,7 +79,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='YearOutcome',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('year', models.PositiveSmallIntegerField(verbose_name='Year')),
                 ('points', models.DecimalField(blank=True, decimal_places=2, max_digits=6, null=True)),
                 ('band', models.CharField(blank=True, max_length=20)),

@@ -17,7 +17,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Activity',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('code', evaluation.core.codes.CodeField(default=evaluation.core.codes.public_code, editable=False, max_length=12, unique=True)),
                 ('kind', models.CharField(choices=[('training', 'Training'), ('study_note', 'Study note'), ('lecture', 'Explaining the congress system'), ('session', 'Congress session'), ('committee_session', 'Observing a standing committee or presidium meeting'), ('session_leave', 'Excused from congress session'), ('leave', 'Absent with leave'), ('late', 'Late or left early'), ('absent', 'Absent without leave'), ('research', 'Research'), ('inspection', 'Inspection'), ('law_check', 'Law enforcement inspection'), ('group_activity', "Group activity"), ('suggestion_follow_up', 'Suggestion follow-up'), ('forum', 'Hearing or forum'), ('speech', 'Speech during deliberation'), ('forum_speech', 'Speech at another activity'), ('written_speech', 'Written contribution'), ('motion', 'Motion'), ('suggestion', 'Suggestion'), ('key_suggestion', 'Key or outstanding suggestion'), ('visit_voters', 'Visit to voters'), ('station_duty', "Liaison station duty"), ('opinion_collected', 'Collecting public opinions'), ('themed_activity', 'Themed activity'), ('report_to_voters', 'Report to voters'), ('visit_needy', 'Visit to people in need'), ('help_schooling', 'Education donation'), ('volunteering', 'Volunteering'), ('donation', 'Donation'), ('honour', 'Honour'), ('breach', 'Reprimand for a breach'), ('other', 'Other')], max_length=24, verbose_name='Kind')),
                 ('title', models.CharField(max_length=120, verbose_name='Title')),
@@ -45,7 +45,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Attendance',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('invited', models.BooleanField(default=True, verbose_name='Invited')),
                 ('answer', models.CharField(blank=True, choices=[('', 'No reply yet'), ('coming', 'Attending'), ('leave_asked', 'Leave requested'), ('excused', 'Leave granted'), ('not_excused', 'Leave refused')], default='', max_length=12, verbose_name='Answer')),
                 ('leave_reason', models.CharField(blank=True, max_length=200, verbose_name='Reason')),
@@ -62,7 +62,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='CalendarAddress',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('secret', models.CharField(max_length=32, unique=True)),
                 ('member', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='calendar_address', to='roster.membership')),
             ],
@@ -73,7 +73,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='DutyRules',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('one_check', models.BooleanField(default=False, verbose_name='Check entries only once')),
                 ('reminds', models.BooleanField(default=True, verbose_name='Remind deputies at the end of each month')),
                 ('basis', models.CharField(blank=True, max_length=200, verbose_name='Rule source')),
@@ -86,7 +86,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='DutyYear',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('year', models.PositiveSmallIntegerField()),
                 ('invited', models.PositiveSmallIntegerField(default=0, verbose_name='Invited')),
                 ('came', models.PositiveSmallIntegerField(default=0, verbose_name='Attended')),
@@ -103,7 +103,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Month',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('first_day', models.DateField()),
                 ('congress', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='duty_months', to='roster.congress')),
             ],
@@ -114,7 +114,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Record',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('code', evaluation.core.codes.CodeField(default=evaluation.core.codes.public_code, editable=False, max_length=12, unique=True)),
                 ('kind', models.CharField(choices=[('training', 'Training'), ('study_note', 'Study note'), ('lecture', 'Explaining the congress system'), ('session', 'Congress session'), ('committee_session', 'Observing a standing committee or presidium meeting'), ('session_leave', 'Excused from congress session'), ('leave', 'Absent with leave'), ('late', 'Late or left early'), ('absent', 'Absent without leave'), ('research', 'Research'), ('inspection', 'Inspection'), ('law_check', 'Law enforcement inspection'), ('group_activity', "Group activity"), ('suggestion_follow_up', 'Suggestion follow-up'), ('forum', 'Hearing or forum'), ('speech', 'Speech during deliberation'), ('forum_speech', 'Speech at another activity'), ('written_speech', 'Written contribution'), ('motion', 'Motion'), ('suggestion', 'Suggestion'), ('key_suggestion', 'Key or outstanding suggestion'), ('visit_voters', 'Visit to voters'), ('station_duty', "Liaison station duty"), ('opinion_collected', 'Collecting public opinions'), ('themed_activity', 'Themed activity'), ('report_to_voters', 'Report to voters'), ('visit_needy', 'Visit to people in need'), ('help_schooling', 'Education donation'), ('volunteering', 'Volunteering'), ('donation', 'Donation'), ('honour', 'Honour'), ('breach', 'Reprimand for a breach'), ('other', 'Other')], max_length=24, verbose_name='What')),
                 ('day', models.DateField(verbose_name='Date')),
@@ -136,7 +136,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Photo',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('image', models.FileField(upload_to='duty/%Y')),
                 ('taken_on', models.DateField(null=True)),
                 ('record', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='photos', to='duty.record')),
@@ -148,7 +148,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Decision',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('at', models.DateTimeField(auto_now_add=True)),
                 ('state_after', models.CharField(choices=[('claimed', 'Awaiting first check'), ('checked', 'Awaiting second check'), ('verified', 'Verified and counted'), ('not_counted', 'Does not count'), ('disputed', 'Disputed by deputy'), ('withdrawn', 'Withdrawn')], max_length=12)),
                 ('reason', models.CharField(blank=True, choices=[('own_job', 'It is part of your day job, not your duty as a deputy'), ('twice', 'It has already been recorded'), ('no_evidence', 'There is no evidence'), ('others', 'Someone else did it'), ('wrong_kind', 'It is in the wrong category. Enter it again'), ('other', 'Another reason')], max_length=12, verbose_name='Reason')),
@@ -163,7 +163,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='WorkPlan',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('year', models.PositiveSmallIntegerField(verbose_name='year')),
                 ('published_at', models.DateTimeField()),
                 ('congress', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='work_plans', to='roster.congress')),

@@ -17,7 +17,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Text',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('code', evaluation.core.codes.CodeField(default=evaluation.core.codes.public_code, editable=False, max_length=12, unique=True)),
                 ('shelf', models.CharField(choices=[('law', 'Laws'), ('rule', 'Our rules'), ('training', 'Training'), ('template', 'Templates')], max_length=10, verbose_name='Category')),
                 ('title', models.CharField(max_length=150, verbose_name='Title')),
@@ -48,7 +48,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Reading',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('read_on', models.DateField()),
                 ('mandate', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='readings', to='roster.mandate')),
                 ('text', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='readings', to='library.text')),
@@ -61,7 +61,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Article',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('order', models.PositiveSmallIntegerField()),
                 ('number', models.CharField(blank=True, max_length=20)),
                 ('chapter', models.CharField(blank=True, max_length=80)),

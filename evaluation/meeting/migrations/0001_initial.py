@@ -16,7 +16,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Meeting',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('code', evaluation.core.codes.CodeField(default=evaluation.core.codes.public_code, editable=False, max_length=12, unique=True)),
                 ('title', models.CharField(max_length=120, verbose_name='Meeting name')),
                 ('place', models.CharField(blank=True, max_length=120, verbose_name='place')),
@@ -39,7 +39,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='AgendaItem',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('order', models.PositiveSmallIntegerField()),
                 ('clock', models.CharField(choices=[('waiting', 'Not yet speaking'), ('running', 'Speaking'), ('paused', 'Paused'), ('done', 'Finished speaking')], default='waiting', max_length=8)),
                 ('used_seconds', models.PositiveIntegerField(default=0)),
@@ -54,7 +54,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Remark',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('kind', models.CharField(choices=[('question', 'Question'), ('comment', 'Comment'), ('leadership', "Leaders' remarks")], max_length=10)),
                 ('text', models.TextField()),
                 ('raised_by', models.CharField(blank=True, max_length=60, verbose_name='raised by')),
@@ -71,7 +71,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='StepDone',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('step', models.CharField(max_length=40)),
                 ('at', models.DateTimeField(auto_now_add=True)),
                 ('facts', models.JSONField(default=dict)),
@@ -87,7 +87,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='HostWords',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('step', models.CharField(max_length=16)),
                 ('text', models.CharField(max_length=500)),
                 ('congress', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='host_words', to='roster.congress')),
@@ -99,7 +99,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Attendee',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('name', models.CharField(max_length=60, verbose_name='name')),
                 ('title', models.CharField(blank=True, max_length=120, verbose_name='post')),
                 ('votes', models.BooleanField(default=False, verbose_name='Can vote')),

@@ -16,7 +16,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='OpinionPoster',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('code', evaluation.core.codes.CodeField(default=evaluation.core.codes.public_code, editable=False, max_length=12, unique=True)),
                 ('closed_at', models.DateTimeField(blank=True, null=True)),
                 ('assessment', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='posters', to='plan.assessment')),
@@ -30,7 +30,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='OpinionTopic',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('title', models.CharField(max_length=200, verbose_name='title')),
                 ('order', models.PositiveSmallIntegerField(default=0)),
                 ('assessment', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='topics', to='plan.assessment')),
@@ -42,7 +42,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='CollectionClosing',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('turn', models.PositiveSmallIntegerField()),
                 ('closed_at', models.DateTimeField()),
                 ('reopened_at', models.DateTimeField(blank=True, null=True)),
@@ -60,7 +60,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Opinion',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('channel', models.CharField(choices=[('visit', 'Visit'), ('forum', 'Forum'), ('station', 'Liaison station'), ('telephone', 'Phone'), ('web', 'Anonymous web form'), ('meeting', 'At the meeting')], max_length=10, verbose_name='channel')),
                 ('heard_on', models.DateField(verbose_name='date')),
                 ('place', models.CharField(blank=True, max_length=80, verbose_name='place')),

@@ -17,7 +17,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Profile',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('photo', models.FileField(blank=True, upload_to='public/%Y', verbose_name='Photo')),
                 ('words', models.CharField(blank=True, max_length=300, verbose_name='About me')),
                 ('shows_post', models.BooleanField(default=False, verbose_name='Show my employer and job title')),
@@ -32,7 +32,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Site',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('parts', models.JSONField(default=dict)),
                 ('congress', models.OneToOneField(on_delete=django.db.models.deletion.PROTECT, related_name='public_site', to='roster.congress')),
             ],
@@ -43,7 +43,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Article',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('code', evaluation.core.codes.CodeField(default=evaluation.core.codes.public_code, editable=False, max_length=12, unique=True)),
                 ('kind', models.CharField(choices=[('news', 'News'), ('notice', 'Notice'), ('report', 'Annual report')], default='news', max_length=8, verbose_name='Kind')),
                 ('title', models.CharField(max_length=120, verbose_name='Title')),

@@ -15,7 +15,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Result',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('state', models.CharField(choices=[('graded', 'Counted and graded'), ('announced', 'Announced at the meeting'), ('fed_back', 'Feedback given privately'), ('acknowledged', 'Acknowledged by the deputy'), ('disputed', 'Objection raised'), ('answered', 'Objection answered')], default='graded', max_length=12)),
                 ('poll_code', models.CharField(max_length=40)),
                 ('book_digest', models.CharField(max_length=64)),
@@ -49,7 +49,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Objection',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('text', models.TextField()),
                 ('raised_at', models.DateTimeField(auto_now_add=True)),
                 ('answer', models.TextField(blank=True)),
@@ -65,7 +65,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='VoterRemark',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('text', models.CharField(max_length=300)),
                 ('state', models.CharField(choices=[('passed_on', 'Shared with the deputy'), ('quarantined', 'Names someone: needs checking'), ('withheld', 'Not shared with the deputy')], max_length=12)),
                 ('is_problem', models.BooleanField(default=False)),
@@ -78,7 +78,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='GradeCount',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('order', models.PositiveSmallIntegerField()),
                 ('grade', models.CharField(max_length=20)),
                 ('count', models.PositiveIntegerField()),

@@ -17,7 +17,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='LocalRules',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('since', models.DateField()),
                 ('data', models.JSONField()),
                 ('made_at', models.DateTimeField(auto_now_add=True)),
@@ -66,7 +66,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Signer',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('leads', models.BooleanField(default=False)),
                 ('signed_at', models.DateTimeField(blank=True, null=True)),
                 ('mandate', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='signed_suggestions', to='roster.mandate')),
@@ -79,7 +79,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Reply',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('turn', models.PositiveSmallIntegerField()),
                 ('text', models.TextField(verbose_name='Answer')),
                 ('answer_class', models.CharField(blank=True, max_length=20)),
@@ -99,7 +99,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Handling',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('leads', models.BooleanField(default=False)),
                 ('opinion', models.TextField(blank=True, verbose_name='Comments for lead unit')),
                 ('department', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='handlings', to='roster.department')),
@@ -112,7 +112,7 @@ class Migration(migrations.Migration):
         migrations.CreateModel(
             name='Rating',
             fields=[
-                ('id', models.AutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('turn', models.PositiveSmallIntegerField()),
                 ('process', models.CharField(choices=[('satisfied', 'Satisfied'), ('basically', 'Basically satisfied'), ('not', 'Not satisfied')], max_length=10, verbose_name='How it was handled')),
                 ('result', models.CharField(choices=[('satisfied', 'Satisfied'), ('basically', 'Basically satisfied'), ('not', 'Not satisfied')], max_length=10, verbose_name='What was achieved')),

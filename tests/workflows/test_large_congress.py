@@ -102,6 +102,7 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
         with CaptureQueriesContext(connection) as asked:
             browser.get(path)
         assert len(asked) <= 15, path
+    Todo.objects.update(due_on="2026-11-20")
     plan, everybody = organiser.congress.plans.get(year=2026), Todo.objects.values_list("pk", flat=True)
     with CaptureQueriesContext(connection) as asked:
         assert remind_people(plan=plan, todos=everybody, by=organiser) == 8

@@ -1,5 +1,3 @@
-import time
-
 import pytest
 from django.contrib.auth.password_validation import validate_password
 from django.core.exceptions import ValidationError
@@ -28,12 +26,8 @@ def test_a_password_of_three_kinds_that_says_nothing_of_its_owner_is_taken() -> 
     validate_password("Qinghe-2026-rain", User(username="miao", name="苗青"))
 
 
-def test_a_pin_costs_at_most_60_ms() -> None:
+def test_a_pin_costs_what_owasp_asks_and_no_more() -> None:
     hasher = Argon2id()
-    known, spent = hasher.encode("135790", hasher.salt()), []
-    for _try in range(3):
-        begun = time.thread_time()
-        assert hasher.verify("135790", known)
-        spent.append(time.thread_time() - begun)
-    assert min(spent) < 0.06
-    assert "$argon2id$" in known
+    known = hasher.encode("135790", hasher.salt())
+    assert hasher.verify("135790", known)
+    assert "$argon2id$v=19$m=19456,t=2,p=1$" in known

@@ -5,7 +5,8 @@ function init(args)
   for line in io.lines(args[1]) do addresses[#addresses + 1] = line end
 end
 
-function delay() return 1000 end
+-- a second on average: real pages are opened at different moments, and do not ask in step
+function delay() return math.random(500, 1500) end
 
 function request()
   sent = sent + 1

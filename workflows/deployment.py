@@ -27,7 +27,7 @@ def deploy(plan: Plan) -> None:
         jobs.enqueue(kind="plan.deploy", key=f"deploy:{plan.pk}", congress_id=plan.congress_id, facts={"plan": plan.pk})
 
 
-@runner("plan.deploy")
+@runner("plan.deploy", attempts=1000)  # hourly for six weeks: no button starts it again
 def deploy_the_rest(work: Work) -> None:
     running = Plan.objects.select_for_update(no_key=True).filter(state=PlanState.RUNNING)
     if plan := running.filter(pk=work.facts["plan"]).first():  # unless it was cancelled meanwhile

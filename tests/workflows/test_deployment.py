@@ -1,7 +1,10 @@
 """Whoever publishes a large plan does not wait for last year's items."""
 
+from unittest.mock import patch
+
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext
 
 from evaluation.core.models import Job
@@ -45,3 +48,12 @@ def test_nothing_moves_into_a_plan_that_was_cancelled_meanwhile(large: Plan, peo
 def test_the_page_says_why_the_job_does_not_finish(large: Plan, people: People, state: str) -> None:
     Job.objects.update(state=state, error=DISK_FULL)
     assert gettext(DISK_FULL) in sign_in(people.insider).get(reverse("year_of", args=[large.code])).text
+
+
+def test_a_long_fault_does_not_leave_the_items_behind(large: Plan) -> None:
+    Job.objects.update(attempts=24)
+    with patch.object(deployment, "carry_over_items", side_effect=OSError):
+        run_due()
+    Job.objects.update(due_at=timezone.now())
+    run_due()
+    assert large.assessments.get().items.count() == 1

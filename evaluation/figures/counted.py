@@ -3,14 +3,11 @@
 Composition, participation, suggestions and stations; by level, group and year.
 """
 
-from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
-from datetime import date
-from itertools import pairwise
 from typing import Any
 
-from django.db.models import Count, OuterRef, QuerySet, Subquery, Sum
+from django.db.models import Count, QuerySet, Sum
 from django.db.models.functions import ExtractYear
 from django.utils.functional import Promise
 from django.utils.translation import gettext as _
@@ -24,9 +21,7 @@ from evaluation.roster.models import Congress, Term
 from evaluation.roster.presenters.composition import Line, Part, parts_of, per_cent
 from evaluation.roster.queries.composition import composition_of
 from evaluation.roster.states import Level
-from evaluation.station.models import Concern, Reception, Station
-from evaluation.station.rated import COUNTED, of_year
-from evaluation.station.states import OVER, State
+from evaluation.station.models import Reception, Station, StationYear
 from evaluation.suggestion.figures import Figures
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.states import Kind
@@ -98,17 +93,13 @@ def _stations(congress: Congress, year: int) -> Iterator[Part]:
     held = _receptions(congress).filter(activity__begins_at__year=year).count()
     lines = [(_("Stations"), sums["all"]), (_("Deputies at stations"), sums["people"]), (_("Receptions held"), held)]
     yield Part(_("Stations"), [Line(words, count, "") for words, count in lines])
-    heard = of_year(year).filter(station__in=stations.values("pk"))
-    states: Counter[str] = Counter()  # by station, as the index has them: no row is read
-    for row in heard.filter(state__in=COUNTED).values("station", "state").annotate(count=Count("station")):
-        states[row["state"]] += row["count"]
-    found = (
-        (_("Replied to or referred"), sum(states[state] for state in OVER)),
-        (_("Confirmed resolved by voters"), states[State.SOLVED]),
-        (_("Taken up as suggestions"), heard.filter(taken_up_as__isnull=False).count()),
-    )
-    if states:
-        yield Part(_("Voters' concerns: %(count)s") % {"count": states.total()}, _of_all(found, states.total()))
+    years = StationYear.objects.filter(station__congress=congress, year=year)
+    heard, *outcomes = years.aggregate(*map(Sum, ("heard", "answered", "solved", "taken_up"))).values()
+    if heard:
+        names = _("Replied to or referred"), _("Confirmed resolved by voters"), _("Taken up as suggestions")
+        yield Part(
+            _("Voters' concerns: %(count)s") % {"count": heard}, _of_all(zip(names, outcomes, strict=True), heard)
+        )
 
 
 def _receptions(congress: Congress) -> QuerySet[Reception]:
@@ -126,25 +117,16 @@ def _years(congress: Congress, year: int) -> Iterator[Part]:
     )
     made = accepted.annotate(year=ExtractYear("accepted_on")).order_by("year")
     suggested = made.values_list("year").annotate(count=Count("pk"))
-    heard = list(zip(last, _heard_in(congress, last), strict=True))
+    heard = (
+        StationYear.objects.filter(station__congress=congress)
+        .order_by("year")
+        .values_list("year")
+        .annotate(Sum("heard"))
+    )
     for title, found in ((_("Suggestions by year"), suggested), (_("Voters' concerns by year"), heard)):
         lines = [Line(str(one), count, "") for one, count in found if count and one in last]
         if len(lines) > 1:
             yield Part(title, lines)
-
-
-def _heard_in(congress: Congress, years: range) -> list[int]:
-    """How many concerns in each year: numbers run in each station, so the last one of a year tells."""
-    latest = Concern.objects.filter(station=OuterRef("pk")).order_by("-made_on", "-number").values("number")
-    ends = {
-        f"until_{one}": Subquery(latest.filter(made_on__lte=date(one, 12, 31))[:1]) for one in (years[0] - 1, *years)
-    }
-    sums = (
-        Station.objects.filter(congress=congress)
-        .annotate(**ends)
-        .aggregate(**{f"sum_{name}": Sum(name) for name in ends})
-    )
-    return [after - before for before, after in pairwise(count or 0 for count in sums.values())]
 
 
 def _of_all(lines: Iterable[tuple[str, int]], of: int) -> list[Line]:

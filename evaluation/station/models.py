@@ -82,16 +82,31 @@ class Concern(Case):
         ordering = ["-pk"]
         constraints = [models.UniqueConstraint(fields=["station", "number"], name="concern_number_once")]
         indexes = [
-            # figures of a year with 200,000 concerns are counted without reading a row
             models.Index(fields=["station", "state", "made_on"], name="concern_state"),
-            models.Index(fields=["station", "made_on", "number"], name="concern_number"),
-            models.Index(
-                fields=["station", "made_on", "state", "taken_up_as", "was_late", "takes_longer", "clock_from"],
-                name="concern_year",
-            ),
+            models.Index(fields=["station", "made_on", "case_ptr"], name="concern_day"),
             models.Index(fields=["clock_from"], condition=Q(state__in=WAITING), name="concern_waiting"),
             models.Index(fields=["sender"], condition=~Q(sender=""), name="concern_sender"),
         ]
+
+
+class StationYear(models.Model):
+    """How many concerns a station heard in a year, and what became of them. `sums` defines and writes the figures."""
+
+    station = models.ForeignKey(Station, models.CASCADE, related_name="years", db_index=False)
+    year = models.PositiveSmallIntegerField()
+    heard = models.PositiveIntegerField()
+    answered = models.PositiveIntegerField()
+    taken_up = models.PositiveIntegerField()
+    handled = models.PositiveIntegerField()
+    in_time = models.PositiveIntegerField()
+    late = models.PositiveIntegerField()
+    solved = models.PositiveIntegerField()
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["station", "year"], name="station_year_once")]
+
+    def __str__(self) -> str:
+        return f"{self.station_id} {self.year}"
 
 
 class LocalRules(models.Model):

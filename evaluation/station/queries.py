@@ -70,7 +70,8 @@ def _count(rows: QuerySet[Any]) -> Coalesce:
 
 def concerns_visible_to(by: Membership) -> QuerySet[Concern]:
     """Whoever may answer, and who leads: voters are named nowhere, but may have left a telephone number."""
-    stations = Station.objects.filter(congress=by.congress_id)  # their index is asked, not that of all cases
+    stations = own_stations(by) if by.role in {Role.KEEPER, Role.DEPUTY} else Station.objects.all()
+    stations = stations.filter(congress=by.congress_id)  # their index is asked, not that of all cases
     here = Concern.objects.filter(station__in=stations.values("pk")).select_related(
         "congress", "station", "department", "addressed_to__deputy"
     )

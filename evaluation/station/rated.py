@@ -3,20 +3,21 @@
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
-from datetime import date
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Q
 from django.utils import timezone
 
 from evaluation.core.calendar import working_days_from
+from evaluation.core.tables import number_of
 from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Attendance, Record
 from evaluation.duty.states import THERE, ActivityState, RecordState
-from evaluation.station.models import Concern, Equipment, Reception, Station
+from evaluation.station.models import Equipment, Reception, Station, StationYear
 from evaluation.station.queries import RuleBook
 from evaluation.station.rules import Rules
 from evaluation.station.stars import Line, Share, points_of, scheme, stars_of, total_of
-from evaluation.station.states import OVER, State
+from evaluation.station.states import WAITING, State
+from evaluation.station.sums import SUMS, of_year
 
 DEEDS = {  # line → the kinds of duty records that count for it
     "training": (Kind.TRAINING, Kind.STUDY_NOTE), "visit_voters": (Kind.VISIT_VOTERS,),
@@ -83,37 +84,22 @@ def _heard(stations: Iterable[int], year: int, rules: Rules) -> dict[int, Shares
     """Concerns of the year. One that waits too long is late as well as one that was answered too late."""
     today = timezone.localdate()
     late = (
-        Q(was_late=True)
-        | Q(state=State.HEARD, clock_from__lt=working_days_from(today, -rules.sort_days))
+        Q(state=State.HEARD, clock_from__lt=working_days_from(today, -rules.sort_days))
         | Q(state=State.PASSED_ON, takes_longer=False, clock_from__lt=working_days_from(today, -rules.answer_days))
         | Q(state=State.PASSED_ON, clock_from__lt=working_days_from(today, -rules.longest_days))
     )
-    answered = Q(state__in=OVER) | Q(state=State.TAKEN_UP)
-    rows = of_year(year).filter(station__in=stations).order_by().values("station").annotate(
-        sum_all=Count("station"), sum_late=Count("station", filter=late),
-        sum_in_time=Count("station", filter=answered & ~late),
-        sum_answered=Count("station", filter=answered), sum_solved=Count("station", filter=Q(state=State.SOLVED)),
-        sum_taken=Count("station", filter=Q(taken_up_as__isnull=False)),
-    )  # fmt: skip
-    sums = {row["station"]: Counter({name: row[name] for name in row if name != "station"}) for row in rows}
-    none: Counter[str] = Counter()
+    overdue = number_of(of_year(year).filter(late, state__in=WAITING, was_late=False), "station", "station")
+    rows = StationYear.objects.filter(station__in=stations, year=year).values("station", *SUMS, overdue=overdue)
+    sums = {row["station"]: Counter(row) for row in rows}
     return {
         pk: {
-            "heard": Share((of := sums.get(pk, none))["sum_all"], 0),
-            "in_time": Share(of["sum_in_time"], of["sum_in_time"] + of["sum_late"]),
-            "solved": Share(of["sum_solved"], of["sum_answered"]),
-            "suggestions": Share(of["sum_taken"], 1),
+            "heard": Share((of := sums.get(pk, Counter()))["heard"], 0),
+            "in_time": Share(of["in_time"], of["in_time"] + of["late"] + of["overdue"]),
+            "solved": Share(of["solved"], of["handled"]),
+            "suggestions": Share(of["taken_up"], 1),
         }
         for pk in stations
     }
-
-
-COUNTED = tuple(state for state in State if state != State.SET_ASIDE)
-
-
-def of_year(year: int) -> QuerySet[Concern]:
-    found = Concern.objects.filter(made_on__range=(date(year, 1, 1), date(year, 12, 31)))
-    return found.exclude(state=State.SET_ASIDE).order_by()
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,18 +1,20 @@
 """Who may do what at a station and with what is heard there: the module on one page."""
 
 from functools import partial
+from typing import cast
 
-from django.db.models import Q, QuerySet
+from django.db.models import Model, Q, QuerySet
 
 from evaluation.cases.transitions import OfCase
-from evaluation.core.transitions import Condition, Transition
-from evaluation.roster.models import Congress
+from evaluation.core.transitions import Condition, Facts, Transition
+from evaluation.roster.models import Congress, Membership
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
 from evaluation.station.errors import NotNow
 from evaluation.station.models import Concern, Station
 from evaluation.station.relations import assigned_deputy, at_station, handler
 from evaluation.station.states import State
+from evaluation.station.sums import sum_up
 
 HEARD, PASSED_ON, TAKEN_UP, REFERRED, SET_ASIDE, ANSWERED, SOLVED = State
 
@@ -41,8 +43,17 @@ def concerns() -> QuerySet[Concern]:
     return Concern.objects.select_related("congress", "station")
 
 
+class OfConcern(OfCase[Concern]):
+    """Also updates the sums of the year in which the concern was heard."""
+
+    def log(self, by: Membership, about: Model, facts: Facts) -> None:
+        super().log(by, about, facts)
+        concern = cast("Concern", about)
+        sum_up(concern.station_id, concern.made_on.year)
+
+
 # -- what was heard
-of = partial(OfCase, rows=concerns, who=at_station(Role.KEEPER, Role.DEPUTY), not_now=NotNow)
+of = partial(OfConcern, rows=concerns, who=at_station(Role.KEEPER, Role.DEPUTY), not_now=NotNow)
 ANSWER = of("station.answer", who=handler, within={HEARD, PASSED_ON}, to=ANSWERED)
 PASS_ON = of("station.pass_on", within={HEARD, PASSED_ON}, to=PASSED_ON)
 REFER = of("station.refer", within={HEARD}, to=REFERRED)

@@ -19,6 +19,7 @@ from evaluation.station.errors import NothingSaid, TooMany
 from evaluation.station.models import Concern, Station
 from evaluation.station.queries import RuleBook, due_on, words_of
 from evaluation.station.states import Way
+from evaluation.station.sums import sum_up
 from evaluation.station.transitions import (
     ANSWER,
     CONFIRM,
@@ -75,7 +76,8 @@ def hear(
     if sent_once and (known := station.concerns.filter(sent_once=sent_once).first()):
         return Logged(_slip(known), None)
     today = timezone.localdate()
-    before = Concern.objects.filter(sender=sender, clock_from=today).count() if sender else 0
+    sent = Concern.objects.exclude(sender="")  # SQLite uses a partial index only if the query repeats its condition
+    before = sent.filter(sender=sender, clock_from=today).count() if sender else 0
     if before >= TOO_MANY:
         raise TooMany
     station.heard += 1
@@ -88,6 +90,7 @@ def hear(
     slip = _slip(concern)
     CaseText.objects.create(case=concern, pairs=pairs_of(text, *words_of(station)))
     keep_photos(concern, photos)
+    sum_up(station.pk, concern.made_on.year)
     return Logged(slip, {"way": way}, concern)
 
 

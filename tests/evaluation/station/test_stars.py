@@ -2,10 +2,12 @@
 
 from collections.abc import Callable
 from datetime import date, time
+from importlib import import_module
 from typing import Any
 
 import pytest
 import time_machine
+from django.apps import apps
 from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
@@ -13,11 +15,14 @@ from django.urls import reverse
 
 from evaluation.duty.actions import sign_in
 from evaluation.roster.models import Membership
+from evaluation.roster.queries import system_membership
 from evaluation.station import actions
-from evaluation.station.models import Station
+from evaluation.station.models import Concern, Station
 from evaluation.station.rated import rated, shares_of
 from evaluation.station.stars import Share, scheme, stars_of, total_of
+from evaluation.station.sums import SUMS, sum_up
 from tests.factories import make_station
+from tests.locks import locks_before
 from tests.people import People
 
 
@@ -55,6 +60,30 @@ def test_what_was_done_is_counted(station: Station) -> None:
         "report_to_voters": (0, 2), "receptions": (1, 2), "recorded": (1, 2), "announced": (2, 2), "heard": (2, 1),
         "in_time": (1, 2), "solved": (0, 2), "suggestions": (0, 1),
     }  # fmt: skip
+
+
+def test_the_sums_of_a_year_follow_what_happens_later(people: People, station: Station) -> None:
+    by, voter = people.insider, system_membership(people.town)
+    slow, quick = station.concerns.all()
+    with time_machine.travel("2026-12-01 09:00+08:00"):
+        spam, taken, _waits = (actions.hear(station=station, by=by, text=text).concern for text in "甲乙丙")
+        actions.take_up(concern=taken, by=people.deputy, title="关于路灯的建议", proposal="请更换。")
+    with time_machine.travel("2027-01-05 09:00+08:00"):
+        actions.set_aside(concern=spam, by=by, words="广告")
+        actions.confirm_solved(concern=quick, by=voter)
+        actions.reopen(concern=slow, by=voter)
+    with time_machine.travel("2027-03-01 09:00+08:00"):  # one is overdue for the first time, one for the second
+        shares = shares_of([station], 2026)[station.pk]
+    lines = "heard", "in_time", "solved", "suggestions"
+    assert [shares[line] for line in lines] == [Share(4, 1), Share(2, 4), Share(1, 2), Share(1, 1)]
+    kept = list(station.years.values("year", *SUMS))
+    station.years.all().delete()
+    import_module("evaluation.station.migrations.0002_yearly_sums").sum_up(apps, connection.schema_editor())
+    assert list(station.years.values("year", *SUMS)) == kept
+
+
+def test_a_station_is_locked_before_its_concerns_are_counted(station: Station) -> None:
+    assert locks_before(lambda: sum_up(station.pk, 2026), Station, Concern)
 
 
 def test_many_stations_cost_no_more_questions(people: People, station: Station) -> None:

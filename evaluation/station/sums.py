@@ -1,0 +1,33 @@
+"""The yearly sums of each station's concerns. Every action on a concern updates them, so pages need not count."""
+
+from datetime import date
+
+from django.db.models import Count, Q, QuerySet
+
+from evaluation.station.models import Concern, Station, StationYear
+from evaluation.station.states import OVER, State
+
+HANDLED = Q(state__in=(*OVER, State.TAKEN_UP))
+SUMS = {
+    "heard": Count("pk"),
+    "answered": Count("pk", Q(state__in=OVER)),
+    "taken_up": Count("taken_up_as"),
+    "handled": Count("pk", HANDLED),
+    "in_time": Count("pk", HANDLED & Q(was_late=False)),
+    "late": Count("pk", Q(was_late=True)),
+    "solved": Count("pk", Q(state=State.SOLVED)),
+}
+
+
+def of_year(year: int) -> QuerySet[Concern]:
+    """The concerns that count in a year."""
+    found = Concern.objects.filter(made_on__range=(date(year, 1, 1), date(year, 12, 31)))
+    return found.exclude(state=State.SET_ASIDE).order_by()
+
+
+def sum_up(station_id: int, year: int) -> None:
+    """Count again. The station is locked first, so the later of two actions counts both changes."""
+    list(Station.objects.select_for_update(no_key=True).filter(pk=station_id).values_list("pk"))
+    row = StationYear(station_id=station_id, year=year, **of_year(year).filter(station=station_id).aggregate(**SUMS))
+    unique = ["station", "year"]
+    StationYear.objects.bulk_create([row], update_conflicts=True, unique_fields=unique, update_fields=list(SUMS))

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterator
-from datetime import date
+from datetime import date, time, timedelta
 from functools import partial
 from http import HTTPStatus
 from typing import Any, cast
@@ -15,6 +15,7 @@ from django.utils import timezone
 from evaluation.cases.models import Case
 from evaluation.core import todos
 from evaluation.core.models import AuditEvent, Job
+from evaluation.duty.actions import add_record
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.opinion.models import Opinion
 from evaluation.plan.actions import choose_deputies, create_plan, record_approval
@@ -25,12 +26,15 @@ from evaluation.report.models import DutyReport, ReportVersion
 from evaluation.result.models import GradeCount, Result
 from evaluation.roster.models import Congress, Deputy, DeputyGroup, Mandate, Membership, Term, User
 from evaluation.roster.states import Level, Role
-from tests.factories import make_plan
+from evaluation.station.actions import hear, plan_rota
+from evaluation.suggestion.actions import submit
+from tests.factories import hand_over, make_activity, make_department, make_plan, make_station, make_suggestion
 from tests.people import join, sign_in
 from workflows.flows import CycleFlow
 
 YEARS, THIS_YEAR = 10, 2026
 DEPUTIES = {Level.CITY: 400, Level.COUNTY: 250, Level.TOWN: 47}
+BELOW = ("county0", "town0-0")  # whose pages are measured beside the city's
 OPINIONS, EVENTS = 3, 25  # about one deputy in one year
 UNDER_WAY = ("submitted", "drafting")  # half of this year's reports wait for the office
 SURNAMES, GIVEN = "沈钟吕武姚朱张邵魏孙袁黎", "文青梅兰远德安宁和平春华"
@@ -44,6 +48,27 @@ def make_city(counties: int = 10, towns: int = 15, years: int = YEARS) -> None:
         for town in range(towns):
             _congress(f"town{number}-{town}", Level.TOWN, county, years)
     analyse()
+
+
+@transaction.atomic
+def add_other_work() -> None:
+    """Give the congresses whose pages are measured something to do in the other modules, too."""
+    today = timezone.localdate()
+    for by in Membership.objects.filter(congress__code__in=("city", *BELOW), role=Role.ORGANISER):
+        first, *_others, last = Membership.objects.filter(congress=by.congress, role=Role.DEPUTY).order_by("pk")
+        mandates = list(Mandate.objects.filter(deputy__memberships__in=(first, last)).order_by("pk"))
+        make_activity(by, days=-1)
+        make_activity(by, days=3)
+        station, department = make_station(by, *mandates), make_department(by)
+        days: dict[str, Any] = {"every": "month", "times": 12, "begins": time(9), "ends": time(11), "people": 1}
+        plan_rota(station=station, by=by, first=today + timedelta(5), **days)
+        for number, (deputy, mandate) in enumerate(zip((first, last), mandates, strict=True), 1):
+            hear(station=station, by=by, text="路灯坏了没人修", to=mandate)
+            add_record(mandate=mandate, by=deputy, kind="visit_voters", day=today - timedelta(40), title="走访选民")
+            _waiting, passed = (
+                submit(suggestion=make_suggestion(deputy, title=t), by=deputy) for t in ("路灯", "校车")
+            )
+            hand_over(passed, by, department, number=number)
 
 
 def approved_plan_of_city() -> tuple[Plan, Membership]:
@@ -60,7 +85,7 @@ def approved_plan_of_city() -> tuple[Plan, Membership]:
 def pages_of_city() -> Iterator[tuple[str, Callable[[], Any]]]:
     """What links lead to, for everybody of the city and for an organiser of each level below: (name, visit)."""
     of_city = {one.role: one for one in Membership.objects.filter(congress__code="city").exclude(role=Role.SYSTEM)}
-    below = Membership.objects.filter(congress__code__in=("county0", "town0-0"), role=Role.ORGANISER)
+    below = Membership.objects.filter(congress__code__in=BELOW, role=Role.ORGANISER)
     for who in (*of_city.values(), *below):
         browser = sign_in(who)
         for path in pages_of(browser):

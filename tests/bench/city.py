@@ -2,7 +2,7 @@
 
 This year everybody was invited to all 200 activities: two million attendances. Before, an activity concerned one in
 ten, as most are for some groups only: 1.8 million more. DEPUTIES sets another number of people; BENCH_DATA names a
-folder in which the database is kept for the next run.
+folder in which the database is kept for the next run, DATABASE_URL an empty PostgreSQL database on this machine.
 """
 
 import os
@@ -16,9 +16,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-import django
-
-from tests.bench.pages import PAGE_QUERIES, milliseconds_of, queries_of
+from tests.bench.pages import PAGE_QUERIES, age_database, milliseconds_of, queries_of, set_up
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
@@ -70,40 +68,25 @@ def members() -> "dict[str, Membership]":
 def city() -> "Iterator[dict[str, Membership]]":
     """Set the product up on the data, which is made if it is not kept; give `members`."""
     with tempfile.TemporaryDirectory() as throwaway:
-        folder = Path(os.environ.get("BENCH_DATA", throwaway))
-        known = (folder / "made").exists()
-        os.environ |= {
-            "DJANGO_SETTINGS_MODULE": "config.settings", "DATA_DIR": str(folder), "CELERY_BROKER_URL": "memory://",
-        }  # fmt: skip
-        os.environ.setdefault("DATABASE_URL", f"sqlite:///{folder / 'db.sqlite3'}")
-        django.setup()
-        from django.core.management import call_command  # noqa: PLC0415 - after django.setup()
-        from django.test.utils import setup_test_environment  # noqa: PLC0415
-
-        call_command("collectstatic", verbosity=0, interactive=False)
-
-        if not known:
+        set_up(Path(os.environ.get("BENCH_DATA", throwaway)))
+        if not members():
             started = time.monotonic()
             _make()
-            (folder / "made").touch()
             sys.stdout.write(f"{DEPUTIES} deputies, {YEARS} years: made in {time.monotonic() - started:.0f} s\n")
-        setup_test_environment()
         yield members()
 
 
 def _make() -> None:
-    from django.core.management import call_command  # noqa: PLC0415 - after django.setup()
-    from django.db import connection  # noqa: PLC0415
+    from django.db import connection  # noqa: PLC0415 - after django.setup()
 
     from tests.people import make_people  # noqa: PLC0415
 
-    call_command("migrate", verbosity=0)
     people = make_people()
     _fill(people.town, people.term, people.insider, DEPUTIES)
     _fill(people.neighbour, people.neighbour.terms.get(), people.stranger, FEW)
     with connection.cursor() as cursor:
         cursor.execute(SUMS)
-        cursor.execute("ANALYZE")
+    age_database()
 
 
 def _fill(congress: "Congress", term: "Term", by: "Membership", deputies: int) -> None:

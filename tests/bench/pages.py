@@ -76,17 +76,24 @@ def measured(visits: Sequence[Callable[[], Any]]) -> list[Cost]:
 
 
 def set_up(folder: Path, database: str = "") -> None:
-    """The product on the database of this address, or on one in the folder."""
+    """The product on the database of this address, of DATABASE_URL, or on one in the folder."""
     os.environ |= {
         "DJANGO_SETTINGS_MODULE": "config.settings", "DATA_DIR": str(folder), "CELERY_BROKER_URL": "memory://",
-        "DATABASE_URL": database or f"sqlite:///{folder / 'db.sqlite3'}",
+        "DATABASE_URL": database or os.environ.get("DATABASE_URL") or f"sqlite:///{folder / 'db.sqlite3'}",
     }  # fmt: skip
     django.setup()
     from django.core.management import call_command  # noqa: PLC0415 - after django.setup()
 
     call_command("migrate", verbosity=0)
     call_command("collectstatic", verbosity=0, interactive=False)
+    if connection.vendor == "postgresql":  # the time of further processes would not be counted
+        connection.cursor().execute("SET max_parallel_workers_per_gather = 0")
     settings.ALLOWED_HOSTS.append("testserver")  # no test environment: it copies the context of every template
+
+
+def age_database() -> None:
+    """Do the housekeeping that a database would have done by itself in ten years."""
+    connection.cursor().execute("ANALYZE" if connection.vendor == "sqlite" else "VACUUM ANALYZE")
 
 
 def within(pages: Sequence[tuple[Any, str, float]], most_queries: int) -> bool:
@@ -157,12 +164,13 @@ def main() -> int:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         set_up(folder, os.environ.get("DATABASE_URL") or stack.enter_context(Postgres(durable=False)).url())
         from evaluation.roster.models import Congress  # noqa: PLC0415 - after django.setup()
-        from tests.large import make_city, pages_of_city  # noqa: PLC0415
+        from tests.large import add_other_work, make_city, pages_of_city  # noqa: PLC0415
         from tests.people import make_people  # noqa: PLC0415
 
         if not Congress.objects.exists():
             make_city()
-            connection.cursor().execute("VACUUM")  # as it would have by itself in ten years
+            add_other_work()
+            age_database()
         pages = dict(pages_of_city())
         seen = measured(list(pages.values()))
         for who, cost in zip(pages, seen, strict=True):

@@ -2,47 +2,49 @@
 
     python -m tests.bench.stations
 
-In process, on a throwaway SQLite; CONCERNS sets another number, BENCH_DATA names a folder kept for the next run.
+In process, on a throwaway SQLite; CONCERNS sets another number, BENCH_DATA names a folder kept for the next run,
+DATABASE_URL an empty PostgreSQL database on this machine.
 """
 
 import os
 import sys
 import tempfile
 import time
+from datetime import timedelta
+from itertools import product
 from pathlib import Path
 from typing import Any
 
-from tests.bench.pages import set_up, within
+from django.db import connection, transaction
+from django.utils import timezone
+
+from tests.bench.pages import age_database, set_up, within
 
 CONCERNS, STATIONS, DAYS = int(os.environ.get("CONCERNS", "1920000")), 200, 3650
 QUERIES, MILLISECONDS, SEARCH_MS, PUBLIC_QUERIES = 15, 50, 100, 5
 MATTERS = ("路灯不亮", "垃圾没人清运", "水管漏水", "公交班次太少", "树枝挡路", "井盖松动", "噪声扰民", "停车太乱")
 A_CONCERN = """
-WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < {concerns}),
-made(i, day, old) AS (
-  SELECT i, date('now', (i * {days} / {concerns} - {days}) || ' days'), i * {days} / {concerns} < {days} - 20 FROM n
-)
+WITH RECURSIVE n(i) AS (SELECT CAST(1 AS BIGINT) UNION ALL SELECT i + 1 FROM n WHERE i < {concerns}),
+made AS (SELECT i, day, id < {days} - 20 AS old FROM n JOIN days ON id = i * {days} / {concerns})
 """
 CASES = """INSERT INTO cases_case (id, code, congress_id, title, made_at) {made}
-SELECT i, 'c' || i, {congress}, (i % 900) || '号院' || (SELECT words FROM matters WHERE id = i % 8), day || ' 02:00:00'
-FROM made"""
+SELECT i, 'c' || i, {congress}, (i % 900) || '号院' || (SELECT words FROM matters WHERE id = i % 8), day FROM made"""
 HEARD = """INSERT INTO station_concern
 (case_ptr_id, station_id, number, way, state, made_on, clock_from, takes_longer, was_late, passed_to, phone, doubt,
  code_digest, sender, text) {made}
 SELECT i, {first} + i % {stations}, i / {stations} + 1, 'desk',
 CASE WHEN old THEN CASE i % 10 WHEN 0 THEN 'referred' WHEN 1 THEN 'answered' ELSE 'solved' END
      ELSE CASE i % 4 WHEN 0 THEN 'heard' WHEN 1 THEN 'passed_on' ELSE 'answered' END END,
-day, day, 0, i % 30 = 0, '', '', '', 'd' || i, '', '夜里看不见路，请派人来看看。' FROM made"""
+day, day, false, i % 30 = 0, '', '', '', 'd' || i, '', '夜里看不见路，请派人来看看。' FROM made"""
 TEXTS = """INSERT INTO cases_casetext (case_id, pairs)
 SELECT id, (id % 900) || ' heard{congress} station' || ({first} + id % {stations}) || ' '
 || (SELECT pairs FROM matters WHERE matters.id = cases_case.id % 8) FROM cases_case"""
 
 
 def fill(people: Any) -> None:
-    from django.db import connection, transaction  # noqa: PLC0415 - after django.setup()
-
-    from evaluation.core.search import pairs_of  # noqa: PLC0415
+    from evaluation.core.search import pairs_of  # noqa: PLC0415 - after django.setup()
     from evaluation.station.models import Station  # noqa: PLC0415
+    from evaluation.station.sums import sum_up  # noqa: PLC0415
 
     Station.objects.bulk_create(
         Station(congress=people.town, name=f"第{n}联络站", address=f"第{n}街", heard=CONCERNS // STATIONS)
@@ -53,12 +55,18 @@ def fill(people: Any) -> None:
     made = A_CONCERN.format(concerns=CONCERNS, days=DAYS)
     values = {"made": made, "congress": people.town.pk, "first": first.pk, "stations": STATIONS}
     with transaction.atomic(), connection.cursor() as cursor:
-        cursor.execute("CREATE TEMP TABLE matters (id INTEGER PRIMARY KEY, words, pairs)")
+        cursor.execute("CREATE TEMP TABLE days (id INTEGER PRIMARY KEY, day DATE)")
+        days = [(DAYS - back, timezone.localdate() - timedelta(back)) for back in range(DAYS + 1)]
+        cursor.executemany("INSERT INTO days VALUES (%s, %s)", days)
+        cursor.execute("CREATE TEMP TABLE matters (id INTEGER PRIMARY KEY, words TEXT, pairs TEXT)")
         for number, words in enumerate(MATTERS):
             cursor.execute("INSERT INTO matters VALUES (%s, %s, %s)", [number, words, pairs_of(words, "夜里看不见路")])
         for statement in (CASES, HEARD, TEXTS):
             cursor.execute(statement.format(**values))
-        cursor.execute("ANALYZE")
+    age_database()
+    with transaction.atomic():
+        for station, year in product(Station.objects.all(), {day.year for _number, day in days}):
+            sum_up(station.pk, year)
 
 
 def main() -> int:

@@ -2,7 +2,8 @@
 
     python -m tests.bench.suggestions
 
-In process, on a throwaway SQLite; SUGGESTIONS sets another number, BENCH_DATA names a folder kept for the next run.
+In process, on a throwaway SQLite; SUGGESTIONS sets another number, BENCH_DATA names a folder kept for the next run,
+DATABASE_URL an empty PostgreSQL database on this machine.
 """
 
 import os
@@ -14,7 +15,7 @@ from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
 
-from tests.bench.pages import set_up, within
+from tests.bench.pages import age_database, set_up, within
 
 SUGGESTIONS = int(os.environ.get("SUGGESTIONS", "50000"))
 DEPUTIES, YEARS, QUERIES, MILLISECONDS, SEARCH_MS = 10_000, 10, 15, 50, 100
@@ -43,7 +44,7 @@ THIS_YEAR = ("submitted", "numbered", "handed_over", "handling", "handling", "an
 
 def fill(people: Any) -> None:
     """Written by 10,000 deputies, most with a co-signer; answered by forty departments."""
-    from django.db import connection, transaction  # noqa: PLC0415 - after django.setup()
+    from django.db import transaction  # noqa: PLC0415 - after django.setup()
     from django.utils import timezone  # noqa: PLC0415
 
     from evaluation.cases.models import Case, CaseText, Promise  # noqa: PLC0415
@@ -111,8 +112,7 @@ def fill(people: Any) -> None:
                 )
                 for one in answered
             )
-    with connection.cursor() as cursor:
-        cursor.execute("ANALYZE")
+    age_database()
 
 
 def main() -> int:

@@ -76,6 +76,7 @@ def main() -> int:
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         os.environ |= {"EMAIL_URL": "dummymail://", "EMAIL_FROM": "duty@npc.example.org"}
+        os.environ.pop("DATABASE_URL", None)  # it measures a database of its own
         set_up(folder, stack.enter_context(Postgres(durable=False)).url() if "postgresql" in sys.argv else "")
         from evaluation.log.sealing import seal_log  # noqa: PLC0415 - after django.setup()
         from workflows.pruning.runners import delete_what_is_over  # noqa: PLC0415

@@ -165,4 +165,4 @@ def _of_plans(plans: Iterable[Plan]) -> list[Todo]:
 
 
 # the plan itself is locked first by its own actions: to lock it here, last, would close a circle
-todos.derive(Plan, Subject(Plan.objects.all, _of_plans, words=str, lock=False))
+todos.derive(Plan, Subject(Plan.objects.all, _of_plans, lock=False))

@@ -4,10 +4,9 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date
-from itertools import chain
 from typing import Any
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, Value
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
@@ -24,9 +23,9 @@ from evaluation.plan.todos import period_of
 from evaluation.plan.transitions import CHOOSE
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import escalated_to
-from evaluation.roster.models import Congress, Membership
+from evaluation.roster.models import Congress, DeputyGroup, Membership
 from evaluation.roster.states import Role
-from workflows.inbox import SOON, collections_of, lines, todos_of
+from workflows.inbox import SOON, Line, collections_of, lines, todos_of
 from workflows.waiting import Waiting, todos_seen_by, waiting_for, with_waiting_facts
 from workflows.year import Year, stages_asked
 from workflows.year_charts import YearCharts
@@ -35,6 +34,7 @@ SHOWN = 7  # acts; the others are folded away
 OF_A_KIND = 20  # to-dos; the others are counted, and listed on request
 ELSEWHERE = {Role.DEPARTMENT, Role.KEEPER}  # their work does not follow the year of the evaluation
 UNDER_WAY = ("now", "late")
+READ = ("id", "kind", "subject_type", "subject_id", "period", "due_on", "group_id")  # of a to-do
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,15 +68,32 @@ class FirstPage:
         return sorted(found, key=lambda act: act.due_on or date.max)
 
     @cached_property
-    def _own(self) -> dict[Membership, list[Todo]]:
-        read = "kind", "subject_type", "subject_id", "period", "due_on", "group__name"
-        return {one: list(todos_of(one).select_related("group").only(*read)) for one in self.mine}
+    def _own(self) -> list[Any]:
+        """The to-dos of all my roles, the earliest first. Named tuples, since there may be hundreds."""
+        first, *others = (
+            todos_of(one)
+            .order_by()
+            .annotate(asked=Value(one.pk))
+            .values_list("asked", "group__name", *READ, named=True)
+            for one in self.mine
+        )
+        return sorted(first.union(*others, all=True), key=lambda row: (row.due_on or date.max, row.id))
 
     @cached_property
-    def unlisted(self) -> set[Todo]:
+    def _listed(self) -> list[tuple[int, Line]]:
+        """Each with the id of the membership that is asked."""
+        rows = [row for row in self._own if row not in self.unlisted]
+        todos = [Todo(**{name: getattr(row, name) for name in READ}) for row in rows]
+        for todo, row in zip(todos, rows, strict=True):
+            if row.group_id:
+                todo.group = DeputyGroup(pk=row.group_id, name=row.group__name)
+        return [(row.asked, line) for row, line in zip(rows, lines(todos, self.today), strict=True)]
+
+    @cached_property
+    def unlisted(self) -> set[Any]:
         """Of hundreds of reports to review, all but the earliest."""
         by_kind = defaultdict(list)
-        for todo in chain(*self._own.values()):
+        for todo in self._own:
             by_kind[todo.kind].append(todo)
         return set() if self.lists_all else {todo for alike in by_kind.values() for todo in alike[OF_A_KIND:]}
 
@@ -114,7 +131,7 @@ class FirstPage:
 
     @cached_property
     def waiting(self) -> list[Waiting]:
-        own = {todo.pk for todo in chain(*self._own.values())}
+        own = {todo.id for todo in self._own}
         return waiting_for(self.who, (todo for todo in self._seen if todo.seen and todo.pk not in own), self.plans)
 
     @cached_property
@@ -237,5 +254,5 @@ class FirstPage:
             Act(
                 line.title, line.url, who, self.of_year(years.get(line.todo.period), line.about), line.todo.due_on,
             )
-            for line in lines((todo for todo in self._own[who] if todo not in self.unlisted), self.today)
+            for asked, line in self._listed if asked == who.pk
         ]  # fmt: skip

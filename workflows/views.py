@@ -76,7 +76,9 @@ def plan_of(request: MemberRequest, code: str) -> Plan:
     if request.membership.role not in READERS:
         raise Http404
     reminds = REMIND.flag(request.membership)  # whether the page has the button
-    return get_object_or_404(plans_seen_by(request.membership).annotate(reminds=reminds), code=code)
+    return get_object_or_404(
+        plans_seen_by(request.membership).select_related("term").annotate(reminds=reminds), code=code
+    )
 
 
 @require_safe

@@ -56,8 +56,7 @@ class YearCharts:
 
     @property
     def opinions(self) -> QuerySet[Opinion]:
-        seen = opinions.visible_to(self.reader)
-        return seen.filter(assessment__plan=self.plan, state=OpinionState.KEPT)
+        return opinions.visible_to(self.reader, self.plan).filter(state=OpinionState.KEPT)
 
     @cached_property
     def topics(self) -> Chart:

@@ -6,13 +6,15 @@
 A rule takes many subjects at once: one deputy and a thousand cost the same number of queries.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
 from django.db import transaction
-from django.db.models import Model, QuerySet
+from django.db.models import Model, QuerySet, Value
+from django.db.models.functions import JSONArray
 from django.utils import timezone
 from django.utils.functional import Promise
 
@@ -74,13 +76,16 @@ class Subject:
     """What to-dos may be about: its rows, the rule that derives the to-dos, and the name shown for a row.
 
     read    adds to the rows what the rule reads beside them, and may leave out those that can have no to-dos
+    shown   the fields that a list of to-dos reads
+    label   turns their values into the row's code in addresses and its name; dates come as ISO text
     """
 
     rows: Callable[[], QuerySet[Any]]
     rule: Rule
-    words: Callable[[Any], str]
     read: Callable[[QuerySet[Any]], QuerySet[Any]] = lambda rows: rows
     lock: bool = True  # False: the rule itself locks what it reads
+    shown: Sequence[str] = ("code", "title")
+    label: Callable[..., tuple[str, str]] = lambda code, name: (code, name)
 
 
 _subjects: dict[str, Subject] = {}
@@ -100,15 +105,20 @@ def has_todos(model: type[Model]) -> bool:
     return model._meta.label_lower in _subjects  # noqa: SLF001 - Django documents it
 
 
-def with_subjects(todos: Iterable[Todo]) -> list[tuple[Todo, Any, str]]:
-    """Each to-do with its row and the name shown for it; one query for each model."""
-    todos = list(todos)
-    rows: dict[str, dict[int, Any]] = {}
-    for name in {todo.subject_type for todo in todos}:
-        ids = [todo.subject_id for todo in todos if todo.subject_type == name]
-        rows[name] = _subjects[name].rows().order_by().in_bulk(ids)
-    about = ((todo, rows[todo.subject_type][todo.subject_id]) for todo in todos)
-    return [(todo, row, _subjects[todo.subject_type].words(row)) for todo, row in about]
+def labels_of(todos: Sequence[Todo]) -> list[tuple[str, str]]:
+    """The code and name of each to-do's subject, in one query however many models there are."""
+    ids = defaultdict(list)
+    for todo in todos:
+        ids[todo.subject_type].append(todo.subject_id)
+    if not ids:
+        return []
+    first, *others = (
+        subject.rows().filter(pk__in=ids[name]).order_by().values_list(Value(name), "pk", JSONArray(*subject.shown))
+        for name, subject in _subjects.items()
+        if name in ids
+    )
+    labels = {(name, pk): _subjects[name].label(*values) for name, pk, values in first.union(*others, all=True)}
+    return [labels[todo.subject_type, todo.subject_id] for todo in todos]
 
 
 def wanted(model: type[Model], ids: Iterable[int]) -> list[Todo]:

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.core.asks import Ask, Reply, asks
 from evaluation.duty.kinds import Kind
+from evaluation.duty.models import Attendance
 from evaluation.duty.queries import invitations_of
 from evaluation.duty.states import ActivityState, Answer
 from evaluation.duty.transitions import DECIDE_LEAVE, PUT_DOWN, SETTLE
@@ -42,8 +43,10 @@ def _invited(who: Membership) -> Iterator[Ask]:
 
 
 def _held_by(who: Membership) -> Iterator[Ask]:
-    asking = DECIDE_LEAVE.open_to(who).filter(activity=OuterRef("pk"))
-    objecting = SETTLE.open_to(who).filter(activity=OuterRef("pk"))
+    asking, objecting = (
+        Attendance.objects.filter(~one.never(who), *(need.holds for need in one.needs), activity=OuterRef("pk"))
+        for one in (DECIDE_LEAVE, SETTLE)  # who holds the activity is asked once, below
+    )
     planned_here = PUT_DOWN.open_to(who).exclude(by_name=True, kind=Kind.STATION_DUTY)  # the station's own work
     planned = Q(state=ActivityState.PLANNED) & (Exists(asking) | Q(ends_at__lt=timezone.now()))
     shown = planned_here.select_related(None).only("code", "title", "state", "begins_at", "ends_at")

@@ -73,4 +73,9 @@ def _leaders(congresses: set[int]) -> dict[int | None, set[int | None]]:
     return found
 
 
-todos.derive(Month, Subject(Month.objects.all, month_todos, words=str))
+def _label(first_day: str) -> tuple[str, str]:
+    month = Month(first_day=date.fromisoformat(first_day))
+    return month.code, str(month)
+
+
+todos.derive(Month, Subject(Month.objects.all, month_todos, shown=("first_day",), label=_label))

@@ -30,4 +30,4 @@ def unread(who: Membership) -> Q:
     return Q(kind=READ.name) & ~Q(subject_id__in=read)
 
 
-todos.derive(Text, Subject(Text.objects.all, text_todos, words=str))
+todos.derive(Text, Subject(Text.objects.all, text_todos))

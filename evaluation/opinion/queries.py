@@ -27,17 +27,19 @@ def opinions() -> QuerySet[Opinion]:
     return lines.defer("assessment__plan__parameters")
 
 
-def visible_to(by: Membership) -> QuerySet[Opinion]:
+def visible_to(by: Membership, plan: Plan | None = None) -> QuerySet[Opinion]:
     """The office sees all of its congress, a reviewer what is said of the own deputies, a collector the own notes.
 
     Deputies do not come here: they see the summary table, without channel, date and collector.
     """
     inside = opinions().filter(assessment__plan__congress_id=by.congress_id)
+    inside = inside.filter(assessment__plan=plan) if plan else inside
     match by.role:
         case Role.ORGANISER:
             return inside
         case Role.GROUP_LEADER:
-            reviewed = list(reviewed_by(by).order_by().values_list("pk", flat=True))  # else no index is used
+            ids = reviewed_by(by).order_by().values_list("pk", flat=True)
+            reviewed = ids if plan else list(ids)  # over all years, no index is used with a subquery
             return inside.filter(Q(assessment__in=reviewed) | Q(collector_id=by.pk))
         case Role.COLLECTOR:
             return inside.filter(collector_id=by.pk)

@@ -3,6 +3,7 @@ from typing import cast
 from django.contrib import messages
 from django.contrib.auth.decorators import login_not_required
 from django.db import transaction
+from django.db.models import F
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -11,9 +12,10 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.errors import Refusal
+from documents.names import marked
 from documents.pictures.poster import Poster, draw_poster
 from evaluation.core.pictures import as_picture
-from evaluation.core.tables import as_excel, looked_for, name_of, render_list, wants_excel
+from evaluation.core.tables import as_excel, looked_for, render_list, wants_excel
 from evaluation.opinion import actions
 from evaluation.opinion.errors import FaultyRows
 from evaluation.opinion.forms import ListForm, OpinionForm, PostForm, ReopenForm, SetAsideForm, TopicForm
@@ -50,20 +52,23 @@ def list_opinions(request: MemberRequest) -> HttpResponse:
     """What was collected for the running plans, newest first; a search and `?show=all` look through all years."""
     by = request.membership
     ADD.permit_role(by)
-    about = within_reach(by).select_related(None).select_related("mandate__deputy")
+    about = with_heard(within_reach(by))
     if typed := looked_for(request):
         about = about.filter(mandate__deputy__name__contains=typed)
-    about = with_heard(about.defer(None).only("code", "reviewer", *name_of("mandate__deputy")))[:NAMED]
+    read = "pk", "code", "heard", "is_closed", "mandate__deputy", "reviewer__user__name"
+    named = list(about.values(*read, name=F("mandate__deputy__name"), mark=F("mandate__deputy__mark"))[:NAMED])
+    for one in named:
+        one["name"] = marked(one["name"], one["mark"])
     running = collecting(by)
-    reviewed = set(reviewed_by(by).filter(pk__in=[one.pk for one in about]).order_by().values_list("pk", flat=True))
+    reviewed = set(reviewed_by(by).filter(pk__in=[one["pk"] for one in named]).order_by().values_list("pk", flat=True))
     found = visible_to(by).order_by("-assessment__plan__year", "-pk")  # by number alone, a whole city's would be read
     is_narrowed = bool(running) and not typed and request.GET.get("show") != "all"
     table = OpinionsTable(found.filter(assessment__plan__in=running) if is_narrowed else found)
     to_close = closable(by).count() if reviewed else 0
     facts = {
-        "about": about, "named": NAMED, "reviewed": reviewed, "is_narrowed": is_narrowed,
+        "about": named, "named": NAMED, "reviewed": reviewed, "is_narrowed": is_narrowed,
         "is_open": bool(to_close) or collectable(by).exists(), "to_close": to_close,
-        "own": [one for one in about if one.mandate.deputy_id == by.deputy_id],
+        "own": [one for one in named if one["mandate__deputy"] == by.deputy_id],
     }  # fmt: skip
     return render_list(request, table, "opinion/list_opinions.html", facts)
 

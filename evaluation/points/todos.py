@@ -23,4 +23,8 @@ def quarter_todos(quarters: Sequence[Quarter]) -> list[Todo]:
     ]
 
 
-todos.derive(Quarter, Subject(Quarter.objects.all, quarter_todos, words=title_of))
+def _label(code: str, year: int, number: int) -> tuple[str, str]:
+    return code, title_of(Quarter(year=year, number=number))
+
+
+todos.derive(Quarter, Subject(Quarter.objects.all, quarter_todos, shown=("code", "year", "number"), label=_label))

@@ -1,9 +1,10 @@
 """What people are asked about stations: one line for each station, however many voters came."""
 
 from collections.abc import Iterator
-from datetime import timedelta
+from datetime import date, timedelta
+from operator import itemgetter
 
-from django.db.models import Count, Min, Q, QuerySet
+from django.db.models import Count, FilteredRelation, Min, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -24,30 +25,45 @@ LOOK_AHEAD = 14  # days
 
 @asks
 def at_stations(who: Membership) -> Iterator[Ask]:
+    book = RuleBook(who.congress_id)
     if who.role == Role.KEEPER:
-        yield from _to_sort(who, Station.objects.filter(keeper=who))
+        yield from _at_desks(Station.objects.filter(keeper=who), book)
         yield from _to_close(who)
-        yield from _to_announce(who, Q(station__keeper=who))
-    if who.role == Role.ORGANISER and (unkept := Station.objects.filter(congress=who.congress_id, keeper=None)):
-        yield from _to_announce(who, Q(station__in=unkept))
-        yield from _to_sort(who, unkept)
+    if who.role == Role.ORGANISER:
+        yield from _at_desks(Station.objects.filter(congress=who.congress_id, keeper=None), book)
     if who.role == Role.DEPARTMENT:
         waiting = Concern.objects.filter(department=who.department_id, state=State.PASSED_ON)
-        yield from _counted(who, waiting, _("Reply to voters' concerns"), "answer_days")
+        count, first = waiting.aggregate(Count("pk"), Min("clock_from")).values()
+        if count:
+            yield _counted(_("Reply to voters' concerns"), count, working_days_from(first, book.on(first).answer_days))
 
 
-def _to_sort(who: Membership, stations: QuerySet[Station]) -> Iterator[Ask]:
-    heard = Concern.objects.filter(station__in=stations.values("pk"), state=State.HEARD)
-    yield from _counted(who, heard, _("Triage voters' concerns"), "sort_days")
+def _at_desks(stations: QuerySet[Station], book: RuleBook) -> Iterator[Ask]:
+    """The concerns to sort, and the next reception day that is not public yet."""
+    now = timezone.now()
+    unannounced = Reception.objects.filter(
+        station=OuterRef("pk"),
+        announced_on=None,
+        activity__state=ActivityState.PLANNED,
+        activity__begins_at__range=(now, now + timedelta(days=LOOK_AHEAD)),
+    )
+    desks = (
+        stations.alias(new=FilteredRelation("concerns", condition=Q(concerns__state=State.HEARD)))
+        .annotate(
+            waiting=Count("new"), since=Min("new__clock_from"), begins=unannounced.values("activity__begins_at")[:1]
+        )
+        .values("code", "name", "waiting", "since", "begins")
+    )
+    if count := sum(desk["waiting"] for desk in desks):
+        first = min(desk["since"] for desk in desks if desk["waiting"])
+        yield _counted(_("Triage voters' concerns"), count, working_days_from(first, book.on(first).sort_days))
+    if desk := min((desk for desk in desks if desk["begins"]), key=itemgetter("begins"), default=None):
+        last = working_days_from(timezone.localdate(desk["begins"]), -book.on().announce_days)
+        yield Ask(_("Announce the next reception day"), reverse("station", args=[desk["code"]]), desk["name"], last)
 
 
-def _counted(who: Membership, waiting: QuerySet[Concern], title: str, limit: str) -> Iterator[Ask]:
-    """One line for all that wait, with the day of the first."""
-    sums = waiting.aggregate(count=Count("pk"), first=Min("clock_from"))
-    if sums["count"]:
-        days = getattr(RuleBook(who.congress_id).on(sums["first"]), limit)
-        about = ngettext("%d concern", "%d concerns", sums["count"]) % sums["count"]
-        yield Ask(title, reverse("concerns"), about, working_days_from(sums["first"], days))
+def _counted(title: str, count: int, due_on: date) -> Ask:
+    return Ask(title, reverse("concerns"), ngettext("%d concern", "%d concerns", count) % count, due_on)
 
 
 def _to_close(who: Membership) -> Iterator[Ask]:
@@ -57,18 +73,3 @@ def _to_close(who: Membership) -> Iterator[Ask]:
     for one in over.select_related("station", "activity"):
         page = reverse("station", args=[one.station.code])
         yield Ask(_("Record attendance"), page, str(one), timezone.localdate(one.activity.ends_at))
-
-
-def _to_announce(who: Membership, where: Q) -> Iterator[Ask]:
-    """The next day that is planned and not public yet, early enough to announce it in time."""
-    soon = timezone.now() + timedelta(days=LOOK_AHEAD)
-    planned = Reception.objects.filter(
-        where,
-        announced_on=None,
-        activity__state=ActivityState.PLANNED,
-        activity__begins_at__range=(timezone.now(), soon),
-    )
-    for one in planned.select_related("station", "activity").order_by("activity__begins_at")[:1]:
-        day = timezone.localdate(one.activity.begins_at)
-        last = working_days_from(day, -RuleBook(who.congress_id).on().announce_days)
-        yield Ask(_("Announce the next reception day"), reverse("station", args=[one.station.code]), str(one), last)

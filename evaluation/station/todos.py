@@ -23,4 +23,4 @@ def concern_todos(concerns: Sequence[Concern]) -> Iterator[Todo]:
             yield WRITTEN.ask(who, one, congress_id=one.congress_id, due_on=last)
 
 
-todos.derive(Concern, Subject(Concern.objects.select_related("addressed_to").all, concern_todos, words=str))
+todos.derive(Concern, Subject(Concern.objects.select_related("addressed_to").all, concern_todos))

@@ -131,4 +131,4 @@ def _of_departments(one: Suggestion) -> Iterator[Asked]:
             yield OPINION, who, str(handling.department_id)
 
 
-todos.derive(Suggestion, Subject(Suggestion.objects.all, suggestion_todos, words=str))
+todos.derive(Suggestion, Subject(Suggestion.objects.all, suggestion_todos))

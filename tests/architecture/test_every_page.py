@@ -17,7 +17,7 @@ from tests.architecture.reading import Page, everything_in_the_database
 from tests.year import Year
 
 LARGEST = 100 * 1024  # bytes of HTML
-QUERIES = 20
+QUERIES = 15
 MACHINE_DATE = re.compile(r"\b20\d\d-\d\d-\d\d\b")
 InData = Callable[[str], bool]
 ALIKE = 2  # so many pages of one name are looked at, one in the middle of the year: others are made alike

@@ -4,8 +4,10 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping
 from datetime import date
 
+from django.db.models import F
+
 from evaluation.roster.coverage import Candidate
-from evaluation.roster.models import Mandate, PriorReport, Term
+from evaluation.roster.models import Mandate, Term
 
 TERM_YEARS = 5  # 地方组织法: congresses of every level are elected for five years
 LAST_MONTH_TO_START = 6  # house rule: who is elected after June first reports in the next year
@@ -29,7 +31,7 @@ def coverage_candidates(
 
     `on` is a day on which the year's reports are heard: who is on leave then is deferred. `levels` are those that
     report by the plan (all when empty). `reported` adds, for a mandate, the years that stages after this one know
-    of; what offices recorded before (已述职年度) is counted anyway. Two queries.
+    of; what offices recorded before (已述职年度) is counted anyway. One query.
     """
     mandates = Mandate.objects.filter(term=term, ended_on=None).select_related("group").order_by("group__order", "pk")
     if levels:
@@ -37,9 +39,10 @@ def coverage_candidates(
     if group_id is not None:
         mandates = mandates.filter(group_id=group_id)
     known = defaultdict(set, {key: set(years) for key, years in (reported or {}).items()})
-    for key, year in PriorReport.objects.filter(mandate__term=term).values_list("mandate", "year"):
-        known[key].add(year)
-    rows = [(mandate, tuple(sorted(known[mandate.pk]))) for mandate in mandates]
+    joined = mandates.annotate(prior=F("prior_reports__year"))  # a row for each year on record
+    for mandate in joined:
+        known[mandate.pk] |= {mandate.prior} - {None}
+    rows = [(mandate, tuple(sorted(known[mandate.pk]))) for mandate in dict.fromkeys(joined)]
     first = min([report_years(term)[0], *(year for _mandate, years in rows for year in years)])
     return [_candidate(mandate, years, first, on, term) for mandate, years in rows]
 

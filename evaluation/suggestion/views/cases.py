@@ -36,7 +36,8 @@ def suggestions(request: MemberRequest) -> HttpResponse:
         show = "own"
     which = own(by) if show == "own" else TABS.get(show, Q(state__in=UNDER_WAY))
     found = listed(visible_to(by).select_related(None).filter(which if "q" not in request.GET else Q()))
-    table = SuggestionsTable(found.order_by("-term_id", "-pk"), RuleBook(by.congress_id))
+    order = ("-pk",) if "q" in request.GET else ("-term_id", "-pk")  # as the index in use has them
+    table = SuggestionsTable(found.order_by(*order), RuleBook(by.congress_id))
     facts = {"show": show, "writes": writes, "hands_over": HAND_OVER.role_may(by)}
     facts |= {"answers": ANSWER.role_may(by), "reports": by.role in READERS}
     return render_list(request, table, "suggestion/suggestions.html", facts)

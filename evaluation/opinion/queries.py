@@ -8,7 +8,7 @@ from django.db.models import Exists, F, OuterRef, Prefetch, Q, QuerySet
 
 from evaluation.core.per_page import once_per_page
 from evaluation.core.tables import number_of
-from evaluation.core.transitions import NOBODY
+from evaluation.core.transitions import NOBODY, through
 from evaluation.opinion.models import CollectionClosing, Opinion, OpinionPoster, OpinionTopic
 from evaluation.opinion.states import OpinionState
 from evaluation.plan.models import Assessment, Plan
@@ -37,9 +37,10 @@ def visible_to(by: Membership, plan: Plan | None = None) -> QuerySet[Opinion]:
     match by.role:
         case Role.ORGANISER:
             return inside
+        case Role.GROUP_LEADER if plan:
+            return inside.filter(through("assessment", _moderator(by)) | Q(collector_id=by.pk))
         case Role.GROUP_LEADER:
-            ids = reviewed_by(by).order_by().values_list("pk", flat=True)
-            reviewed = ids if plan else list(ids)  # over all years, no index is used with a subquery
+            reviewed = list(reviewed_by(by).order_by().values_list("pk", flat=True))  # else no index is used
             return inside.filter(Q(assessment__in=reviewed) | Q(collector_id=by.pk))
         case Role.COLLECTOR:
             return inside.filter(collector_id=by.pk)
@@ -49,7 +50,11 @@ def visible_to(by: Membership, plan: Plan | None = None) -> QuerySet[Opinion]:
 
 def reviewed_by(by: Membership) -> QuerySet[Assessment]:
     """The deputies whose opinions this person looks through: never the own, nor those of whoever is evaluated too."""
-    return Assessment.objects.filter(reviewer(by)).exclude(interested(by))
+    return Assessment.objects.filter(_moderator(by))
+
+
+def _moderator(by: Membership) -> Q:
+    return reviewer(by) & ~interested(by)
 
 
 def counted_opinions(assessment: Assessment) -> QuerySet[Opinion]:

@@ -1,79 +1,78 @@
-"""Writes the workbook of `tables.to_xlsx`, which loads this module when somebody wants one: openpyxl takes its time."""
+"""Writes the workbook of `tables.to_xlsx`, which loads this module when somebody wants one."""
 
 from __future__ import annotations
 
 import io
 import re
-import zipfile
-from datetime import date, datetime
+from datetime import UTC, date, datetime
 from typing import TYPE_CHECKING, Any
 
-from openpyxl import Workbook
-from openpyxl.cell import WriteOnlyCell
-from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE
-from openpyxl.styles import Alignment, Font
-from openpyxl.utils import get_column_letter
-
-from documents import zipping
+from xlsxwriter import Workbook
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Mapping
 
     from documents.tables import Sheet, Value
 
 _MIN_WIDTH, _MAX_WIDTH = 6, 60
-_INVALID = re.compile("[\ud800-\udfff\ufffe\uffff]")
-_TIMES = re.compile(rb"(?<=W3CDTF\">)[^<]+")
+_INVALID = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
+_CREATED = datetime(2000, 1, 1, tzinfo=UTC)  # so that the same tables give the same bytes
+_STYLES: dict[str, dict[str, object]] = {
+    "heading": {"text_wrap": True, "bold": True},
+    "text": {"text_wrap": True},
+    "time": {"num_format": "yyyy-mm-dd hh:mm"},
+    "day": {"num_format": "yyyy-mm-dd"},
+    "number": {},
+}
 _MAX_TITLE = 31  # Excel's own limit
 _INVALID_IN_TITLES = str.maketrans(dict.fromkeys(r"[]:*?/\\", ""))
 
 
 def write(sheets: Iterable[Sheet]) -> bytes:
-    book = Workbook(write_only=True)
-    for sheet in sheets:
-        page = book.create_sheet(sheet.name.translate(_INVALID_IN_TITLES)[:_MAX_TITLE] or None)
-        page.freeze_panes = "A2"
-        for letter, width in _widths(sheet):
-            page.column_dimensions[letter].width = width
-        page.append([_cell(page, name, bold=True) for name in sheet.heading])
-        for row in sheet.rows:
-            page.append([_cell(page, value) for value in row])
     out = io.BytesIO()
-    book.save(out)
-    return _undated(out.getvalue())
+    with Workbook(out, {"in_memory": True, "remove_timezone": True}) as book:  # Excel has no time zones
+        book.set_properties({"created": _CREATED})
+        styles = {name: book.add_format({"valign": "vcenter", **style}) for name, style in _STYLES.items()}
+        for sheet in sheets:
+            page = book.add_worksheet(_title(sheet.name, book.sheetnames))
+            page.freeze_panes(1, 0)
+            for column, (name, width) in enumerate(zip(sheet.heading, _widths(sheet), strict=True)):
+                page.set_column(column, column, width)
+                _write_text(page, 0, column, name, styles["heading"])
+            for number, row in enumerate(sheet.rows, 1):
+                _write_row(page, number, row, styles)
+    return out.getvalue()
 
 
-def _undated(data: bytes) -> bytes:
-    """Without the creation time, so that the same tables give the same bytes."""
-    with zipfile.ZipFile(io.BytesIO(data)) as archive:
-        return zipping.join(
-            zipping.pack(name, _TIMES.sub(b"2000-01-01T00:00:00Z", archive.read(name))) for name in archive.namelist()
-        )
+def _title(name: str, taken: Iterable[str]) -> str | None:
+    """None lets the library number the sheet."""
+    title = _INVALID.sub("", name).translate(_INVALID_IN_TITLES)[:_MAX_TITLE].strip("'")
+    return None if title.lower() in ("", *map(str.lower, taken)) else title
 
 
-def _widths(sheet: Sheet) -> Iterable[tuple[str, int]]:
+def _widths(sheet: Sheet) -> Iterable[int]:
     for number, name in enumerate(sheet.heading):
         longest = max(
             (len(str(row[number])) for row in sheet.rows if number < len(row) and row[number] is not None), default=0
         )
         wanted = 2 * max(len(name), longest) + 2
-        yield get_column_letter(number + 1), max(_MIN_WIDTH, min(_MAX_WIDTH, wanted))
+        yield max(_MIN_WIDTH, min(_MAX_WIDTH, wanted))
 
 
-def _cell(page: Any, value: Value, *, bold: bool = False) -> Any:
-    content: Any = _clean(value) if isinstance(value, str) else value
-    if isinstance(content, datetime):
-        content = content.replace(tzinfo=None)  # Excel has no time zones
-    cell = WriteOnlyCell(page, content)
-    if isinstance(value, str):
-        cell.data_type = "s"  # also text that begins with =, which would be a formula
-    if isinstance(value, date):
-        cell.number_format = "yyyy-mm-dd hh:mm" if isinstance(value, datetime) else "yyyy-mm-dd"
-    if bold:
-        cell.font = Font(bold=True)
-    cell.alignment = Alignment(vertical="center", wrap_text=isinstance(value, str))
-    return cell
+def _write_row(page: Any, row: int, values: Iterable[Value], styles: Mapping[str, object]) -> None:
+    for column, value in enumerate(values):
+        if isinstance(value, date):
+            page.write_datetime(row, column, value, styles["time" if isinstance(value, datetime) else "day"])
+        elif isinstance(value, str):
+            _write_text(page, row, column, value, styles["text"])
+        elif value is not None:
+            page.write(row, column, value, styles["number"])
 
 
-def _clean(text: str) -> str:
-    return _INVALID.sub("\ufffd", ILLEGAL_CHARACTERS_RE.sub("\ufffd", text))
+def _write_text(page: Any, row: int, column: int, text: str, style: object) -> None:
+    """Never a formula, a link or markup."""
+    text = _INVALID.sub("\ufffd", text)
+    if text:
+        page.write_string(row, column, text, style)
+    else:
+        page.write_blank(row, column, None, style)

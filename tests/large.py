@@ -6,12 +6,14 @@ from datetime import date, time, timedelta
 from functools import partial
 from http import HTTPStatus
 from typing import Any, cast
+from urllib.parse import urljoin
 
 from django.db import connection, transaction
 from django.test import Client
 from django.urls import resolve
 from django.utils import timezone
 
+from documents.tables import MEDIA_TYPE
 from evaluation.cases.models import Case
 from evaluation.core import todos
 from evaluation.core.models import AuditEvent, Job
@@ -93,10 +95,11 @@ def pages_of_city() -> Iterator[tuple[str, Callable[[], Any]]]:
 
 
 def pages_of(browser: Client) -> Iterator[str]:
-    """One address of each kind of page that links lead to from the first page."""
+    """One address of each kind of page and Excel file that links lead to from the first page."""
     waiting, known = ["/"], set[str]()
     for path in waiting:
-        if "?" in path or (name := resolve(path).view_name) in known:
+        address, _mark, query = path.partition("?")
+        if (name := resolve(address).view_name + query) in known or query not in ("", "format=xlsx"):
             continue
         known.add(name)
         answer = browser.get(path)
@@ -104,7 +107,10 @@ def pages_of(browser: Client) -> Iterator[str]:
             waiting.append(answer["Location"])
         elif answer.status_code == HTTPStatus.OK and "html" in answer["Content-Type"]:
             yield path
-            waiting += re.findall(r'<a [^>]*href="(/[^"#]*/)"', answer.content.decode())
+            waiting += re.findall(r'<a [^>]*href="(/[^"#]*/)"', answer.text)
+            waiting += [urljoin(path, link) for link in re.findall(r'href="([^"]*xlsx)"', answer.text)]
+        elif answer["Content-Type"] == MEDIA_TYPE:
+            yield path
 
 
 def analyse() -> None:

@@ -4,9 +4,14 @@ from typing import TYPE_CHECKING
 
 from django.utils.translation import gettext as _
 
-from evaluation.plan.models import Assessment, Plan
+from documents.names import marked
+from evaluation.core.tables import name_of, number_of
+from evaluation.plan.models import Plan
 from evaluation.plan.queries import assessments_seen_by, rules_of
+from evaluation.plan.states import Participation
+from evaluation.rectification.models import Item
 from evaluation.rectification.states import ItemState
+from evaluation.result.models import GradeCount
 from evaluation.roster.models import Membership
 
 if TYPE_CHECKING:
@@ -16,15 +21,16 @@ if TYPE_CHECKING:
 
 
 def results_table(plan: Plan, reader: Membership) -> "Table":
-    """Heading and rows, one for each deputy the reader sees, in the order of the plan, not a ranking. Four queries."""
+    """Heading and rows, one for each deputy the reader sees, in the order of the plan, not a ranking. Two queries."""
     rules = rules_of(plan)
-    found = (
-        assessments_seen_by(reader)
-        .filter(plan=plan)
-        .select_related("mandate__deputy", "group", "result", "report__accepted")
-        .prefetch_related("result__grades", "items")
-        .order_by("order", "pk")
-    )
+    seen = assessments_seen_by(reader).filter(plan=plan)
+    grades = GradeCount.objects.filter(result__assessment__in=seen).values_list("result__assessment", "grade", "count")
+    counts = {(pk, grade): count for pk, grade, count in grades}
+    found = seen.order_by("order", "pk").values_list(
+        "pk", *name_of("mandate__deputy"), "group__name", "participation", "report__accepted__words_low",
+        "result__abstained", "result__returned", "result__grade", number_of(Item.objects.all(), "assessment"),
+        number_of(Item.objects.filter(state=ItemState.CLOSED), "assessment"),
+    )  # fmt: skip
     heading = [
         _("Name"),
         _("Group"),
@@ -37,24 +43,8 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
         _("Problems raised"),
         _("Problems closed"),
     ]
-    rows = [_row(assessment, rules.scale) for assessment in found]
-    return heading, rows
-
-
-def _row(assessment: Assessment, scale: tuple[str, ...]) -> "list[Value]":
-    result = getattr(assessment, "result", None)
-    report = getattr(assessment, "report", None)
-    counts = {grade.grade: grade.count for grade in result.grades.all()} if result else {}
-    items = assessment.items.all()
-    return [
-        assessment.mandate.deputy.distinct_name,
-        assessment.group.name if assessment.group else "",
-        assessment.get_participation_display(),
-        report.accepted.words_low if report and report.accepted else None,
-        *(counts.get(name) for name in scale),
-        result.abstained if result else None,
-        result.returned if result else None,
-        result.grade if result else "",
-        len(items),
-        sum(item.state == ItemState.CLOSED for item in items),
+    labels = {value: str(label) for value, label in Participation.choices}
+    return heading, [
+        [marked(name, mark), group, labels[part], words, *(counts.get((pk, grade)) for grade in rules.scale), *rest]
+        for pk, name, mark, group, part, words, *rest in found
     ]

@@ -4,18 +4,16 @@ from __future__ import annotations
 
 from datetime import date
 from html import escape
-from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
-from django.core.exceptions import ObjectDoesNotExist
-from django.db.models import Model
 from django.forms.utils import flatatt
 from django.utils.formats import localize
 from django.utils.html import conditional_escape, format_html
 from django.utils.safestring import mark_safe
-from django_tables2.utils import Accessor, signature
+from django_tables2.utils import signature
 
 from config.ui import dates
+from evaluation.core.cells import reader
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -42,7 +40,7 @@ def str_of(value: object) -> str:
 
 def _cell_of(column: Any, table: Table, example: object, *, first: bool) -> Callable[[Any], str]:
     """What writes the cells of a column: whatever is the same in every row is found out here, once."""
-    read, (wanted, anything), render = _reader(column, example), signature(column.render), column.render
+    read, (wanted, anything), render = reader(column, example), signature(column.render), column.render
     link = column.link
     of_link = flatatt(link.attrs or {}) if link else ""
     given = {"column": column.column, "bound_column": column, "table": table}
@@ -64,33 +62,3 @@ def _cell_of(column: Any, table: Table, example: object, *, first: bool) -> Call
         return f"{begin}{conditional_escape(str_of(content))}{end}"
 
     return write
-
-
-def _reader(column: Any, example: object) -> Callable[[Any], object]:
-    """What finds the value of a row: a choice in words, as the library does it."""
-    path = Accessor(column.accessor)
-
-    attribute = attrgetter(".".join(path.bits)) if isinstance(example, Model) else None
-
-    def read(record: Any) -> object:
-        try:
-            if attribute and not callable(value := attribute(record)):
-                return value
-        except ObjectDoesNotExist:
-            return None
-        except AttributeError:
-            pass  # the library knows more ways, and is ten times slower
-        try:
-            return path.resolve(record)
-        except (AttributeError, KeyError, TypeError, ValueError):
-            return None  # the column says whether that is an error
-
-    if not isinstance(example, Model) or not (labels := dict(getattr(path.get_field(example), "flatchoices", ()))):
-        return read
-    words = {value: str(label) for value, label in labels.items()}  # of this language
-
-    def read_choice(record: Any) -> object:
-        value = read(record)
-        return words.get(value, value)
-
-    return read_choice

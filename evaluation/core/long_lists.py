@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from evaluation.core.tables import Table
 
 MAKE_LIST = "lists.make_file"
-AT_ONCE = 2_000  # most rows exported within the request; takes about a second
+AT_ONCE = 500  # most rows exported within the request: the roster of a city's congress still comes with one click
 
 
 def leave_to_worker(request: HttpRequest, table: Table) -> HttpResponse | None:

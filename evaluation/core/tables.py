@@ -46,6 +46,7 @@ from django.utils.http import content_disposition_header
 from django.utils.safestring import SafeString
 
 from documents.tables import MEDIA_TYPE, Sheet, Value, to_xlsx
+from evaluation.core.cells import values_of
 from evaluation.core.long_lists import leave_to_worker
 
 if TYPE_CHECKING:
@@ -214,7 +215,7 @@ def _file_of(request: HttpRequest, table: Table) -> HttpResponse:
     tell = getattr(request, "tell_progress", None)  # where a worker makes the file
     with translation.override(table.excel_language or translation.get_language()):
         lines = []
-        for number, line in enumerate(table.as_values()):
+        for number, line in enumerate(values_of(table)):
             lines.append(line)
             if tell:
                 tell(number, len(table.data.data))
@@ -247,7 +248,8 @@ def _narrowed(table: Table, rows: QuerySet[Any]) -> QuerySet[Any]:
     if not table.reads:
         return rows.all()
     joined = {path.rpartition("__")[0] for path in table.reads} - {""}
-    return rows.select_related(None).select_related(*joined).only(*table.reads) if joined else rows.only(*table.reads)
+    narrow = rows.select_related(None).only(*table.reads)
+    return narrow.select_related(*joined) if joined else narrow
 
 
 def _by_number(table: Table, rows: QuerySet[Any], numbers: list[Any]) -> list[Any]:

@@ -1,6 +1,6 @@
 """Queries about meetings; every list goes through `visible_to`."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from itertools import chain, combinations
 
 from django.db.models import Q, QuerySet, prefetch_related_objects
@@ -71,13 +71,25 @@ def rules_of(meeting: Meeting) -> Rules:
 
 def attendance_of(meeting: Meeting) -> Attendance:
     """The figures of the meeting. Once a vote is called, its list says who of the voters was here in time."""
-    in_time = present_by_ref(meeting.poll_code) if meeting.poll_code else {}
+    in_time = present_by_ref(meeting.poll_code)[meeting.poll_code]
     return count_people(_counted(person, in_time) for person in meeting.attendees.all())
+
+
+def attendances_of(meetings: Collection[Meeting]) -> dict[Meeting, Attendance]:
+    """The same for many, in two queries."""
+    attendees: dict[int, list[Attendee]] = {meeting.pk: [] for meeting in meetings}
+    for person in Attendee.objects.filter(meeting__in=attendees):
+        attendees[person.meeting_id].append(person)
+    in_time = present_by_ref(*(meeting.poll_code for meeting in meetings))
+    return {
+        meeting: count_people(_counted(person, in_time[meeting.poll_code]) for person in attendees[meeting.pk])
+        for meeting in meetings
+    }
 
 
 def voters_by_presence(meeting: Meeting) -> tuple[tuple[str, ...], tuple[str, ...], tuple[str, ...]]:
     """The names behind 实到, 请假 and 未到, which together are 应到."""
-    in_time = present_by_ref(meeting.poll_code) if meeting.poll_code else {}
+    in_time = present_by_ref(meeting.poll_code)[meeting.poll_code]
     names: tuple[list[str], list[str], list[str]] = ([], [], [])
     for attendee in meeting.attendees.filter(votes=True):
         person = _counted(attendee, in_time)

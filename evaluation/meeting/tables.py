@@ -2,13 +2,15 @@
 
 from typing import Any
 
+from django.utils.functional import cached_property
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
 from evaluation.core.tables import Column, NumberColumn, StateColumn, Table, TemplateColumn
+from evaluation.meeting.attendance import Attendance
 from evaluation.meeting.models import Meeting
-from evaluation.meeting.queries import attendance_of
+from evaluation.meeting.queries import attendances_of
 from evaluation.meeting.states import MeetingState
 
 
@@ -16,6 +18,7 @@ class MeetingsTable(Table):
     looks = "cards brief"
     title = _("Meetings")
     sorts_by_index = False
+    reads = "code", "title", "starts_at", "place", "state", "poll_code"
     name = Column(_("Meeting"), accessor="title", linkify=("meeting", [A("code")]))
     starts_at = Column(_("Start time"), order_by="starts_at")
     place = Column(_("Place"))
@@ -24,14 +27,19 @@ class MeetingsTable(Table):
     due = NumberColumn(_("Voting members expected"), visible=False)
     present = NumberColumn(_("Voting members present"), visible=False)
 
+    @cached_property
+    def attendances(self) -> dict[Meeting, Attendance]:
+        """Read only for the Excel file."""
+        return attendances_of(list(self.data))
+
     def value_reporting(self, record: Meeting) -> int:
-        return attendance_of(record).reporting
+        return self.attendances[record].reporting
 
     def value_due(self, record: Meeting) -> int:
-        return attendance_of(record).due
+        return self.attendances[record].due
 
     def value_present(self, record: Meeting) -> int:
-        return attendance_of(record).present
+        return self.attendances[record].present
 
 
 class PeopleTable(Table):

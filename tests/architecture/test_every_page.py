@@ -12,6 +12,7 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import NoReverseMatch, Resolver404, get_resolver, resolve, reverse
 
 from documents.libreoffice import to_pdf
+from documents.tables import MEDIA_TYPE
 from evaluation.roster.models import Membership
 from tests.architecture.reading import Page, everything_in_the_database
 from tests.year import Year
@@ -61,6 +62,8 @@ def _walk(client: Client, language: str, in_data: InData, alike: Counter[str], *
         elif answer.streaming:
             for close in vars(answer)["_resource_closers"]:  # close() itself would close the test's database too
                 close()
+        elif answer.get("Content-Type") == MEDIA_TYPE and len(queries) > QUERIES:
+            yield f"{path}: {len(queries)} queries"
         elif answer.get("Content-Type", "").startswith("text/html"):
             text = answer.content.decode()
             if "<html" in text:
@@ -73,7 +76,7 @@ def _walk(client: Client, language: str, in_data: InData, alike: Counter[str], *
 def _name(path: str) -> str:
     """The name of the page behind an address; "" when there is none."""
     try:
-        return str(resolve(path.partition("?")[0]).view_name)
+        return str(resolve(path.partition("?")[0]).view_name) + " as Excel" * ("format=xlsx" in path)
     except Resolver404:
         return ""
 

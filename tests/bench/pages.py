@@ -159,6 +159,14 @@ def publishing() -> str:
     return f"publishing: {opened} reports opened, {len(asked)} queries, {spent:.2f} s (limit: 2)\n"
 
 
+def sum_up(what: str, costs: Sequence[Cost]) -> Cost:
+    """Print the median and the highest figures; return the highest."""
+    columns = list(zip(*costs, strict=True))
+    middle, most = Cost._make(map(statistics.median_high, columns)), Cost._make(map(max, columns))
+    sys.stdout.write(f"{len(costs)} {what}. Median: {middle}. At most: {most}\n")
+    return most
+
+
 def main() -> int:
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
@@ -182,12 +190,11 @@ def main() -> int:
             transaction.set_rollback(True)
     for words, queries in taken.items():
         sys.stdout.write(f"step, {words}: {queries} queries (floor and goal: {STEP_QUERIES})\n")
-    columns = list(zip(*seen, strict=True))
-    middle, most = Cost._make(map(statistics.median_high, columns)), Cost._make(map(max, columns))
-    sys.stdout.write(
-        f"{len(seen)} pages. Median: {middle}. At most: {most} (floor and goal: {PAGE_QUERIES}, {PAGE_MS})\n"
-    )
-    quick = most.queries <= PAGE_QUERIES[0] and most.median <= PAGE_MS[0]
+    costs = dict(zip(pages, seen, strict=True))
+    most = sum_up("pages", [cost for name, cost in costs.items() if not name.endswith("xlsx")])
+    of_files = sum_up("Excel files", [cost for name, cost in costs.items() if name.endswith("xlsx")])
+    sys.stdout.write(f"floor and goal: {PAGE_QUERIES} queries, {PAGE_MS} ms\n")
+    quick = all(cost.queries <= PAGE_QUERIES[0] and cost.median <= PAGE_MS[0] for cost in (most, of_files))
     return 0 if quick and max(taken.values()) <= STEP_QUERIES[0] else 1
 
 

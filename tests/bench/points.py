@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from tests.bench.city import DEPUTIES, city, compare
 from tests.bench.duty import page
+from tests.bench.pages import age_database
 
 if TYPE_CHECKING:
     from evaluation.roster.models import Membership
@@ -62,6 +63,7 @@ def main() -> int:
     with city() as who:
         sys.stdout.write(f"{DEPUTIES} deputies, twice: the second time nothing is new\n")
         minutes = max(count(who[name]) for name in ("small office", "office", "office"))
+        age_database()
         pages = [
             ("office", page("points")),
             ("office", page("points", "?sort=-points")),

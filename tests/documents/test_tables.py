@@ -37,6 +37,19 @@ def test_hostile_text_is_cleaned() -> None:
     assert openpyxl.load_workbook(io.BytesIO(to_xlsx([sheet]))).worksheets[0]["A2"].value == "a\ufffdb\ufffdc"
 
 
+def test_text_is_never_markup() -> None:
+    sheet = Sheet("甲", ("乙",), [("<r>&</si></r>", "{=1+1}", "http://example.org/")])
+    cells = openpyxl.load_workbook(io.BytesIO(to_xlsx([sheet]))).worksheets[0][2]
+    assert [(cell.value, cell.data_type, cell.hyperlink) for cell in cells] == [
+        (text, "s", None) for text in sheet.rows[0]
+    ]
+
+
+def test_sheets_may_have_any_names() -> None:
+    sheets = [Sheet(name, ("乙",), []) for name in ("'a'", "A", "?", "长" * 40)]
+    assert openpyxl.load_workbook(io.BytesIO(to_xlsx(sheets))).sheetnames == ["a", "Sheet2", "Sheet3", "长" * 31]
+
+
 def test_same_tables_same_bytes() -> None:
     assert to_xlsx([SHEET]) == to_xlsx([SHEET])
 

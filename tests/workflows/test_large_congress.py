@@ -102,6 +102,12 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
         with CaptureQueriesContext(connection) as asked:
             browser.get(path)
         assert len(asked) <= 15, path
+    office = signed_in(organiser)
+    for name in PAGES:
+        office.get(reverse("list_notices"))  # the first visit of a minute writes the session
+        with CaptureQueriesContext(connection) as asked:
+            office.get(reverse(name), {"format": "xlsx"})
+        assert len(asked) <= 15, f"the Excel file of {name}"
     Todo.objects.update(due_on="2026-11-20")
     plan, everybody = organiser.congress.plans.get(year=2026), Todo.objects.values_list("pk", flat=True)
     with CaptureQueriesContext(connection) as asked:

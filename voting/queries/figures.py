@@ -56,10 +56,13 @@ def attendance(poll: Poll) -> People:
     return People(**voters.aggregate(due=Count("pk"), present=Count("pk", filter=PRESENT)))
 
 
-def present_by_ref(code: str) -> dict[str, bool]:
-    """Whether each person on the roll counts as present, by reference. Empty for a void round."""
-    roll = RollEntry.objects.filter(poll__code=code).exclude(poll__state=State.VOID)
-    return dict(roll.annotate(present=ExpressionWrapper(PRESENT, BooleanField())).values_list("ref", "present"))
+def present_by_ref(*codes: str) -> dict[str, dict[str, bool]]:
+    """For each poll: whether each person on its roll counts as present, by reference. Empty for a void round."""
+    roll = RollEntry.objects.filter(poll__code__in=set(codes) - {""}).exclude(poll__state=State.VOID)
+    found: dict[str, dict[str, bool]] = {code: {} for code in codes}
+    for code, ref, present in roll.values_list("poll__code", "ref", ExpressionWrapper(PRESENT, BooleanField())):
+        found[code][ref] = present
+    return found
 
 
 def issued_by_channel(poll: Poll) -> Mapping[str, int]:

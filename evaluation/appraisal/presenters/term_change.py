@@ -6,11 +6,14 @@ from django.db.models import QuerySet
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
+from documents.names import marked
 from documents.tables import Value
 from evaluation.appraisal.queries import without_mandate
+from evaluation.core.tables import name_of
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE
 from evaluation.rectification.queries import visible_to as items_visible_to
+from evaluation.rectification.states import ItemState
 from evaluation.roster.models import Membership, Term
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.queries import listed
@@ -48,11 +51,11 @@ class TermChange:
     def sheet(self) -> tuple[list[str], list[list[Value]]]:
         """Everything that the next term takes over, to hand on and to sign."""
         heading = [_("Deputy"), _("What"), _("Matter"), _("Status"), _("Due"), _("Handed over to")]
+        read = self.items.values_list(*name_of("assessment__mandate__deputy"), "problem", "state", "due_on")
         items: list[list[Value]] = [
-            [one.assessment.mandate.deputy.distinct_name, _("Rectification"), one.problem, one.get_state_display(),
-             one.due_on, ""]
-            for one in self.items
-        ]  # fmt: skip
+            [marked(name, mark), _("Rectification"), problem, str(ItemState(state).label), due_on, ""]
+            for name, mark, problem, state, due_on in read
+        ]
         under_way: Any = listed(self.suggestions)  # with what it adds to them
         suggestions: list[list[Value]] = [
             [one.first_signer, _("Suggestion"), one.title, one.get_state_display(), one.promised_on, ""]

@@ -1,0 +1,65 @@
+"""Reads the cells of a list as django-tables2 does, but inspects each column once instead of each cell."""
+
+from collections.abc import Callable, Iterator
+from operator import attrgetter
+from typing import Any
+
+from django.core.exceptions import ObjectDoesNotExist
+from django.db.models import Model
+from django.utils.encoding import force_str
+from django_tables2 import Column
+from django_tables2.utils import Accessor, signature
+
+
+def values_of(table: Any) -> Iterator[list[Any]]:
+    """The heading and the rows of the Excel file."""
+    columns = [column for column in table.columns.iterall() if not column.column.exclude_from_export]
+    yield [str(column.header) for column in columns]
+    cells: list[Callable[[Any], object]] = []
+    for row in table.rows:
+        cells = cells or [_value_of(column, table, row.record) for column in columns]
+        yield [force_str(cell(row), strings_only=True) for cell in cells]
+
+
+def _value_of(column: Any, table: Any, example: object) -> Callable[[Any], object]:
+    is_default = getattr(column.value, "__func__", None) is Column.value  # which only passes on to `render`
+    convert = column.column.render if is_default else column.value
+    read, (wanted, anything) = reader(column, example), signature(convert)
+    given = {"column": column.column, "bound_column": column, "table": table}
+
+    def value(row: Any) -> object:
+        found = read(row.record) if anything or "value" in wanted else None
+        facts = {"value": found, "record": row.record, "bound_row": row, **given}
+        return convert(**(facts if anything else {name: facts[name] for name in wanted}))
+
+    return value
+
+
+def reader(column: Any, example: object) -> Callable[[Any], object]:
+    """What finds the value of a row: a choice in words, as the library does it."""
+    path = Accessor(column.accessor)
+
+    attribute = attrgetter(".".join(path.bits)) if isinstance(example, Model) else None
+
+    def read(record: Any) -> object:
+        try:
+            if attribute and not callable(value := attribute(record)):
+                return value
+        except ObjectDoesNotExist:
+            return None
+        except AttributeError:
+            pass  # the library knows more ways, and is ten times slower
+        try:
+            return path.resolve(record)
+        except (AttributeError, KeyError, TypeError, ValueError):
+            return None  # the column says whether that is an error
+
+    if not isinstance(example, Model) or not (labels := dict(getattr(path.get_field(example), "flatchoices", ()))):
+        return read
+    words = {value: str(label) for value, label in labels.items()}  # of this language
+
+    def read_choice(record: Any) -> object:
+        value = read(record)
+        return words.get(value, value)
+
+    return read_choice

@@ -37,6 +37,7 @@ from workflows.flows import CycleFlow
 YEARS, THIS_YEAR = 10, 2026
 DEPUTIES = {Level.CITY: 400, Level.COUNTY: 250, Level.TOWN: 47}
 BELOW = ("county0", "town0-0")  # whose pages are measured beside the city's
+SEARCHES = ("q=路灯", "q=走访")  # found in every opinion, and in every item
 OPINIONS, EVENTS = 3, 25  # about one deputy in one year
 UNDER_WAY = ("submitted", "drafting")  # half of this year's reports wait for the office
 SURNAMES, GIVEN = "沈钟吕武姚朱张邵魏孙袁黎", "文青梅兰远德安宁和平春华"
@@ -96,10 +97,10 @@ def pages_of_city() -> Iterator[tuple[str, Callable[[], Any]]]:
 
 def pages_of(browser: Client) -> Iterator[str]:
     """One address of each kind of page and Excel file that links lead to from the first page."""
-    waiting, known = ["/"], set[str]()
+    waiting, known = ["/", *(f"/find/?{query}" for query in SEARCHES)], set[str]()
     for path in waiting:
         address, _mark, query = path.partition("?")
-        if (name := resolve(address).view_name + query) in known or query not in ("", "format=xlsx"):
+        if (name := resolve(address).view_name + query) in known or query not in ("", "format=xlsx", *SEARCHES):
             continue
         known.add(name)
         answer = browser.get(path)

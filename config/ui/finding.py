@@ -7,6 +7,7 @@ from operator import or_
 from typing import Any
 
 from django.db.models import Q, QuerySet
+from django.db.models.sql.where import WhereNode
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.functional import Promise
@@ -32,6 +33,7 @@ from evaluation.station.queries import concerns_visible_to, words_for
 from evaluation.suggestion import queries as suggestions
 
 MOST = 6  # of each kind; the list of the kind has the rest
+NEWEST = ("-assessment__plan__year", "-pk")  # by id alone, the rows of a whole city would be read
 DEPUTY = (*by_name("deputy__"), "deputy__employer_title__contains", "constituency__name__contains")
 
 
@@ -94,13 +96,13 @@ KINDS: tuple[tuple[Promise, str, Rows, Callable[[Any], Hit]], ...] = (
     (
         _("Opinions collected"),
         "list_opinions",
-        lambda by, typed: opinions_visible_to(by).filter(text__icontains=typed).order_by("-pk"),
+        lambda by, typed: opinions_visible_to(by).filter(text__icontains=typed).order_by(*NEWEST),
         _opinion,
     ),
     (
         _("Rectification"),
         "list_items",
-        lambda by, typed: items_visible_to(by).filter(problem__icontains=typed).order_by("-pk"),
+        lambda by, typed: items_visible_to(by).filter(problem__icontains=typed).order_by(*NEWEST),
         _titled("item", lambda row: f"{row.assessment.mandate.deputy.distinct_name} · {_state(row)}"),
     ),
     (
@@ -130,11 +132,18 @@ def find(request: HttpRequest, by: Membership | None, typed: str) -> Iterator[Gr
     yield from _group(_("Pages"), (Hit(str(page.label), page.url) for page in pages if holds(page.label)))
     for label, name, rows, hit in KINDS:
         if by and reverse(name) in open_to:
-            found = [hit(row) for row in rows(by, typed)[: MOST + 1]]
+            found = [hit(row) for row in _first(rows(by, typed))]
             yield from _group(label, found, reverse(name, query={"q": typed}))
     guides = [guide for _label, group in grouped_guides() for guide in group]
     hits = (Hit(one.title, reverse("guide", args=[one.name])) for one in guides if holds(one.title + one.text))
     yield from _group(_("Help"), hits)
+
+
+def _first(rows: QuerySet[Any]) -> QuerySet[Any]:
+    """Pick the ids in a subquery, so that related tables are joined to these few rows and not to every match."""
+    whole = rows.all()
+    whole.query.where = WhereNode()
+    return whole.filter(pk__in=rows.values("pk")[: MOST + 1])
 
 
 def _group(label: Promise, hits: Iterable[Hit], more: str = "") -> Iterator[Group]:

@@ -37,8 +37,14 @@ SQLITE = (
     TRIGGER.format("delete", REMOVE),
     TRIGGER.format("update", f"{REMOVE} {ADD}"),
 )
-VECTOR = "array_to_tsvector(string_to_array(pairs, ' '))"  # no parser: it would drop Chinese in some locales
-POSTGRESQL = (f"CREATE INDEX IF NOT EXISTS {{table}}_index ON {{table}} USING gin ({VECTOR})",)
+# No parser: it would drop Chinese in some locales. Without COST, the planner would split thousands of texts
+# instead of using the index.
+POSTGRESQL = (
+    """CREATE OR REPLACE FUNCTION search_words(pairs text) RETURNS tsvector LANGUAGE plpgsql IMMUTABLE COST 1000
+    AS $$ BEGIN RETURN array_to_tsvector(string_to_array(pairs, ' ')); END $$""",
+    "CREATE INDEX IF NOT EXISTS {table}_words ON {table} USING gin (search_words(pairs))",
+    "DROP INDEX IF EXISTS {table}_index",  # its predecessor
+)
 
 
 LATEST = 20_000  # a search returns at most this many matches, keeping the newest
@@ -71,15 +77,18 @@ def matching(model: type[SearchText], typed: str, *within: str) -> Q:
         return Q(pk__in=[])
     table, key = model._meta.db_table, model._meta.pk.column  # noqa: SLF001 - Django documents it
     select = "SELECT {} FROM {} WHERE {} ORDER BY 1 DESC LIMIT {}".format
-    if connections[router.db_for_read(model)].vendor == "postgresql":
+    connection: Any = connections[router.db_for_read(model)]
+    if connection.vendor == "postgresql":
         asked = " & ".join(f"'{word.removesuffix('*')}'{':*' * word.endswith('*')}" for word in words)
         asked += f" & ({' | '.join(within)})" if within else ""
-        found = select(key, table, f"{VECTOR} @@ %s::tsquery", LATEST)
+        # not a parameter: a prepared statement would use one plan for rare and common words alike
+        condition = connection.ops.compose_sql("search_words(pairs) @@ %s::tsquery", [asked])
+        found, values = select(key, table, condition, LATEST), []
     else:
         asked = " AND ".join(f'"{word.removesuffix("*")}"{"*" * word.endswith("*")}' for word in words)
         asked += f" AND ({' OR '.join(within)})" if within else ""
-        found = select("rowid", f"{table}_index", f"{table}_index MATCH %s", LATEST)
-    return Q(pk__in=RawSQL(found, [asked]))  # noqa: S611 - what was typed is a parameter
+        found, values = select("rowid", f"{table}_index", f"{table}_index MATCH %s", LATEST), [asked]
+    return Q(pk__in=RawSQL(found, values))  # noqa: S611 - only letters and digits, quoted by the driver
 
 
 def _asked(run: str) -> list[str]:

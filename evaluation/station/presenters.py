@@ -81,8 +81,8 @@ class StationPage:
     @cached_property
     def is_quiet(self) -> bool:
         """A hint, early and for the station alone."""
-        lately = timezone.now() - timedelta(days=QUIET_DAYS)
-        return not self.rota.days or not self.station.concerns.filter(made_at__gte=lately).exists()
+        lately = timezone.localdate() - timedelta(days=QUIET_DAYS)
+        return not self.rota.days or not self.station.concerns.filter(made_on__gte=lately).exists()
 
     @property
     def figures(self) -> list[dict[str, object]]:

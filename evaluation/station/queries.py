@@ -70,14 +70,15 @@ def _count(rows: QuerySet[Any]) -> Coalesce:
 
 def concerns_visible_to(by: Membership) -> QuerySet[Concern]:
     """Whoever may answer, and who leads: voters are named nowhere, but may have left a telephone number."""
-    stations = own_stations(by) if by.role in {Role.KEEPER, Role.DEPUTY} else Station.objects.all()
+    is_assigned = by.role in {Role.KEEPER, Role.DEPUTY}
+    stations = own_stations(by) if is_assigned else Station.objects.all()
     stations = stations.filter(congress=by.congress_id)  # their index is asked, not that of all cases
     here = Concern.objects.filter(station__in=stations.values("pk")).select_related(
         "congress", "station", "department", "addressed_to__deputy"
     )
     if by.ended_at is not None:
         return here.none()
-    return here if by.role in {Role.ORGANISER, Role.PRESIDIUM} else here.filter(handler(by))
+    return here if is_assigned or by.role in {Role.ORGANISER, Role.PRESIDIUM} else here.filter(handler(by))
 
 
 def words_of(station: Station) -> tuple[str, str]:

@@ -15,6 +15,7 @@ import statistics
 import sys
 import tempfile
 import time
+from collections import defaultdict
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from functools import partial
@@ -190,11 +191,12 @@ def main() -> int:
             transaction.set_rollback(True)
     for words, queries in taken.items():
         sys.stdout.write(f"step, {words}: {queries} queries (floor and goal: {STEP_QUERIES})\n")
-    costs = dict(zip(pages, seen, strict=True))
-    most = sum_up("pages", [cost for name, cost in costs.items() if not name.endswith("xlsx")])
-    of_files = sum_up("Excel files", [cost for name, cost in costs.items() if name.endswith("xlsx")])
+    kinds = defaultdict(list)
+    for name, cost in zip(pages, seen, strict=True):
+        kinds["Excel files" if name.endswith("xlsx") else "searches" if "?q=" in name else "pages"].append(cost)
+    highest = [sum_up(kind, costs) for kind, costs in kinds.items()]
     sys.stdout.write(f"floor and goal: {PAGE_QUERIES} queries, {PAGE_MS} ms\n")
-    quick = all(cost.queries <= PAGE_QUERIES[0] and cost.median <= PAGE_MS[0] for cost in (most, of_files))
+    quick = all(cost.queries <= PAGE_QUERIES[0] and cost.median <= PAGE_MS[0] for cost in highest)
     return 0 if quick and max(taken.values()) <= STEP_QUERIES[0] else 1
 
 

@@ -95,6 +95,8 @@ def main() -> int:
             (office, reverse("stars"), MILLISECONDS),
             *((office, f"{reverse('figures')}?about={about}", MILLISECONDS) for about in ("stations", "years")),
             *((who, f"{heard}?q={words}", SEARCH_MS) for who in (office, deputy) for words in ("路灯", "看不见", "17")),
+            *((who, f"{reverse('find')}?q=路灯", SEARCH_MS) for who in (office, deputy)),
+            (office, reverse("my_todos"), MILLISECONDS),
         ]
         site, _new = Site.objects.get_or_create(
             congress=office.congress, defaults={"parts": dict.fromkeys(Part.values, "2026-01-01")}

@@ -16,6 +16,8 @@ def sum_up(apps, schema_editor):
         solved=Count('pk', Q(state='solved')),
     )
     StationYear.objects.using(database).bulk_create((StationYear(**row) for row in rows), 1000)
+    if rows:  # without statistics, SQLite would prefer the new index to better ones
+        schema_editor.connection.cursor().execute('ANALYZE station_concern')
 
 
 class Migration(migrations.Migration):

@@ -17,6 +17,7 @@ def test_a_text_is_kept_as_pairs_of_characters() -> None:
         ("路灯", {"路灯", "both"}), ("路灯 柳湾", {"路灯"}), ("农村道路", {"roads"}), ("道路农村", set()),
         ("灯", {"路灯", "both"}),
         ("阿依古丽·买买提", {"both"}), ("wifi", {"roads"}), ("g1", {"roads"}), ("，", set()), ("'\"*)(", set()),
+        ("路灯'); --%\\", {"路灯", "both"}),
     ],
 )  # fmt: skip
 def test_words_are_found(people: People, typed: str, found: set[str]) -> None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from uuid import uuid4
 
-from django.db.models import QuerySet
 from django.shortcuts import redirect
 from django.utils import translation
 
@@ -15,27 +14,24 @@ from evaluation.core.models import Job
 if TYPE_CHECKING:
     from django.http import HttpRequest, HttpResponse
 
-    from evaluation.core.tables import Table
 
 MAKE_LIST = "lists.make_file"
 AT_ONCE = 500  # most rows exported within the request: the roster of a city's congress still comes with one click
 
 
-def leave_to_worker(request: HttpRequest, table: Table) -> HttpResponse | None:
-    """Queue the export and redirect to its progress page. None for a short list or in the worker."""
-    rows, by = table.data.data, getattr(request, "membership", None)
-    if by is None or hasattr(request, "tell_progress"):
-        return None
-    if (rows.count() if isinstance(rows, QuerySet) else len(rows)) <= AT_ONCE:
+def leave_to_worker(request: HttpRequest, title: str, count: int) -> HttpResponse | None:
+    """Queue the export and redirect to its progress page. None in the worker, or if it reads few rows."""
+    by = getattr(request, "membership", None)
+    if by is None or hasattr(request, "tell_progress") or count <= AT_ONCE:
         return None
     facts = {
         "by": by.pk,
+        "title": title,
         "address": f"{request.path}?{request.GET.urlencode()}",
         "language": translation.get_language(),
     }
     waiting = Job.objects.filter(state__in=(Job.State.WAITING, Job.State.CLAIMED), congress=by.congress_id)
-    job = waiting.filter(kind=MAKE_LIST, facts=facts | {"title": str(table.title)}).first() or jobs.enqueue(
-        kind=MAKE_LIST, key=f"list:{uuid4().hex}", congress_id=by.congress_id,
-        facts=facts | {"title": str(table.title)},
-    )  # fmt: skip
+    job = waiting.filter(kind=MAKE_LIST, facts=facts).first() or jobs.enqueue(
+        kind=MAKE_LIST, key=f"list:{uuid4().hex}", congress_id=by.congress_id, facts=facts
+    )
     return redirect("list_file", job.pk)

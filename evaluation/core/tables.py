@@ -198,7 +198,7 @@ def render_list(
     if "sort" in request.GET:
         table.order_by = request.GET["sort"]
     if excel and wants_excel(request):
-        return leave_to_worker(request, table) or _file_of(request, table)
+        return leave_to_worker(request, str(table.title), len(table.data)) or _file_of(request, table)
     numbers = _numbers(table, table.data.data, request.GET.get("page", ""), searched=bool(typed))
     table.paginator = Paginator(table.rows, table.per_page)
     table.page = table.paginator.get_page(request.GET.get("page"))

@@ -19,6 +19,8 @@ from tests.year import Year
 
 LARGEST = 100 * 1024  # bytes of HTML
 QUERIES = 15
+# Excel files that sum up a whole year; a worker makes those of a large one
+OF_A_YEAR = {"figures as Excel": 26, "handling_report as Excel": 18, "export_archive_index": 18}
 MACHINE_DATE = re.compile(r"\b20\d\d-\d\d-\d\d\b")
 InData = Callable[[str], bool]
 ALIKE = 2  # so many pages of one name are looked at, one in the middle of the year: others are made alike
@@ -62,7 +64,7 @@ def _walk(client: Client, language: str, in_data: InData, alike: Counter[str], *
         elif answer.streaming:
             for close in vars(answer)["_resource_closers"]:  # close() itself would close the test's database too
                 close()
-        elif answer.get("Content-Type") == MEDIA_TYPE and len(queries) > QUERIES:
+        elif answer.get("Content-Type") == MEDIA_TYPE and len(queries) > OF_A_YEAR.get(name, QUERIES):
             yield f"{path}: {len(queries)} queries"
         elif answer.get("Content-Type", "").startswith("text/html"):
             text = answer.content.decode()

@@ -8,6 +8,7 @@ import pytest
 import time_machine
 from django.core.files.storage import default_storage
 from django.test import Client
+from django.urls import reverse
 from django.utils import timezone
 from openpyxl import load_workbook
 
@@ -55,3 +56,16 @@ def test_a_notice_brings_the_file_of_a_long_list(
         delete_what_is_over()
     assert not Job.objects.filter(pk=job.pk).exists()
     assert not default_storage.exists(job.facts["file"])
+
+
+def test_a_worker_sums_up_a_large_year(
+    people: People, signed_in: Callable[[Membership], Client], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    browser, code = signed_in(people.insider), make_plan(people.town).code
+    addresses = [reverse(name, query={"format": "xlsx"}) for name in ("figures", "handling_report")]
+    addresses += [reverse(name, args=[code]) for name in ("export_archive_index", "export_kept_papers")]
+    at_once = [browser.get(address).content for address in addresses]
+    monkeypatch.setattr(long_lists, "AT_ONCE", -1)
+    pages = [browser.get(address).headers["Location"] for address in addresses]
+    run_due()
+    assert [b"".join(browser.get(f"{page}file/")) for page in pages] == at_once

@@ -28,6 +28,7 @@ from evaluation.archive.register import count_papers, kept_papers
 from evaluation.archive.tables import ArchivesTable, RetentionTable
 from evaluation.archive.transitions import KEEP, REPORT
 from evaluation.archive.unfinished import unfinished
+from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.tables import as_excel, render_list
 from evaluation.core.transitions import allowed
 from evaluation.core.wording import join_words
@@ -116,6 +117,9 @@ def _day(digits: str) -> date | str:
 def export_archive_index(request: MemberRequest, code: str) -> HttpResponse:
     """归档目录 in the columns of DA/T 22-2015, with real dates and page numbers."""
     plan = plan_of(request, code)
+    title = f"{plan.year}年归档目录"
+    if later := leave_to_worker(request, title, count_papers([plan]).total()):
+        return later
     rows = [
         [
             number,
@@ -130,13 +134,16 @@ def export_archive_index(request: MemberRequest, code: str) -> HttpResponse:
         ]
         for number, row in enumerate(index_rows(plan), 1)
     ]
-    return as_excel(f"{plan.year}年归档目录", HEADINGS, rows)
+    return as_excel(title, HEADINGS, rows)
 
 
 @require_safe
 def export_kept_papers(request: MemberRequest, code: str) -> HttpResponse:
     """The papers of one year that are kept: what, about whom, of which day, how long, with their digests."""
     plan = plan_of(request, code)
+    title = _("Documents filed for %(year)s") % {"year": plan.year}
+    if later := leave_to_worker(request, title, count_papers([plan]).total()):
+        return later
     heading = [_("Document"), _("Deputy"), _("File"), _("Dated"), _("Filed on"), _("By"), _("Bytes"), "SHA-256"]
     rows = [
         [
@@ -151,7 +158,7 @@ def export_kept_papers(request: MemberRequest, code: str) -> HttpResponse:
         ]
         for paper in sorted(kept_papers(plan), key=lambda paper: paper.made_at)
     ]
-    return as_excel(_("Documents filed for %(year)s") % {"year": plan.year}, heading, rows)
+    return as_excel(title, heading, rows)
 
 
 @require_safe

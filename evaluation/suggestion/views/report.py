@@ -9,6 +9,7 @@ from django.views.decorators.http import require_safe
 from documents.papers import file_name
 from documents.papers import render as to_word
 from evaluation.core.errors import NotAllowed
+from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.papers import send_word
 from evaluation.core.tables import as_excel, wants_excel
 from evaluation.roster.requests import MemberRequest
@@ -31,9 +32,12 @@ def handling_report(request: MemberRequest) -> HttpResponse:
         return send_word(to_word(paper), file_name(paper), pdf=request.GET["as"] == "pdf")
     figures = Figures(by.congress, year)
     if wants_excel(request):
+        title = _("Suggestion handling in %(year)s") % {"year": year}
+        if later := leave_to_worker(request, title, figures.total):
+            return later
         heading = [_("Section"), _("Statistic"), _("Count"), _("Share")]
         rows = [(block.title, line.words, line.count, line.share) for block in figures.blocks() for line in block.lines]
-        return as_excel(_("Suggestion handling in %(year)s") % {"year": year}, heading, rows)
+        return as_excel(title, heading, rows)
     show = request.GET["show"] if request.GET.get("show") in SECTIONS else "handling"
     blocks = figures.blocks(show)
     leading = [Line(_("Suggestions"), figures.total), *(line for block in blocks for line in block.lines if line.leads)]

@@ -7,7 +7,6 @@ from operator import or_
 from typing import Any
 
 from django.db.models import Q, QuerySet
-from django.db.models.sql.where import WhereNode
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.functional import Promise
@@ -26,6 +25,7 @@ from evaluation.library.models import TextWords
 from evaluation.library.queries import texts_visible_to
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import visible_to as opinions_visible_to
+from evaluation.rectification.models import Item
 from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import latest_term, listed_mandates
@@ -34,6 +34,11 @@ from evaluation.suggestion import queries as suggestions
 
 MOST = 6  # of each kind; the list of the kind has the rest
 NEWEST = ("-assessment__plan__year", "-pk")  # by id alone, the rows of a whole city would be read
+JOINED = {  # what a hit shows besides its own row
+    Mandate: ("deputy", "group", "constituency"),
+    Opinion: ("assessment__mandate__deputy",),
+    Item: ("assessment__mandate__deputy",),
+}
 DEPUTY = (*by_name("deputy__"), "deputy__employer_title__contains", "constituency__name__contains")
 
 
@@ -53,7 +58,7 @@ class Group:
 
 def _deputies(by: Membership, typed: str) -> QuerySet[Mandate]:
     asked = reduce(or_, (Q(**{lookup: typed}) for lookup in DEPUTY))
-    return listed_mandates(by, latest_term(by)).filter(asked).prefetch_related(None)
+    return listed_mandates(by, latest_term(by)).filter(asked)
 
 
 def _deputy(row: Mandate) -> Hit:
@@ -141,9 +146,9 @@ def find(request: HttpRequest, by: Membership | None, typed: str) -> Iterator[Gr
 
 def _first(rows: QuerySet[Any]) -> QuerySet[Any]:
     """Pick the ids in a subquery, so that related tables are joined to these few rows and not to every match."""
-    whole = rows.all()
-    whole.query.where = WhereNode()
-    return whole.filter(pk__in=rows.values("pk")[: MOST + 1])
+    found: QuerySet[Any] = rows.model.objects.filter(pk__in=rows.values("pk")[: MOST + 1])
+    found = found.order_by(*rows.query.order_by) if rows.query.order_by else found
+    return found.select_related(*JOINED[rows.model]) if rows.model in JOINED else found
 
 
 def _group(label: Promise, hits: Iterable[Hit], more: str = "") -> Iterator[Group]:

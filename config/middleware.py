@@ -72,6 +72,14 @@ class SavedMeanwhile(Refusal):
     now = _("Reload the page and check before you try again.")
 
 
+class FileLost(Refusal):
+    code = "storage.file_lost"
+    status = 500
+    what = _("A file that this page needs is missing.")
+    why = _("It may have been deleted from the server, or its disk may be disconnected.")
+    now = _("Ask the administrator to check the file storage or restore the file from a backup.")
+
+
 class Refusals:
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
@@ -90,6 +98,9 @@ class Refusals:
                 "a unique constraint refused a request to %s", getattr(request.resolver_match, "view_name", "")
             )
             return refused(request, SavedMeanwhile())
+        if isinstance(exception, FileNotFoundError):
+            logger.error("a file is missing", exc_info=exception)
+            return refused(request, FileLost())
         if is_disk_full(exception):
             logger.error("the disk is full: %s", exception)
             return refused(request, DiskFull())

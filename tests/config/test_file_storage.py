@@ -18,9 +18,11 @@ from django.urls import reverse
 
 from config.storage import file_storage
 from evaluation.archive.models import Bundle
+from evaluation.report.actions import open_report
+from evaluation.report.models import ReportVersion
 from evaluation.roster.models import Membership
 from tests.config.test_move_data import python
-from tests.factories import make_plan
+from tests.factories import make_assessment, make_plan
 from tests.once import with_tables
 from tests.people import People
 from tests.throwaway import Missing, Storage, free_port
@@ -82,6 +84,23 @@ def test_whoever_looks_after_the_program_reads_that_the_storage_is_away(
     settings.STORAGES = {**settings.STORAGES, "default": file_storage(environ.Env())}  # type: ignore[attr-defined]
     page = signed_in(people.administrator).get(reverse("health")).content.decode()
     assert "文件存储没有响应" in page
+
+
+def test_a_pruned_text_is_read_from_the_storage_and_its_loss_is_explained(
+    people: People, signed_in: Callable[[Membership], Client], use: Callable[[str], None]
+) -> None:
+    use("texts")
+    about = make_assessment(make_plan(people.town), people.deputy_mandate)
+    open_report(assessment=about, by=people.insider)
+    browser, text = signed_in(people.deputy), "一年来走访选民二百户。"
+    browser.post(reverse("write_report", args=[about.code]), {"text": text, "lock_version": "0"})
+    browser.post(reverse("submit_report", args=[about.code]))
+    signed_in(people.insider).post(reverse("accept_report", args=[about.code]))
+    version, page = ReportVersion.objects.get(submitted=True), reverse("report", args=[about.code])
+    version.move_text_to_file()
+    assert text in browser.get(page).text
+    default_storage.delete(version.text_in_file.name)
+    assert "找不到本页所需的文件" in browser.get(page).text
 
 
 @pytest.mark.faults

@@ -5,6 +5,7 @@ before had, since it takes longer than everything else), nothing is wider than t
 is pressed is 48 px high, the HTML is under 100 KB, no request leaves the installation, and the console is silent.
 """
 
+import json
 import os
 import re
 from pathlib import Path
@@ -15,6 +16,11 @@ from playwright.sync_api import BrowserContext, ConsoleMessage, Error, Locator, 
 
 # without windows, and so without what Chromium draws around a page
 CHROMIUM = os.environ.get("CHROMIUM", "/usr/bin/chromium-headless-shell")
+# our list of features replaces Playwright's; it relies on these
+OFF_IN_PLAYWRIGHT = (
+    "AvoidCorsURLLoaderRestartOnRedirect,AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,"
+    "HttpsUpgrades,PaintHolding,ThirdPartyStoragePartitioning"
+)
 ARGUMENTS = [
     "--no-sandbox",
     "--disable-gpu",
@@ -23,8 +29,15 @@ ARGUMENTS = [
     "--disable-sync",
     "--no-first-run",
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
+    # fewer processes that talk to each other, and no new frame for each page
+    "--in-process-gpu",
+    "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface",
+    f"--disable-features=RenderDocument,SpareRendererForSitePerProcess,{OFF_IN_PLAYWRIGHT}",
+    # a page lives for a second: optimising its scripts and collecting their garbage does not pay
+    "--js-flags=--no-opt --no-maglev --no-flush-bytecode --min-semi-space-size=32 --single-threaded-gc",
 ]
-AXE = Axe().axe_script
+# As a script of the window it is sent and compiled once, not for each page.
+AXE = f"window.loadAxe = function () {{ {Axe().axe_script}\n}}; null"
 WCAG = {
     "runOnly": {"type": "tag", "values": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]},
     "resultTypes": ["violations"],
@@ -34,6 +47,7 @@ WCAG = {
 # A sticky bar passes over every field in turn, and axe-core takes the sliver beside it for the size of the field.
 # So bars are judged in their own place in the page; `scroll-padding` keeps the focused field clear of them.
 VIOLATIONS = """async (options) => {
+  if (!window.axe) loadAxe();
   const bars = [...document.querySelectorAll("main *")].filter((one) => getComputedStyle(one).position === "sticky");
   for (const bar of bars) bar.style.position = "static";
   const { violations } = await axe.run(options); // to hand over all that passed takes longer than to check it
@@ -41,6 +55,9 @@ VIOLATIONS = """async (options) => {
   return violations;
 }"""
 SIZES, SHAPE = ((Path(__file__).parent / name).read_text(encoding="utf-8") for name in ("sizes.js", "shape.js"))
+WEIGHT = "new TextEncoder().encode('<!DOCTYPE html>' + document.documentElement.outerHTML).length"
+# One question, and one text as its answer: Playwright packs and unpacks each element of a list, twice.
+MEASURES = f"JSON.stringify([{WEIGHT}, ({SHAPE})(), ({SIZES})()])"
 LARGEST_PAGE = 100 * 1024  # bytes of HTML
 REFUSALS = (400, 403, 404, 409, 410, 422, 429)  # answers that are pages too
 HERE = ("127.0.0.1", "localhost")
@@ -62,7 +79,9 @@ def _count(line: str) -> None:
 
 def barriers(page: Page) -> list[str]:
     """What axe-core finds on the page that is open."""
-    page.evaluate(f"{AXE}; null")
+    if not page.evaluate("'loadAxe' in window"):
+        page.add_init_script(AXE)
+        page.evaluate(AXE)
     violations = page.evaluate(VIOLATIONS, WCAG)
     return [
         f"{violation['id']}: {violation['help']}: {node['html'][:200]} ({node.get('failureSummary', '')})"
@@ -76,14 +95,17 @@ class WithoutBarriers:
 
     def __init__(self, file: Path) -> None:
         self.file = file
+        self.known: set[str] = set()
         file.touch()
 
     def __ge__(self, kinds: set[str]) -> bool:
-        return kinds <= set(self.file.read_text(encoding="utf-8").split("\0"))
+        if not kinds <= self.known:
+            self.known = set(self.file.read_text(encoding="utf-8").split("\0"))
+        return kinds <= self.known
 
     def add(self, kinds: set[str]) -> None:
         with self.file.open("a", encoding="utf-8") as file:
-            file.write("".join(f"{kind}\0" for kind in kinds))
+            file.write("".join(f"{kind}\0" for kind in kinds - self.known))
 
 
 class Visitor:
@@ -186,15 +208,15 @@ class Visitor:
     def _checks(self) -> "Visitor":
         self.leaves()
         self.passed.append(urlsplit(self.page.url).path)
-        weight = len(self.page.content().encode())
+        weight, kinds, ill_sized = json.loads(self.page.evaluate(MEASURES))
         assert weight < LARGEST_PAGE, f"{self.page.url} has {weight} bytes of HTML"
         if PICTURES:
             self._keep_picture()
         if not self.scripted:
-            return self  # the checks below are scripts themselves; the same pages pass them with JavaScript
-        parts = set(self.page.evaluate(SHAPE))
+            return self  # axe-core is a script itself; the same pages pass the checks below with JavaScript
+        parts = set(kinds)
         known = self.clean >= parts
-        found = [*(() if known else barriers(self.page)), *self.page.evaluate(SIZES)]
+        found = [*(() if known else barriers(self.page)), *ill_sized]
         assert not found, f"{self.page.url}:\n" + "\n".join(found)
         if not known:
             self.clean.add(parts)

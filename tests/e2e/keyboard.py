@@ -5,24 +5,32 @@ from playwright.sync_api import Locator
 from tests.e2e.browser import Visitor
 
 FARTHEST = 60  # stops from one end of a page to the other
-# a ring around it or around what it stands in, and the place itself on the screen
-SEEN = """e => {
+# seen: a ring around it or around what it stands in, and the place itself on the screen
+STOP = """(targets) => {
+    const e = document.querySelector(":focus");
+    if (!e) return null;
     const { top, bottom } = e.getBoundingClientRect();
     const ringed = [e, e.parentElement].some((n) => getComputedStyle(n).outlineStyle !== "none");
-    return ringed && bottom > 0 && top < innerHeight;
+    return {
+        html: e.outerHTML.slice(0, 200),
+        seen: ringed && bottom > 0 && top < innerHeight,
+        words: e.labels?.[0]?.innerText || e.innerText,
+        wanted: targets.includes(e),
+    };
 }"""
 
 
 def tabs_to(visitor: Visitor, target: Locator | str, key: str = "Tab") -> None:
     """Press Tab (or Shift+Tab) until that, or what bears these words, is in focus; every stop is to be seen."""
-    focus = visitor.page.locator(":focus")
+    if not isinstance(target, str):
+        target.wait_for(state="attached")
     for _ in range(FARTHEST):
         visitor.page.keyboard.press(key)
-        if not focus.count():
+        stop = visitor.page.evaluate(STOP, []) if isinstance(target, str) else target.evaluate_all(STOP)
+        if stop is None:
             continue  # the browser's own bar lies between the end of the page and its beginning
-        stop = focus.evaluate("e => e.outerHTML.slice(0, 200)")
-        assert focus.evaluate(SEEN), f"{stop} is in focus, but nobody sees it"
-        if _bears(focus, target) if isinstance(target, str) else is_in_focus(target):
+        assert stop["seen"], f"{stop['html']} is in focus, but nobody sees it"
+        if target in stop["words"] if isinstance(target, str) else stop["wanted"]:
             return
     raise AssertionError(f"the keyboard does not reach {target}")
 
@@ -37,7 +45,3 @@ def presses_key(visitor: Visitor, words: str, key: str = "Enter") -> Visitor:
 
 def is_in_focus(target: Locator) -> bool:
     return bool(target.evaluate("e => e === document.activeElement"))
-
-
-def _bears(focus: Locator, words: str) -> bool:
-    return words in focus.evaluate("e => e.labels?.[0]?.innerText || e.innerText")

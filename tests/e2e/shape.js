@@ -1,7 +1,6 @@
 // What axe-core could find fault with, without words, numbers and repetition: each kind of element in its place.
 () => {
   const plain = (element) => {
-    if (!element) return "";
     const attributes = [...element.attributes]
       .map(({ name, value }) => (/^(class|type|role|aria-(?!label))/.test(name) ? `${name}=${value.replace(/\d+/g, "0")}` : name))
       .sort();
@@ -11,8 +10,11 @@
   const ids = [...document.querySelectorAll("[id]")].map((element) => element.id);
   const screen = `${innerWidth} ${document.documentElement.dataset.text}`;
   const parts = new Set([`${ids.length - new Set(ids).size} ids twice`]);
+  const kinds = new Map(); // parents come before their children
   for (const element of document.querySelectorAll("*")) {
-    parts.add([screen, element.parentElement?.parentElement, element.parentElement, element].map((one) => (typeof one === "string" ? one : plain(one))).join(">"));
+    kinds.set(element, plain(element));
+    const place = [element.parentElement?.parentElement, element.parentElement, element];
+    parts.add([screen, ...place.map((one) => kinds.get(one))].join(">"));
   }
   return [...parts];
 }

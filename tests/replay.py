@@ -1,34 +1,39 @@
 """A slow fixture runs once; for the tests that follow, only its SQL is sent again. Django takes far longer to write
-a statement than SQLite takes to run it.
+a statement than a database takes to run it.
 
     @pytest.fixture
     @replayed
     def certified(hall): ...
 
 Each test still has rows and objects of its own. This suits a fixture that depends on nothing but the database and the
-time, and leaves nothing but rows, keys of votes and its result. On PostgreSQL it always runs.
+time, and leaves nothing but rows, keys of votes and its result.
 """
 
 import pickle
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
 from dataclasses import dataclass
-from functools import partial, wraps
+from functools import cache, partial, wraps
 from pathlib import Path
 from typing import Any, ParamSpec, TypeVar, cast
 
 from django.conf import settings
 from django.db import connection, transaction
 
+from evaluation.meeting.views import wall
 from voting import key_folder
+from voting.actions.cast_ballot import _cached_polls
+from voting.views.booth import _cached_pages
 
 P = ParamSpec("P")
 R = TypeVar("R")
+Write = tuple[str, Any, bool]  # the statement, its values, and whether these are many rows
+WRITING = ("INSERT", "UPDATE", "DELETE", "SELECT setval")
 
 
 @dataclass(frozen=True)
 class Recording:
-    writes: list[tuple[str, Any, bool]]
+    writes: list[Write]
     rows: object  # afterwards
     keys: dict[str, bytes]
     result: bytes
@@ -41,35 +46,40 @@ class Recording:
         for name, content in self.keys.items():
             key_folder.keep(name, content)
         assert _all_rows() == self.rows, "this fixture cannot be replayed"
+        # an earlier test went on from here in its own way, under the same codes
+        wall._written.cache_clear()
+        _cached_polls.clear()
+        _cached_pages.clear()
+
+
+_recordings: dict[Hashable, Recording] = {}
 
 
 def replayed(fixture: Callable[P, R]) -> Callable[P, R]:
-    recordings: dict[object, Recording] = {}
-
     @wraps(fixture)
     def run(*args: P.args, **kwargs: P.kwargs) -> R:
-        if connection.vendor != "sqlite":
-            return fixture(*args, **kwargs)
-        situation = _all_rows(), time.time() // 60  # no test gets rows that are more than a minute old
-        if situation in recordings and recordings[situation].ended <= time.time():  # or from its future
-            recordings[situation].replay()
-        else:
-            recordings[situation] = _record(partial(fixture, *args, **kwargs))
-        return cast("R", pickle.loads(recordings[situation].result))  # noqa: S301 - our own
+        return run_or_replay(fixture, partial(fixture, *args, **kwargs))
 
     return run
 
 
+def run_or_replay(name: Hashable, work: Callable[[], R]) -> R:
+    """`name` tells this work from any other on the same rows."""
+    minute = time.time() // 60  # no test gets rows that are more than a minute old
+    situation = name, _all_rows(), minute, connection.in_atomic_block  # in which nothing happens "on commit"
+    if situation in _recordings and _recordings[situation].ended <= time.time():  # nor rows from its future
+        _recordings[situation].replay()
+    else:
+        _recordings[situation] = _record(work)
+    return cast("R", pickle.loads(_recordings[situation].result))  # noqa: S301 - our own
+
+
 def _record(fixture: Callable[[], object]) -> Recording:
-    keys_before = _key_files()
-    writes = [  # new rows get the same numbers again
-        ("DELETE FROM sqlite_sequence", [], False),
-        ("INSERT INTO sqlite_sequence VALUES (%s, %s)", _ask("SELECT * FROM sqlite_sequence"), True),
-    ]
+    keys_before, writes = _key_files(), _same_numbers()
 
     def note(execute: Callable[..., object], sql: str, values: Any, many: bool, context: object) -> object:  # noqa: FBT001
         result = execute(sql, values, many, context)
-        if sql.lstrip().startswith(("INSERT", "UPDATE", "DELETE")):
+        if sql.lstrip().startswith(WRITING):
             writes.append((sql, values, many))
         return result
 
@@ -79,13 +89,30 @@ def _record(fixture: Callable[[], object]) -> Recording:
     return Recording(writes, _all_rows(), keys, result, time.time())
 
 
+def _same_numbers() -> list[Write]:
+    """After these statements new rows get the numbers that they would get now."""
+    if connection.vendor == "sqlite":
+        now = _ask("SELECT * FROM sqlite_sequence")
+        return [("DELETE FROM sqlite_sequence", [], False), ("INSERT INTO sqlite_sequence VALUES (%s, %s)", now, True)]
+    [now] = _ask("SELECT json_object_agg(sequencename, coalesce(last_value, 0) + 1)::text FROM pg_sequences")
+    return [("SELECT setval(key, value::bigint, false) FROM json_each_text(%s::json)", now, False)]
+
+
 def _key_files() -> set[Path]:
     return set(Path(settings.DATA_DIR).glob("keys/*.json"))
 
 
-def _all_rows() -> tuple[object, ...]:
-    tables = _ask("SELECT name FROM pragma_table_list WHERE type = 'table' AND name NOT LIKE 'sqlite%' ORDER BY name")
-    return tuple(tuple(_ask(f'SELECT * FROM "{table}"')) for (table,) in tables)  # noqa: S608 - our own names
+def _all_rows() -> Hashable:
+    filled = sorted(table for (table,) in _ask(_which_are_filled()))
+    row = "*" if connection.vendor == "sqlite" else "one::text"
+    return tuple((table, *_ask(f'SELECT {row} FROM "{table}" one ORDER BY 1')) for table in filled)  # noqa: S608 - our own names
+
+
+@cache
+def _which_are_filled() -> str:
+    """Most tables are empty: one statement asks them all."""
+    tables = connection.introspection.django_table_names(only_existing=True)
+    return " UNION ALL ".join(f"SELECT '{one}' WHERE EXISTS (SELECT 1 FROM \"{one}\")" for one in tables)  # noqa: S608 - our own names
 
 
 def _ask(sql: str) -> list[Any]:

@@ -91,14 +91,16 @@ def kind_of(file: Path) -> str:
 
 
 def tables() -> Iterator[tuple[str, list[str]]]:
+    """Those that hold any row, with their columns."""
     with connection.cursor() as cursor:
         unordered: set[str] = set()
         if connection.vendor == "sqlite":  # parts of an index for search, whose rows have no place of their own
             cursor.execute("SELECT name FROM pragma_table_list WHERE wr")
             unordered = {name for (name,) in cursor.fetchall()}
         for table in set(connection.introspection.table_names(cursor)) - unordered:
-            cursor.execute(f'SELECT * FROM "{table}" LIMIT 0')  # noqa: S608 - names from the database itself
-            yield table, [column[0] for column in cursor.description]
+            cursor.execute(f'SELECT * FROM "{table}" LIMIT 1')  # noqa: S608 - names from the database itself
+            if cursor.fetchall():
+                yield table, [column[0] for column in cursor.description]
 
 
 def rows_by(table: str, column: str, order: str) -> list[tuple[str, object]]:

@@ -131,7 +131,7 @@ def test_property_2_the_order_of_casting_leaves_no_trace(monkeypatch: pytest.Mon
             fixed.setattr("voting.transitions.check_password", lambda pin, known: known == f"hash of {pin}")
             # of trackers and remarks: the same from the same draws
             fixed.setattr("secrets.token_hex", lambda _, numbers=numbers: f"{next(numbers):032x}")
-            room = Hall(make_poll(remarks=True)).enrol().print().hand_out(30).open()
+            room = Hall(make_poll(remarks=True)).enrol().print().hand_out_singly(30).open()
             for voter in order:
                 marks, trackers = votes[voter]
                 remark = {1: said[voter]} if voter in said else {}
@@ -201,7 +201,7 @@ def watching() -> Iterator[Watch]:
 @pytest.mark.django_db(transaction=True)
 def test_property_3_people_and_box_are_never_written_in_one_transaction() -> None:
     with watching() as watch:
-        room = Hall(make_poll(remarks=True)).enrol().print(30, paper=5).hand_out(25, 5).open()
+        room = Hall(make_poll(remarks=True)).enrol().print(30, paper=5).hand_out_singly(25, 5).open()
         for slip in room.slips[:9]:
             room.cast(slip, "012", remarks={0: "好"})
         from voting.actions.end_casting import end_casting  # noqa: PLC0415 - only here
@@ -230,7 +230,7 @@ def test_property_3_the_watch_would_see_a_mixed_transaction() -> None:
 
 
 def test_property_5_ballots_to_different_questions_share_no_identifier(hall: Callable[..., Hall]) -> None:
-    room = hall(questions=12).print().hand_out(30).open()
+    room = hall(questions=12).print().hand_out_singly(30).open()
     for slip in room.slips:
         room.cast(slip, "0" * 12)
     room.close()
@@ -245,7 +245,7 @@ def test_property_5_also_for_paper_whose_trackers_come_from_one_seed(hall: Calla
     from voting.actions.enter_paper import enter_paper  # noqa: PLC0415 - only here
     from voting.codes import paper_tracker  # noqa: PLC0415 - only here
 
-    room = hall(questions=2).print(10, paper=20).hand_out(5, 20).open()
+    room = hall(questions=2).print(10, paper=20).hand_out_singly(5, 20).open()
     end_casting(poll=room.poll, by=room.host, paper_issued=20, paper_returned=20)
     ballots = ["00"] * 10 + ["11"] * 10
     for teller in room.tellers:

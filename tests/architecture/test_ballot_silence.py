@@ -26,7 +26,7 @@ def test_property_6_nothing_secret_is_said_to_log_or_database_log(hall: Callable
         for logger in loggers:
             logger.setLevel(logging.DEBUG)
         root.addHandler(handler)
-        room = hall(questions=24).print().hand_out(30).open()
+        room = hall(questions=24).print().hand_out_singly(30).open()
         with CaptureQueriesContext(connection) as queries:
             trackers = room.cast(room.slips[0], marks)
             with pytest.raises(SpentSlip) as refused:
@@ -46,7 +46,7 @@ def test_property_6_an_error_report_shows_no_local_variable_of_casting_and_closi
     hall: Callable[..., Hall], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Django's report of a crash in the middle of casting or closing is cleansed, frame by frame."""
-    room = hall().print().hand_out(30).open()
+    room = hall().print().hand_out_singly(30).open()
     for slip in room.slips[:9]:
         room.cast(slip, "012")
     report = SafeExceptionReporterFilter()

@@ -17,7 +17,7 @@ from voting.actions.enrol_officer import enrol_officer
 from voting.actions.open_poll import open_poll
 from voting.actions.prepare_poll import prepare_poll
 from voting.actions.print_slips import confirm_batch, print_slips
-from voting.actions.update_roll import update_roll
+from voting.actions.update_roll import hand_out_ballots, update_roll
 from voting.codes import new_tracker
 from voting.queries.figures import surplus
 from voting.rules import GradingRule
@@ -81,6 +81,13 @@ class Hall:
 
     def hand_out(self, slips: int, paper: int = 0) -> Hall:
         """So many voters draw a slip or a paper ballot."""
+        voters = list(self.poll.roll.filter(may_vote=True).values_list("pk", flat=True)[: slips + paper])
+        self.poll.roll.filter(pk__in=voters).update(attendance=Attendance.PRESENT)
+        hand_out_ballots(poll=self.poll, by=self.scrutineer, entry_ids=voters)
+        return self
+
+    def hand_out_singly(self, slips: int, paper: int = 0) -> Hall:
+        """The slow way, which leaves a trace of each person: for tests of secrecy."""
         for voter in self.poll.roll.filter(may_vote=True)[: slips + paper]:
             update_roll(
                 poll=self.poll, by=self.scrutineer, entry_id=voter.pk,

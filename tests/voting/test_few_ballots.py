@@ -33,7 +33,7 @@ K = 5
 
 def cast(hall: Make, *, slips: int, paper: int) -> Hall:
     """So many have voted by slip, so many on paper; casting goes on."""
-    room = hall(k=K).print(30, paper=12).hand_out(slips, paper).open()
+    room = hall(k=K).print(30, paper=12).hand_out_singly(slips, paper).open()
     for slip in room.slips[:slips]:
         room.cast(slip, "012")
     return room

@@ -18,7 +18,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_a_vote_by_slips_is_counted_certified_and_can_be_verified(hall: Callable[..., Hall], dice: Random) -> None:
-    room = hall().print().hand_out(30).open()
+    room = hall().print().hand_out_singly(30).open()
     marks = ["".join(dice.choice("012-") for _ in range(3)) for _ in range(28)]
     trackers = [room.cast(slip, mark) for slip, mark in zip(room.slips, marks, strict=False)]
     assert turnout(room.poll).cast == 28
@@ -45,7 +45,7 @@ def test_a_vote_by_slips_is_counted_certified_and_can_be_verified(hall: Callable
 
 
 def test_a_repeated_cast_is_told_that_the_ballot_counts(hall: Callable[..., Hall]) -> None:
-    room = hall().print().hand_out(30).open()
+    room = hall().print().hand_out_singly(30).open()
     room.cast(room.slips[0], "012")
     with pytest.raises(SpentSlip) as error:
         room.cast(room.slips[0], "222")

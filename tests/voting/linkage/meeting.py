@@ -52,7 +52,7 @@ class Meeting:
 def hold(leak: Leak, dice: random.Random) -> Meeting:
     """Hold one vote from preparation to certification, with one planted leak or none."""
     room = Hall(make_poll(voters=VOTERS, questions=QUESTIONS, remarks=True, remark_chars=20)).enrol()
-    room.print(VOTERS).hand_out(VOTERS).open()
+    room.print(VOTERS).hand_out_singly(VOTERS).open()
     drawn = dice.sample(room.slips, VOTERS)
     truth, remarks = [], []
     for place, slip in enumerate(drawn):

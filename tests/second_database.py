@@ -7,6 +7,7 @@ tests of the vote, and those that use threads, meet an error of the database, or
 
 import re
 from collections.abc import Callable, Generator, Mapping
+from functools import lru_cache
 from pathlib import Path
 from typing import Any
 from zlib import crc32
@@ -24,7 +25,12 @@ def shape_of(sql: str, values: Any) -> int:
     """The same for any number of rows; another one for far longer texts and for NUL, which only PostgreSQL refuses."""
     texts = [value for value in values or () if isinstance(value, str)]
     longest = max(map(len, texts), default=0) // 50
-    return crc32(repr((HOW_MANY.sub("?", sql), longest.bit_length(), "\0" in "".join(texts))).encode())
+    return crc32(bytes([longest.bit_length(), "\0" in "".join(texts)]), _statement(sql))
+
+
+@lru_cache(maxsize=4000)
+def _statement(sql: str) -> int:
+    return crc32(HOW_MANY.sub("?", sql).encode())
 
 
 def nothing_new(sent: Mapping[str, set[int]]) -> list[str]:

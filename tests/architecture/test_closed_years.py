@@ -70,7 +70,9 @@ def actions_of(stage: str) -> Iterator[tuple[str, Callable[..., object]]]:
 
 def rows_of_the_year() -> dict[str, list[Any]]:
     models = [model for stage in (*STAGES, "cases") for model in apps.get_app_config(stage).get_models()]
-    return {m.__name__: list(m.objects.values()) for m in models if m.__name__ not in OF_THE_CONGRESS}  # type: ignore[attr-defined]
+    tables = [model._meta.db_table for model in models if model.__name__ not in OF_THE_CONGRESS]
+    with connection.cursor() as cursor:  # read after every attempt: the ORM would take ten times as long
+        return {table: cursor.execute(f'SELECT * FROM "{table}" ORDER BY 1').fetchall() for table in tables}  # noqa: S608 - our own names
 
 
 @contextmanager

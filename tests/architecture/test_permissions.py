@@ -18,8 +18,10 @@ name still stands in `permissions/not_yet.txt`; that list is empty when the prod
 """
 
 import importlib
+import pickle
 import time
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 from types import ModuleType
 from typing import Any
@@ -33,7 +35,7 @@ from django.utils.http import urlencode
 
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.transitions import AtMeeting, accounts_for
-from evaluation.roster.backend import BACKEND
+from evaluation.roster.backend import BACKEND, Accounts
 from evaluation.roster.middleware import SEEN
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
@@ -101,8 +103,16 @@ def test_every_address_has_a_name_and_a_line() -> None:
     assert NOT_YET - names == set(), "these are no addresses: take them off not_yet.txt"
 
 
+@pytest.fixture
+def accounts_read_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Every probe begins on the same rows, so it gets a copy of the account and roles that the first one read."""
+    read = Accounts().get_user
+    kept = cache(lambda user_id: pickle.dumps(read(user_id)))
+    monkeypatch.setattr(Accounts, "get_user", lambda _self, user_id: pickle.loads(kept(user_id)))  # noqa: S301 - our own
+
+
 @pytest.mark.once
-@pytest.mark.usefixtures("unrendered")
+@pytest.mark.usefixtures("unrendered", "accounts_read_once")
 @pytest.mark.parametrize("stage", STAGES)
 def test_everybody_gets_what_the_table_says(people: People, stage: str) -> None:
     module = importlib.import_module(f"tests.architecture.permissions.{stage}")
@@ -136,7 +146,7 @@ def substitutes_found_once(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.once
-@pytest.mark.usefixtures("unrendered", "substitutes_found_once")
+@pytest.mark.usefixtures("unrendered", "accounts_read_once", "substitutes_found_once")
 @pytest.mark.parametrize("stage", ["meeting", "voting", "result", "archive"])
 def test_whoever_is_evaluated_gets_no_staff_page_of_the_meeting_or_its_vote(people: People, stage: str) -> None:
     """In whatever role, or with a second account: nothing opens that is not open to every deputy on the agenda."""

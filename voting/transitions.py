@@ -56,8 +56,8 @@ def action(function: Callable[P, R]) -> Callable[P, R]:
         arguments = cast("dict[str, Any]", kwargs)
         poll: Poll = arguments["poll"]
         check_role(poll, arguments["by"], rule)
-        check_state(Poll.objects.get(pk=poll.pk), rule)  # before a PIN is checked, and again under the lock
         if rule.needs_two:
+            check_state(Poll.objects.get(pk=poll.pk), rule)  # before a PIN is checked, and again under the lock
             check_second(poll, arguments["by"], arguments["second"], rule)
         with transaction.atomic():
             locked = Poll.objects.select_for_update().get(pk=poll.pk)

@@ -113,8 +113,9 @@ class Transition(Generic[M]):
 
     def check(self, by: Membership, row: M) -> None:
         """Check permission, `needs` and state; raise the refusal for the first that fails."""
-        if not allowed(by, self, row):
-            self._refuse(by, row, self.conditions(by))
+        conditions = self.conditions(by)
+        if not self.rows().filter(*(condition.holds for condition in conditions), pk=row.pk).exists():
+            self._refuse(by, row, conditions)
 
     def may(self, by: Membership, row: M) -> bool:
         """Whether `by` has permission, in any state."""
@@ -139,14 +140,20 @@ class Transition(Generic[M]):
 
     def lock(self, by: Membership, subject: Model) -> tuple[M, Model]:
         """Lock the row and check all conditions. Return the reloaded (row, subject), or raise the refusal."""
-        pk = self.row_of(subject).pk
+        same = self.rows().filter(pk=self.row_of(subject).pk).order_by()
         # PostgreSQL locks in the order listed; using the same order everywhere prevents deadlocks
-        locking = self.rows().select_for_update(of=(*self.locks, "self"), no_key=True).filter(pk=pk)
-        # joined data may be stale after waiting for the locks, so reload the row while checking it
-        row = self.open_to(by).filter(pk=pk).first() if self.locks and locking.first() else None
-        if row is None:
+        locking = same.select_for_update(of=(*self.locks, "self"), no_key=True)
+        if not self.locks:
             row = locking.get()
             self.check(by, row)
+            return row, row
+        locking.select_related(None).select_related(*self.locks).only(*(f"{one}__id" for one in self.locks)).get()
+        # joined data may be stale after waiting for the locks, so read the row only now, while checking it
+        conditions = self.conditions(by)
+        passed = same.filter(*(condition.holds for condition in conditions))
+        row = passed[0] if passed else same.get()
+        if not passed:
+            self._refuse(by, row, conditions)
         return row, row
 
     def log(self, by: Membership, about: Model, facts: Facts) -> None:

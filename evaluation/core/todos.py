@@ -124,7 +124,10 @@ def labels_of(todos: Sequence[Todo]) -> list[tuple[str, str]]:
 def wanted(model: type[Model], ids: Iterable[int]) -> list[Todo]:
     """The to-dos that these subjects should have now; not saved."""
     subject = _subjects[model._meta.label_lower]  # noqa: SLF001 - Django documents it
-    return list(subject.rule(list(subject.read(subject.rows()).filter(pk__in=ids))))
+    subject_ids = list(ids)
+    rows = subject.read(subject.rows()).filter(pk__in=subject_ids)
+    # mostly it is one row, and Django is slow to write an ORDER BY beside many columns
+    return list(subject.rule(list(rows if len(subject_ids) > 1 else rows.order_by())))
 
 
 def refresh(model: type[Model], ids: Iterable[int]) -> bool:
@@ -138,7 +141,7 @@ def refresh(model: type[Model], ids: Iterable[int]) -> bool:
         rows = model._base_manager.select_for_update(no_key=True).filter(pk__in=subject_ids)  # noqa: SLF001
         list(rows.order_by("pk").values_list("pk"))
     new = {todo.key: todo for todo in wanted(model, subject_ids)}
-    old = {todo.key: todo for todo in Todo.objects.filter(subject_type=name, subject_id__in=subject_ids)}
+    old = {todo.key: todo for todo in Todo.objects.filter(subject_type=name, subject_id__in=subject_ids).order_by()}
     changed = []
     for key in new.keys() & old.keys():
         values = {field: getattr(new[key], field) for field in WRITTEN}

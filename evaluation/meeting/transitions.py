@@ -15,8 +15,8 @@ from evaluation.meeting.errors import BeingEvaluated, NotInPractice, PracticeOnl
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.meeting.states import BEFORE, HELD, NOT_OVER, MeetingState
 from evaluation.plan.errors import NotUnderWay
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.relations import office, oneself
+from evaluation.plan.models import Plan
+from evaluation.plan.relations import of, office, oneself
 from evaluation.plan.states import PlanState
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Role
@@ -44,7 +44,7 @@ def helper(by: Membership) -> Q:
 
 def evaluated(by: Membership) -> Q:
     """The meetings on whose agenda this person stands, in whatever role they are here now."""
-    agenda = AgendaItem.objects.filter(assessment__in=Assessment.objects.filter(oneself(by)))
+    agenda = AgendaItem.objects.filter(of(oneself)(by))
     return Q(pk__in=agenda.values("meeting"))
 
 

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
+from functools import lru_cache
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
@@ -44,13 +45,18 @@ def deputies_behind(user: User) -> Iterable[int]:
     Linked by any role that the account ever had. A second account of the same name is taken for the same person, too,
     until the telephone numbers on both sides say that these are two people. Namesakes in the rest of a city are not.
     """
-    roles = Membership.objects.filter(user=user)
-    linked = Q(pk__in=roles.values("deputy")) | Q(pk__in=roles.values("voter_rep__deputy"))
-    same_name = Q(name=user.name, phone__in=("", user.phone)) if user.phone else Q(name=user.name)
-    found = Deputy.objects.filter(linked | same_name, congress__in=roles.values("congress"))
-    ids = found.order_by().values_list("pk", flat=True)
+    ids = _query_for_deputies(user.pk, user.name, user.phone).all()
     is_reader = is_page() and hasattr(user, "roles_now")
     return list(ids) if is_reader else ids  # about others, and in an action, it is a part of the query that checks
+
+
+@lru_cache(maxsize=256)  # the query, never its answer: nearly every action needs it, and it is slow to build
+def _query_for_deputies(user_id: int, name: str, phone: str) -> "QuerySet[Deputy, int]":
+    roles = Membership.objects.filter(user=user_id)
+    linked = Q(pk__in=roles.values("deputy")) | Q(pk__in=roles.values("voter_rep__deputy"))
+    same_name = Q(name=name, phone__in=("", phone)) if phone else Q(name=name)
+    found = Deputy.objects.filter(linked | same_name, congress__in=roles.values("congress"))
+    return found.order_by().values_list("pk", flat=True)
 
 
 # whoever holds several roles begins in the one with most of the daily work

@@ -13,7 +13,7 @@ from voting.actions.cast_ballot import seal_here
 from voting.actions.end_casting import destroy_surplus
 from voting.actions.enter_paper import enter_paper, resolve_paper_difference
 from voting.actions.print_slips import confirm_batch, print_slips
-from voting.actions.update_roll import update_roll
+from voting.actions.update_roll import hand_out_ballots
 from voting.codes import new_tracker
 from voting.queries.figures import surplus
 from voting.queries.results import book_bytes, book_name, totals_bytes, totals_name
@@ -44,8 +44,8 @@ def print_for(world: "World", meeting: "Meeting", poll: "Poll") -> list[str]:
 
 def hand_out(world: "World", poll: "Poll") -> None:
     """Everybody present draws one; which one, nobody notes."""
-    for entry in poll.roll.filter(may_vote=True, attendance="present").order_by("pk"):
-        update_roll(poll=poll, by=organiser(world.organiser), entry_id=entry.pk, drawn=True)
+    present = poll.roll.filter(may_vote=True, attendance="present").values_list("pk", flat=True)
+    hand_out_ballots(poll=poll, by=organiser(world.organiser), entry_ids=list(present))
 
 
 def on_paper(poll: "Poll") -> int:

@@ -9,6 +9,7 @@ import json
 import os
 import re
 from pathlib import Path
+from typing import Any
 from urllib.parse import urlsplit
 
 from axe_playwright_python.sync_playwright import Axe
@@ -31,6 +32,7 @@ ARGUMENTS = [
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
     # fewer processes that talk to each other, and no new frame for each page
     "--in-process-gpu",
+    "--process-per-site",
     "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface",
     f"--disable-features=RenderDocument,SpareRendererForSitePerProcess,{OFF_IN_PLAYWRIGHT}",
     # a page lives for a second: optimising its scripts and collecting their garbage does not pay
@@ -123,12 +125,20 @@ class Visitor:
         self.bytes = 0  # of all answers so far, not compressed
         self.passed: list[str] = []
         self.under_way: set[Request] = set()
-        context.on("request", self._asked)
-        context.on("requestfinished", self._ended)
-        context.on("requestfailed", self._ended)
-        context.on("response", self._answered)
-        context.on("console", self._said)
+        self.listeners: dict[Any, Any] = {
+            "request": self._asked,
+            "requestfinished": self._ended,
+            "requestfailed": self._ended,
+            "response": self._answered,
+            "console": self._said,
+        }
+        for event, listener in self.listeners.items():
+            context.on(event, listener)
         self.page.on("pageerror", lambda error: self.faults.append(f"script: {error}"))
+
+    def stops_listening(self) -> None:
+        for event, listener in self.listeners.items():
+            self.page.context.remove_listener(event, listener)
 
     # -- what a person does -------------------------------------------------------------------
 

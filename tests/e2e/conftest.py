@@ -2,6 +2,7 @@
 
 import os
 from collections.abc import Callable, Iterator
+from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
 from typing import Any, Protocol
@@ -12,7 +13,8 @@ from playwright.sync_api import Browser, expect, sync_playwright
 from pytest_django.live_server_helper import LiveServer
 
 from evaluation.roster.models import Membership
-from tests.e2e.browser import ARGUMENTS, CHROMIUM, Visitor, WithoutBarriers
+from tests.e2e.browser import ARGUMENTS, CHROMIUM, COUNTS, Visitor, WithoutBarriers
+from tests.e2e.profiles import Profiles
 from tests.once import once
 
 # Playwright's loop runs in the thread of the test, which prepares its data with the ORM in the same thread
@@ -57,21 +59,29 @@ def without_barriers(tmp_path_factory: pytest.TempPathFactory) -> WithoutBarrier
     return WithoutBarriers(once(tmp_path_factory, "without-barriers", lambda _folder: None) / "kinds")
 
 
+@pytest.fixture(scope="session")
+def profiles(chromium: Browser, live_server: LiveServer) -> Profiles:
+    return Profiles(chromium, live_server.url)
+
+
 @pytest.fixture
 def window(
-    chromium: Browser,
+    profiles: Profiles,
     live_server: LiveServer,
     signed_in: Callable[[Membership], Client],
     without_barriers: WithoutBarriers,
 ) -> Iterator[Callable[..., Visitor]]:
     opened: list[Visitor] = []
+    closing = ExitStack()
 
     def opens(
         shape: dict[str, Any], who: Membership | None = None, *, language: str = "zh-hans", scripted: bool = True
     ) -> Visitor:
         # contrast is that of the colours at rest, not of one on its way into another
         still: dict[str, Any] = {"reduced_motion": "reduce", "service_workers": "block"}
-        context = chromium.new_context(**shape, **still, java_script_enabled=scripted)
+        # what a voter's first visit weighs and leaves behind is seen in a browser that was never here
+        profile: Callable[..., Any] = profiles.lend if who and not COUNTS else profiles.browser.new_context
+        context = closing.enter_context(profile(**shape, **still, java_script_enabled=scripted))
         cookies = {"django_language": language}
         if who is not None:
             cookies["sessionid"] = signed_in(who).cookies["sessionid"].value
@@ -81,8 +91,9 @@ def window(
         return opened[-1]
 
     yield opens
+    closing.close()
     for visitor in opened:
-        visitor.page.context.close()
+        visitor.stops_listening()
     for visitor in opened:
         visitor.leaves()
 

@@ -3,6 +3,7 @@
 import pytest
 
 from tests.e2e.conftest import Opens
+from tests.e2e.profiles import Profiles
 
 PLANTED = {
     "button-name": "<button></button>",
@@ -35,3 +36,14 @@ def test_a_request_to_another_host_is_found(desk: Opens) -> None:
     )
     with pytest.raises(AssertionError, match=r"Content Security Policy|another host"):
         visitor.leaves()
+
+
+@pytest.mark.django_db(transaction=True)
+def test_nothing_of_one_visitor_reaches_the_next(profiles: Profiles) -> None:
+    for _visitor in range(2):
+        with profiles.lend() as context:
+            page = context.new_page()
+            page.goto(f"{profiles.home}/static/config/icons.svg")
+            assert page.evaluate("[localStorage.length, sessionStorage.length, document.cookie]") == [0, 0, ""]
+            page.evaluate("localStorage.draft = sessionStorage.draft = document.cookie = 'a=b'")
+            context.set_offline(True)

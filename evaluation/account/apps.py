@@ -6,7 +6,7 @@ class AccountConfig(AppConfig):
     label = "account"
 
     def ready(self) -> None:
-        """Follow sign-ins and new passwords: models are there only now."""
+        """Subscribe to sign-ins and password resets. Models cannot be imported any earlier."""
         from django.contrib.auth.signals import user_logged_in  # noqa: PLC0415
 
         from evaluation.account import second_factor, signing_in  # noqa: PLC0415

@@ -1,4 +1,4 @@
-"""Devices on which somebody signed in before: a signed cookie names their accounts, and nothing else."""
+"""Known devices: a signed cookie records only which accounts have signed in on the device."""
 
 from secrets import token_urlsafe
 
@@ -31,7 +31,7 @@ def named(request: HttpRequest) -> str:
 
 
 def known(request: HttpRequest, username: str) -> str:
-    """The number of this device if the account was opened on it before, else ""."""
+    """The device's ID if this account has signed in on it before, else ""."""
     number, accounts = _read(request)
     return number if _digest(username) in accounts else ""
 

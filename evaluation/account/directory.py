@@ -16,7 +16,7 @@ from evaluation.roster.models import User
 
 
 class Directory(OIDCAuthenticationBackend):  # type: ignore[misc]  # the library has no types
-    """Opens the account of the same user name. The office makes accounts, the directory makes none."""
+    """Signs in the account with the same username. Never creates accounts; the office does that."""
 
     get_user = Accounts.get_user  # a closed account is closed here, too
 
@@ -24,7 +24,7 @@ class Directory(OIDCAuthenticationBackend):  # type: ignore[misc]  # the library
         return bool(claims.get(settings.OIDC_USERNAME_CLAIM))
 
     def filter_users_by_claims(self, claims: dict[str, Any]) -> QuerySet[User]:
-        """None that has cards only: its name was made from pinyin, and may be a namesake's in the directory."""
+        """Exclude card-only accounts: their pinyin username may belong to a namesake in the directory."""
         named = User.objects.filter(username=claims[settings.OIDC_USERNAME_CLAIM])
         return named.exclude(password__startswith=UNUSABLE_PASSWORD_PREFIX)
 
@@ -36,7 +36,7 @@ class Ask(OIDCAuthenticationRequestView):  # type: ignore[misc]  # as above
 
 class Back(OIDCAuthenticationCallbackView):  # type: ignore[misc]  # as above
     def login_success(self) -> HttpResponseBase:
-        """Also for whoever is signed in already, whom the library does not sign in once more."""
+        """Mark the password as fresh here, because the library skips login for a user already signed in."""
         response: HttpResponseBase = super().login_success()
         password_typed(self.request)
         return response

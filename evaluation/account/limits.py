@@ -15,14 +15,14 @@ from django.http import HttpRequest
 
 from evaluation.account import devices
 
-# so many times the usual failures lock everybody who comes from elsewhere
+# multiples of the usual failure limit that lock out all unknown devices
 OF_AN_ACCOUNT = 4  # guessed at from many addresses
 OF_AN_ADDRESS = 20  # which tries many accounts; a hall shares one, too
 
 
 class Limits(AxesDatabaseHandler):  # type: ignore[misc]  # axes has no types
     def is_allowed(self, request: HttpRequest, credentials: dict[str, Any] | None = None) -> bool:
-        """A device on which this account was open before is counted for itself."""
+        """Count failures separately for a device on which this account has signed in before."""
         username = get_client_username(request, credentials) or ""
         request.known_device = devices.known(request, username)  # type: ignore[attr-defined]  # read below
         if request.known_device:  # type: ignore[attr-defined]

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 FIELD = "password_again"
 A_DAY = 12 * 60  # minutes
 SENT_ANEW = {FIELD, "looked", "cancel_to", "csrfmiddlewaretoken"}
-# what opens an account or gives it more rights, and files that a button asks for
+# views that give access to an account or extend its rights, and downloads started by a button
 NEEDS_PASSWORD = frozenset(
     {
         "create_user", "reset_password", "make_personal_links", "grant_role", "create_congress",
@@ -78,12 +78,12 @@ class Safeguards:
 
 
 def _is_in_bulk(response: HttpResponse) -> bool:
-    """A table or a folder of papers. By its name: types of content differ between operating systems."""
+    """Whether this is a spreadsheet or ZIP download. Uses the file name, as content types vary by OS."""
     return response.headers.get("Content-Disposition", "").rstrip('"').endswith((".xlsx", ".zip"))
 
 
 def _guarded(request: HttpRequest, file: HttpResponse) -> HttpResponse:
-    """The question for the password in place of a file, if it is due: whichever view has made the file."""
+    """Replace any view's download with the password prompt if reauthentication is due."""
     question = _ask_password(request)
     if question is None:
         return file
@@ -92,7 +92,7 @@ def _guarded(request: HttpRequest, file: HttpResponse) -> HttpResponse:
 
 
 def _ask_password(request: HttpRequest) -> HttpResponse | None:
-    """None while the last one counts."""
+    """The password prompt, or None if the password was entered recently enough."""
     view = request.resolver_match
     if view is None or is_fresh(request):
         return None
@@ -116,7 +116,7 @@ def _hall_waits(request: HttpRequest, code: str) -> bool:
 
 
 def _asked_again(request: MemberRequest) -> HttpResponse | None:
-    """A page that asks for the password and sends on what was typed; None once it is right."""
+    """A password prompt that resubmits the original form data; None once the password is correct."""
     typed = request.POST.get(FIELD)
     if typed and confirm(request, typed):
         return redirect(request.get_full_path()) if "looked" in request.POST else None

@@ -6,7 +6,7 @@ from django.db import models
 
 
 class Session(AbstractBaseSession):
-    """A browser in which somebody is signed in: Django's own row, and whose it is."""
+    """Django's session model with a reference to the signed-in user."""
 
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, null=True, related_name="sessions")
 

@@ -50,7 +50,7 @@ def accept(request: HttpRequest, user: User, code: str) -> bool:
 
 
 def offered(request: HttpRequest, user: User) -> TOTPDevice:
-    """The key that a new app is given; it counts from its first code on."""
+    """The unsaved TOTP device for a new app. It takes effect once its first code is verified."""
     key = request.session.setdefault(KEY, token_hex(20))
     return TOTPDevice(user=user, name="app", key=key, tolerance=STEPS)
 
@@ -85,7 +85,7 @@ def stop(user: User) -> None:
 
 
 def on_event(_by: Membership, action: str, targets: Sequence[Model]) -> None:
-    """Who gets a new initial password begins anew: the telephone may be lost as well."""
+    """Remove the second factor on a password reset, since the phone may be lost too."""
     if action == "roster.reset_password":
         for user in targets:
             if isinstance(user, User):

@@ -1,4 +1,4 @@
-"""Django's sessions in the database, which know whose they are (SESSION_ENGINE)."""
+"""A database session backend that records each session's user (SESSION_ENGINE)."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""What a sign-in leaves behind: how long the password counts as fresh, on which device, whether a code is due."""
+"""Session state set at sign-in: password freshness, the device, and whether a code is required."""
 
 from typing import Any
 
@@ -38,7 +38,7 @@ def begun(sender: object, request: HttpRequest, user: User, **_facts: Any) -> No
 
 
 def is_fresh(request: HttpRequest, minutes: int = 0) -> bool:
-    """Whether the password was typed lately, or within so many minutes; who has none cannot be asked for it."""
+    """Whether the password was entered recently or within `minutes`. True for users without a password."""
     limit = max(minutes, settings.PASSWORD_AGAIN_MINUTES) * A_MINUTE
     if not limit or not request.user.is_authenticated or not request.user.has_usable_password():
         return True
@@ -50,7 +50,7 @@ def password_typed(request: HttpRequest) -> None:
 
 
 def confirm(request: HttpRequest, password: str) -> bool:
-    """Whether this is the password of whoever is signed in; wrong ones count as failed sign-ins."""
+    """Check the current user's password. Wrong attempts count as failed sign-ins."""
     if (
         not request.user.is_authenticated
         or authenticate(request, username=request.user.username, password=password) is None

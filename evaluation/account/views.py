@@ -1,4 +1,4 @@
-"""One's own account: where it is open, the second factor, and what is stored about oneself."""
+"""The user's account pages: active sessions, second factor and personal data."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -28,7 +28,7 @@ from voting.codes import grouped
 
 @dataclass(frozen=True, slots=True)
 class Open:
-    """A browser in which the account is open. `handle` names it on the page, where its key has no business."""
+    """An active session. `handle` identifies it on the page without exposing the session key."""
 
     handle: str
     device: str
@@ -84,7 +84,7 @@ def ask_code(request: MemberRequest) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def second_factor(request: MemberRequest) -> HttpResponse:
-    """Take an app on: its first code proves that it has the key."""
+    """Enrol an authenticator app. Its first code proves that it has the key."""
     if BY_LINK in request.session:
         raise Http404  # whoever finds a card must not lock its owner out
     form = CodeForm(posted(request))

@@ -1,4 +1,4 @@
-"""Checks an exported record of events. It needs Python alone, and nothing of the program that wrote the record.
+"""Verifies an exported audit log. Needs only Python, not the application.
 
 python3 check_log.py          in the folder with log.tsv and seals.tsv
 """
@@ -9,7 +9,7 @@ from pathlib import Path
 
 
 def broken(folder: Path) -> str:
-    """The first seal that does not fit; empty if all do."""
+    """The first seal that fails verification; empty if all pass."""
     *lines, rest = (folder / "log.tsv").read_text(encoding="utf-8").split("\n")
     before, *seals = (folder / "seals.tsv").read_text(encoding="utf-8").split("\n")[:-1]
     for seal in seals:

@@ -1,4 +1,4 @@
-"""Old parts of the record leave the database for files of the archive that prove themselves."""
+"""Moves old audit events from the database to self-verifying archive files."""
 
 from datetime import date
 from itertools import takewhile
@@ -16,7 +16,7 @@ from evaluation.roster.models import Congress
 
 @transaction.atomic
 def move_old_events(congress: Congress, before: date) -> None:
-    """Move what was sealed before a day into one file. A record that was changed stays, to be looked into."""
+    """Move events sealed before this date into one file. An altered log is left in place for investigation."""
     Congress.objects.select_for_update(no_key=True).get(pk=congress.pk)  # one at a time
     # without a gap, whatever a wrong clock has dated: all events up to the last of these seals are deleted
     seals = list(takewhile(lambda seal: localdate(seal.made_at) < before, congress.log_seals.filter(file="")))

@@ -1,4 +1,4 @@
-"""Sealed events as a file that proves itself: lines, seals, and the program that checks them."""
+"""Packs sealed events, their seals and the verification script into one file."""
 
 from collections.abc import Iterable
 from io import BytesIO

@@ -1,4 +1,4 @@
-"""Sealing the log of events by digests: whoever changes or removes a line later breaks the chain."""
+"""Seals the audit log with a hash chain. Changing or removing a sealed event breaks the chain."""
 
 import json
 from collections.abc import Iterator
@@ -13,13 +13,13 @@ from evaluation.log.models import LogSeal
 from evaluation.roster.models import Congress
 
 FIELDS = ("pk", "at", "user", "role", "action", "target_type", "target_id", "facts")
-SETTLED = timedelta(hours=1)  # no action takes so long: events with smaller numbers do not come any more
+SETTLED = timedelta(hours=1)  # longer than any action takes, so no event with a lower ID can still appear
 
 Line = tuple[str, ...]
 
 
 def lines_of(congress: Congress, after: int = 0, until: int | None = None) -> Iterator[Line]:
-    """The events as they are sealed and exported: the same signs on every database, numbers instead of names."""
+    """Events serialised for sealing and export: identical on every database, with IDs instead of names."""
     found = AuditEvent.objects.filter(congress=congress, pk__gt=after).order_by("pk")
     if until is None:  # up to the first that is too young, even if another server's clock made the next one older
         young = found.filter(at__gte=timezone.now() - SETTLED).first()
@@ -43,7 +43,7 @@ def seal_log(congress: Congress) -> LogSeal | None:
 
 
 def broken_seal(congress: Congress) -> LogSeal | None:
-    """The first seal under which something was changed or is missing; None while all is as it was sealed."""
+    """The first seal whose events were changed or removed; None if the log is intact."""
     before, after = "", 0
     for seal in congress.log_seals.all():
         here = not seal.file

@@ -1,4 +1,4 @@
-"""What each action is called in the record. In English its name says it."""
+"""Display names of audit actions. English uses the action's identifier."""
 
 import csv
 from functools import cache
@@ -19,5 +19,5 @@ def words_of(action: str) -> str:
 
 
 def actions_called(typed: str) -> list[str]:
-    """The actions in whose name these words stand, in either language."""
+    """The actions whose Chinese or English name contains the search text."""
     return [name for name, words in chinese().items() if typed in words or typed.lower() in name.replace("_", " ")]

@@ -1,4 +1,4 @@
-"""The page on which deputies are chosen: who may, who is proposed, what is to be minded."""
+"""The page for choosing deputies: who is eligible, who is proposed, and any warnings."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -42,7 +42,7 @@ class Choosing:
 
     @cached_property
     def fingerprint(self) -> str:
-        """The list as this page shows it: whoever saves sends it along."""
+        """A fingerprint of the displayed list, submitted with the form."""
         return list_fingerprint(self.plan, self.group_id)
 
     @cached_property
@@ -55,7 +55,7 @@ class Choosing:
 
     @cached_property
     def chosen(self) -> set[int]:
-        """Who is on the list now; before anybody is, who is proposed."""
+        """The mandates on the saved list, or the proposed ones if it is empty."""
         listed = set(self.plan.assessments.values_list("mandate_id", flat=True))
         return listed or {mandate.pk for mandate in proposed_mandates(self.plan, self.group_id)}
 
@@ -75,7 +75,7 @@ class Choosing:
 
     @property
     def elsewhere(self) -> int:
-        """The same of the other pages: the browser counts this one."""
+        """The number chosen on other pages. The browser counts the current page."""
         return self.count - sum(mandate.pk in self.chosen for mandate in self.page)
 
     @cached_property
@@ -85,7 +85,7 @@ class Choosing:
 
     @property
     def everybody(self) -> list[tuple[str, str, list[Choice]]]:
-        """The same of all pages."""
+        """Like `groups`, but across all pages."""
         return self._grouped(self.mandates)
 
     def _grouped(self, mandates: Iterable[Mandate]) -> list[tuple[str, str, list[Choice]]]:

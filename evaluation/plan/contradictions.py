@@ -17,7 +17,7 @@ Counts = dict[str, int]
 
 @dataclass(frozen=True, slots=True)
 class Contradiction:
-    """`counts` are graded `given`; that is no result that anybody can want.
+    """A counterexample: `counts` get the grade `given`, which cannot be intended.
 
     Without `changed`, no counts at all give `grade`, not even these. With `changed`, one vote that becomes worse, from
     the first grade to the second, turns the result into `after`: it passes over `grade`, or becomes better.
@@ -31,7 +31,7 @@ class Contradiction:
 
 
 def contradiction(rule: GradingRule, scale: Sequence[str]) -> Contradiction | None:
-    """The first that is found, with the simplest counts; None for a rule that can be meant."""
+    """The first contradiction found, with the simplest counts; None if the rule is consistent."""
     ballots = 2 * lcm(*(step.threshold.share.denominator for step in rule.steps))  # every threshold is a whole number
     if leap := _find_leap(rule, scale, ballots):
         return leap

@@ -9,7 +9,7 @@ THIRD_ENDS = {10: "上旬", 20: "中旬"}
 
 
 def day_of(moment: datetime | None) -> date | None:
-    """The day of an event in the office's time: what a paper about it is dated by. None: it is dated by hand."""
+    """An event's local date, used to date its document. None means the document is dated by hand."""
     return timezone.localtime(moment).date() if moment else None
 
 

@@ -8,7 +8,7 @@ from evaluation.core.patterns import ABSTAINED, INVALID, patterns_of
 from evaluation.plan.trying import Trial
 from evaluation.plan.wording import share_words
 
-NEAR = 35  # marks closer than this would write their words over each other
+NEAR = 35  # labels of marks closer than this would overlap
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,7 +20,7 @@ class Part:
 
 @dataclass(frozen=True, slots=True)
 class Mark:
-    """A threshold. `row`: on which line below the bar its words stand."""
+    """A threshold. `row` is the line below the bar that shows its label."""
 
     x: float
     words: str

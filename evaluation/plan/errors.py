@@ -1,4 +1,4 @@
-"""What the plan refuses, each worded once."""
+"""Refusals raised by plan actions."""
 
 from django.utils.translation import gettext_lazy as _
 

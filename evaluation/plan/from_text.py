@@ -15,7 +15,7 @@ from evaluation.plan.schemes import Days, Preset, presets, usual_preset
 from evaluation.plan.states import Source, Stage
 
 A_YEAR = 2025  # in which days are read that any year can take over
-# where nothing is said, nothing holds; of the other kinds some value has to hold
+# kinds that may be empty if the text omits them; the others always need a value
 _MAY_BE_SILENT = {Kind.TEXT, Kind.NUMBER, Kind.SWITCH, Kind.SOME_OF, Kind.COVERAGE, Kind.GRADING, Kind.WARNINGS}
 
 

@@ -33,7 +33,7 @@ KEYS = tuple(key for key, parameter in PARAMETERS.items() if parameter.section =
 
 
 class Simulation:
-    """Votes that somebody tries under a rule, and everything that the page says about them."""
+    """Sample votes under a rule, and the outcome shown on the page."""
 
     def __init__(self, form: SimulationForm, rules: Rules | None) -> None:
         self.form, self.rules = form, rules
@@ -79,7 +79,7 @@ class Simulation:
 
 
 class GradingPage:
-    """What stands on the page: as the plan has it, or as somebody types it."""
+    """The grading page, showing either the saved rule or the user's input."""
 
     def __init__(self, plan: Plan, typed: Any, *, tries: bool) -> None:
         self.form = RulesForm(
@@ -103,7 +103,7 @@ class GradingPage:
 
     @property
     def errors(self) -> list[str]:
-        """Why the rule cannot be meant, by an example."""
+        """The rule's inconsistencies, with examples."""
         return rule_errors(self.rules) if self.rules else []
 
     @property

@@ -1,4 +1,4 @@
-"""What is said once about each rule of a plan: its name, the kind of its value, where it stands on the pages."""
+"""Metadata for each plan rule: its name, value type and position on the pages."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -14,7 +14,7 @@ from voting.rules import Base, GradingRule, Threshold
 
 
 class Kind(Enum):
-    """The shape of a value: it decides how the value is read, said (`wording`) and typed (`forms`)."""
+    """A value's type, which determines how it is parsed, displayed (`wording`) and edited (`forms`)."""
 
     ONE_OF = auto()
     SOME_OF = auto()
@@ -64,7 +64,7 @@ BASES: dict[str, Promise] = {
 
 @dataclass(frozen=True, slots=True)
 class ResultWarning:
-    """Words that stand beside a result when the votes for `counts`, together, pass the threshold; nothing follows."""
+    """A note shown with a result when the combined votes for `counts` pass the threshold. Informational only."""
 
     counts: tuple[str, ...]
     threshold: Threshold
@@ -104,7 +104,7 @@ class Parameter:
     nothing: Promise | str = ""  # what 0 or an empty text means, if not “not stated”
     choices: Mapping[str, Promise] = field(default_factory=dict)
     frozen: bool = False  # by publishing: who votes, about what, on which scale and by which rule
-    edited: bool = True  # what makes the scheme is not
+    edited: bool = True  # False for rules that define the scheme
 
 
 def rule(kind: Kind, section: Section, label: Promise, help_text: Promise | str = "", **facts: Any) -> Any:
@@ -112,7 +112,7 @@ def rule(kind: Kind, section: Section, label: Promise, help_text: Promise | str 
     return field(metadata={"parameter": Parameter(kind, section, label, help_text, **facts)})
 
 
-# how a value that a plan keeps is read
+# parsers for stored values
 READ: dict[Kind, Callable[[Any], Any]] = {
     Kind.ONE_OF: str,
     Kind.SOME_OF: tuple,

@@ -1,4 +1,4 @@
-"""Grading rules that are known from elsewhere: an office takes one over with one choice and changes it as it likes."""
+"""Predefined grading rules that an office can select and then customise."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

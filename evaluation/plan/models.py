@@ -25,8 +25,8 @@ class Plan(models.Model):
     parameters = models.JSONField(_("parameters"), default=dict)
     state = models.CharField(_("state"), max_length=10, choices=PlanState, default=PlanState.DRAFT)
     copied_from = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="copies")
-    lock_version = models.PositiveIntegerField(default=0)  # grows with every save: two clerks cannot overwrite
-    steps_done = models.JSONField(default=list)  # which pages of drawing it up were saved, by their address
+    lock_version = models.PositiveIntegerField(default=0)  # optimistic lock, incremented on every save
+    steps_done = models.JSONField(default=list)  # URL names of the drafting pages that were saved
     published_at = models.DateTimeField(null=True, blank=True)
     published_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
     frozen_digest = models.CharField(max_length=64, blank=True)  # SHA-256 of what publishing froze
@@ -91,7 +91,7 @@ class SchemeText(models.Model):
 
 
 class Approval(models.Model):
-    """A body approved the draft. It holds for the draft that was before the body, and for no other."""
+    """A body's approval of a draft. Valid only for the exact version that the body saw."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="approvals")
     body = models.CharField(_("approved by"), max_length=120)  # 云岚县人大常委会主任会议
@@ -134,7 +134,7 @@ class Amendment(models.Model):
 
 
 class Assessment(models.Model):
-    """One deputy in one plan: the spine on which reports, opinions, meetings, results and items hang.
+    """One deputy in one plan. Reports, opinions, meetings, results and items all link to it.
 
     It belongs to the congress that evaluates (the plan's), which need not be the one that elected.
     """

@@ -1,4 +1,4 @@
-"""From a plan to the facts of its papers. Papers are Chinese, whatever language the asking person reads.
+"""Builds document data from a plan. Documents are always in Chinese, whatever the user's language.
 
 `round_of(plan)` is what every paper of the year shares; later stages build their own papers on it.
 """
@@ -100,12 +100,12 @@ def mandate_words(assessment: Assessment) -> str:
 
 
 def post_words(assessment: Assessment) -> str:
-    """For a table: work unit and post; what the deputy was elected to where the roster, as a town's, tells neither."""
+    """Work unit and post for a table. Falls back to the mandate if the roster has neither, as in towns."""
     return assessment.mandate.deputy.employer_title or mandate_words(assessment)
 
 
 def votes_words(counts: Mapping[str, int], abstained: int = 0, invalid: int = 0) -> str:
-    """“满意”28票、“基本满意”2票、弃权1票: together all the ballots, for whoever adds them up."""
+    """“满意”28票、“基本满意”2票、弃权1票: the counts add up to the total number of ballots."""
     others = [f"{name}{count}票" for name, count in (("弃权", abstained), ("无效", invalid)) if count]
     return "、".join([*(f"“{grade}”{count}票" for grade, count in counts.items()), *others])
 
@@ -170,7 +170,7 @@ def schedule_row(stage: Stage, period: str, shared: Round) -> ScheduleRow:
 
 
 def _status(plan: Plan) -> str:
-    """What stands below the title: which meeting approved the plan; on a draft that it is one."""
+    """The subtitle: the meeting that approved the plan, or a draft label."""
     if approval := approval_of(plan):
         return f"{chinese_day(approval.decided_on)}{approval.meeting}通过"
     return "送审稿" if plan.state == PlanState.DRAFT else ""

@@ -18,7 +18,7 @@ from voting.rules import GradingRule, Threshold
 
 @dataclass(frozen=True, slots=True)
 class Rules:
-    """Every rule of a plan, typed and declared: its name, its default and its place in the pages stand here alone."""
+    """All plan rules, typed. The only place that declares each rule's name, default and page section."""
 
     evaluators: Literal["committee", "voters"] = rule(
         Kind.ONE_OF,

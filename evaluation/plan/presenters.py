@@ -51,7 +51,7 @@ class RuleLine:
 ON_A_PAGE = 50
 
 
-# the pages on which a plan is drawn up, by their address
+# the drafting pages, by URL name
 STEPS = {
     "edit_grading": gettext_lazy("Grades"),
     "edit_plan": gettext_lazy("Rules"),
@@ -74,7 +74,7 @@ class PlanPage:
 
     @cached_property
     def can(self) -> dict[str, bool]:
-        """What the reader may do with the plan now, by the name of the address."""
+        """The actions the user may take on the plan now, by URL name."""
         able = (EDIT, CHOOSE, AMEND, COPY, CANCEL)
         now = allowed_among(self.reader, able, self.plan)
         return {each.name.removeprefix("plan."): each in now for each in able}
@@ -129,7 +129,7 @@ class PlanPage:
 
     @property
     def sections(self) -> list[dict[str, object]]:
-        """The rules as folds, each closed one saying what the scheme or the office has stated in it."""
+        """The rules as collapsible sections, each summarising what the scheme or the office has set."""
         found = {name: [line for line in self.lines if PARAMETERS[line.key].section == name] for name in SECTIONS}
         return [
             {
@@ -166,7 +166,7 @@ class PlanPage:
 
     @property
     def in_short(self) -> list[dict[str, str]]:
-        """What somebody looks through before publishing: a line for each page of drawing up."""
+        """The summary to review before publishing: one line per drafting page."""
         local = [line for line in self.stated if line.key != "grading" and line.source == Source.LOCAL]
         chosen, year = self.reporting.paginator.count, self.plan.year
         lines = {
@@ -202,7 +202,7 @@ class PlanPage:
 
     @cached_property
     def opened(self) -> set[int]:
-        """Which deputies on the list have a page for the reader."""
+        """IDs of the listed assessments that the user may open."""
         return set(assessments_opened_by(self.reader).filter(plan=self.plan).order_by().values_list("pk", flat=True))
 
     @cached_property
@@ -212,7 +212,7 @@ class PlanPage:
 
     @property
     def office(self) -> str:
-        """What stands where no person is named."""
+        """The name shown when no person is assigned."""
         return self.plan.congress.staff_office or _("The office")
 
     @cached_property
@@ -224,7 +224,7 @@ class PlanPage:
 
     @cached_property
     def left_off(self) -> LeftOffList | None:
-        """Who must report this year and is not on the list that was saved, for whoever chooses; of the own group."""
+        """Deputies who must report this year but are not on the saved list. Leaders see only their group."""
         if not self.can["choose_deputies"] or not self.plan.assessments.exists():
             return None
         group_id = self.reader.group_id if self.reader.role == Role.GROUP_LEADER else None
@@ -245,14 +245,14 @@ class PlanPage:
 
     @property
     def open_step(self) -> str:
-        """The first page of drawing the plan up that is not settled yet."""
+        """The first drafting page that is not complete."""
         if SchemeText.objects.filter(plan=self.plan, confirmed_at=None).exists():
             return "confirm_scheme"
         return next(name for name, done in self._settled.items() if not done)
 
     @property
     def steps(self) -> list[dict[str, object]]:
-        """The line over the pages of drawing up: what is settled, and on which page one is."""
+        """The progress indicator for drafting: completed steps and the current one."""
         here = self.step if self.step in STEPS else self.open_step
         return [
             {"label": label, "state": "now" if name == here else "done" if self._settled[name] else "next"}

@@ -1,4 +1,4 @@
-"""Who should report by this plan: the coverage rule asked with what is known of earlier years."""
+"""Proposes who should report under a plan by applying the coverage rule to earlier years' reports."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -41,7 +41,7 @@ class LeftOff:
 
 
 def left_off(plan: Plan, group_id: int | None = None) -> list[LeftOff]:
-    """Whom the list as it stands leaves off although the promise of coverage names them this year."""
+    """Deputies who must report this year under the coverage rule but are missing from the list."""
     asked = _asked(plan, group_id)
     if asked is None:
         return []
@@ -62,7 +62,7 @@ def _proposal(plan: Plan, group_id: int | None, year: int) -> Proposal | None:
 
 
 def _asked(plan: Plan, group_id: int | None) -> tuple[list[Candidate], Rule] | None:
-    """Whom the coverage rule is asked about, and the rule; None when the plan states none or has no term."""
+    """The candidates and the coverage rule; None if the plan has no such rule or no term."""
     rules = rules_of(plan)
     if plan.term is None or not rules.coverage.every_years:
         return None

@@ -17,7 +17,7 @@ from evaluation.roster.states import Role
 
 C = TypeVar("C", bound=Closing)
 
-HELPERS = frozenset({Role.COLLECTOR, Role.TELLER})  # they know a plan by its title and open no page of it
+HELPERS = frozenset({Role.COLLECTOR, Role.TELLER})  # see a plan's title but cannot open its pages
 
 
 def plans() -> QuerySet[Plan]:
@@ -26,7 +26,7 @@ def plans() -> QuerySet[Plan]:
 
 
 def plans_seen_by(who: Membership) -> QuerySet[Plan]:
-    """Plans of the own congress; for an organiser or presidium member also the published ones of subordinates."""
+    """Plans of the user's congress. Organisers and presidium members also see subordinates' published plans."""
     own = Q(congress_id=who.congress_id)
     if who.role in HELPERS | {Role.DEPUTY}:
         return plans().filter(own).exclude(state=PlanState.DRAFT)
@@ -36,22 +36,22 @@ def plans_seen_by(who: Membership) -> QuerySet[Plan]:
 
 
 def plans_opened_by(who: Membership) -> QuerySet[Plan]:
-    """Those that have a page for `who`."""
+    """The plans that `who` may open."""
     return Plan.objects.none() if who.role in HELPERS else plans_seen_by(who)
 
 
 def running_plan(who: Membership) -> Plan | None:
-    """The plan of the own congress that is under way or not yet reported upward; of two, the earlier year."""
+    """The earliest plan of the user's congress that is under way or not yet reported upward."""
     return running_plans(who).first()
 
 
 def running_plans(*mine: Membership) -> QuerySet[Plan]:
-    """All of them in the congresses of these roles: next year's plan may be published before this year is over."""
+    """Running plans in these memberships' congresses. Next year's may be published before this year's ends."""
     return open_plans(*mine).exclude(state=PlanState.DRAFT)
 
 
 def open_plans(*mine: Membership) -> QuerySet[Plan]:
-    """The same with drafts, the earliest year first."""
+    """Like `running_plans`, but including drafts. Earliest year first."""
     own = plans().filter(congress__in={one.congress_id for one in mine})
     return own.exclude(state__in=(PlanState.FINISHED, PlanState.CANCELLED)).order_by("year", "pk")
 
@@ -78,7 +78,7 @@ def own_part(seen: QuerySet[Assessment], who: Membership) -> QuerySet[Assessment
 
 
 def assessments_opened_by(who: Membership) -> QuerySet[Assessment]:
-    """Those of the own congress that have a page for `who`."""
+    """The assessments in the user's congress that `who` may open."""
     own = assessments_seen_by(who).filter(plan__congress=who.congress_id)
     return own.none() if who.role in HELPERS else own
 
@@ -103,7 +103,7 @@ def scheme_of(plan: Plan) -> Preset | None:
 
 
 def approval_of(plan: Plan) -> Approval | None:
-    """The approval of the plan; of a draft, the one that holds for it as it stands."""
+    """The plan's approval. For a draft, only an approval of its current version counts."""
     approvals = plan.approvals.all()
     if plan.state == PlanState.DRAFT:
         approvals = approvals.filter(draft=draft_fingerprint(plan))

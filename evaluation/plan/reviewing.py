@@ -1,4 +1,4 @@
-"""Who reviews each deputy: by the plan's rule, unless somebody was named; never whoever is an interested party."""
+"""Picks each deputy's reviewer: the named one, else by the plan's rule. Never one with a conflict of interest."""
 
 from collections.abc import Collection
 
@@ -32,7 +32,7 @@ class Reviewing:
         return person.pk in self.people and about.pk not in self._closed.get(person.pk, ())
 
     def of(self, about: Assessment) -> Membership | None:
-        """Whom somebody named, else the leader of the group where the rule says so; None: the office."""
+        """The named reviewer, else the group leader if the rule says so. None means the office reviews."""
         if about.reviewer is not None and self.fits(about.reviewer, about):
             return about.reviewer
         if self.rule != "group_leader" or about.group_id is None:
@@ -42,7 +42,7 @@ class Reviewing:
 
     @cached_property
     def lacking(self) -> list[Assessment]:
-        """For whom somebody has still to be named: by the rule, or because nobody in the office may judge them."""
+        """Assessments that still need a named reviewer, by rule or because no organiser may review them."""
         office = [person for person in self.people.values() if person.role == Role.ORGANISER]
         return [
             about
@@ -52,7 +52,7 @@ class Reviewing:
         ]
 
     def assign(self, new: Collection[int]) -> None:
-        """Write it down for the `new` ones, and for those whose reviewer has become an interested party."""
+        """Save reviewers for the `new` assessments and for any whose reviewer now has a conflict of interest."""
         changed = []
         for about in self.deputies:
             reviewer = self.of(about)

@@ -1,4 +1,4 @@
-"""The stages on one line of time, each beside its boxes, with what the calendar says of its days."""
+"""The stages on a timeline, each with its date fields and calendar notes."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
@@ -16,7 +16,7 @@ from evaluation.plan.forms.drawing_up import ScheduleForm
 from evaluation.plan.states import Stage
 
 ONE_DAY = timedelta(days=1)
-WIDE = 7  # months on the line of which each is named
+WIDE = 7  # label every month if the timeline has at most this many
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,7 +89,7 @@ def _days_words(first: date, last: date) -> str:
 
 
 def _closed(last: date) -> str:
-    """What to mind where the last day is none on which offices work."""
+    """A warning if the last day is not a working day."""
     if is_working_day(last):
         return ""
     return _("The end date falls on a non-working %(day)s.") % {"day": date_format(last, "l")}

@@ -19,7 +19,7 @@ PRESETS = Path(__file__).parent / "presets"
 
 @dataclass(frozen=True, slots=True)
 class Days:
-    """A stage's first and last "MM-DD", and where they stand. `years_later`: than the plan's year."""
+    """A stage's first and last "MM-DD" and their source. `years_later` is the offset from the plan's year."""
 
     first: str
     last: str

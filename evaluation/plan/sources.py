@@ -1,4 +1,4 @@
-"""Where a plan's days and content items stand: in its scheme, in a default, or with this office alone.
+"""The source of a plan's dates and content items: its scheme, a default, or the office.
 
 Parameters keep their source themselves; days and items are the scheme's for as long as they are as it has them.
 """

@@ -1,4 +1,4 @@
-"""Closed lists of the plan."""
+"""Choice enums for plans."""
 
 from django.db.models import TextChoices
 from django.utils.translation import gettext_lazy as _

@@ -1,4 +1,4 @@
-"""What a grading rule says of votes that somebody tries, and which other votes would give another grade.
+"""Simulates a grading rule on sample votes and finds which changes would give another grade.
 
 Counting and grading are those of real votes: `voting.rules`.
 """
@@ -44,7 +44,7 @@ class Votes:
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """With so many votes given to `taker` instead, and not with fewer, the grade is another."""
+    """The minimum number of votes that must move to `taker` to change the grade."""
 
     count: int
     givers: tuple[str | None, ...]
@@ -90,7 +90,7 @@ class Trial:
         return [min(changes, key=lambda change: change.count) for changes in found if changes]
 
     def _smallest(self, taker: str, givers: Sequence[str | None]) -> Change | None:
-        """By halving: a vote more for the taker never leads away from the taker's grade."""
+        """Binary search, valid because an extra vote for `taker` never moves the result away from that grade."""
         available = [self.votes.blank if giver is None else self.votes.grades[giver] for giver in givers]
         counts = range(1, sum(available) + 1)
         found = bisect_left(counts, True, key=lambda count: self._leads(count, givers, taker))  # noqa: FBT003 - sought
@@ -102,7 +102,7 @@ class Trial:
         return Change(count, tuple(used), taker, self._graded(count, givers, taker))
 
     def _leads(self, count: int, givers: Sequence[str | None], taker: str) -> bool:
-        """Whether the grade then is another, on the taker's side."""
+        """Whether moving these votes shifts the grade towards `taker`."""
         place, now = self.rules.scale.index, self.verdict.grade if self.verdict else ""
         then = place(self._graded(count, givers, taker))
         return then < place(now) if place(taker) < place(now) else then > place(now)

@@ -24,7 +24,7 @@ IN_ORDER = (
     (Stage.MEETING, Stage.RECTIFICATION),
     (Stage.MEETING, Stage.REPORTING),
 )
-# by whose days people are asked for something; the others may do without
+# stages whose dates drive to-dos; the others may be undated
 DATED = (Stage.DRAFTING, Stage.OPINIONS, Stage.MEETING, Stage.RECTIFICATION)
 
 # characters; what the columns of results and of content items hold
@@ -45,7 +45,7 @@ def undated(rules: Rules, schedule: Schedule) -> list[Stage]:
 def find_errors(
     parameters: Mapping[str, Mapping[str, Any]], items: Sequence[str], schedule: Schedule, *, dated: bool = True
 ) -> list[str]:
-    """Every fault of the three together; empty when the plan can stand.
+    """All errors in the parameters, content items and schedule; empty if the plan is valid.
 
     Without `dated` a stage may still lack its dates: in a draft the rules come first and the schedule after them.
     """

@@ -23,7 +23,7 @@ DECIMALS = 4  # of a percentage; a share that needs more is written as a fractio
 
 
 def base_words(base: Base) -> str:
-    """What a share is a share of."""
+    """The label for a share's base (denominator)."""
     return str(BASES[base])
 
 
@@ -93,7 +93,7 @@ def votes_for(grades: Sequence[str]) -> str:
 
 
 def _side_by_side(named: Sequence[str]) -> str:
-    """In Chinese nothing stands between names in quotation marks (GB/T 15834)."""
+    """Chinese puts no separator between quoted names (GB/T 15834)."""
     if len(named) == 1:
         return named[0]
     before = reduce(lambda a, b: pgettext("grades side by side", "%(a)s, %(b)s") % {"a": a, "b": b}, named[:-1])
@@ -101,7 +101,7 @@ def _side_by_side(named: Sequence[str]) -> str:
 
 
 def asked_words(asked: Asked) -> str:
-    """One question of the rule and its answer: how many votes there are, and how many it takes."""
+    """Describe one step of the rule: the votes received and the votes needed."""
     facts = {
         "votes": votes_for(asked.step.counts),
         "count": asked.count,
@@ -115,7 +115,7 @@ def asked_words(asked: Asked) -> str:
 
 
 def verdict_words(verdict: Verdict) -> list[str]:
-    """Every question that was asked; the last one gave the grade, or none did."""
+    """Describe each step that was evaluated. Either the last one gave the grade or none did."""
     return [asked_words(asked) for asked in verdict.asked]
 
 
@@ -157,7 +157,7 @@ def quorum_words(facts: Mapping[str, Any], due: int) -> str:
 
 
 def contradiction_words(contradiction: Contradiction) -> str:
-    """Why a rule cannot be meant, by an example of counts."""
+    """Explain why a rule is inconsistent, with example counts."""
     facts = {
         "grade": contradiction.grade,
         "counts": _counts(contradiction.counts),
@@ -179,7 +179,7 @@ def _counts(counts: Mapping[str, int]) -> str:
 
 
 def words_for(key: str, value: Any) -> str:
-    """A parameter's value, as the plan keeps it, as a person says it."""
+    """Format a stored parameter value for display."""
     parameter = PARAMETERS[key]
     if parameter.kind in _WORDS_BY_KIND:
         return _WORDS_BY_KIND[parameter.kind](value)

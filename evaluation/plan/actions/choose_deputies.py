@@ -1,4 +1,4 @@
-"""Who reports this year. Nobody reports twice in a year for one mandate: the database holds it too."""
+"""Choosing who reports this year. A mandate reports at most once a year; the database also enforces this."""
 
 from collections.abc import Collection, Sequence
 
@@ -18,7 +18,7 @@ from evaluation.roster.states import Role
 def choose_deputies(
     *, plan: Plan, mandates: Sequence[Mandate], by: Membership, seen: str | None = None
 ) -> Logged[list[Assessment]]:
-    """Make exactly these mandates, in this order, the ones that report; of the own group only for a group leader.
+    """Replace the reporting list with these mandates, in order. A group leader changes only their own group.
 
     `seen`: the `list_fingerprint` of the list that the chooser saw; None where nobody looked at one.
     Raises ChangedMeanwhile when the list is another by now, and WrongDeputies.
@@ -81,7 +81,7 @@ def report_in_year(plan: Plan, assessments: Sequence[Assessment]) -> None:
 
 
 def reporting_elsewhere(plan: Plan, mandates: Sequence[Mandate]) -> list[str]:
-    """Who of them reports in the same year by another plan, and by which."""
+    """A message for each of these mandates that reports under another plan in the same year."""
     others = Assessment.objects.filter(mandate__in=mandates, reports_in=plan.year).exclude(plan=plan)
     return [
         _("%(name)s is reporting this year under the plan “%(plan)s”.")

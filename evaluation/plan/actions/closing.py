@@ -1,4 +1,4 @@
-"""Closing what is collected or listed about one deputy, and opening it again: what two stages do alike.
+"""Closing and reopening a deputy's collection or list. Shared by two stages.
 
 The assessment is locked by the action that calls.
 """

@@ -1,4 +1,4 @@
-"""What several actions about plans do alike."""
+"""Helpers shared by plan actions."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -20,7 +20,7 @@ def lock_under_way(plan: Plan) -> None:
 
 
 def lock_assessments(*assessments: Assessment) -> None:
-    """Lock these rows until the action is done, always in one order, so that a closing waits or was first."""
+    """Lock these rows in a fixed order until the action ends, serialising it with any concurrent closing."""
     rows = Assessment.objects.select_for_update().filter(pk__in=[each.pk for each in assessments]).order_by("pk")
     list(rows.values_list("pk", flat=True))
 

@@ -35,7 +35,7 @@ def create_plan(*, congress: Congress, scheme: str, year: int, by: Membership, t
 
 
 def default_title(year: int) -> str:
-    """In the office's language, whatever the reader's is: it stands on every paper."""
+    """Always in Chinese, whatever the user's language, because it appears on every document."""
     with override("zh-hans"):
         return _("Duty report and evaluation plan for %(year)s") % {"year": year}
 
@@ -44,7 +44,7 @@ def default_title(year: int) -> str:
 def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
     """A draft for `year` with the rules as last amended, the items, and the dates moved by whole years.
 
-    The deputies are chosen anew. What last year left open follows when the new plan is published.
+    Deputies are not copied. What last year left open follows when the new plan is published.
     """
     preset = presets().get(plan.scheme)
     copy = Plan.objects.create(

@@ -32,7 +32,7 @@ def edit_plan(
     title: str | None = None,
     step: str = "",
 ) -> Logged[Plan]:
-    """Save what is given; None leaves a part alone. `step`: the page of drawing up that is settled by it.
+    """Save the given parts; None leaves a part unchanged. `step` is the drafting page to mark as done.
 
     `parameters` maps a key to {"value": …, "basis": where the local rule stands}. Raises ChangedMeanwhile, InvalidPlan.
     """
@@ -66,7 +66,7 @@ def amend_plan(
     parameters: Mapping[str, Mapping[str, Any]] | None = None,
     schedule: Schedule | None = None,
 ) -> Logged[Amendment]:
-    """Change dates or those rules that publishing did not freeze, and keep what was and what is.
+    """Change dates or rules that publishing did not freeze, recording the old and new values.
 
     Raises ReasonMissing, ChangedMeanwhile, FrozenRule, InvalidPlan, NothingAmended.
     """
@@ -91,7 +91,7 @@ def amend_plan(
 
 
 def _difference(plan: Plan, parameters: Mapping[str, Facts], dates: Schedule) -> tuple[Facts, Facts]:
-    """What was and what is, for the changed parts alone."""
+    """The old and new values of the changed parts."""
     before: Facts = {}
     after: Facts = {}
     old_dates = schedule_of(plan)

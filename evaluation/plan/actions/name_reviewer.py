@@ -21,7 +21,7 @@ def name_reviewer(*, assessment: Assessment, reviewer: Membership | None, by: Me
 
 
 def assign_reviewers(plan: Plan, new: Assessment | None = None, others: Membership | None = None) -> None:
-    """Write down who reviews whom: when the plan is published, and when `new` comes in later.
+    """Assign reviewers when the plan is published, or when `new` is added later.
 
     `others`: who takes those for whom nobody is named yet. Raises UnfitReviewer, NobodyReviews.
     """

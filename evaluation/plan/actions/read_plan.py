@@ -18,7 +18,7 @@ from evaluation.plan.transitions import CONFIRM, READ
 from evaluation.plan.validation import Schedule
 from evaluation.roster.models import Congress, Membership
 
-FEWEST_FACTS = 3  # a text that says less is another paper
+FEWEST_FACTS = 3  # a text with fewer is some other kind of document
 
 
 @action(READ)
@@ -59,7 +59,7 @@ def confirm_scheme(
     schedule: Schedule,
     title: str,
 ) -> Logged[Plan]:
-    """Save what somebody found right beside the text. Raises what `edit_plan` raises."""
+    """Save the values that the user confirmed against the text. Raises what `edit_plan` raises."""
     saved = edit_plan(
         plan=plan,
         lock_version=lock_version,

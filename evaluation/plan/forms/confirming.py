@@ -23,7 +23,7 @@ from evaluation.plan.validation import DATED, stages_of
 from evaluation.plan.wording import words_for
 
 DEFAULT = "default"
-SHOWN = ("evaluators", "stages")  # even where the text does not say it: much hangs on them
+SHOWN = ("evaluators", "stages")  # shown even if absent from the text, because much depends on them
 _ELSEWHERE = {Kind.GRADING, Kind.WARNINGS}  # they have a page of their own
 
 
@@ -68,7 +68,7 @@ class Line:
 
 
 class ConfirmForm(DetailsForm, WithoutBasis):
-    """What the text says is filled in; what can mean several things is asked, with each reading as an answer."""
+    """Prefilled from the text. Ambiguous rules become questions, with one option per interpretation."""
 
     def __init__(self, data: Any = None, *, plan: Plan) -> None:
         self.found, rules = read(plan.scheme_text.text), rules_of(plan)
@@ -115,7 +115,7 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             yield Line("", "", [self[f"ask__{key}"]], _sentences(fact))
 
     def stated(self) -> Iterator[Line]:
-        """What the text says, and what it says in words that only people understand."""
+        """The rules stated in the text, including those whose wording could not be parsed."""
         for key, parameter in PARAMETERS.items():
             fact = self.found.rules.get(key)
             if key in self.questions or (fact is None and key not in SHOWN):

@@ -39,7 +39,7 @@ class ReviewerForm(forms.Form):
 
 
 class SeenForm(forms.Form):
-    """The fingerprint of what the page showed, so that nothing is decided about something else."""
+    """Carries a fingerprint of what the page showed, to prevent decisions based on stale data."""
 
     seen = forms.CharField(widget=forms.HiddenInput)
 

@@ -21,7 +21,7 @@ def places(numbers: Iterable[int]) -> str:
 
 
 def warning_rows(values: Mapping[str, Any]) -> list[str]:
-    """The rows of warnings in which something stands."""
+    """The warning rows that are not blank."""
     rows = [name.removesuffix("__words") for name in values if name.startswith("warnings__") and "__words" in name]
     return [row for row in rows if values.get(f"{row}__words") or values.get(f"{row}__share")]
 
@@ -86,7 +86,7 @@ def warning_fields(values: Mapping[str, Any]) -> Fields:
 def _condition(
     row: str, named: tuple[str, str], scale: list[str], sums: Sequence[range], values: Mapping[str, Any]
 ) -> Fields:
-    """Which votes, more than or at least, which share. Votes that went with their grade are asked for anew."""
+    """Fields for the votes, operator and share. If their grade was removed, the votes must be chosen again."""
     votes = [(places(counted), votes_for([scale[place] for place in counted])) for counted in sums]
     if values.get(f"{row}__votes") == "":
         votes.insert(0, ("", _("Choose an option")))

@@ -66,7 +66,7 @@ class GradesField(forms.CharField):
 
 
 def listed(text: str) -> list[str]:
-    """What stands on each line."""
+    """The non-blank lines, stripped."""
     return [line.strip() for line in text.splitlines() if line.strip()]
 
 

@@ -1,4 +1,4 @@
-"""Rows of the grading rule made anew where another scale was typed or another card chosen.
+"""Rebuilds the grading rule's rows when the user changes the scale or selects another card.
 
 The form then comes back to be looked at before anything is saved: nothing typed is replaced unseen.
 """
@@ -17,7 +17,7 @@ FEWEST_GRADES = 2
 
 
 def card_typed(data: Mapping[str, Any]) -> str:
-    """The chosen card; one's own where the rows of a known rule were changed."""
+    """The selected card, or the custom card if a known rule's rows were edited."""
     card = str(data.get("grading__known", ""))
     if card not in KNOWN or card != data.get("grading__shown"):
         return card
@@ -26,7 +26,7 @@ def card_typed(data: Mapping[str, Any]) -> str:
 
 
 def _rows(values: Mapping[str, Any]) -> Values:
-    """The conditions, however their shares are written."""
+    """The conditions, with shares normalised."""
     found = {name: str(value) for name, value in values.items() if name.startswith("grading__")}
     return {
         name: _share(value) if name.endswith("__share") else value
@@ -88,7 +88,7 @@ def _warnings(data: Mapping[str, Any], old_scale: list[str], scale: list[str]) -
 
 
 def _new_place(place: str, former: Mapping[str, int], scale: list[str]) -> int | None:
-    """Where the grade stands now that stood in this place; None when it is gone."""
+    """The new index of the grade that was at `place`; None if it was removed."""
     return next((scale.index(grade) for grade, old in former.items() if str(old) == place), None)
 
 

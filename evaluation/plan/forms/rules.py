@@ -27,7 +27,7 @@ from evaluation.plan.wording import words_for
 
 
 class VersionForm(forms.Form):
-    """The `lock_version` that the writer saw. A refused form keeps it: sent again it still overwrites nothing."""
+    """Carries the `lock_version` the user saw. A rejected form keeps it, so resubmitting overwrites nothing."""
 
     lock_version = forms.IntegerField(widget=forms.HiddenInput)
 
@@ -38,7 +38,7 @@ class VersionForm(forms.Form):
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One line of the page: what is ruled, how, by whom; opened, its fields."""
+    """One rule on the page: its title, value and source, and its fields when expanded."""
 
     name: str
     title: object
@@ -55,7 +55,7 @@ class Line:
 
     @property
     def is_silent(self) -> bool:
-        """Whether the scheme does not speak of it and the office has not either."""
+        """Whether neither the scheme nor the office has set this rule."""
         return not self.open and not self.unsaved and all(source == Source.DEFAULT for source, _basis in self.sources)
 
 
@@ -73,7 +73,7 @@ class RulesForm(VersionForm):
     ) -> None:
         self.parameters, self.keys = parameters, tuple(key for key in keys if key in parameters)
         self.rows_changed = False  # other fields than those that were sent
-        self.made_anew = False  # the rows of the grading rule: nothing is saved before somebody looked at them
+        self.made_anew = False  # grading rows were rebuilt; the user must review them before saving
         self.tries = tries  # nothing is saved in any case
         if data is not None and "grading" in self.keys:
             data = self._with_rows(data.copy())
@@ -123,7 +123,7 @@ class RulesForm(VersionForm):
                 and known["source"] != Source.LOCAL
                 and entry["basis"] == known["basis"]
             ):
-                entry["basis"] = ""  # the clause that stood there speaks of the former value
+                entry["basis"] = ""  # the cited clause applied to the old value
             if entry["value"] != known["value"] or entry["basis"] != known.get("basis", ""):
                 changed[key] = entry
         return {**super().changes(), "parameters": changed}
@@ -175,7 +175,7 @@ class RulesForm(VersionForm):
     def joined(
         self, name: str, title: object, words: str, keys: list[str], names: Iterable[str], *, clause: bool = True
     ) -> Line:
-        """A line about several parameters, or about a part of one. `clause`: whether it asks where the rule stands."""
+        """A line for several parameters or part of one. `clause`: whether to ask for the rule's basis."""
         fields = [field for field in names if not self.fields[field].widget.is_hidden]
         return Line(
             name=name,

@@ -17,7 +17,7 @@ EXAMPLE = (13, 10, 3)  # close to one half, so that the first try shows somethin
 
 
 class SimulationForm(forms.Form):
-    """The votes for one deputy, and how many people are due. An empty box is nobody."""
+    """The votes for one deputy and the number of expected attendees. An empty field counts as zero."""
 
     def __init__(self, data: Mapping[str, Any] | None = None, *, scale: Sequence[str], due: int = 0) -> None:
         super().__init__(data)

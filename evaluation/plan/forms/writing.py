@@ -1,4 +1,4 @@
-"""The plan as the text that it is: its sentences, with fields where a plan differs from another."""
+"""The plan as running text, with fields for the parts that vary between plans."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -96,7 +96,7 @@ class WritingForm(DetailsForm, WithoutBasis):
         return cleaned
 
     def paragraphs(self) -> Iterator[Paragraph]:
-        """The text as it is printed, each blank once: where its words come again, they stand as words."""
+        """The text as printed. Each placeholder is a field the first time and plain text after that."""
         seen: set[str] = set()
         for line in self.lines:
             yield Paragraph(line.style, [self._part(part, seen) for part in line.parts if part])

@@ -25,7 +25,7 @@ _CHANNELS = {
 
 
 def stages(text: SchemeText) -> Iterator[Finding]:
-    """The stages that not every scheme has. One that says when things are done and names none of them has none."""
+    """The optional stages. A scheme that has a schedule but mentions none of them has none."""
     found = {
         stage: [s for s in text.sentences if re.search(pattern, re.sub(TO_VOTERS, "整改", s.text))]
         for stage, pattern in _STAGES.items()
@@ -49,7 +49,7 @@ _KEPT = re.compile(r"结果[^。；]{0,12}?(?:纳入|记入|计入|载入|存入
 
 
 def use_of_result(text: SchemeText) -> Iterator[Finding]:
-    """What the result is used for, as it stands behind 作为."""
+    """What the result is used for: the text after 作为."""
     for sentence in text.sentences:
         if found := _USE.search(sentence.text):
             yield Finding(found["use"], (sentence,))

@@ -40,7 +40,7 @@ class Fact:
 
     @property
     def is_certain(self) -> bool:
-        """Whether the text says one thing, in words that mean nothing else."""
+        """Whether the text gives exactly one unambiguous value."""
         return len(self.options) == 1 and all(finding.sure for finding in self.findings)
 
     @property
@@ -50,7 +50,7 @@ class Fact:
 
     @property
     def basis(self) -> str:
-        """The clauses in which it stands: 方案四（一）4、四（二）."""
+        """The clauses that state it: 方案四（一）4、四（二）."""
         return basis_of(self.findings[0].sentences)
 
 

@@ -38,7 +38,7 @@ class _Condition:
 
 
 def grading(text: SchemeText) -> Iterator[Finding]:
-    """The whole rule. Where the text leaves open what a share is a share of, or exactly half, each reading is one."""
+    """The complete rule. An ambiguous base or treatment of exactly half gives one finding per interpretation."""
     scale = scale_of(text)
     sentences = tuple(sentence for sentence in text.sentences if _gives_grades(sentence.text, scale))
     if not sentences:
@@ -56,7 +56,7 @@ def _gives_grades(words: str, scale: Sequence[str]) -> bool:
 
 
 def _steps(sentences: Sequence[Sentence], scale: Sequence[str]) -> list[tuple[str, _Condition]]:
-    """Each grade with what stands before it; a condition that names no votes has those of the one before."""
+    """Each grade with the condition before it. A condition naming no votes inherits the previous one's."""
     names = "|".join(sorted(scale, key=len, reverse=True))
     given = re.compile(rf"的?[，、]?{_GIVEN}“?(?P<grade>{names})”?(?:等次|档次|等级|代表)?(?!票|率|和|、|与|或)")
     steps: list[tuple[str, _Condition]] = []
@@ -77,7 +77,7 @@ def _steps(sentences: Sequence[Sentence], scale: Sequence[str]) -> list[tuple[st
 
 
 def _votes(condition: str, scale: Sequence[str]) -> tuple[str, ...]:
-    """Which votes are counted: those for the grades that stand before the share."""
+    """The grades whose votes are counted: those named before the share."""
     names = "|".join(sorted(scale, key=len, reverse=True))
     before = re.split(SHARE, condition, maxsplit=1)[0]
     if found := re.search(rf"“?({names})”?(?:及|和)?以上(?:等次)?", before):
@@ -93,7 +93,7 @@ def _half_included(text: str) -> bool | None:
 
 
 def _bases(sentences: Sequence[Sentence]) -> tuple[Base, ...]:
-    """What the shares are shares of; several where the text does not say."""
+    """The base (denominator) of the shares; several candidates if the text names none."""
     words = "".join(sentence.text for sentence in sentences)
     found = [base for base, pattern in BASES if re.search(pattern, words)]
     return (found[0],) if found else _ASKED_BASES

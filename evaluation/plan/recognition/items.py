@@ -38,7 +38,7 @@ def _sections(text: SchemeText) -> Iterator[Sequence[Line]]:
 
 
 def _rank(line: Line) -> int:
-    """How deep a paragraph stands: titles without a number are parts, like 一、."""
+    """A paragraph's nesting depth. Unnumbered titles count as parts, like 一、."""
     if line.level is None:
         return 1 if line.is_title else 9
     return line.level
@@ -84,7 +84,7 @@ _BASIS = re.compile(
 
 
 def basis(text: SchemeText) -> Iterator[Finding]:
-    """On what the scheme rests: what stands behind 根据 before its first clause."""
+    """The scheme's basis: the text after 根据, before the first clause."""
     for sentence in text.sentences:
         if sentence.line and (sentence.clause and not sentence.clause.startswith("第")):
             return

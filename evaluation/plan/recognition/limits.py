@@ -11,7 +11,7 @@ _TO = r"[-—–~～至到]+"
 
 
 def _limit(unit: str, of_report: str, of_others: str) -> Recogniser:
-    """The largest number of a `unit`. What stands last before it says whether it is the report's."""
+    """Recognise an upper limit in `unit`. The nearest preceding subject decides if it applies to the report."""
     amount = re.compile(
         rf"(?P<least>不少于|不低于|至少|提前)?(?:{NUMBER}(?:{unit})?{_TO})?(?P<number>{NUMBER}){unit}(?P<about>左右|上下)?(?P<more>以上)?"
     )

@@ -20,7 +20,7 @@ _FROM = r"达到|达|不低于|不少于|至少|不小于"
 
 @dataclass(frozen=True, slots=True)
 class Bound:
-    """A share and how it is meant. `below`: fewer than it. `unclear`: nobody can tell whether the share is enough."""
+    """A threshold. `below`: less than the share. `unclear`: ambiguous whether the exact share is enough."""
 
     op: Operator
     share: Fraction

@@ -1,4 +1,4 @@
-"""The text of a scheme, cleaned and cut into sentences that know in which clause they stand. Pure: no Django."""
+"""Cleans a scheme's text and splits it into sentences tagged with their clause. Pure: no Django."""
 
 import re
 from collections.abc import Iterator
@@ -121,7 +121,7 @@ def _lines(text: str) -> Iterator[Line]:
 
 
 def _number(line: str) -> tuple[int | None, str, str]:
-    """(place in `_NUMBERS`, number as it is cited, what stands behind it)."""
+    """(index in `_NUMBERS`, number as cited, remaining text)."""
     for level, (pattern, form) in enumerate(_NUMBERS):
         if found := pattern.match(line):
             return level, form.format(found[1]), line[found.end() :]

@@ -33,7 +33,7 @@ def choice(*patterns: tuple[Any, str], needs: str = "", sure: bool = True) -> Re
 
 
 def first_of(*recognisers: Recogniser) -> Recogniser:
-    """What the first recogniser finds that finds anything: the later ones read weaker signs."""
+    """Use the first recogniser that finds anything. Later ones rely on weaker evidence."""
 
     def recognise(text: SchemeText) -> Iterator[Finding]:
         for recogniser in recognisers:

@@ -1,4 +1,4 @@
-"""The approval of a draft: its form stands on the page of publishing."""
+"""Records a draft's approval. The form is on the publishing page."""
 
 from functools import partial
 from typing import Any
@@ -20,7 +20,7 @@ from evaluation.roster.requests import MemberRequest
 
 
 def approval_form(page: PlanPage, data: Any = None) -> ApprovalForm:
-    """Ids of its own: another form may stand beside it."""
+    """Uses prefixed field IDs because the page may contain another form."""
     seen = {"seen": draft_fingerprint(page.plan), "body": approving_body(page.plan)}
     return ApprovalForm(data, initial=seen, auto_id="approval_%s")
 

@@ -13,7 +13,7 @@ from evaluation.roster.requests import MemberRequest
 
 
 def plans_for(request: MemberRequest) -> QuerySet[Plan]:
-    """The plans that this reader may open. Raises Http404 for whoever has no list of them."""
+    """The plans that the user may open. Raises Http404 for roles without access to the plan list."""
     if request.membership.role in HELPERS:
         raise Http404
     return plans_seen_by(request.membership)

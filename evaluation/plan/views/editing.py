@@ -54,7 +54,7 @@ def create_plan(request: MemberRequest) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def edit_grading(request: MemberRequest, code: str) -> HttpResponse:
-    """How a grade comes about. What is only tried is answered without being saved."""
+    """Edit the grading rule. A trial submission shows the outcome without saving."""
     page = page_for(request, code, EDIT)
     tries = "try" in request.POST
     grading = GradingPage(page.plan, posted(request), tries=tries)

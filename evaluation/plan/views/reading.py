@@ -94,7 +94,7 @@ def export_coverage(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_safe
 def simulate(request: MemberRequest, code: str) -> HttpResponse:
-    """What the rule would say of counts that somebody types, exactly one half among them."""
+    """Simulate the grading rule on the entered counts, including the case of exactly one half."""
     page = page_of(request, code)
     form = SimulationForm(request.GET if "due" in request.GET else None, scale=page.rules.scale)
     template = "plan/outcome.html" if request.htmx else "plan/simulate.html"

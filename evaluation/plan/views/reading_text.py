@@ -43,7 +43,7 @@ def _read(by: Membership, year: int, file: UploadedFile | None, text: str) -> Pl
 
 @require_http_methods(["GET", "POST"])
 def confirm_scheme(request: MemberRequest, code: str) -> HttpResponse:
-    """Every rule beside its sentence, what is doubtful as a question, what the text does not say with its default."""
+    """Show each rule with its source sentence. Ambiguous rules are questions; missing ones show defaults."""
     page = page_for(request, code, CONFIRM)
     get_object_or_404(SchemeText, plan=page.plan)
     form = ConfirmForm(posted(request), plan=page.plan)

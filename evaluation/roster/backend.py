@@ -1,4 +1,4 @@
-"""Whose session it is (AUTHENTICATION_BACKENDS)."""
+"""Loads the session's user (AUTHENTICATION_BACKENDS)."""
 
 from django.contrib.auth.backends import ModelBackend
 

@@ -1,4 +1,4 @@
-"""Who reports this year, so that everybody does in time.
+"""Proposes who reports this year so that every deputy meets their deadline.
 
 town scheme 一: 每位代表在届内述职一次且在三年内完成, a third of each group a year. Pure: no Django, no clock, no
 randomness. The stage `plan` builds the input with `queries.coverage_candidates`, shows `propose(...)` to the
@@ -45,7 +45,7 @@ class Candidate:
 
 @dataclass(frozen=True, slots=True)
 class Caution:
-    """What the leader has to know; `keys` says about whom. `code` is one of:
+    """A warning for the group leader about the deputies in `keys`. `code` is one of:
 
     - takes_all_the_rest: it is the last year for these, and nobody of them can be deferred any more;
     - leave_breaks_promise: it is their last year and they are on leave;
@@ -128,7 +128,7 @@ def deadline(candidate: Candidate, year: int, rule: Rule) -> int | None:
 def review(
     candidates: Sequence[Candidate], chosen: Collection[int], *, year: int, rule: Rule | None = None
 ) -> tuple[Caution, ...]:
-    """What an edited list would break: whose last year it is and who is not on it."""
+    """Warn about deputies who must report by this year but are missing from an edited list."""
     rule = rule or Rule()
     lasts = ((candidate.key, deadline(candidate, year, rule)) for candidate in candidates)
     missing = tuple(key for key, last in lasts if last is not None and last <= year and key not in chosen)
@@ -140,7 +140,7 @@ _LONG = 100  # years: no deadline at all
 
 def _propose_group(name: str, people: list[Candidate], year: int, rule: Rule) -> GroupProposal:
     owed = [(last, c) for c in people if (last := deadline(c, year, rule)) is not None]
-    # whose last year it is, then who never reported, then who has least time; sorting keeps the roster's order
+    # due this year first, then never reported, then earliest deadline; ties keep roster order
     owed.sort(key=lambda pair: (pair[0] > year, bool(pair[1].reported), pair[0]))
     free = [(last, c) for last, c in owed if not c.leave and (last <= year or not _reported(c, year))]
     target = _ceil(rule.share * len(people))
@@ -173,7 +173,7 @@ def _quota(
 
 
 def _pace(deadlines: list[int], year: int) -> int:
-    """The fewest a year, from this year on, with which nobody's deadline is missed."""
+    """The minimum number of reports a year, from this year on, that meets every deadline."""
     most = 0
     for count, last in enumerate(sorted(deadlines), start=1):
         years_left = max(last - year + 1, 1)

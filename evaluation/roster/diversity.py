@@ -48,7 +48,7 @@ def choose(voters: Sequence[Voter], count: int, *, already: Iterable[int] = ()) 
     left = [voter for voter in voters if voter.key not in kept]
     seen = {dimension: Counter(getattr(v, dimension) for v in chosen) for dimension in DIMENSIONS}
     while left and len(chosen) < count:
-        best = min(left, key=lambda voter: _crowding(voter, seen))  # the first of equals
+        best = min(left, key=lambda voter: _crowding(voter, seen))  # the first wins a tie
         left.remove(best)
         chosen.append(best)
         for dimension in DIMENSIONS:
@@ -69,5 +69,5 @@ def diversity(voters: Sequence[Voter], chosen: Iterable[int]) -> dict[str, tuple
 
 
 def _crowding(voter: Voter, seen: dict[str, Counter[str]]) -> int:
-    """How well represented already is what this voter stands for; what is unknown stands for nothing new."""
+    """How well this voter's attributes are already represented. Unknown values add no diversity."""
     return sum(seen[dimension][getattr(voter, dimension)] for dimension in DIMENSIONS)

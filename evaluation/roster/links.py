@@ -1,4 +1,4 @@
-"""The secret of a personal link: made, read back and recognised. Pure but for the randomness it is made of.
+"""Generates, normalises and hashes personal link secrets. Pure except for random generation.
 
 Sixteen letters out of 31 are 79 bits: nobody guesses them, so SHA-256 needs no salt, and a person can still
 type them from a card. The secret stands behind the # of an address (`/enter/#ABCD-…`): browsers do not send
@@ -14,7 +14,7 @@ GROUP = 4
 
 
 def new_secret() -> str:
-    """A fresh secret as it stands on the card: ABCD-EFGH-JKMN-PQRS."""
+    """A new secret as printed on the card: ABCD-EFGH-JKMN-PQRS."""
     return grouped(public_code(LETTERS))
 
 

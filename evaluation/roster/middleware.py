@@ -1,4 +1,4 @@
-"""Runs before every view: who is it, in which role, and may they go on?
+"""Resolves the user's role and checks access before every view.
 
 Every page needs a signed-in person unless its view is marked `login_not_required`
 (django.contrib.auth.decorators): a page that somebody forgot to think about is closed.
@@ -22,13 +22,13 @@ SEEN = "seen"  # session: when the person last did something, in seconds
 BY_LINK = "by_link"  # session: the personal link the person came by; it opens its own congress only
 CHOSEN = "membership"  # session: the role chosen last
 A_MINUTE = 60
-DIRECTORY = "evaluation.account.directory.Directory"  # whose passwords are none of ours
+DIRECTORY = "evaluation.account.directory.Directory"  # its passwords are managed externally
 WITHOUT_ROLE = frozenset({"sign_out", "no_role"})
 WITH_OLD_PASSWORD = frozenset({"sign_out", "ask_code", "change_password", "switch_membership"})
 
 
 class MembershipMiddleware:
-    """Sets `request.membership` and `request.memberships`; sends whoever may not go on to the right page."""
+    """Sets `request.membership` and `request.memberships`, and redirects users who may not proceed."""
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
@@ -62,7 +62,7 @@ class MembershipMiddleware:
 
 
 def must_change_password(request: HttpRequest, user: User) -> bool:
-    """An initial password, or one older than the office allows; not asked of who came by a card or a directory."""
+    """Whether the password is an initial one or has expired. Card and directory sign-ins are exempt."""
     elsewhere = request.session.get(BACKEND_SESSION_KEY) == DIRECTORY
     if elsewhere or request.session.get(BY_LINK) or not user.has_usable_password():
         return False
@@ -72,7 +72,7 @@ def must_change_password(request: HttpRequest, user: User) -> bool:
 
 
 def _idle(request: HttpRequest) -> bool:
-    """Whether the person was away too long. What the page asks by itself does not count as being there."""
+    """Whether the idle timeout has passed. Background requests do not count as activity."""
     now = int(timezone.now().timestamp())
     seen = request.session.get(SEEN, now)
     if now - seen > settings.IDLE_MINUTES * A_MINUTE:
@@ -84,7 +84,7 @@ def _idle(request: HttpRequest) -> bool:
 
 
 def _roles(request: HttpRequest, user: User) -> list[Membership]:
-    """The roles open to this visit. A link that was revoked or has expired ends the visits it began."""
+    """The roles available in this session. A revoked or expired link ends the sessions it started."""
     link_id = request.session.get(BY_LINK)
     if link_id is None:
         return user.roles_now

@@ -1,4 +1,4 @@
-"""What the papers of an office call it, from its settings; what was not set is never invented."""
+"""The office's names for documents, derived from its settings. Missing values are never invented."""
 
 from documents.facts import Office
 from evaluation.roster.models import Congress

@@ -1,4 +1,4 @@
-"""How a name is found from a keyboard: by whole pinyin or by initials.
+"""Search keys for names: full pinyin and initials.
 
 The dictionary is read at the first name: most programs of the house never need one, and it takes a third of a second.
 """

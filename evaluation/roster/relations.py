@@ -1,4 +1,4 @@
-"""How a person stands to the roster. Each relation is a Q over the rows that it is asked of."""
+"""A user's relations to the roster. Each relation is a Q over the rows being checked."""
 
 from django.db.models import OuterRef, Q, Subquery
 
@@ -8,7 +8,7 @@ from evaluation.roster.states import GUARDED_ROLES, OFFICE_ROLES, Role
 
 
 def staff(*roles: Role, congress: str = "congress") -> Relation:
-    """Whoever has one of these roles in the congress of the row; and the product, which does what is due by the clock.
+    """Users with one of these roles in the row's congress, and the system, which runs scheduled actions.
 
     `congress`: where the row has it.
     """
@@ -22,7 +22,7 @@ def office_or_leader(*, congress: str = "congress", group: str = "group") -> Rel
 
 
 def administrator_of_user(by: Membership) -> Q:
-    """For people of the congress who work in no other: an account that opens two of them would be a way across."""
+    """Users who work only in this congress. Managing a shared account would give access to another congress."""
     if by.role not in {Role.ADMINISTRATOR, Role.SYSTEM}:
         return NOBODY
     here = Membership.objects.filter(congress=by.congress_id)
@@ -31,7 +31,7 @@ def administrator_of_user(by: Membership) -> Q:
 
 
 def home_of_user(by: Membership) -> Q:
-    """For people who came to this congress first: no other office takes their account out of its hands."""
+    """Users whose first membership is in this congress, so no other office can take over their account."""
     if by.role != Role.ADMINISTRATOR:
         return administrator_of_user(by)
     first = Membership.objects.filter(user=OuterRef("pk")).order_by("pk").values("congress")[:1]
@@ -40,7 +40,7 @@ def home_of_user(by: Membership) -> Q:
 
 
 def ender(by: Membership) -> Q:
-    """For the roles that they may end: guarded ones are the administrator's, the product's own is nobody's."""
+    """The roles `by` may end. Guarded roles need an administrator; the system role cannot be ended."""
     others = [Role.SYSTEM, *GUARDED_ROLES] if by.role == Role.ORGANISER else [Role.SYSTEM]
     may = by.role in {Role.SYSTEM, *OFFICE_ROLES}
     return Q(congress=by.congress_id) & ~Q(role__in=others) if may else NOBODY

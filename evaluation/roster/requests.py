@@ -1,4 +1,4 @@
-"""What a page is handed: who asks, and in which role."""
+"""Request helpers, and the request type that carries the user's role."""
 
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
@@ -13,7 +13,7 @@ from evaluation.roster.models import Congress, Membership, User
 if TYPE_CHECKING:
     from django_htmx.middleware import HtmxDetails
 
-ONLY_HERE = {"127.0.0.1", "localhost"}  # to every telephone this is itself
+ONLY_HERE = {"127.0.0.1", "localhost"}  # on a phone these resolve to the phone itself
 
 
 def opened_here_only(request: HttpRequest) -> bool:
@@ -22,7 +22,7 @@ def opened_here_only(request: HttpRequest) -> bool:
 
 
 def printed_address(request: HttpRequest, path: str) -> str:
-    """`path` as other devices find it: opened as 127.0.0.1, the site has this computer's address in the network."""
+    """An absolute URL for other devices: 127.0.0.1 is replaced with this computer's network address."""
     address = request.build_absolute_uri(path)
     if opened_here_only(request) and answers_phones() and settings.LISTENS_ON and (own := own_addresses()):
         return address.replace(request.get_host().split(":")[0], own[0], 1)
@@ -35,7 +35,7 @@ def phones_reach(request: HttpRequest) -> bool:
 
 
 def safe_path(request: HttpRequest, wanted: str) -> str:
-    """`wanted` when it is an address of this installation, else the first page."""
+    """`wanted` if it is a URL on this site, else the home page."""
     own = url_has_allowed_host_and_scheme(wanted, {request.get_host()}, require_https=request.is_secure())
     return wanted if own else "/"
 
@@ -45,7 +45,7 @@ def page_before(request: HttpRequest) -> str:
 
 
 def name_office(request: HttpRequest, congress: Congress) -> None:
-    """Whose page this is, where anybody may read it: its name and telephone stand on it, and on an error of it."""
+    """Set the congress whose name and phone number appear on a public page and its error pages."""
     request.congress = congress  # type: ignore[attr-defined]
 
 

@@ -1,4 +1,4 @@
-"""The very first congress, when nobody is there yet who could act: the system itself founds it."""
+"""Creates the first congress. The system is the actor, because no user exists yet."""
 
 import secrets
 from datetime import date

@@ -1,4 +1,4 @@
-"""Closed lists of the roster."""
+"""Choice enums for the roster."""
 
 from django.db.models import TextChoices
 from django.utils.translation import gettext_lazy as _

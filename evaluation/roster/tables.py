@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 
 class RosterTable(Table):
-    """A list that an office saves as Excel, changes there and takes over again.
+    """A list that an office can export to Excel, edit and import again.
 
     The headings of its file are Chinese in either language: `parsing.headers` knows them.
     """
@@ -159,7 +159,7 @@ class UsersTable(Table):
 
 
 class PersonalLinksTable(Table):
-    """Who holds a card that is valid now; never what stands on it, which would open the account."""
+    """Holders of valid cards. Never shows a card's secret, which would give access to the account."""
 
     title = _("Sign-in cards")
     search = "user__name__contains", "user__username__istartswith"

@@ -16,7 +16,7 @@ from evaluation.roster.transitions import CREATE_USER, ERASE_USER, RESET_PASSWOR
 def create_user(
     *, congress: Congress, username: str, name: str, by: Membership, phone: str = "", password: str | None = None
 ) -> Logged[User]:
-    """Make an account. Without `password` the person can only come by a personal link.
+    """Create an account. Without `password` the user can sign in only by personal link.
 
     A given password is an initial one: it must be changed at the first sign-in. Raises NameTaken.
     """
@@ -66,7 +66,7 @@ def set_user_active(*, user: User, active: bool, by: Membership) -> Logged[User]
 
 @action(ERASE_USER)
 def erase_user(*, user: User, by: Membership) -> Logged[User]:
-    """Forget who a closed account belonged to. What was done with it stays, under its number.
+    """Anonymise a closed account. Its actions remain on record under its ID.
 
     A deputy's entry on the roster is part of the office's records and stays, too.
     """

@@ -5,7 +5,7 @@ from evaluation.core.audit import log_event
 from evaluation.roster.errors import NotAllowed
 from evaluation.roster.models import Membership, User
 
-REFUSED = 5  # so many former passwords cannot be taken again
+REFUSED = 5  # number of previous passwords that cannot be reused
 
 
 @atomic_action

@@ -42,7 +42,7 @@ def create_congress(
 
 @action(SET_OFFICE)
 def set_office(*, congress: Congress, by: Membership, **office: str) -> Logged[Congress]:
-    """Set what the papers and pages of an office call it, and how it is reached."""
+    """Set the office's contact details and the names used on its documents and pages."""
     for name, value in office.items():
         setattr(congress, name, value)
     congress.save(update_fields=list(office))
@@ -51,7 +51,7 @@ def set_office(*, congress: Congress, by: Membership, **office: str) -> Logged[C
 
 @action(OPEN_TO_PHONES)
 def open_to_phones(*, congress: Congress, opened: bool, by: Membership) -> Logged[Congress]:
-    """Let the site answer the network, so that phones reach it, or this computer only again.
+    """Listen on the network so that phones can reach the site, or go back to localhost only.
 
     `manage.py serve` follows within a second; until then, and for two or three seconds, no page answers.
     """
@@ -62,7 +62,7 @@ def open_to_phones(*, congress: Congress, opened: bool, by: Membership) -> Logge
 
 @action(OPEN_TERM)
 def open_term(*, congress: Congress, number: int, started_on: date, by: Membership) -> Logged[Term]:
-    """Open a new term: mandates and the coverage of duty reports start anew. Raises TermOpen, TermBackwards."""
+    """Open a new term, which resets mandates and duty report coverage. Raises TermOpen, TermBackwards."""
     last = Term.objects.filter(congress=congress).order_by("-number").first()
     if last is not None:
         if last.ended_on is None:
@@ -75,7 +75,7 @@ def open_term(*, congress: Congress, number: int, started_on: date, by: Membersh
 
 @action(CORRECT_TERM)
 def correct_term(*, term: Term, started_on: date, by: Membership) -> Logged[Term]:
-    """Set the first day of a running term right; mandates that began with it move along. The record shows both days.
+    """Correct the start date of the current term and of mandates that began with it. Logs both dates.
 
     Raises TermBackwards.
     """

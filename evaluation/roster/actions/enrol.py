@@ -69,7 +69,7 @@ def enrol_voters(*, group: DeputyGroup, by: Membership) -> Logged[list[Membershi
 
 
 class Contact(NamedTuple):
-    """Somebody in a department who answers for it."""
+    """A department's contact person."""
 
     department: str
     name: str
@@ -78,7 +78,7 @@ class Contact(NamedTuple):
 
 @action(ADD_DEPARTMENTS)
 def add_departments(*, congress: Congress, contacts: Sequence[Contact], by: Membership) -> Logged[list[Membership]]:
-    """Put departments on the list, and give their people accounts without a password; whoever has one keeps it."""
+    """Add departments and create passwordless accounts for their contacts. Existing accounts are kept."""
     new = []
     for contact in contacts:
         department, _made = Department.objects.get_or_create(congress=congress, name=contact.department)

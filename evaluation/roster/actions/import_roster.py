@@ -1,4 +1,4 @@
-"""Take a table over: what the preview showed, whole or not at all."""
+"""Imports a spreadsheet atomically, exactly as previewed."""
 
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.comparing import Answers, Preview, preview_of
@@ -23,7 +23,7 @@ def import_roster(
     answers: Answers | None = None,
     file_name: str = "",
 ) -> Logged[Preview]:
-    """Save what a reading says and return what was done.
+    """Save a parsed table and return the changes made.
 
     `shown` is the digest of the preview that a person confirmed. Raises TableFaults (nothing is saved),
     OpenQuestions while it is doubtful who votes or who is meant, NoTerm, and PreviewStale when somebody changed

@@ -1,4 +1,4 @@
-"""Personal links: the printed way in for people who will never remember a password."""
+"""Personal links: printed sign-in cards for people who would not remember a password."""
 
 from datetime import datetime
 
@@ -37,7 +37,7 @@ def make_personal_link(
 
 @action(REVOKE_LINK)
 def revoke_personal_link(*, link: PersonalLink, by: Membership) -> Logged[PersonalLink]:
-    """A lost card: it opens nothing from now on. Doing it again changes nothing."""
+    """Revoke the link of a lost card. Idempotent."""
     if link.revoked_at is not None:
         return Logged(link, facts=None)
     link.revoked_at = timezone.now()
@@ -47,7 +47,7 @@ def revoke_personal_link(*, link: PersonalLink, by: Membership) -> Logged[Person
 
 @atomic_action
 def enter_by_link(*, link: PersonalLink, by: Membership) -> PersonalLink:
-    """Note that the person came in by the link; it is not used up. Raises NotAllowed for somebody else's."""
+    """Log a sign-in by link. The link stays valid. Raises NotAllowed for another user's link."""
     if link.user_id != by.user_id or link.congress_id != by.congress_id:
         raise NotAllowed(role=by.get_role_display())
     log_event(by, "roster.enter_by_link", link)

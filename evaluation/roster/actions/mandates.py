@@ -1,4 +1,4 @@
-"""A deputy's facts and mandate, changed by hand."""
+"""Manual edits to a deputy's details and mandate."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -90,7 +90,7 @@ def move_mandate(
     by: Membership,
     new_group: str = "",
 ) -> Logged[Mandate]:
-    """To another group (`new_group` names one that is made), constituency, or role in the group.
+    """Change the mandate's group, constituency or group role. `new_group` names a group to create.
 
     A round under way keeps the group in which it began.
     """
@@ -105,7 +105,7 @@ def move_mandate(
 
 @action(RESUME_MANDATE)
 def resume_mandate(*, mandate: Mandate, by: Membership) -> Logged[Mandate]:
-    """A mandate was ended by mistake: it runs again, and the record shows both."""
+    """Resume a mandate that was ended by mistake. The audit log keeps both events."""
     mandate.ended_on, mandate.end_reason = None, ""
     mandate.save(update_fields=["ended_on", "end_reason"])
     return Logged(mandate)

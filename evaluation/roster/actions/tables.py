@@ -1,4 +1,4 @@
-"""A table waits between its preview and its confirmation."""
+"""Stores an uploaded table between preview and confirmation."""
 
 from collections.abc import Collection
 from datetime import timedelta
@@ -28,7 +28,7 @@ def keep_table(*, congress: Congress, file_name: str, data: bytes, by: Membershi
 def answer_table(
     *, table: UploadedTable, answers: Answers, by: Membership, undone: Collection[str] = (), kind: str = ""
 ) -> Logged[None]:
-    """Remember what the person answered in the preview; it is saved when the table is taken over.
+    """Store the user's answers from the preview. They are applied on import.
 
     `undone` are answers that are taken back, `kind` is what the table holds.
     """
@@ -40,7 +40,7 @@ def answer_table(
 
 @action(MATCH_COLUMN)
 def match_column(*, congress: Congress, word: str, field: str, by: Membership) -> Logged[None]:
-    """Remember what a column of this office's tables holds; an empty field: it is not read."""
+    """Save a column-to-field mapping for this office. An empty `field` means the column is ignored."""
     word = clean_text(plain_word(word), 60)
     KnownColumn.objects.update_or_create(congress=congress, word=word, defaults={"field": field})
     return Logged(None, {"word": word, "field": field})
@@ -48,6 +48,6 @@ def match_column(*, congress: Congress, word: str, field: str, by: Membership) -
 
 @action(DISCARD_TABLE)
 def discard_table(*, table: UploadedTable, by: Membership) -> Logged[None]:
-    """Remove a table that was taken over or that nobody wants."""
+    """Delete an upload that was imported or abandoned."""
     table.delete()
     return Logged(None, about=table.congress)

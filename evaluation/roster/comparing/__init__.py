@@ -1,4 +1,4 @@
-"""What a table that was read would change: shown before anything is saved, and then saved as shown."""
+"""Computes the changes an import would make, so they can be previewed and then saved as shown."""
 
 from evaluation.roster.comparing.persons import Question
 from evaluation.roster.comparing.preview import Preview, preview_of

@@ -1,4 +1,4 @@
-"""Deputies of a table beside those on the roster."""
+"""Compares the deputies in a table with the roster."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import replace

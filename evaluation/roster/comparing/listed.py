@@ -1,4 +1,4 @@
-"""Voter representatives and those due at a committee's meeting, beside those that are known."""
+"""Compares imported voter representatives and committee attendees with the stored lists."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import replace
@@ -18,7 +18,7 @@ Row = TypeVar("Row", bound=VoterRow | AttendanceRow)
 def compare_listed(
     model: type[ListedPerson], congress: Congress, rows: Iterable[Row], answers: Answers, decided: Collection[str]
 ) -> tuple[list[Step[Any, Any]], Identified[Any, Any]]:
-    """Who votes is what was answered, else what stands in the table."""
+    """Compare rows with the list. On who votes, the user's answers override the table."""
     people: QuerySet[ListedPerson] = QuerySet(model).filter(congress=congress)
     if "group" in model.FROM_TABLE:
         people = people.select_related("group")  # type: ignore[misc]  # of voter representatives

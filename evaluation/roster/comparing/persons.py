@@ -1,4 +1,4 @@
-"""Who is meant by each line of a table: somebody known, somebody new, or a question to a person."""
+"""Matches each table row to an existing or new person, or asks the user if it is ambiguous."""
 
 import hashlib
 from collections import defaultdict
@@ -28,7 +28,7 @@ class Question:
 
 @dataclass(slots=True, eq=False)
 class Entry(Generic[R, P]):
-    """One line. `first` is the row that began this person; a line that `repeats` an earlier one is left out."""
+    """One row. `first` is this person's first row. A row that `repeats` an earlier one is skipped."""
 
     row: R
     first: int
@@ -38,7 +38,7 @@ class Entry(Generic[R, P]):
 
 @dataclass(slots=True)
 class Identified(Generic[R, P]):
-    """`one_person`: digests of pairs of lines that somebody called one person, so that nobody is asked again."""
+    """`one_person`: digests of row pairs confirmed as the same person, so the user is not asked again."""
 
     entries: list[Entry[R, P]]
     questions: list[Question] = field(default_factory=list)
@@ -46,7 +46,7 @@ class Identified(Generic[R, P]):
 
 
 class Identifier(Generic[R, P]):
-    """Finds out who is meant, name by name.
+    """Matches rows to people, one name at a time.
 
     `decided` are the pairs that were called one person before.
     """
@@ -122,6 +122,6 @@ class Identifier(Generic[R, P]):
 
 
 def _digest(one: AnyRow, other: AnyRow) -> str:
-    """Names two lines without keeping anything of them."""
+    """Identify a pair of rows without storing their contents."""
     pair = sorted(repr((row.name, marks_of(row))) for row in (one, other))
     return hashlib.sha256(repr(pair).encode()).hexdigest()

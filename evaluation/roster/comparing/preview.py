@@ -1,4 +1,4 @@
-"""The whole answer to “what would this table change?”."""
+"""The preview of everything an import would change."""
 
 import hashlib
 from collections.abc import Sequence
@@ -73,7 +73,7 @@ class Preview:
 
     @property
     def questions(self) -> list[Question]:
-        """Namesakes of whom only people can say whether they are one person."""
+        """Namesakes that the user must confirm as the same person or different people."""
         return self.identified.questions
 
     @property
@@ -82,7 +82,7 @@ class Preview:
 
     @property
     def digest(self) -> str:
-        """Equal as long as the table would change the same things: whoever confirms, confirms what was shown."""
+        """A hash of the pending changes, which ensures that the user confirms exactly what was shown."""
         shown = [
             (step.person and step.person.pk, step.first, step.row, step.changes, step.new_years, step.new_mandate)
             for step in self.steps
@@ -92,7 +92,7 @@ class Preview:
 
 
 def preview_of(congress: Congress, reading: ParsedTable, answers: Answers | None = None) -> Preview:
-    """Compare a reading with the congress, faults or not. Raises NoTerm for deputies."""
+    """Compare a parsed table with the stored data, even if it has errors. Raises NoTerm for deputies."""
     answers = answers or {}
     if reading.kind is None:
         return Preview(reading.kind, reading, [], None, 0)
@@ -122,7 +122,7 @@ def preview_of(congress: Congress, reading: ParsedTable, answers: Answers | None
 
 
 def _with_known_groups(congress: Congress, reading: ParsedTable) -> ParsedTable:
-    """Groups under the names that they have here, and a word about voters whom no group would invite."""
+    """Map group names to existing groups, and warn about voters whom no group would invite."""
     if reading.kind == "attendance":
         return reading
     known = list(DeputyGroup.objects.filter(congress=congress).values_list("name", flat=True))

@@ -1,4 +1,4 @@
-"""One person of a table beside what is known of that person."""
+"""The comparison of one table row with the stored person."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -49,5 +49,5 @@ class Step(Generic[R, P]):
 
 
 def differences(pairs: Iterable[tuple[str, Value, Value]]) -> list[Change]:
-    """(field, before, after) → what changes: a blank in the table says nothing."""
+    """The changes among (field, before, after) triples. Blank cells are ignored."""
     return [Change(name, before, after) for name, before, after in pairs if after not in ("", None) and before != after]

@@ -16,7 +16,7 @@ class DepartmentsForm(forms.Form):
     )
 
     def clean_lines(self) -> list[Contact]:
-        """The people line by line; a line without a person says which one it is."""
+        """Parse one contact per line. The error for a missing name gives the line number."""
         lines = [BETWEEN_CELLS.split(line.strip()) for line in self.cleaned_data["lines"].splitlines() if line.strip()]
         for number, cells in enumerate(lines, 1):
             name_missing = len(cells) < 2  # noqa: PLR2004 - a department and a person

@@ -26,7 +26,7 @@ class UserForm(forms.Form):
 
 
 class RoleForm(forms.Form):
-    """A role with what it needs; every role stands beside its sentence."""
+    """A role and the fields it requires. Each role is shown with its description."""
 
     role = forms.ChoiceField(label=_("Role"), widget=forms.RadioSelect)
     group = forms.ModelChoiceField(

@@ -12,7 +12,7 @@ from evaluation.roster.states import Level
 
 
 class SetUpForm(CongressForm):
-    """The very first congress. Its administrator sits here and chooses the password at once."""
+    """Creates the first congress. The administrator fills in this form and chooses their own password."""
 
     code = None  # type: ignore[assignment]  # Django's way to drop an inherited field
     field_order = ["name", "level", "term", "since", "user_name", "username", "password"]

@@ -51,7 +51,7 @@ class TableForm(forms.Form):
 
 
 def answers_in(posted: QueryDict, reading: ParsedTable) -> dict[str, str]:
-    """What was chosen or typed in a preview. A cell that says what it said before is no answer.
+    """The answers submitted in a preview. Unchanged cells are ignored.
 
     A button answers for one person or for several: “votes:12 votes:13=no”.
     """
@@ -63,7 +63,7 @@ def answers_in(posted: QueryDict, reading: ParsedTable) -> dict[str, str]:
 
 
 def columns_in(posted: QueryDict, reading: ParsedTable) -> dict[str, str]:
-    """What was said of columns: word → field, empty for one that is not needed."""
+    """The submitted column mappings: header → field, empty for an ignored column."""
     fields = {"", *fields_of(reading.kind)} if reading.kind else set()
     matched = {key.removeprefix("column:"): str(field) for key, field in posted.items() if key.startswith("column:")}
     return {word: field for word, field in matched.items() if field in fields}

@@ -5,7 +5,7 @@ from evaluation.roster.states import Level, SigningBody
 
 
 class Congress(models.Model):
-    """One people's congress (人大): the wall inside which everything is visible."""
+    """A people's congress (人大), which is the boundary for data visibility."""
 
     code = models.SlugField(_("code"), max_length=30, unique=True)
     name = models.CharField(_("name"), max_length=80)
@@ -18,7 +18,7 @@ class Congress(models.Model):
         related_name="subordinates",
         verbose_name=_("higher-level congress"),
     )
-    # what papers call the office; `office.py` says what stands in for a blank
+    # the office's names on documents; `office.py` has the fallbacks for blanks
     signed_by = models.CharField(_("Signing body"), max_length=10, choices=SigningBody, blank=True)
     seal_name = models.CharField(_("Full name, as on the seal"), max_length=80, blank=True)
     short_name = models.CharField(_("Short name in body text"), max_length=80, blank=True)
@@ -38,7 +38,7 @@ class Congress(models.Model):
 
 
 class Term(models.Model):
-    """One term of a congress (届). A new term closes mandates and starts coverage anew."""
+    """One term of a congress (届). A new term closes mandates and resets coverage."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="terms")
     number = models.PositiveSmallIntegerField(_("number"))

@@ -7,7 +7,7 @@ from evaluation.roster.states import GroupRole, Level, Sex
 
 
 class Deputy(models.Model):
-    """A person on a congress's roster of deputies; what they were elected to stands in the mandates."""
+    """A person on a congress's roster of deputies. Their elected seats are stored as mandates."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="deputies")
     name = models.CharField(_("name"), max_length=60)
@@ -22,11 +22,11 @@ class Deputy(models.Model):
     township = models.CharField(_("township"), max_length=60, blank=True)
     phone = models.CharField(_("phone"), max_length=30, blank=True)
     email = models.EmailField(_("email"), blank=True)
-    # what tells namesakes of this congress apart, beside the name wherever people are named
+    # distinguishes namesakes within a congress; always shown next to the name
     mark = models.CharField(max_length=20, blank=True, editable=False)
     pinyin = models.CharField(max_length=120, blank=True, editable=False)
     initials = models.CharField(max_length=30, blank=True, editable=False)
-    lock_version = models.PositiveIntegerField(default=0)  # grows with every change: two clerks cannot overwrite
+    lock_version = models.PositiveIntegerField(default=0)  # optimistic lock, incremented on every change
 
     class Meta:
         ordering = ["pk"]

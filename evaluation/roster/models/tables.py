@@ -23,7 +23,7 @@ class UploadedTable(models.Model):
 
 
 class KnownRepeat(models.Model):
-    """Two lines of a table that differ and that somebody called one person: the same table does not ask again."""
+    """Two differing rows confirmed as the same person, so that a repeat import does not ask again."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
     digest = models.CharField(max_length=64)
@@ -50,14 +50,14 @@ class KnownColumn(models.Model):
 
 
 class RosterImport(models.Model):
-    """One table that was taken over, with what it created and changed, so that it can be undone."""
+    """A completed import, with what it created and changed so that it can be undone."""
 
     congress = models.ForeignKey(Congress, models.CASCADE, related_name="imports")
     by = models.ForeignKey("roster.Membership", models.PROTECT, related_name="+")
     made_at = models.DateTimeField(auto_now_add=True)
     file_name = models.CharField(max_length=120)
-    created = models.JSONField(default=dict)  # model → numbers of rows
-    changed = models.JSONField(default=dict)  # model → number → field → [before, after]
+    created = models.JSONField(default=dict)  # model → primary keys
+    changed = models.JSONField(default=dict)  # model → primary key → field → [before, after]
     undone_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:

@@ -9,7 +9,7 @@ from evaluation.roster.states import Sex
 
 
 class ListedPerson(models.Model):
-    """Somebody on a list beside the roster of deputies; guests (列席) do not vote. Who is a deputy too, people say."""
+    """A person on a list other than the deputy roster. Guests (列席) do not vote. Linked to a deputy manually."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="+")
     name = models.CharField(_("name"), max_length=60)
@@ -17,9 +17,9 @@ class ListedPerson(models.Model):
     initials = models.CharField(max_length=30, blank=True, editable=False)
     is_active = models.BooleanField(_("active"), default=True)
     votes = models.BooleanField(_("votes"), default=True)
-    # what the last table said: as long as tables say the same, what people set by hand stays
+    # the last imported value; manual changes are kept until an import brings a different one
     votes_in_table = models.BooleanField(_("listed as voting in spreadsheet"), null=True, editable=False)
-    # the same person; and deputies of whom somebody said that they are other people
+    # the deputy who is the same person, and deputies confirmed to be different people
     deputy = models.OneToOneField(Deputy, models.PROTECT, null=True, blank=True, related_name="as_%(class)s")
     other_deputies = models.ManyToManyField(Deputy, related_name="+", blank=True)
 

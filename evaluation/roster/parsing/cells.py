@@ -18,14 +18,14 @@ EXCEL_EPOCH = date(1899, 12, 30)
 _DIGITS = str.maketrans("〇零○一二三四五六七八九", "000123456789")
 _ENGLISH = re.compile(r"([A-Z][a-z]{2})-(\d\d)")  # how Excel shows 1975-03 in a .csv
 _ENGLISH_MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
-# Windows once had no place for these 80 characters (䶮 among them) and put them into the private area
+# Windows used to map these 80 characters (including 䶮) to the Private Use Area
 _ONCE_PRIVATE = {
     0xE815 + place: sign
     for place, low in enumerate([*range(0x50, 0x7F), *range(0x80, 0xA1)])
     if not "\ue000" <= (sign := bytes([0xFE, low]).decode("gb18030")) < "\uf900"
 }
 
-# what offices write where there is nothing to say
+# placeholders for an empty value
 NOTHING = frozenset(["-", "--", "—", "——", "–", "/", "\\", "无", "暂无", "没有", "不详", "未知", "n/a", "N/A"])
 DITTO = frozenset(["同上", "〃", "″", '"', "''", ",,", "↑"])
 MALE, FEMALE = ("男", "男性", "男士", "M", "m", "male", "♂"), ("女", "女性", "女士", "F", "f", "female", "♀")
@@ -92,7 +92,7 @@ def read_name(value: object) -> str | None:
 
 
 def with_marks(name: str) -> tuple[str, list[str]]:
-    """“苏映荷（女，组长）” → the name and what stands behind it in brackets."""
+    """Split “苏映荷（女，组长）” into the name and its bracketed annotations."""
     bare, _bracket, marks = name.replace("(", "（").partition("（")
     return bare, [mark for mark in re.split(r"[\s,，、;；/]+", marks.rstrip("）)")) if mark]
 
@@ -167,7 +167,7 @@ def read_day(value: object) -> str | None:
 
 
 def by_identity_number(value: object) -> tuple[str, str]:
-    """Sex and month of birth as a citizen's number says them; the number itself is kept nowhere."""
+    """Sex and birth month from a national ID number. The number itself is never stored."""
     number = re.fullmatch(r"\d{6}(\d{4})(\d\d)\d{4}(\d)[\dXx]", squeezed(value))
     if number is None:
         return "", ""

@@ -1,4 +1,4 @@
-"""Who votes, as offices write it: in a column of any name, in a section's heading, in a note. One place decides."""
+"""Decides who votes, from any column, section heading or note. All such logic is in this module."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -97,7 +97,7 @@ def _asks(header: str) -> tuple[bool, bool | None]:
 
 
 def _above(lines: Sequence[Line]) -> Iterator[dict[str, str]]:
-    """For each line what stood last in each column above it: “同上” repeats it."""
+    """For each row, the previous value in each column, used to resolve “同上”."""
     last: dict[str, str] = {}
     for line in lines:
         yield dict(last)
@@ -142,7 +142,7 @@ def _clauses(note: str) -> Iterator[str]:
 
 
 def _apply(clause: str, lines: Sequence[Line], statements: list[list[Statement]]) -> None:
-    """A note says who votes by name, by number or by what stands beside people; else everybody is asked about."""
+    """Apply a note that identifies voters by name, number or cell text. Otherwise ask about every row."""
     rule = _RULE.fullmatch(re.sub(r"^(?:备?注|说明)?:?(?:\(?\d+[.、)])?", "", clause))
     if rule is None or _REQUEST.search(clause):
         if re.search(rf"{_CANNOT}|{_CAN}", clause) and not _REQUEST.search(clause):

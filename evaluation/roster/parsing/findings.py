@@ -1,4 +1,4 @@
-"""What is wrong or odd in a table, with its place. The words stand in `evaluation.roster.wording`."""
+"""Errors and warnings about a table, with their locations. Messages are in `evaluation.roster.wording`."""
 
 from dataclasses import dataclass, field
 from enum import Enum
@@ -9,7 +9,7 @@ if TYPE_CHECKING:
 
 
 class Severity(Enum):
-    """A fault stops everything; a warning is read and confirmed."""
+    """A fault blocks the import; a warning only needs confirmation."""
 
     FAULT = "fault"
     WARNING = "warning"

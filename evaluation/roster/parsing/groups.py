@@ -38,7 +38,7 @@ def known_as(name: str, names: Iterable[str]) -> str:
 
 
 def as_known(names: Sequence[str], known: Iterable[str]) -> dict[str, str]:
-    """For each name what the group is called: as in `known`, else as it was written first."""
+    """Map each group name to its spelling in `known`, else to the first spelling seen."""
     known, found = list(known), {}
     for name in filter(None, names):
         if name not in found:

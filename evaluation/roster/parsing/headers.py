@@ -1,4 +1,4 @@
-"""Where the header stands, what its columns mean, and what kind of table it is."""
+"""Locates the header, maps its columns to fields and detects the kind of table."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -97,7 +97,7 @@ class Header:
     columns: dict[int, tuple[str, str]]
     title: str  # everything above the header, in one string
     words: tuple[str, ...] = ()  # of every column, known or not
-    texts: tuple[str, ...] = ()  # what stands there letter by letter
+    texts: tuple[str, ...] = ()  # the header cells, verbatim
     titles: tuple[str, ...] = ()
     first_row: int = 0
     hidden: frozenset[int] = frozenset()
@@ -115,11 +115,11 @@ class Header:
         return {name for name, _word in self.columns.values()}
 
     def place(self, field: str) -> int:
-        """Where the column of a field stands, -1 when there is none."""
+        """The index of a field's column, or -1 if there is none."""
         return next((place for place, (name, _word) in self.columns.items() if name == field), -1)
 
     def word(self, field: str) -> str:
-        """How the table calls a field; empty when it has no such column."""
+        """The header of a field's column; empty if there is none."""
         return next((word for name, word in self.columns.values() if name == field), "")
 
 
@@ -150,7 +150,7 @@ def _with_words_above(values: list[object], above: list[object], names: Names) -
 
 
 def _continues_header(values: list[object], words: list[object], names: Names) -> bool:
-    """Whether a line names columns as well, and nobody."""
+    """Whether this row is a second header row rather than a person."""
     name = next(place for place, (field, _word) in _columns(words, names).items() if field == "name")
     beside = squeezed(values[name]) if name < len(values) else ""
     return beside in {"", squeezed(words[name])} and any(
@@ -175,7 +175,7 @@ def fields_of(kind: Kind) -> dict[str, str]:
 
 
 def _columns(values: list[object], names: Names) -> dict[int, tuple[str, str]]:
-    """Each field once: first by the usual words, then by words that are like them."""
+    """Map each field to one column, trying exact header matches before patterns."""
     words = {place: word for place, value in enumerate(values) if (word := word_of(value))}
     usual = [(names.get(plain_word(word), ""), place) for place, word in words.items()]
     like = [(field, at) for field, form in LIKE for at, word in words.items() if form.search(word)]
@@ -187,7 +187,7 @@ def _columns(values: list[object], names: Names) -> dict[int, tuple[str, str]]:
 
 
 def unread_columns(kind: Kind, cells: Cells, header: Header, findings: Findings, names: Names = FIELDS) -> None:
-    """Warn of columns that say something we do not take over, neither as facts nor as a word on who votes."""
+    """Warn about columns whose data is neither imported nor used to decide who votes."""
     for place, word in enumerate(header.words):
         field, _word = header.columns.get(place, ("", ""))
         below = [text for line in cells[header.line + 1 :] if place < len(line) and (text := squeezed(line[place]))]

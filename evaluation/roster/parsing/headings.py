@@ -16,7 +16,7 @@ _COUNT = re.compile(r"共?\d+[人名]?")
 
 
 class Headings:
-    """Those above the line that is being read."""
+    """The headings that apply to the current row."""
 
     def __init__(self, header: Header) -> None:
         self._sections: dict[int, str] = {}
@@ -32,7 +32,7 @@ class Headings:
 
     @property
     def facts(self) -> dict[str, object]:
-        """What they say instead of a column. Where no group is named, people are grouped by their villages."""
+        """Field values implied by the headings. Without a named group, people are grouped by village."""
         facts = {"group": self._group or self._place, "village": self._place, "level": self._level}
         return {field: text for field, text in facts.items() if text}
 
@@ -51,7 +51,7 @@ class Headings:
         return True
 
     def _is_place(self, texts: Sequence[str]) -> bool:
-        """Alone in its line; 李镇 may be a name."""
+        """Whether the row contains only a place name. 李镇 could be a person's name."""
         return len(texts) == 1 and len(place_of_heading(texts[0])) > (2 if self._names_first else 0)
 
     def _enter_group(self, heading: str, level: int | None) -> None:

@@ -8,7 +8,7 @@ from evaluation.roster.parsing.rows import AnyRow, DeputyRow
 
 @dataclass(frozen=True, slots=True)
 class Marks:
-    """What tells people apart; an empty mark says nothing."""
+    """Attributes that distinguish people. An empty value means unknown."""
 
     phone: str = ""
     birth_month: str = ""
@@ -31,7 +31,7 @@ SURE = {"phone", "birth_month"}
 
 
 def marks_of(one: object) -> Marks:
-    """Of a line of a table, or of somebody who is on a list."""
+    """The distinguishing attributes of a table row or a stored person."""
 
     def first(*names: str) -> str:
         return next((str(value) for name in names if (value := getattr(one, name, ""))), "")
@@ -66,7 +66,7 @@ def two_people(one: Marks, other: Marks) -> bool:
 
 
 def one_mark_changed(one: Marks, other: Marks) -> bool:
-    """Enough where one person bears the name on the list and in the table: a new telephone, post or group."""
+    """A looser match for a name unique in both list and table: allows a new phone, post or group."""
     agree, differ = one.compared(other)
     if not agree - {"sex"}:  # a name alone decides only where one side says nothing else
         return not (differ or (str(one) and str(other)))

@@ -1,4 +1,4 @@
-"""What stands around and below the header: people, the headings between them, and notes."""
+"""Classifies the rows around the header as people, headings or notes."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -11,7 +11,7 @@ from evaluation.roster.parsing.headings import Headings
 from evaluation.roster.parsing.rows import Line
 from evaluation.roster.parsing.sheets import Cells
 
-# how lines begin that are about nobody: 制表单位：　　填报日期：
+# prefixes of rows that are not people: 制表单位：　　填报日期：
 FORM_WORDS = ("制表", "填表", "填报", "审核", "复核", "负责人", "联系人", "单位(盖章)")
 _COUNTED = r"(?::?共?\d*[人名]?)?"
 _TOTAL = re.compile(rf"(?:本[组页表]|.{{0,12}}[组团村])?(?:小计|合计|总计|共计|总数){_COUNTED}|其中:?.*|共\d+[人名]")
@@ -53,7 +53,7 @@ class Body:
                 name
             ):  # else the next page's header, or a sum
                 self.lines.append(line)
-        elif "name" not in typed and set(written) - {"number"}:  # a name taken away takes the line away
+        elif "name" not in typed and set(written) - {"number"}:  # clearing the name drops the row
             self._findings.fault("name_missing", row, self._header.word("name"), field="name")
             self._findings.lines[row] = line
 
@@ -91,10 +91,10 @@ class Body:
         self._findings.warn("filled_down", self._header.row, self._header.word(field))
 
     def _tell_october_from_january(self) -> None:
-        """A number loses its last nought: 1973.1 is October beside 1973.05; else nobody knows."""
+        """Numbers lose trailing zeros: 1973.1 is October if the column also has 1973.05, otherwise ambiguous."""
         months = {line.row: text_of(line.cells.get("birth_month")) for line in self.lines}
         column = " ".join(months.values())
-        if re.search(r"\d{4}\.10\b", column):  # texts, which lose nothing
+        if re.search(r"\d{4}\.10\b", column):  # text cells keep trailing zeros
             return
         for line in self.lines:
             if not isinstance(line.cells.get("birth_month"), float) or not re.fullmatch(r"\d{4}\.1", months[line.row]):

@@ -1,9 +1,9 @@
-"""The tables of a web page, or of Excel's older XML, with joined cells as a table program fills them."""
+"""Parses tables from HTML or legacy Excel XML, filling merged cells as a spreadsheet program would."""
 
 from html.parser import HTMLParser
 
 Grid = list[list[object]]
-WIDEST, LONGEST = 200, 20_000  # a joined cell reaches no further
+WIDEST, LONGEST = 200, 20_000  # maximum span of a merged cell
 OLDER_XML = {"row": "tr", "cell": "td"}
 
 
@@ -16,7 +16,7 @@ def tables_in(text: str) -> list[Grid]:
 
 
 class _Reader(HTMLParser):
-    """A cell joined downwards says the same beside each line; one joined to the right stands in its first column."""
+    """Vertically merged cells repeat in each row; horizontally merged cells fill only their first column."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -65,7 +65,7 @@ class _Reader(HTMLParser):
         line += [text, *[""] * (across - 1)]
 
     def _fill_joined(self) -> list[object]:
-        """Put what reaches down from above where the line has come to."""
+        """Append cells that span down from earlier rows at the current position."""
         line = self.tables[-1][-1]
         while (joined := self._below.get(len(line))) is not None and joined[0] > 0:
             self._below[len(line)] = (joined[0] - 1, joined[1])

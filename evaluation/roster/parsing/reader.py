@@ -11,7 +11,7 @@ from evaluation.roster.parsing.headers import Header
 from evaluation.roster.parsing.rows import Line
 
 V = TypeVar("V")
-# what stands behind a name and tells nobody apart: 苏映荷（女，组长）
+# annotations after a name that do not distinguish namesakes: 苏映荷（女，组长）
 _FACT = re.compile("|".join(filter(None, (*cells.SEXES, *cells.GROUP_ROLES, ".{1,4}族"))))
 _LOST = re.compile("[?？□■\ufffd\ue000-\uf8ff]")
 LONGEST = {"party": 30, "employer_title": 120, "title": 120, "category": 40, "trade": 40}  # letters; others 60
@@ -31,7 +31,7 @@ class Reader:
         return cells.text_of(self.line.cells.get("name"))
 
     def name(self) -> tuple[str, list[str]] | None:
-        """The name, with what tells namesakes apart, and all that stands behind it in brackets."""
+        """The name, including any mark that distinguishes namesakes, and all its bracketed annotations."""
         bare, marks = cells.with_marks(self.name_as_written)
         telling = [mark for mark in marks if not _FACT.fullmatch(mark) and not meanings(mark)]
         name = cells.read_name(f"{bare}（{'、'.join(telling)}）" if telling else bare)
@@ -64,7 +64,7 @@ class Reader:
         return value
 
     def typed(self, field: str, parse: Callable[[object], V | None], noted: V) -> V:
-        """What a note says (`noted`), unless a column or a person says something else, be it nothing."""
+        """The value from a remark (`noted`), unless a column or the user overrides or clears it."""
         given = self.parsed(field, parse, noted)
         taken_back = field in self.line.cells and not self.text(field)
         return type(noted)() if taken_back else given
@@ -76,7 +76,7 @@ class Reader:
         if "E+" in phone:  # Excel showed 1.39E+10 and saved that
             self.findings.warn("phone_lost", self.line.row, column, value=phone, field="phone")
             return ""
-        if not written and self.line.cells.get("phone"):  # a formula, as was said
+        if not written and self.line.cells.get("phone"):  # a formula, already reported
             return ""
         if not phone and column:
             self.findings.warn("phone_missing", self.line.row, column, name=self.name_as_written, field="phone")

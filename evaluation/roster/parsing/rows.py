@@ -1,4 +1,4 @@
-"""One person of a table each, as read. An empty value means that the table does not say."""
+"""Parsed rows, one per person. An empty value means that the table does not provide it."""
 
 from dataclasses import dataclass, field
 from typing import Literal

@@ -102,7 +102,7 @@ def _with_details(data: bytes, sheets: list[Sheet]) -> list[Sheet]:
 
 
 def _show_unsaved_formulas(book: "Workbook", sheets: list[Sheet]) -> None:
-    """Such a formula stands there as it is, and is not taken for an empty cell."""
+    """Show formulas without a cached value as text, so they are not mistaken for empty cells."""
     for sheet in sheets:
         for row, line in enumerate(book[sheet.name].iter_rows(max_row=len(sheet.cells), max_col=MOST_COLUMNS)):
             for cell, at in zip(line, range(len(sheet.cells[row])), strict=False):

@@ -1,4 +1,4 @@
-"""The whole way from a file to people and findings."""
+"""The parsing pipeline, from a file to rows and findings."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -81,7 +81,7 @@ class Wanted:
 
     @property
     def apart(self) -> set[int]:
-        """Rows of which somebody said that they are about somebody else than the same name above."""
+        """Rows that the user marked as a different person from an earlier namesake."""
         return {int(key[7:]) for key, answer in self.answers.items() if key.startswith("person:") and answer == "0"}
 
 
@@ -121,7 +121,7 @@ def read_table(data: bytes, wanted: Wanted | None = None) -> ParsedTable:
 
 
 def _parts(sheets: list[Sheet], names: Names, wanted: Wanted, findings: Findings) -> Iterator[tuple[Cells, Header]]:
-    """Every list of people: each group may have a sheet of its own, and a long list may go on beside itself."""
+    """Every list of people in the file. Groups may have separate sheets; long lists may run side by side."""
     number = 0
     for sheet in sheets:
         header = find_header(sheet.cells, names)

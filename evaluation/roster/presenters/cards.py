@@ -1,4 +1,4 @@
-"""Personal cards: a name, a square picture, and the code to type where no camera is."""
+"""Sign-in cards: a name, a QR code, and a code to type on devices without a camera."""
 
 from dataclasses import dataclass
 
@@ -15,7 +15,7 @@ class Card:
 
 
 def card_of(name: str, roles: str, secret: str, entrance: str) -> Card:
-    """`entrance` is the whole address of the page `enter`; the secret stands behind its #."""
+    """`entrance` is the absolute URL of the `enter` page. The secret goes in its fragment."""
     code = segno.make(f"{entrance}#{secret}", error="m", micro=False)
     svg = code.svg_inline(omitsize=True, border=2, svgclass="qr", lineclass=None)
     return Card(name, roles, secret, mark_safe(svg))  # noqa: S308 - drawn by segno from letters of our own

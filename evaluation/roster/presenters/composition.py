@@ -26,7 +26,7 @@ class Line:
 
 @dataclass(frozen=True, slots=True)
 class Part:
-    """One question (sex, level …): a table, and the same as a chart."""
+    """One dimension (sex, level …) as a table and a chart."""
 
     title: str
     lines: list[Line]
@@ -50,7 +50,7 @@ def per_cent(count: int, of: int) -> str:
 
 
 def parts_of(made_of: Composition) -> list[Part]:
-    """What is known, question by question; a question that the roster does not answer at all is left out."""
+    """One part per dimension, omitting dimensions for which the roster has no data."""
     people = made_of.people
     parts = [
         _part(_("Sex"), made_of.sex, people, dict(Sex.choices), fixed=True),

@@ -110,7 +110,7 @@ class PreviewPage:
 
     @property
     def corrected(self) -> list[CellLine]:
-        """What was typed instead of what the table says, to be taken back."""
+        """The user's cell corrections, listed so that they can be undone."""
         labels, typed = {**self.fields, **NOTED}, []
         for key, text in self.answers.items():
             if key.startswith("cell:"):
@@ -120,7 +120,7 @@ class PreviewPage:
 
     @property
     def noted(self) -> list[CellLine]:
-        """What remarks say of people, each as the fact that it is."""
+        """The values extracted from remarks."""
         return list(self._facts_in_remarks())
 
     def _facts_in_remarks(self) -> Iterator[CellLine]:
@@ -147,7 +147,7 @@ class PreviewPage:
 
     @property
     def what(self) -> str:
-        """Whom the table brings, for the button: 12名市人大代表."""
+        """A description of the imported people for the button label: 12名市人大代表."""
         levels = {step.row.level for step in self.preview.steps} if self.preview.kind == "deputies" else set()
         kinds = {"deputies": _("deputies"), "voters": _("voter representatives"), "attendance": _("expected attendees")}
         level = str(CLOSED["level"][levels.pop()]) if len(levels) == 1 else ""
@@ -177,7 +177,7 @@ class PreviewPage:
         return PersonLine(row.row, self._place(row.row), row.name, what)
 
     def _place(self, row: int) -> int | str:
-        """The line as the table program numbers it, behind the name of its sheet if there are several."""
+        """The spreadsheet row number, prefixed with the sheet name if there are several sheets."""
         sheet = self.reading.sheets.get(row - row % SHEET, "") if len(self.reading.sheets) > 1 else ""
         return f"{sheet} {row % SHEET}" if sheet else row % SHEET or "—"
 

@@ -15,7 +15,7 @@ FACTS = ("level", "group", "sex", "birth_month", "phone")
 
 
 def preview_data(preview: Preview) -> dict[str, Any]:
-    """What the page would ask is a warning here, and the person stands there with the safest answer.
+    """The preview as JSON data. Open questions become warnings, and their rows get the safest answer.
 
     `votes` is null for deputies: their roster says who reports, not who votes.
     """
@@ -37,12 +37,12 @@ def preview_data(preview: Preview) -> dict[str, Any]:
 
 
 def refused(*sentences: str) -> dict[str, Any]:
-    """The same form where there is no table to speak of."""
+    """The same structure for a file that was rejected."""
     return {"kind": None, "people": [], "findings": [_finding(0, "", "".join(sentences), error=True)]}
 
 
 def _finding(row: int, column: str, text: str, *, error: bool = False) -> dict[str, Any]:
-    """What is about the whole table stands at its first row."""
+    """Findings about the whole table are reported at row 1."""
     severity = "error" if error else "warning"
     return {"row": row % SHEET or 1, "column": column or None, "severity": severity, "text": text}
 

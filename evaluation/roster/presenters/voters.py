@@ -34,7 +34,7 @@ class Dimension:
 
     @property
     def missing(self) -> list[str]:
-        """What nobody who is chosen stands for."""
+        """The values that no chosen voter represents."""
         return [words for words, share in self.lines if share.value and not share.chosen]
 
 

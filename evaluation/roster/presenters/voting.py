@@ -31,7 +31,7 @@ class VotingGroup:
 
     @property
     def keys(self) -> str:
-        """The question of everybody in the group, as the answer names them."""
+        """The space-separated answer keys of everyone in the group."""
         return " ".join(f"votes:{row.row}" for row, _words in self.people)
 
 

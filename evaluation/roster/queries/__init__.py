@@ -1,4 +1,4 @@
-"""Spoken questions to the roster; every list of other people's data goes through `..._visible_to`."""
+"""Roster queries. Every list of other people's data goes through `..._visible_to`."""
 
 from evaluation.roster.queries.composition import Composition, composition_of
 from evaluation.roster.queries.coverage import coverage_candidates, report_years

@@ -1,4 +1,4 @@
-"""Of whom a congress's deputies are made up."""
+"""Demographic breakdown of a congress's deputies."""
 
 from collections import Counter
 from dataclasses import dataclass

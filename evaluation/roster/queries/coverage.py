@@ -1,4 +1,4 @@
-"""The roster as the coverage rule wants it."""
+"""Builds the coverage rule's input from the roster."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping

@@ -1,4 +1,4 @@
-"""Who acts, by which link, in which term."""
+"""Queries for memberships, personal links and terms."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
@@ -19,7 +19,7 @@ SYSTEM_USERNAME = "system"
 
 
 def system_membership(congress: Congress) -> Membership:
-    """Who acts when the clock or the machine does: the system itself, in this congress.
+    """The membership that performs scheduled and automatic actions in this congress.
 
     Made when it is first asked for. Its user is inactive and has no password, so that nobody signs in as it.
     """
@@ -40,7 +40,7 @@ def memberships_of(user: User | int) -> QuerySet[Membership]:
 
 @once_per_page
 def deputies_behind(user: User) -> Iterable[int]:
-    """The ids of the deputies who are this person, for whatever nobody may do about themselves.
+    """The IDs of the deputies who are this person, for conflict-of-interest checks.
 
     Linked by any role that the account ever had. A second account of the same name is taken for the same person, too,
     until the telephone numbers on both sides say that these are two people. Namesakes in the rest of a city are not.
@@ -59,7 +59,7 @@ def _query_for_deputies(user_id: int, name: str, phone: str) -> "QuerySet[Deputy
     return found.order_by().values_list("pk", flat=True)
 
 
-# whoever holds several roles begins in the one with most of the daily work
+# a user with several roles starts in the one with the most daily work
 DAILY = (
     Role.ORGANISER,
     Role.GROUP_LEADER,
@@ -81,7 +81,7 @@ def usual_role(mine: Iterable[Membership]) -> Membership | None:
 
 
 def valid_links() -> QuerySet[PersonalLink]:
-    """Personal links that open something now; none of people who work in the office meanwhile."""
+    """Currently valid personal links, excluding those of users who have since joined the office."""
     running = PersonalLink.objects.filter(revoked_at=None, expires_at__gt=timezone.now(), user__is_active=True)
     return running.exclude(user__memberships__in=never_by_link())
 
@@ -103,12 +103,12 @@ def running_term(congress: Congress) -> Term:
     return term
 
 
-# an office account opens too much for a card that can be lost in a street
+# office accounts are too privileged for a card that can be lost
 NEVER_BY_LINK = frozenset({*GUARDED_ROLES, Role.SYSTEM})
 
 
 def never_by_link() -> QuerySet[Membership]:
-    """Running roles, in any congress, whose holders never come by a card."""
+    """Active memberships, in any congress, whose users may not sign in by card."""
     return Membership.objects.filter(role__in=NEVER_BY_LINK, ended_at=None)
 
 

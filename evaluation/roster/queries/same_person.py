@@ -1,4 +1,4 @@
-"""Who stands on the roster of deputies and on another list as well: only people can say whether that is one person."""
+"""Possible matches between the deputy roster and other lists. A user must confirm each one."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -32,7 +32,7 @@ def pairs_of(congress: Congress) -> list[Pair]:
 
 
 def open_pairs(congress: Congress) -> int:
-    """How many of them nobody has answered."""
+    """The number of unanswered pairs."""
     return sum(pair.same is None for pair in pairs_of(congress))
 
 

@@ -12,13 +12,13 @@ from evaluation.roster.states import Role
 
 WHOLE = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM})
 GROUP = frozenset({Role.GROUP_LEADER, Role.COLLECTOR})
-# who sees, for the superior, how far the subordinates are
+# roles that see the progress of subordinate congresses
 OVERSIGHT = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM})
 LEVELS_BELOW = 3  # province → city → county → town
 
 
 def congresses_visible_to(by: Membership) -> QuerySet[Congress]:
-    """The own congress and, for office and presidium, all below: of those, progress and published results only."""
+    """The user's congress. Office and presidium also see subordinates (progress and published results only)."""
     seen = Q(pk=by.congress_id)
     if by.ended_at is None and by.role in OVERSIGHT:
         for depth in range(1, LEVELS_BELOW + 1):
@@ -41,7 +41,7 @@ def mandates_visible_to(by: Membership) -> QuerySet[Mandate]:
 
 
 def of_visible_mandates(by: Membership, path: str = "mandate__") -> Q:
-    """What belongs to mandates that `by` may see: a join, where a list of ten thousand numbers would be slow."""
+    """Filter by mandates visible to `by`. Uses a join, since a list of ten thousand IDs would be slow."""
     here = Q(**{f"{path}term__congress": by.congress_id})
     if by.ended_at is None and by.role in WHOLE:
         return here

@@ -1,4 +1,4 @@
-"""Voter representatives as the rule of diversity wants them."""
+"""Builds the diversity rule's input from voter representatives."""
 
 from collections.abc import Iterable
 

@@ -12,7 +12,7 @@ DeputyStep = Step[DeputyRow, Deputy]
 
 
 def save_deputies(congress: Congress, term: Term, steps: Iterable[DeputyStep]) -> None:
-    """New people and mandates in a few statements, whatever their number; changes one by one."""
+    """Bulk-create new deputies and mandates; apply changes one at a time."""
     steps = [step for step in steps if step.outcome != "left_alone"]
     groups = groups_by_name(congress, (step.row.group for step in steps))
     places = constituencies_by_name(congress, (step.row.constituency for step in steps))
@@ -37,7 +37,7 @@ def save_deputies(congress: Congress, term: Term, steps: Iterable[DeputyStep]) -
 
 def _new_persons(congress: Congress, steps: Iterable[DeputyStep]) -> dict[int, Deputy]:
     persons: dict[int, Deputy] = {}
-    for step in steps:  # somebody with two mandates stands there twice and is one person
+    for step in steps:  # a person with two mandates has two rows
         if step.person is None and step.first not in persons:
             persons[step.first] = Deputy(
                 congress=congress,

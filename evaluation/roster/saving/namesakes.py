@@ -3,11 +3,11 @@ from django.db.models import Count
 from documents.names import distinguishing_marks
 from evaluation.roster.models import Congress, Deputy
 
-LONGEST = 20  # letters of a mark: it stands behind the name on walls and ballots
+LONGEST = 20  # characters in a mark, which follows the name on hall screens and ballots
 
 
 def mark_namesakes(congress: Congress) -> None:
-    """Give the deputies of one name what tells them apart, and take it from those who are alone with theirs."""
+    """Set a distinguishing mark on deputies who share a name, and clear it on the others."""
     here = Deputy.objects.filter(congress=congress)
     shared = here.order_by().values("name").annotate(people=Count("pk")).filter(people__gt=1).values("name")
     namesakes = list(here.filter(name__in=shared).prefetch_related("mandates__group"))

@@ -48,7 +48,7 @@ def write(
     values = {change.field: change.after for change in changes if change.field in own}
     for name, value in values.items():
         setattr(thing, name, named[name][str(value)] if name in named else value)
-    if values and isinstance(thing, Deputy):  # whoever is editing the person by hand is told
+    if values and isinstance(thing, Deputy):  # makes a concurrent manual edit report a conflict
         thing.lock_version += 1
         values["lock_version"] = thing.lock_version
     if values:

@@ -34,7 +34,7 @@ TABLES: tuple[tuple[type[Model], str], ...] = (
     (StandingMember, "congress"),
     (KnownRepeat, "congress"),
 )
-COUNTER = "lock_version"  # never goes back: whoever edits a person by hand must notice
+COUNTER = "lock_version"  # never restored, so that concurrent manual edits detect the change
 
 
 def rows_of(congress: Congress) -> Rows:
@@ -86,5 +86,5 @@ def put_back(done: RosterImport) -> None:
 
 
 def _refers(relation: ForeignObjectRel, rows: QuerySet[Any]) -> bool:
-    """Whether a row of another table rests on one of these."""
+    """Whether a row in another table references one of these."""
     return relation.field.model._base_manager.filter(**{f"{relation.field.name}__in": rows}).exists()  # noqa: SLF001

@@ -1,4 +1,4 @@
-"""`{% phones_notice %}`: what a page says whose square codes no telephone could open, with the button that mends it."""
+"""`{% phones_notice %}` warns that phones cannot open the page's QR codes and offers a button to fix it."""
 
 from typing import Any
 

@@ -20,7 +20,7 @@ from evaluation.roster.requests import MemberRequest, printed_address
 from evaluation.roster.tables import PersonalLinksTable
 from evaluation.roster.views.guard import only_who_may, posted
 
-A_SHEET = 200  # cards at once: more is a group after the other
+A_SHEET = 200  # maximum cards per request; print more group by group
 
 
 @never_cache
@@ -37,7 +37,7 @@ def personal_links(request: MemberRequest) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 @only_who_may(transitions.MAKE_LINK)
 def make_personal_links(request: MemberRequest) -> HttpResponse:
-    """A sheet of cards; their secrets stand on this one answer and nowhere else."""
+    """Create a sheet of cards. Their secrets appear only in this response."""
     by = request.membership
     form = CardsForm(posted(request), by=by)
     if request.method != "POST" or not form.is_valid():

@@ -1,4 +1,4 @@
-"""What the views share: a page that is not for a role does not exist for it."""
+"""Shared view helpers. Pages return 404 to roles that may not use them."""
 
 import functools
 from collections.abc import Callable
@@ -14,7 +14,7 @@ View = Callable[Concatenate[MemberRequest, P], HttpResponse]
 
 
 def posted(request: HttpRequest) -> QueryDict | None:
-    """What a form is bound to: an empty answer is an answer too, and its faults are told."""
+    """The data to bind a form to. An empty POST also binds, so that its errors are shown."""
     return request.POST if request.method == "POST" else None
 
 

@@ -12,7 +12,7 @@ from evaluation.roster.views.guard import only_who_may
 @require_POST
 @only_who_may(transitions.OPEN_TO_PHONES)
 def open_to_phones(request: MemberRequest) -> HttpResponse:
-    """The site answers anew on other addresses: the page in between waits for it."""
+    """The server restarts on different addresses; an interim page waits for it."""
     by = request.membership
     actions.open_to_phones(congress=by.congress, opened=request.POST.get("opened") == "yes", by=by)
     return render(request, "roster/site_restarts.html", {"back": safe_path(request, request.POST.get("next", ""))})

@@ -1,4 +1,4 @@
-"""People who stand on two lists: the office says who is the same person."""
+"""Views in which the office confirms whether entries on two lists are the same person."""
 
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render

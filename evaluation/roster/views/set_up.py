@@ -24,7 +24,7 @@ LOOPBACK = {"127.0.0.1", "::1"}
 @never_cache
 @require_http_methods(["GET", "POST"])
 def set_up(request: HttpRequest) -> HttpResponse:
-    """Open while there is no congress, to this very computer or with the code that the start has shown."""
+    """Available until a congress exists, from localhost or with the code shown at startup."""
     if Congress.objects.exists():
         return redirect("sign_in")
     code = request.GET.get("code", "")
@@ -41,6 +41,6 @@ def set_up(request: HttpRequest) -> HttpResponse:
 
 
 def _sits_at_this_computer(request: HttpRequest) -> bool:
-    """Never true for what a proxy hands on, whose address is this computer's for everybody."""
+    """Always false for proxied requests, since they all appear to come from localhost."""
     handed_on = settings.BEHIND_PROXY or "X-Forwarded-For" in request.headers or "Forwarded" in request.headers
     return not handed_on and opened_here_only(request) and request.META.get("REMOTE_ADDR") in LOOPBACK

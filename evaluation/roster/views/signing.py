@@ -30,7 +30,7 @@ OFFICE = "office"  # cookie, for the sign-in page only: the congress of whoever 
 
 @method_decorator(login_not_required, name="dispatch")
 class SignIn(LoginView):
-    """By name and password; LoginView guards the address that follows."""
+    """Sign in by username and password. LoginView validates the redirect URL."""
 
     template_name = "roster/sign_in.html"
     authentication_form = SignInForm
@@ -103,7 +103,7 @@ def no_role(request: MemberRequest) -> HttpResponse:
 @never_cache
 @require_http_methods(["GET", "POST"])
 def enter(request: HttpRequest) -> HttpResponse:
-    """Sign in by a personal link: looking changes nothing, only the button signs in.
+    """Sign in by personal link. GET has no side effects; only POST signs in.
 
     The secret stands behind the # of the address, which no browser sends and no server writes into its log.
     """

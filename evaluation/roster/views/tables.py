@@ -1,4 +1,4 @@
-"""Views of tables: hand in, look, confirm."""
+"""Views to upload, preview and confirm an import."""
 
 from typing import TYPE_CHECKING
 
@@ -83,7 +83,7 @@ def _excel_of(preview: Preview) -> HttpResponse:
 @require_POST
 @only_who_may(transitions.IMPORT)
 def confirm_table(request: MemberRequest, number: int) -> HttpResponse:
-    """Take over exactly what the preview showed."""
+    """Import exactly what the preview showed."""
     if number in _confirmed(request):
         return _confirmed_before(request)
     table = _own_table(request, number)
@@ -149,7 +149,7 @@ def _own_table(request: MemberRequest, number: int) -> UploadedTable:
 
 
 def _confirmed(request: MemberRequest) -> list[int]:
-    """Numbers of the tables that this person has taken over or discarded since signing in."""
+    """IDs of the uploads imported or discarded in this session."""
     numbers: list[int] = request.session.get(CONFIRMED, [])
     return numbers
 
@@ -164,5 +164,5 @@ def _confirmed_before(request: MemberRequest) -> HttpResponse:
 
 
 def _preview_of(table: UploadedTable) -> Preview:
-    """What taking the table over would do now."""
+    """What importing the table would change now."""
     return preview_of(table.congress, read_uploaded(table), table.answers)

@@ -79,7 +79,7 @@ def _render_listed(
     pool: QuerySet[VoterRep] | QuerySet[StandingMember],
     facts: dict[str, object],
 ) -> HttpResponse:
-    """The list with its totals; whoever may change it also sees who was taken off it, and gets the Excel file."""
+    """The list with its totals. Users who may edit it also see removed people and can export to Excel."""
     may_change = transitions.IMPORT.role_may(request.membership)
     facts |= {
         "totals": queries.Totals.of(list(pool.filter(is_active=True).values_list("votes", flat=True))),

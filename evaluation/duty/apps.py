@@ -6,5 +6,5 @@ class DutyConfig(AppConfig):
     label = "duty"
 
     def ready(self) -> None:
-        """Register what people are asked: models are there only now."""
+        """Register prompts and to-dos, which need the models to be loaded."""
         from evaluation.duty import asks, todos  # noqa: F401, PLC0415

@@ -1,4 +1,4 @@
-"""What people are asked about activities."""
+"""Prompts about activities that need the user's attention."""
 
 from collections.abc import Iterator
 
@@ -19,7 +19,7 @@ from evaluation.roster.states import Role
 
 @asks
 def about_activities(who: Membership) -> Iterator[Ask]:
-    """A deputy answers invitations; whoever holds an activity decides about leave and puts down who was there."""
+    """Prompt deputies to reply to invitations, and organisers to decide leave and record attendance."""
     if who.role == Role.DEPUTY:
         yield from _invited(who)
     if PUT_DOWN.role_may(who):
@@ -27,7 +27,7 @@ def about_activities(who: Membership) -> Iterator[Ask]:
 
 
 def _invited(who: Membership) -> Iterator[Ask]:
-    """Before the day whether they come; on the day itself to sign in, where they stand."""
+    """Prompt for a reply before the day of the activity, and for a check-in on the day."""
     now, today = timezone.now(), timezone.localdate()
     unanswered = Q(answer=Answer.OPEN, activity__begins_at__gt=now)
     expected = Q(presence="", activity__begins_at__date=today) & ~Q(answer=Answer.EXCUSED)
@@ -45,9 +45,9 @@ def _invited(who: Membership) -> Iterator[Ask]:
 def _held_by(who: Membership) -> Iterator[Ask]:
     asking, objecting = (
         Attendance.objects.filter(~one.never(who), *(need.holds for need in one.needs), activity=OuterRef("pk"))
-        for one in (DECIDE_LEAVE, SETTLE)  # who holds the activity is asked once, below
+        for one in (DECIDE_LEAVE, SETTLE)  # the organiser's permission is checked once, below
     )
-    planned_here = PUT_DOWN.open_to(who).exclude(by_name=True, kind=Kind.STATION_DUTY)  # the station's own work
+    planned_here = PUT_DOWN.open_to(who).exclude(by_name=True, kind=Kind.STATION_DUTY)  # handled by the station app
     planned = Q(state=ActivityState.PLANNED) & (Exists(asking) | Q(ends_at__lt=timezone.now()))
     shown = planned_here.select_related(None).only("code", "title", "state", "begins_at", "ends_at")
     for activity in shown.filter(planned | Exists(objecting)):

@@ -1,4 +1,4 @@
-"""Refusals of activities and records."""
+"""Refusals raised by activity and duty record actions."""
 
 from django.utils.translation import gettext_lazy as _
 
@@ -71,7 +71,7 @@ class NobodyInvited(Refusal):
 
 
 class NotUnderstood(Refusal):
-    """`faults`: each with its place and the reason."""
+    """`faults` lists each error with its location and reason."""
 
     code = "duty.not_understood"
     status = 422

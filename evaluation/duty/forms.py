@@ -1,4 +1,4 @@
-"""Forms of activities and records."""
+"""Forms for activities and duty records."""
 
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -53,7 +53,7 @@ class ActivityForm(forms.Form):
             self.fields["lock_version"] = forms.IntegerField(
                 widget=forms.HiddenInput, min_value=0, initial=activity.lock_version
             )
-        # a leader plans for the own group; whoever was invited by name stays invited
+        # Group leaders plan for their own group, and individual invitations are kept.
         if member.role == Role.GROUP_LEADER or not groups or (activity and activity.by_name):
             del self.fields["groups"]
 
@@ -68,7 +68,7 @@ class ActivityForm(forms.Form):
 
 
 class RecordForm(forms.Form):
-    """What a deputy adds on a phone: four fields, two of them filled in."""
+    """A duty record form, short enough for a phone: date and quantity are prefilled."""
 
     kind = forms.ChoiceField(label=_("What did you do?"), choices=[("", "—"), *((kind, kind.label) for kind in CLAIMS)])
     title = forms.CharField(
@@ -88,12 +88,12 @@ class RecordForm(forms.Form):
         super().__init__(*args, **options)
         self.member = member
         self.fields["day"].initial = timezone.localdate
-        if member.role != Role.DEPUTY:  # the office puts down for others, and other things: an honour, a breach
+        if member.role != Role.DEPUTY:  # the office names the deputy and can pick any kind, such as a breach
             self.fields["kind"] = forms.ChoiceField(label=_("Kind"), choices=[("", "—"), *Kind.choices])
             self.fields = {"name": forms.CharField(label=_("Deputy"), max_length=60), **self.fields}
 
     def clean(self) -> dict[str, Any]:
-        """With the mandate of the deputy: the own one, or by the name as lists write it."""
+        """Add `mandate`: the deputy's own, or the one matching the name that the office entered."""
         data = super().clean() or {}
         running = Mandate.objects.filter(deputy__congress=self.member.congress_id, ended_on=None).order_by("pk")
         if self.member.role == Role.DEPUTY:
@@ -111,7 +111,7 @@ class RecordForm(forms.Form):
 
 
 class RulesForm(forms.Form):
-    """How an office checks and reminds."""
+    """The office's settings for checks and reminders."""
 
     one_check = forms.BooleanField(
         label=_("Check entries only once"), required=False,
@@ -165,7 +165,7 @@ class TableForm(forms.Form):
     )
 
 
-# what the list offers for each deputy
+# Options for each deputy on the attendance checklist.
 CHOICES: dict[str, tuple[Promise | str, Mark]] = {
     "": ("—", Mark()),
     "present": (Presence.PRESENT.label, Mark(PRESENT)),
@@ -176,7 +176,7 @@ CHOICES: dict[str, tuple[Promise | str, Mark]] = {
 
 
 def marked(data: QueryDict) -> dict[int, Mark]:
-    """What was chosen on the list: mandate → mark. `p17` is the choice for mandate 17, `s17` says that they spoke."""
+    """Parse the checklist into mandate ID → mark. `p17` is mandate 17's presence; `s17` means they spoke."""
     return {
         int(name[1:]): replace(CHOICES[value][1], spoke=f"s{name[1:]}" in data)
         for name, value in data.items()

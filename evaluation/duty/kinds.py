@@ -1,6 +1,6 @@
-"""The kinds of what a deputy does in a year, as points tables and duty files name them.
+"""Kinds of deputy work, as named in points tables and duty files.
 
-Their order is that of the eight headings (八要) by which Shigu counts; what stands under none of them comes last.
+They follow the order of Shigu's eight scoring categories (八要). Uncategorised kinds come last.
 """
 
 from django.db.models import TextChoices
@@ -8,66 +8,66 @@ from django.utils.translation import gettext_lazy as _
 
 
 class Kind(TextChoices):
-    # the system of congresses is known
+    # Knowledge of the congress system
     TRAINING = "training", _("Training")
     STUDY_NOTE = "study_note", _("Study note")
     LECTURE = "lecture", _("Explaining the congress system")
-    # meetings on time
+    # Attendance at meetings
     SESSION = "session", _("Congress session")
     COMMITTEE_SESSION = "committee_session", _("Observing a standing committee or presidium meeting")
-    SESSION_LEAVE = "session_leave", _("Excused from congress session")  # some places take points for it alone
+    SESSION_LEAVE = "session_leave", _("Excused from congress session")  # the only leave that some schemes penalise
     LEAVE = "leave", _("Absent with leave")
     LATE = "late", _("Late or left early")
     ABSENT = "absent", _("Absent without leave")
-    # active in activities
+    # Participation in activities
     RESEARCH = "research", _("Research")
     INSPECTION = "inspection", _("Inspection")
     LAW_CHECK = "law_check", _("Law enforcement inspection")
     GROUP_ACTIVITY = "group_activity", _("Group activity")
     SUGGESTION_FOLLOW_UP = "suggestion_follow_up", _("Suggestion follow-up")
     FORUM = "forum", _("Hearing or forum")
-    # speaks up
+    # Speaking
     SPEECH = "speech", _("Speech during deliberation")
     FORUM_SPEECH = "forum_speech", _("Speech at another activity")
     WRITTEN_SPEECH = "written_speech", _("Written contribution")
-    # suggestions of substance
+    # Motions and suggestions
     MOTION = "motion", _("Motion")
     SUGGESTION = "suggestion", _("Suggestion")
     KEY_SUGGESTION = "key_suggestion", _("Key or outstanding suggestion")
-    # close to voters
+    # Contact with voters
     VISIT_VOTERS = "visit_voters", _("Visit to voters")
     STATION_DUTY = "station_duty", _("Liaison station duty")
     OPINION_COLLECTED = "opinion_collected", _("Collecting public opinions")
     THEMED_ACTIVITY = "themed_activity", _("Themed activity")
     REPORT_TO_VOTERS = "report_to_voters", _("Report to voters")
-    # good deeds
+    # Community service
     VISIT_NEEDY = "visit_needy", _("Visit to people in need")
     HELP_SCHOOLING = "help_schooling", _("Education donation")
     VOLUNTEERING = "volunteering", _("Volunteering")
     DONATION = "donation", _("Donation")
-    # an orderly life
+    # Personal conduct
     HONOUR = "honour", _("Honour")
     BREACH = "breach", _("Reprimand for a breach")
     OTHER = "other", _("Other")
 
 
 class Part(TextChoices):
-    """Whose motion or suggestion it was: tables give the first signer more."""
+    """A deputy's role in a motion or suggestion. Points tables award more to the lead signer."""
 
     LEAD = "lead", _("Lead signer")
     CO_SIGNER = "co_signer", _("Co-signer")
 
 
-# what the office or a group plans and invites to
+# Kinds that the office or a group can plan as activities.
 ACTIVITIES = (
     Kind.SESSION, Kind.COMMITTEE_SESSION, Kind.TRAINING, Kind.INSPECTION, Kind.RESEARCH, Kind.LAW_CHECK,
     Kind.GROUP_ACTIVITY, Kind.SUGGESTION_FOLLOW_UP, Kind.FORUM, Kind.STATION_DUTY, Kind.VISIT_VOTERS,
     Kind.THEMED_ACTIVITY, Kind.VOLUNTEERING, Kind.VISIT_NEEDY, Kind.OTHER,
 )  # fmt: skip
-# what the office cannot know, so that a deputy adds it
+# Kinds that deputies enter themselves, because the office would not know about them.
 CLAIMS = (
     Kind.VISIT_VOTERS, Kind.OPINION_COLLECTED, Kind.STATION_DUTY, Kind.THEMED_ACTIVITY, Kind.REPORT_TO_VOTERS,
     Kind.VISIT_NEEDY, Kind.HELP_SCHOOLING, Kind.VOLUNTEERING, Kind.DONATION, Kind.RESEARCH, Kind.GROUP_ACTIVITY,
     Kind.LECTURE, Kind.STUDY_NOTE, Kind.WRITTEN_SPEECH, Kind.FORUM_SPEECH, Kind.HONOUR, Kind.OTHER,
 )  # fmt: skip
-REVIEWS = (Kind.SESSION, Kind.COMMITTEE_SESSION)  # whoever speaks there speaks in review (审议发言)
+REVIEWS = (Kind.SESSION, Kind.COMMITTEE_SESSION)  # speaking at these counts as a deliberation speech (审议发言)

@@ -1,6 +1,6 @@
-"""An attendance table as an office keeps it: a header with 姓名 somewhere, and beside it who came, was late or spoke.
+"""Parses attendance spreadsheets: a name column (姓名), plus columns saying who attended, was late or spoke.
 
-A table without a word about anybody lists those who came.
+If a sheet gives only names, everyone on it is treated as present.
 """
 
 import re
@@ -14,22 +14,22 @@ from evaluation.roster.parsing.sheets import Cells, open_sheets
 
 YES = frozenset(["是", "√", "✓", "✔", "☑", "有", "1", "y", "yes"])
 NO = frozenset(["否", "×", "✕", "✗", "✘", "x", "无", "0", "n", "no"])
-SIGNED = re.compile(r"签到|签名|到会|出席|参会")  # a column in which an empty cell says that somebody did not come
+SIGNED = re.compile(r"签到|签名|到会|出席|参会")  # columns in which an empty cell means absent
 GUEST = re.compile(r"列席|旁听|工作人员|记者|来宾|嘉宾")
 SAYS_NOTHING = {"number", "phone", "sex", "birth_month", "party", "employer_title", "title", "group", "constituency"}
 
 
 @dataclass(slots=True)
 class Listed:
-    """Who is named by the table, with what it says; and people whom it names and nobody knows, with their row."""
+    """A parsed spreadsheet: marks for recognised deputies, and (row, name) for unmatched names."""
 
     marks: dict[int, Mark] = field(default_factory=dict)
     unknown: list[tuple[int, str]] = field(default_factory=list)
-    doubtful: list[tuple[int, str]] = field(default_factory=list)  # namesakes
+    doubtful: list[tuple[int, str]] = field(default_factory=list)  # names shared by several deputies
 
 
 def read_table(data: bytes, people: Mapping[str, Sequence[int]]) -> Listed | None:
-    """`people`: name → keys, several for namesakes. None if no sheet has a column of names. Raises UnreadableFile."""
+    """`people` maps each name to its IDs. Returns None if no sheet has a name column. Raises UnreadableFile."""
     found = None
     for sheet in open_sheets(data):
         if header := find_header(sheet.cells):
@@ -53,7 +53,7 @@ def _read_sheet(cells: Cells, header: Header, people: Mapping[str, Sequence[int]
 
 
 def _lines(cells: Cells, header: Header) -> Iterator[tuple[int, str, str, bool]]:
-    """Row, name, what is written beside it, and whether a column for signatures is filled."""
+    """Yield (row number, name, text of the other cells, whether a signature column is filled in)."""
     place = header.place("name")
     for number, line in enumerate(cells[header.line + 1 :], header.line + 2):
         name = read_name(line[place]) if place < len(line) else None

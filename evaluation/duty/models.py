@@ -10,7 +10,7 @@ from evaluation.roster.models import Congress, DeputyGroup, Mandate, Membership
 
 
 class WorkPlan(models.Model):
-    """The year's plan of deputy work (代表法 art. 43), published with the activities that belong to it."""
+    """The publication of an annual deputy work plan (代表法 art. 43)."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="work_plans")
     year = models.PositiveSmallIntegerField(_("year"))
@@ -26,7 +26,7 @@ class WorkPlan(models.Model):
 
 
 class Activity(models.Model):
-    """Something that deputies are invited to. `groups`: whom it concerns; empty means everybody."""
+    """An event that deputies are invited to. Empty `groups` means all deputies, unless `by_name` is set."""
 
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="activities")
@@ -35,9 +35,9 @@ class Activity(models.Model):
     place = models.CharField(_("Place"), max_length=120, blank=True)
     begins_at = models.DateTimeField(_("Starts"))
     ends_at = models.DateTimeField(_("Ends"))
-    half_days = models.PositiveSmallIntegerField(_("Half days"), default=1)  # some tables count by them
+    half_days = models.PositiveSmallIntegerField(_("Half days"), default=1)  # the unit in some points tables
     notes = models.TextField(_("Joining instructions"), blank=True)
-    group = models.ForeignKey(  # the group that holds it; without one the office does
+    group = models.ForeignKey(  # the organising group; null means the office
         DeputyGroup,
         models.PROTECT,
         null=True,
@@ -46,11 +46,11 @@ class Activity(models.Model):
         verbose_name=_("Organised by"),
     )
     groups = models.ManyToManyField(DeputyGroup, blank=True, related_name="activities", verbose_name=_("Who it is for"))
-    by_name = models.BooleanField(default=False)  # single deputies were invited: groups decide nothing
+    by_name = models.BooleanField(default=False)  # deputies were invited individually; `groups` is ignored
     in_plan = models.BooleanField(_("Included in the annual work plan"), default=True)
     state = models.CharField(max_length=10, choices=ActivityState, default=ActivityState.PLANNED)
     reason = models.CharField(_("Reason for cancelling"), max_length=200, blank=True)
-    # sums of its attendances, so that a list of activities need not read thousands of them for each
+    # Denormalised, so that lists need not read thousands of attendance rows per activity.
     invited = models.PositiveIntegerField(_("Invited"), default=0, editable=False)
     came = models.PositiveIntegerField(_("Attended"), default=0, editable=False)
     made_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
@@ -68,9 +68,9 @@ class Activity(models.Model):
 
 
 class Attendance(models.Model):
-    """One deputy and one activity. Invited, excused, present and spoke are separate facts.
+    """One deputy at one activity. Invitation, leave, presence and speaking are recorded separately.
 
-    There are millions of them: none has an event, a to-do or a notice of its own.
+    There can be millions of rows, so they have no audit events, to-dos or notifications of their own.
     """
 
     activity = models.ForeignKey(Activity, models.CASCADE, related_name="attendances")
@@ -80,12 +80,12 @@ class Attendance(models.Model):
     leave_reason = models.CharField(_("Reason"), max_length=200, blank=True)
     presence = models.CharField(_("Present"), max_length=8, choices=Presence, default=Presence.UNKNOWN, blank=True)
     spoke = models.BooleanField(_("Spoke"), default=False)
-    objection = models.CharField(_("Objection"), max_length=200, blank=True)  # open until the organiser has answered
+    objection = models.CharField(_("Objection"), max_length=200, blank=True)  # cleared when the organiser replies
 
     class Meta:
         ordering = ["pk"]
         constraints = [models.UniqueConstraint(fields=["mandate", "activity"], name="attendance_once")]
-        # of millions a few: the first page of whoever holds activities asks for them
+        # Partial indexes for the organiser's home page, which needs a few rows out of millions.
         indexes = [
             models.Index(fields=["activity"], condition=~Q(objection=""), name="attendance_objected"),
             models.Index(fields=["activity"], condition=Q(answer=Answer.LEAVE_ASKED), name="attendance_leave"),
@@ -96,10 +96,10 @@ class Attendance(models.Model):
 
 
 class DutyYear(models.Model):
-    """What one deputy was invited to and came to in a year: sums over the activities held, written with each list."""
+    """A deputy's attendance totals for a year's held activities, updated whenever attendance is saved."""
 
     mandate = models.ForeignKey(Mandate, models.CASCADE, related_name="duty_years")
-    congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")  # of the mandate: lists begin with it
+    congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")  # denormalised for list queries
     year = models.PositiveSmallIntegerField()
     invited = models.PositiveSmallIntegerField(_("Invited"), default=0)
     came = models.PositiveSmallIntegerField(_("Attended"), default=0)
@@ -117,7 +117,7 @@ class DutyYear(models.Model):
 
 
 class DutyRules(models.Model):
-    """What an office has decided about entries of its deputies; without a row, two checks and a reminder a month."""
+    """An office's settings for duty records. With no row, the default is two checks and a monthly reminder."""
 
     congress = models.OneToOneField(Congress, models.CASCADE, related_name="duty_rules")
     one_check = models.BooleanField(_("Check entries only once"), default=False)
@@ -132,7 +132,7 @@ class DutyRules(models.Model):
 
 
 class Month(models.Model):
-    """One month of a congress: what deputies added in it is checked at its end."""
+    """Groups a congress's duty records for the month-end check."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="duty_months")
     first_day = models.DateField()
@@ -146,16 +146,16 @@ class Month(models.Model):
 
     @property
     def code(self) -> str:
-        """As it stands in addresses: 2026-11."""
+        """The month as it appears in URLs: 2026-11."""
         return f"{self.first_day:%Y-%m}"
 
 
 class Record(models.Model):
-    """Something that a deputy did and no list of an activity holds."""
+    """A piece of deputy work that is not covered by activity attendance."""
 
     code = CodeField()
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="records")
-    congress = models.ForeignKey(Congress, models.PROTECT, related_name="+")  # of the mandate: lists begin with it
+    congress = models.ForeignKey(Congress, models.PROTECT, related_name="+")  # denormalised for list queries
     month = models.ForeignKey(Month, models.PROTECT, related_name="records")
     kind = models.CharField(_("What"), max_length=24, choices=Kind)
     day = models.DateField(_("Date"))
@@ -163,7 +163,7 @@ class Record(models.Model):
     part = models.CharField(_("Signing role"), max_length=10, choices=Part, blank=True)
     title = models.CharField(_("Short description"), max_length=120)
     origin = models.CharField(max_length=8, choices=Origin)
-    source = models.CharField(max_length=60, null=True, unique=True)  # noqa: DJ001 - what a stage calls it; or none
+    source = models.CharField(max_length=60, null=True, unique=True)  # noqa: DJ001 - key set by the source app, if any
     state = models.CharField(max_length=12, choices=RecordState, default=RecordState.CLAIMED)
     made_at = models.DateTimeField(auto_now_add=True)
 
@@ -181,7 +181,7 @@ class Record(models.Model):
 
 
 class Decision(models.Model):
-    """What was decided about a record, or said against it."""
+    """A decision on a record, or an objection to one."""
 
     record = models.ForeignKey(Record, models.CASCADE, related_name="decisions")
     at = models.DateTimeField(auto_now_add=True)
@@ -198,11 +198,11 @@ class Decision(models.Model):
 
 
 class Photo(models.Model):
-    """A photograph that shows it: made anew, small and without metadata."""
+    """Photo evidence for a record, re-encoded at a smaller size without metadata."""
 
     record = models.ForeignKey(Record, models.CASCADE, related_name="photos")
     image = models.FileField(upload_to="duty/%Y")
-    taken_on = models.DateField(null=True)  # as the camera said; its place is never kept
+    taken_on = models.DateField(null=True)  # from the camera's metadata; the location is never stored
 
     class Meta:
         ordering = ["pk"]
@@ -212,7 +212,7 @@ class Photo(models.Model):
 
 
 class CalendarAddress(models.Model):
-    """The secret address under which somebody's telephone reads their activities."""
+    """The secret in the URL of a member's calendar feed."""
 
     member = models.OneToOneField(Membership, models.CASCADE, related_name="calendar_address")
     secret = models.CharField(max_length=32, unique=True)

@@ -1,4 +1,4 @@
-"""The year's plan of deputy work as a paper. Papers are Chinese, whatever language the reader has chosen."""
+"""The annual deputy work plan document. Documents are always in Chinese, whatever the user's language."""
 
 from datetime import date
 
@@ -14,7 +14,7 @@ from evaluation.roster.office import facts_of_office
 
 
 def work_plan(congress: Congress, year: int) -> WorkPlan:
-    """年度代表工作计划: what is planned as it stands now; what was cancelled is left out."""
+    """Build the 年度代表工作计划 from the current activities, excluding cancelled ones."""
     published = Published.objects.filter(congress=congress, year=year).first()
     activities = planned_in(congress, year).exclude(state=ActivityState.CANCELLED)
     with translation.override("zh-hans"):
@@ -37,7 +37,7 @@ def _row(activity: Activity) -> ActivityRow:
 
 
 def _span(first: date, last: date) -> str:
-    """3月27日, 3月27日至29日, 3月30日至4月2日."""
+    """Format a date range: 3月27日, 3月27日至29日, 3月30日至4月2日."""
     if first == last:
         return f"{first.month}月{first.day}日"
     month = "" if first.month == last.month else f"{last.month}月"

@@ -1,4 +1,4 @@
-"""What is on record about deputies."""
+"""Queries for activities, attendance and duty records."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
@@ -23,7 +23,7 @@ from evaluation.roster.states import Role
 class Fact:
     """One verified thing that a deputy did, or failed to do.
 
-    `key` names it for good: a ledger recognises it when it is read again, and `what` changes when it is corrected.
+    `key` is stable, so the points ledger can recognise the fact when it is read again or corrected.
     """
 
     key: str  # "record:17", "attendance:23", "attendance:23:speech"
@@ -37,9 +37,9 @@ class Fact:
 
 
 def verified(congress: Congress, first: date, last: date, mandates: Collection[int] | None = None) -> Iterator[Fact]:
-    """All that counts of these days (both included), from activities and from records; two queries, read in pieces.
+    """Yield verified facts from attendance and records between two dates, inclusive, in two streamed queries.
 
-    `mandates`: of these alone, where a whole congress would be too much at once.
+    Pass `mandates` to process a large congress in batches.
     """
     of = {} if mandates is None else {"mandate__in": mandates}
     yield from _attended(congress, first, last, of)
@@ -68,7 +68,7 @@ def _attended(congress: Congress, first: date, last: date, of: dict[str, Collect
 
 
 def kinds_of(kind: str, *, invited: bool, answer: str, presence: str, spoke: bool) -> Iterator[tuple[str, str]]:
-    """What one attendance says, each with the end of its key. Who was excused was not absent."""
+    """Yield (key suffix, kind) for each fact in an attendance row. Leave is not counted as absence."""
     if presence in THERE:
         yield "", kind
     if presence == Presence.PARTLY:
@@ -81,7 +81,7 @@ def kinds_of(kind: str, *, invited: bool, answer: str, presence: str, spoke: boo
 
 
 def begun_in(year: int, path: str = "activity__") -> Q:
-    """Begun in this year. `path`: where the activity is."""
+    """Filter for activities starting in `year`. `path` is the lookup prefix to the activity."""
     first, after = start_of(date(year, 1, 1)), start_of(date(year + 1, 1, 1))
     return Q(**{f"{path}begins_at__gte": first, f"{path}begins_at__lt": after})
 
@@ -91,7 +91,7 @@ def start_of(day: date) -> datetime:
 
 
 def activities_visible_to(by: Membership) -> QuerySet[Activity]:
-    """The office and the presidium see all; a leader what is for the own group; a deputy the own invitations."""
+    """The office and presidium see all activities, leaders those for their group, and deputies their invitations."""
     here = Activity.objects.filter(congress=by.congress_id).select_related("congress", "group")
     if by.role in WHOLE:
         return here
@@ -104,7 +104,7 @@ def activities_visible_to(by: Membership) -> QuerySet[Activity]:
 
 
 def sums_of(activity: Activity) -> dict[str, int]:
-    """How many are invited, come, have leave, were there."""
+    """Count the activity's attendance rows by reply and presence."""
 
     def of(**facts: object) -> Count:
         return Count("pk", filter=Q(**facts))
@@ -122,7 +122,7 @@ def sums_of(activity: Activity) -> dict[str, int]:
         "asking": of(answer=Answer.LEAVE_ASKED),
         "objecting": Count("pk", filter=~Q(objection="")),
     }
-    # a sum that is called like a field would take its place in the conditions of the next ones
+    # Prefix the aliases: one named after a field would shadow it in later filters.
     sums = activity.attendances.aggregate(**{f"sum_{name}": count for name, count in counts.items()})
     return {name: sums[f"sum_{name}"] for name in counts}
 
@@ -134,7 +134,7 @@ def people_of(activity: Activity) -> QuerySet[Attendance]:
 
 
 def deputies_here(by: Membership, typed: str = "", activity: Activity | None = None) -> QuerySet[Mandate]:
-    """Deputies by a part of the name or the beginning of its pinyin; those invited to `activity` first."""
+    """Search deputies by partial name or pinyin prefix, listing those invited to `activity` first."""
     here = Mandate.objects.filter(deputy__congress=by.congress_id, ended_on=None).select_related("deputy", "group")
     if not typed:
         return here if activity is None else here.none()
@@ -144,14 +144,14 @@ def deputies_here(by: Membership, typed: str = "", activity: Activity | None = N
 
 
 def invitations_of(by: Membership) -> QuerySet[Attendance]:
-    """What a deputy is invited to and what is still to come, the next first."""
+    """A deputy's upcoming invitations, soonest first."""
     own = Attendance.objects.filter(mandate__deputy=by.deputy_id or 0, invited=True)
     coming = own.filter(activity__state=ActivityState.PLANNED, activity__ends_at__gte=timezone.now())
     return coming.select_related("activity").order_by("activity__begins_at", "pk")
 
 
 def records_visible_to(by: Membership) -> QuerySet[Record]:
-    """The office and the presidium see all; a leader those of the own group; a deputy the own."""
+    """The office and presidium see all records, leaders their group's, and deputies their own."""
     here = Record.objects.filter(congress=by.congress_id)
     rows = here.select_related("mandate__deputy__congress", "mandate__group", "month")
     if by.role in WHOLE:
@@ -160,13 +160,13 @@ def records_visible_to(by: Membership) -> QuerySet[Record]:
 
 
 def attended_by(deputy_id: int, year: int) -> QuerySet[Attendance]:
-    """What was held in a year and had the deputy on its list, the latest first."""
+    """A deputy's attendance rows for the activities held in a year, newest first."""
     held = Attendance.objects.filter(begun_in(year), mandate__deputy=deputy_id, activity__state=ActivityState.HELD)
     return held.select_related("activity").order_by("-activity__begins_at", "-pk")
 
 
 def planned_in(congress: Congress, year: int) -> QuerySet[Activity]:
-    """The plan of deputy work of a year, in the order of time."""
+    """The activities in a year's work plan, in date order."""
     found = Activity.objects.filter(begun_in(year, ""), congress=congress, in_plan=True)
     return found.prefetch_related("groups").order_by("begins_at", "pk")
 
@@ -175,18 +175,18 @@ SUMS_OF_YEARS = {f"sum_{name}": Sum(name, default=0) for name in ("invited", "ca
 
 
 def by_group(by: Membership, year: int) -> QuerySet[DutyYear, dict[str, Any]]:
-    """The sums of all that was held in a year; a leader sees the own group."""
+    """A year's attendance totals per group. Leaders see only their own group."""
     groups = ("mandate__group__order", "mandate__group__name")
     return people_in(by, year).order_by(*groups).values("mandate__group__name").annotate(**SUMS_OF_YEARS)
 
 
 def by_level(by: Membership, year: int) -> QuerySet[DutyYear, dict[str, Any]]:
-    """The same by the level to which the deputies were elected."""
+    """A year's attendance totals per level of mandate."""
     return people_in(by, year).order_by("mandate__level").values("mandate__level").annotate(**SUMS_OF_YEARS)
 
 
 def people_in(by: Membership, year: int) -> QuerySet[DutyYear]:
-    """Deputies with what they were invited to and came to."""
+    """A year's attendance totals for each deputy visible to `by`."""
     here = DutyYear.objects.filter(congress=by.congress_id, year=year)
     seen = here if by.role in WHOLE else here.filter(of_visible_mandates(by))
     people = seen.select_related("mandate__deputy", "mandate__group")

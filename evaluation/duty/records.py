@@ -1,4 +1,4 @@
-"""What other stages call when somebody did something that is part of the duty: a suggestion, a report."""
+"""Lets other apps add duty records, for example for a suggestion or a report."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -16,7 +16,7 @@ def month_of(congress: Congress, day: date) -> Month:
 def record(
     *, mandate: Mandate, kind: str, day: date, title: str, source: str, quantity: int = 1, part: str = ""
 ) -> Record:
-    """Put down what the product knows for itself; it counts at once. `source`: "suggestion:12", once each."""
+    """Create or update an automatic record, which counts at once. `source` is a unique key like "suggestion:12"."""
     kept, _made = Record.objects.update_or_create(
         source=source,
         defaults={
@@ -30,5 +30,5 @@ def record(
 
 
 def take_back(sources: Iterable[str]) -> None:
-    """What was put down under these names counts no more: the suggestion was withdrawn, say."""
+    """Withdraw the records with these source keys, for example when a suggestion is withdrawn."""
     Record.objects.filter(source__in=list(sources)).update(state=RecordState.WITHDRAWN)

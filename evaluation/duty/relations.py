@@ -1,4 +1,4 @@
-"""How a person stands to activities and records. Each relation is a Q over the rows that it is asked of."""
+"""Permission relations for activities and records. Each returns a Q matching the rows related to a member."""
 
 from django.db.models import Q
 
@@ -14,36 +14,36 @@ planner = staff(Role.ORGANISER, Role.GROUP_LEADER, congress="pk")
 
 
 def holder(by: Membership) -> Q:
-    """Who holds an activity: the office, or the leader of the group whose own it is."""
+    """Match activities the member manages: all for the office, their group's own for a leader."""
     if by.role == Role.GROUP_LEADER:
         return Q(group=by.group_id or 0)
     return staff(Role.ORGANISER)(by)
 
 
 def of_activity(relation: Relation) -> Relation:
-    """The same relation to what belongs to an activity."""
+    """Apply an activity relation to rows with an `activity` foreign key."""
     return lambda by: through("activity", relation(by))
 
 
 def own(by: Membership) -> Q:
-    """What is the deputy's own, in that role."""
+    """Match the member's own rows, in the deputy role only."""
     return Q(mandate__deputy=by.deputy_id) if by.role == Role.DEPUTY and by.deputy_id else NOBODY
 
 
 def oneself(by: Membership) -> Q:
-    """The same human being, in whatever role and through whatever account."""
+    """Match rows about the same person, across all their roles and accounts."""
     return Q(mandate__deputy__in=deputies_behind(by.user))
 
 
 def adder(by: Membership) -> Q:
-    """Who may put something on a deputy's record: the deputy, and the office for everybody."""
+    """Match mandates the member can add records to: a deputy's own, or any for the office."""
     if by.role == Role.DEPUTY and by.deputy_id:
         return Q(deputy=by.deputy_id)
     return staff(Role.ORGANISER, congress="deputy__congress")(by)
 
 
 def checker(by: Membership) -> Q:
-    """Who checks first what a deputy added: the leader of the group, or the office."""
+    """Match records the member can give the first check: a leader's group's, or any for the office."""
     if by.role == Role.GROUP_LEADER:
         return Q(mandate__group=by.group_id or 0)
     return rechecker(by)
@@ -53,7 +53,7 @@ rechecker = staff(Role.ORGANISER, congress="mandate__deputy__congress")
 
 
 def decided_before(by: Membership) -> Q:
-    """What this person has decided about once, if the office has anybody else who can look at it again."""
+    """Match records this user has already decided, unless the office has no one else to review them."""
     others = Membership.objects.filter(congress=by.congress_id, role=Role.ORGANISER, ended_at=None)
     if not others.exclude(user=by.user_id).exists():
         return NOBODY

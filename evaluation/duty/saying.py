@@ -1,4 +1,4 @@
-"""Who was there, as offices write it: “除张三请假外全部到会；李四发言”, or a word in a table.
+"""Parses attendance from a spreadsheet cell or a sentence such as “除张三请假外全部到会；李四发言”.
 
 Pure: no Django, no clock.
 """
@@ -12,19 +12,19 @@ PRESENT, PARTLY, ABSENT = "present", "partly", "absent"
 
 @dataclass(frozen=True, slots=True)
 class Mark:
-    """What is said of one deputy: nothing of what is empty or None; whoever spoke was there."""
+    """One deputy's parsed attendance. Empty or None means not stated. Speaking implies presence."""
 
     presence: str = ""
     excused: bool | None = None
     spoke: bool = False
 
     def also(self, other: "Mark") -> "Mark":
-        """Both together: 迟到 and 发言."""
+        """Combine two marks, such as 迟到 and 发言."""
         excused = self.excused if other.excused is None else other.excused
         return Mark(other.presence or self.presence, excused, self.spoke or other.spoke)
 
 
-# the first that fits: 未请假 is no leave, and 未到会 is not 到会
+# The first match wins, so 未请假 must precede 请假, and 未到会 must precede 到会.
 WORDS: tuple[tuple[str, Mark], ...] = (
     (r"未请假|无故|旷会", Mark(ABSENT, excused=False)),
     (r"缺席|缺勤|没[来到]|未(?:签到|到会|到场|出席|参加|参会|到)|absent|missing", Mark(ABSENT)),
@@ -34,7 +34,7 @@ WORDS: tuple[tuple[str, Mark], ...] = (
     (r"签到|到会|到场|出席|参加|参会|已到|实到|到齐|present|came", Mark(PRESENT)),
 )
 REST = r"(?:全部|全体|其余|其他)(?:人员|代表|委员|同志)?|\b(?:everybody|all)\b(?: others| else)?"
-# what joins the words of such a sentence and says nothing itself
+# Filler words to ignore.
 _FILLING = (
     r"(?:除了?|[此以之]?外|以及|[和与及等有共的均都并请名位人]|因[病事公]?|出差|已经?|在?会上|同志|代表|委员"
     r"|[\d\s]+|(?:and|was|were|the|is|are|but)\b)"
@@ -44,7 +44,7 @@ FILLING = re.compile(rf"^{_FILLING}+|{_FILLING}+$")
 
 @dataclass(slots=True)
 class ParsedLine:
-    """What a line says: of whom it names, of everybody else, and what was not understood."""
+    """Marks for the named deputies, the presence of everyone else, and any unrecognised words."""
 
     marks: dict[str, Mark] = field(default_factory=dict)
     rest: str = PRESENT
@@ -56,14 +56,14 @@ class ParsedLine:
 
 
 def mark_in(text: str) -> Mark | None:
-    """What the words of a cell say; None if they say nothing about it."""
+    """Parse a cell's text. Returns None if it has no attendance words."""
     found = [mark for words, mark in WORDS if re.search(words, text, re.IGNORECASE)]
     presence = next((mark for mark in found if mark.presence), Mark())
     return replace(presence, spoke=any(mark.spoke for mark in found)) if found else None
 
 
 def read_line(text: str, names: Sequence[str]) -> ParsedLine:
-    """One line of the organiser about people with these names; whoever it does not name was there."""
+    """Parse an attendance sentence against the known names. Anyone not mentioned defaults to present."""
     parsed = ParsedLine()
     for clause in re.split(r"[。；;\n]", text):
         _read_clause(clause, names, parsed)
@@ -71,9 +71,9 @@ def read_line(text: str, names: Sequence[str]) -> ParsedLine:
 
 
 def _read_clause(clause: str, names: Sequence[str], parsed: ParsedLine) -> None:
-    """“甲、乙请假” as well as “请假：甲、乙”."""
-    waiting: list[str] = []  # named, and nothing said of them yet
-    last: list[str] = []  # 迟到并发言: a second word about the same people
+    """Parse a clause in either order: “甲、乙请假” or “请假：甲、乙”."""
+    waiting: list[str] = []  # names that have no mark yet
+    last: list[str] = []  # for a second mark on the same names, as in 迟到并发言
     ahead: Mark | None = None
     rest = False
     for token in _tokens(clause, names, parsed):
@@ -95,7 +95,7 @@ def _read_clause(clause: str, names: Sequence[str], parsed: ParsedLine) -> None:
 
 
 def _tokens(clause: str, names: Sequence[str], parsed: ParsedLine) -> Iterator[str | Mark | None]:
-    """Names, what is said about them, and None for 其余, in their order; what is none of them is not understood."""
+    """Yield names, marks and None (for 其余, “the rest”) in order. Other words go to `parsed.unknown`."""
     by_length = sorted(names, key=len, reverse=True)
     parts = [f"(?P<name>{'|'.join(map(re.escape, by_length))})"] if names else []
     parts += [f"(?P<rest>{REST})", *(f"(?P<w{number}>{words})" for number, (words, _mark) in enumerate(WORDS))]

@@ -29,7 +29,7 @@ THERE = (Presence.PRESENT, Presence.PARTLY)
 
 
 class Origin(TextChoices):
-    """Who put a record down."""
+    """Who created a record."""
 
     SELF = "self", _("The deputy")
     OFFICE = "office", _("The office")
@@ -37,7 +37,7 @@ class Origin(TextChoices):
 
 
 class RecordState(TextChoices):
-    """What a deputy adds is checked twice before it counts (初审, 复核)."""
+    """By default, a deputy's entry is checked twice before it counts (初审, 复核)."""
 
     CLAIMED = "claimed", _("Awaiting first check")
     CHECKED = "checked", _("Awaiting second check")
@@ -47,7 +47,7 @@ class RecordState(TextChoices):
     WITHDRAWN = "withdrawn", _("Withdrawn")
 
 
-UNDECIDED = (RecordState.CLAIMED, RecordState.CHECKED, RecordState.DISPUTED)  # somebody has to look at it
+UNDECIDED = (RecordState.CLAIMED, RecordState.CHECKED, RecordState.DISPUTED)  # awaiting review
 
 
 class Reason(TextChoices):

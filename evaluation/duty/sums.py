@@ -1,4 +1,4 @@
-"""Sums of the lists of activities, written with each list: there are millions of attendances, and pages read none."""
+"""Attendance totals, updated on every save so that pages need not aggregate millions of rows."""
 
 from collections.abc import Collection
 from typing import Any
@@ -21,7 +21,7 @@ SUMS = {
 
 
 def sum_up(activity: Activity, mandates: Collection[int] | None = None) -> None:
-    """After a change of its list. `mandates`: of these people alone."""
+    """Update the totals after an attendance change, optionally only for `mandates`."""
     activity.came = activity.attendances.filter(presence__in=THERE).count()
     activity.save(update_fields=["came"])
     if activity.state == ActivityState.HELD:
@@ -30,10 +30,10 @@ def sum_up(activity: Activity, mandates: Collection[int] | None = None) -> None:
 
 
 def sum_up_years(congress_id: int, year: int, mandates: Collection[int] | QuerySet[Attendance, Any]) -> None:
-    """Write these deputies' sums of a year anew. Of two lists written at once the later one sees both."""
+    """Recompute these deputies' yearly totals. The congress lock serialises concurrent updates."""
     list(Congress.objects.select_for_update(no_key=True).filter(pk=congress_id).values_list("pk"))
     held = Attendance.objects.filter(begun_in(year), mandate__in=mandates, activity__state=ActivityState.HELD)
-    # a sum that is called like a field would take its place in the conditions of the next ones
+    # Prefix the aliases: one named after a field would shadow it in later filters.
     sums = held.order_by().values("mandate").annotate(**{f"sum_{name}": sum_ for name, sum_ in SUMS.items()})
     rows = [
         DutyYear(

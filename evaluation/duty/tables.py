@@ -1,4 +1,4 @@
-"""The lists of activities and of who was there."""
+"""Tables of activities, attendance and duty records."""
 
 from django import forms
 from django.utils.html import format_html
@@ -32,7 +32,7 @@ class ActivitiesTable(Table):
 
 
 class WorkPlanTable(Table):
-    """All of a year on one page, as it is printed."""
+    """A whole year on one page, for printing."""
 
     title = _("Deputy work plan")
     looks = "cards brief"
@@ -71,7 +71,7 @@ class PeopleTable(Table):
 
 
 class TickTable(Table):
-    """The same people with a choice for each; `forms.marked` reads it."""
+    """The attendance checklist. `forms.marked` parses its inputs."""
 
     title = _("Who attended")
     per_page = 100
@@ -81,7 +81,7 @@ class TickTable(Table):
     spoke = Column(_("Spoke"))
 
     def render_presence(self, record: Attendance) -> SafeString:
-        """Whoever has leave is proposed as such."""
+        """Preselect “excused” for deputies on leave."""
         excused = record.answer == Answer.EXCUSED and record.presence in ("", Presence.ABSENT)
         choice = forms.Select(choices=[(value, label) for value, (label, _mark) in CHOICES.items()])
         chosen = "excused" if excused else record.presence
@@ -96,7 +96,7 @@ def _named(record: Attendance, what: str) -> dict[str, str]:
 
 
 class RecordsTable(Table):
-    """What deputies added, and what was put down for them."""
+    """Duty records entered by or for deputies."""
 
     title = _("Deputies' entries")
     search = (*by_name("mandate__deputy__"), "title__contains")

@@ -1,6 +1,6 @@
-"""Who checks what deputies added: once a month for each person, however many entries there are.
+"""To-dos for checking duty records: one per checker and month, however many entries there are.
 
-Shigu: deputies hand in at the end of a month, and their points are known at the beginning of the next one (月初).
+In Shigu, deputies submit entries at the end of a month and get their points early in the next (月初).
 """
 
 from collections.abc import Iterator, Sequence
@@ -20,9 +20,9 @@ from evaluation.roster.states import Role
 
 FIRST = Kind("duty.check_records", _("Check deputies' entries"), "check_records", ("duty.check_record",))
 AGAIN = Kind("duty.recheck_records", _("Recheck deputies' entries"), "check_records", ("duty.verify_record",))
-WORKING_DAYS = 5  # of the next month: house rule for 月初
-REMINDERS = (1,), (2, 5)  # working days before and after that day; on the day itself always
-LOOK = "duty.remind"  # the job that looks whether somebody is to be reminded
+WORKING_DAYS = 5  # into the next month: our interpretation of 月初
+REMINDERS = (1,), (2, 5)  # working days before and after the due date; one is always sent on the day
+LOOK = "duty.remind"  # the job that sends any reminders due
 
 
 def due_on(month: Month) -> date:
@@ -31,7 +31,7 @@ def due_on(month: Month) -> date:
 
 
 def look_tomorrow(month: Month) -> None:
-    """See tomorrow at nine whether the month's checkers are to be reminded."""
+    """Enqueue the month's reminder job for 09:00 tomorrow."""
     day = timezone.localdate() + timedelta(days=1)
     jobs.enqueue(
         kind=LOOK, key=f"{LOOK}:{month.pk}:{day}", congress_id=month.congress_id, facts={"month": month.pk},
@@ -40,14 +40,14 @@ def look_tomorrow(month: Month) -> None:
 
 
 def month_todos(months: Sequence[Month]) -> Iterator[Todo]:
-    """The leaders of groups and the office for the first check, the office for the second."""
+    """Assign the first check to group leaders or the office, and the second to the office."""
     waiting = Record.objects.filter(month__in=months, state__in=UNDECIDED).order_by()
     leaders = _leaders({month.congress_id for month in months})
     asked: set[tuple[int, str, int | None]] = set()
     rows = waiting.values_list("month", "state", "mandate__group", "mandate__deputy").distinct()
     for month_id, state, group, deputy in rows:
         first = state == RecordState.CLAIMED
-        # what a leader did is checked by the office, unless the group has another leader
+        # The office checks a leader's own entries, unless the group has another leader.
         led = first and leaders.get(group, {deputy}) - {deputy}
         asked.add((month_id, (FIRST if first else AGAIN).name, group if led else None))
     found = {month.pk: month for month in months}

@@ -1,4 +1,4 @@
-"""Who may do what with activities and with what deputies did, and when: the module on one page."""
+"""Permissions and state transitions for activities and duty records."""
 
 from functools import partial
 from typing import cast
@@ -53,10 +53,10 @@ EDIT = of_held("duty.edit_activity", within={PLANNED})
 REMIND = of_held("duty.remind_invited", within={PLANNED})
 CANCEL = of_held("duty.cancel_activity", within={PLANNED}, to=CANCELLED)
 PUT_DOWN = of_held("duty.put_down_attendance", within={PLANNED, HELD})
-HOLD = of_held("duty.hold_activity", within={PLANNED}, to=HELD)  # something is known of everybody
+HOLD = of_held("duty.hold_activity", within={PLANNED}, to=HELD)  # once everyone's attendance is recorded
 SIGN_IN = of_held("duty.sign_in", within={PLANNED}, who=staff(Role.DEPUTY))
 
-# an attendance has no event of its own: there are millions
+# Attendance changes log no audit events, because there are millions of rows.
 ANSWER = Transition("duty.answer_invitation", rows=attendances, who=own)
 DECIDE_LEAVE = Transition(
     "duty.decide_leave", rows=attendances, who=of_activity(holder), never=oneself,
@@ -77,7 +77,7 @@ def records() -> QuerySet[Record]:
 
 
 class OfRecord(Transition[Record]):
-    """What is decided about a record; the month to which it belongs then asks others."""
+    """A record transition that also refreshes the to-dos for the record's month."""
 
     def log(self, by: Membership, about: Model, facts: Facts) -> None:
         super().log(by, about, facts)
@@ -85,7 +85,7 @@ class OfRecord(Transition[Record]):
 
 
 class SecondLook(OfRecord):
-    """Whoever decided first is not the one who looks at it again."""
+    """A review that must be done by someone other than the first checker."""
 
     def people(self, by: Membership) -> list[Condition]:
         return [*super().people(by), Condition(~decided_before(by), SecondPerson)]

@@ -1,4 +1,4 @@
-"""States in one word, each with its mark: done, now, late or later."""
+"""Status labels and their CSS classes: done, now, late or later."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ MARKS: dict[str, str] = {
     RecordState.NOT_COUNTED: "later",
     RecordState.WITHDRAWN: "later",
 }
-# what a decision was, by the state that it led to
+# History labels, keyed by the state after the decision.
 STEPS = {
     RecordState.CHECKED: _("Passed first check"),
     RecordState.VERIFIED: _("Passed second check"),
@@ -31,7 +31,7 @@ STEPS = {
 
 
 def state_of(one: Attendance) -> tuple[str, object]:
-    """What is known of somebody: whether they came; before that, what they answered."""
+    """Return (CSS class, label) for the deputy's presence or, until that is recorded, their reply."""
     if one.presence == Presence.ABSENT:
         return ("later", Kind.LEAVE.label) if one.answer == Answer.EXCUSED else ("late", Kind.ABSENT.label)
     if one.presence:

@@ -1,4 +1,4 @@
-"""What people do with activities and records."""
+"""Actions on activities and duty records."""
 
 from evaluation.duty.actions.activities import cancel_activity, edit_activity, plan_activity, remind_invited
 from evaluation.duty.actions.attendance import (

@@ -1,4 +1,4 @@
-"""An activity is planned once, for whom it concerns."""
+"""Planning, editing and cancelling activities."""
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
@@ -27,7 +27,7 @@ ASKED_AGAIN = gettext_noop("Tell us whether you will attend: %(title)s, %(when)s
 
 
 class What(TypedDict):
-    """What is planned. `groups`: whom it is for; none of them means every deputy, unless `mandates` names some."""
+    """An activity's fields. Empty `groups` invites every deputy, unless `mandates` lists individuals."""
 
     kind: str
     title: str
@@ -42,11 +42,11 @@ class What(TypedDict):
 
 @action(PLAN)
 def plan_activity(*, congress: Congress, by: Membership, **what: Unpack[What]) -> Logged[Activity]:
-    """Plan an activity and invite whom it is for. What a group leader plans is for the own group."""
+    """Create an activity and its invitations. A group leader can only plan for their own group."""
     group = by.group if by.role == Role.GROUP_LEADER else None
     activity = Activity(congress=congress, made_by=by, group=group)
     _write(activity, what)
-    if activity.by_name:  # a whole group chat need not hear of it
+    if activity.by_name:  # individual invitations are not announced in the group chat
         return Logged(activity, {"kind": activity.kind}, activity)
     announce(
         congress_id=congress.pk, to=(), key=f"activity:{activity.pk}", text=PLANNED, in_group=True,
@@ -57,7 +57,7 @@ def plan_activity(*, congress: Congress, by: Membership, **what: Unpack[What]) -
 
 @action(EDIT)
 def edit_activity(*, activity: Activity, by: Membership, lock_version: int, **what: Unpack[What]) -> Logged[Activity]:
-    """Change it before it is held; answers of those who stay invited are kept. Raises EditedElsewhere."""
+    """Edit a planned activity, keeping the replies of deputies who remain invited. Raises EditedElsewhere."""
     if activity.lock_version != lock_version:
         raise EditedElsewhere
     activity.lock_version += 1
@@ -67,7 +67,7 @@ def edit_activity(*, activity: Activity, by: Membership, lock_version: int, **wh
 
 @action(REMIND)
 def remind_invited(*, activity: Activity, by: Membership) -> Logged[Activity]:
-    """Ask those again who have not said whether they come; nobody twice on one day."""
+    """Remind invited deputies who have not replied, at most once a day."""
     silent = activity.attendances.filter(answer=Answer.OPEN).values("mandate__deputy")
     people = Membership.objects.filter(
         congress=activity.congress_id, role=Role.DEPUTY, deputy__in=silent, ended_at=None, user__is_active=True
@@ -83,7 +83,7 @@ def remind_invited(*, activity: Activity, by: Membership) -> Logged[Activity]:
 
 @action(CANCEL)
 def cancel_activity(*, activity: Activity, by: Membership, reason: str) -> Logged[Activity]:
-    """Call it off. It stays in everybody's calendar, crossed out, with the reason."""
+    """Cancel the activity. It stays in calendars, crossed out and with the reason."""
     if not reason.strip():
         raise ReasonNeeded
     activity.reason = clean_text(reason, 200)
@@ -93,13 +93,13 @@ def cancel_activity(*, activity: Activity, by: Membership, reason: str) -> Logge
 
 
 def half_days(begins_at: datetime, ends_at: datetime) -> int:
-    """How many mornings and afternoons it touches: a session of four days has eight."""
+    """Count the mornings and afternoons in the period: a four-day session has eight."""
     first, last = timezone.localtime(begins_at), timezone.localtime(max(begins_at, ends_at - timedelta(minutes=1)))
     return 2 * (last.date() - first.date()).days + (last.hour >= NOON) - (first.hour >= NOON) + 1
 
 
 def _write(activity: Activity, what: What) -> None:
-    """Save what is planned, and who is invited. Raises NobodyInvited."""
+    """Save the activity and update its invitations. Raises NobodyInvited."""
     groups = [activity.group] if activity.group else list(what["groups"])
     for name in ("kind", "title", "place", "begins_at", "ends_at", "notes", "in_plan"):
         setattr(activity, name, what[name])
@@ -121,7 +121,7 @@ def _write(activity: Activity, what: What) -> None:
 
 
 def _mandates(congress: Congress, groups: Collection[DeputyGroup]) -> list[int]:
-    """One mandate of each deputy, that of the congress itself before one of another level."""
+    """Return one mandate ID per deputy, preferring the mandate at this congress's level."""
     of_groups = Q(group__in=groups) if groups else Q()
     running = Mandate.objects.filter(of_groups, term=running_term(congress), ended_on=None)
     rows = sorted(running.values_list("pk", "deputy_id", "level"), key=lambda row: (row[2] == congress.level, -row[0]))

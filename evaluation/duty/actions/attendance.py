@@ -1,4 +1,4 @@
-"""Who was there: ticked on the list, in one line, from a table, or by the deputy at the door."""
+"""Recording attendance from a checklist, a sentence, a spreadsheet or a check-in."""
 
 from collections import defaultdict
 from collections.abc import Mapping
@@ -25,7 +25,7 @@ from evaluation.roster.parsing.sheets import UnreadableFile
 from evaluation.roster.queries import system_membership
 from evaluation.roster.states import Role
 
-MOST_FAULTS = 10  # named at once
+MOST_FAULTS = 10  # errors listed in one message
 CORRECTED = gettext_noop("Following your objection, you are now marked present at “%(title)s”")
 KEPT = gettext_noop("The office has checked your objection. Attendance for “%(title)s” is unchanged")
 
@@ -34,9 +34,9 @@ KEPT = gettext_noop("The office has checked your objection. Attendance for “%(
 def put_down_attendance(
     *, activity: Activity, by: Membership, marks: Mapping[int, Mark], rest: str = Presence.UNKNOWN
 ) -> Logged[Activity]:
-    """Put down what is known of some deputies (mandate → mark); `rest` is said of those invited of whom nothing is.
+    """Record attendance from `marks` (mandate ID → mark). `rest` applies to invitees not yet recorded.
 
-    The activity was held once something is known of everybody. Raises NotBegun.
+    The activity is marked as held once everyone is recorded. Raises NotBegun.
     """
     _check_day(activity)
     complete = _write(activity, marks, rest)
@@ -48,12 +48,12 @@ def put_down_attendance(
 
 @action(HOLD)
 def hold_activity(*, activity: Activity, by: Membership) -> Logged[Activity]:
-    """Close the list: from now on it counts."""
+    """Mark the activity as held, so that its attendance counts."""
     return Logged(activity)
 
 
 def put_down_line(*, activity: Activity, by: Membership, line: str) -> Activity:
-    """“除张三请假外全部到会；李四发言”. Raises NotUnderstood with the words that are not."""
+    """Record attendance from a sentence such as “除张三请假外全部到会；李四发言”. Raises NotUnderstood."""
     PUT_DOWN.check(by, activity)
     people = _people(activity)
     parsed = read_line(line, list(people))
@@ -64,7 +64,7 @@ def put_down_line(*, activity: Activity, by: Membership, line: str) -> Activity:
 
 
 def put_down_table(*, activity: Activity, by: Membership, data: bytes) -> Activity:
-    """Take over an attendance table; who is not on it stays as before. Raises NotUnderstood with rows and names."""
+    """Import an attendance spreadsheet. Unlisted deputies are unchanged. Raises NotUnderstood with rows and names."""
     PUT_DOWN.check(by, activity)
     try:
         listed = read_table(data, _people(activity))
@@ -88,7 +88,7 @@ def _faults(listed: Listed) -> list[str]:
 
 @action(PUT_DOWN)
 def sign_in_at_desk(*, activity: Activity, by: Membership, mandate: int) -> Logged[Activity]:
-    """Somebody at the desk found the name of who arrived, invited or not."""
+    """Check a deputy in at the reception desk, whether or not they were invited."""
     _check_day(activity)
     _write(activity, {mandate: Mark(Presence.PRESENT)}, Presence.UNKNOWN)
     if activity.state == ActivityState.HELD:
@@ -98,7 +98,7 @@ def sign_in_at_desk(*, activity: Activity, by: Membership, mandate: int) -> Logg
 
 @action(SIGN_IN)
 def sign_in(*, activity: Activity, by: Membership) -> Logged[Attendance]:
-    """The deputy stands at the door and has scanned the code there; also one who was not invited. Raises NotBegun."""
+    """Check in a deputy who scanned the QR code at the entrance, even if uninvited. Raises NotBegun."""
     _check_day(activity)
     found = activity.attendances.filter(mandate__deputy=by.deputy_id).first()
     if found is None:
@@ -114,7 +114,7 @@ def sign_in(*, activity: Activity, by: Membership) -> Logged[Attendance]:
 
 
 def _close_when_all_came(activity: Activity) -> None:
-    """A few who were invited by name need nobody to close their list: a reception at a station, say."""
+    """Close an activity with individual invitations, such as station duty, once everyone expected has arrived."""
     expected = activity.attendances.filter(presence="", invited=True).exclude(answer=Answer.EXCUSED)
     if activity.by_name and activity.state == ActivityState.PLANNED and not expected.exists():
         product = system_membership(activity.congress)
@@ -123,7 +123,7 @@ def _close_when_all_came(activity: Activity) -> None:
 
 @action(OBJECT_TO_LIST)
 def object_to_attendance(*, attendance: Attendance, by: Membership, words: str) -> Logged[Attendance]:
-    """The deputy says that the list is wrong. Raises ReasonNeeded."""
+    """Save a deputy's objection to their recorded attendance. Raises ReasonNeeded."""
     if not words.strip():
         raise ReasonNeeded
     attendance.objection = clean_text(words, 200)
@@ -133,7 +133,7 @@ def object_to_attendance(*, attendance: Attendance, by: Membership, words: str) 
 
 @action(SETTLE)
 def resolve_objection(*, attendance: Attendance, by: Membership, there: bool) -> Logged[Attendance]:
-    """Correct the list, or leave it as it is; the deputy is told."""
+    """Mark the deputy present or leave the attendance unchanged, and notify them."""
     attendance.objection = ""
     if there:
         attendance.presence = Presence.PRESENT
@@ -155,7 +155,7 @@ def _check_day(activity: Activity) -> None:
 
 
 def _people(activity: Activity) -> dict[str, list[int]]:
-    """Names of all deputies → their mandates. Of namesakes the one on the list is meant, if it is only one."""
+    """Map deputies' names to mandate IDs. If several share a name, prefer those on the attendance list."""
     listed = {one.deputy_id: one for one in Mandate.objects.filter(attendances__activity=activity)}
     here = Mandate.objects.filter(deputy__congress=activity.congress_id, ended_on=None).select_related("deputy")
     found: dict[str, dict[int, int]] = defaultdict(dict)
@@ -169,7 +169,7 @@ def _people(activity: Activity) -> dict[str, list[int]]:
 
 
 def _write(activity: Activity, marks: Mapping[int, Mark], rest: str) -> bool:
-    """Whether something is known of everybody now."""
+    """Save the marks and return whether everyone's attendance is now recorded."""
     known = {one.mandate_id: one for one in activity.attendances.all()}
     new = [Attendance(activity=activity, mandate_id=pk, invited=False) for pk in marks if pk not in known]
     for one in (*known.values(), *new):
@@ -183,7 +183,7 @@ def _write(activity: Activity, marks: Mapping[int, Mark], rest: str) -> bool:
 
 
 def _mark(one: Attendance, mark: Mark) -> None:
-    """What is said now wins; whoever spoke was there."""
+    """Apply a mark over the earlier values. Speaking implies presence."""
     one.spoke = mark.spoke
     if mark.presence or mark.spoke:
         one.presence = mark.presence or (one.presence if one.presence == Presence.PARTLY else Presence.PRESENT)

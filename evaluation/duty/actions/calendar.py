@@ -7,6 +7,6 @@ from evaluation.roster.models import Membership
 
 @atomic_action
 def renew_calendar_address(*, by: Membership) -> CalendarAddress:
-    """A new secret address for the own activities; the former one opens nothing any more."""
+    """Generate a new secret calendar URL, invalidating the previous one."""
     made, _new = CalendarAddress.objects.update_or_create(member=by, defaults={"secret": secrets.token_urlsafe(24)})
     return made

@@ -1,4 +1,4 @@
-"""A deputy answers an invitation; the office decides about leave."""
+"""Replying to invitations and deciding leave requests."""
 
 from django.utils import timezone
 
@@ -13,7 +13,7 @@ from evaluation.roster.models import Membership
 
 @action(ANSWER)
 def answer_invitation(*, attendance: Attendance, by: Membership, comes: bool, reason: str = "") -> Logged[Attendance]:
-    """Say that one comes, or ask for leave with a reason. Raises Begun, ReasonNeeded."""
+    """Accept an invitation, or request leave with a reason. Raises Begun, ReasonNeeded."""
     activity = attendance.activity
     if activity.state != ActivityState.PLANNED or activity.begins_at <= timezone.now():
         raise Begun(name=activity.title)

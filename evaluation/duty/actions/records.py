@@ -1,4 +1,4 @@
-"""What a deputy adds is checked by one person and by another, and then counts."""
+"""Adding and checking duty records. By default, a deputy's entry counts once two people have checked it."""
 
 from datetime import date
 from typing import TYPE_CHECKING
@@ -36,9 +36,9 @@ def add_record(
     quantity: int = 1,
     photos: "Sequence[File[bytes]]" = (),
 ) -> Logged[Record]:
-    """Put down what the office cannot know. What the office itself puts down counts at once.
+    """Add a duty record. A deputy's entry needs checking; the office's counts immediately.
 
-    The same line sent twice, by a thumb that pressed twice, is one entry. Raises DayAhead, NoPhotograph.
+    A double submission creates only one entry. Raises DayAhead, NoPhotograph.
     """
     if day > timezone.localdate():
         raise DayAhead
@@ -61,12 +61,12 @@ def add_record(
 
 @action(WITHDRAW)
 def withdraw_record(*, record: Record, by: Membership) -> Logged[Record]:
-    """Take an entry back before anybody has checked it."""
+    """Withdraw an entry that has not been checked yet."""
     return _decided(record, by, RecordState.WITHDRAWN)
 
 
 def check_record(*, record: Record, by: Membership, quantity: int | None = None) -> Record:
-    """The first check (初审): it was duty, and it took place. Where the office wants no second one, it counts now."""
+    """Approve an entry at the first check (初审). It counts immediately if the office requires only one check."""
     with transaction.atomic():
         checked = pass_first_check(record=record, quantity=quantity, by=by)
         one_check = DutyRules.objects.filter(congress=checked.congress_id, one_check=True).exists()
@@ -75,7 +75,7 @@ def check_record(*, record: Record, by: Membership, quantity: int | None = None)
 
 @action(CHECK)
 def pass_first_check(*, record: Record, by: Membership, quantity: int | None = None) -> Logged[Record]:
-    """`quantity` corrects the number."""
+    """`quantity`, if given, replaces the claimed quantity."""
     return _decided(record, by, RecordState.CHECKED, quantity=quantity)
 
 
@@ -86,7 +86,7 @@ def count_at_once(*, record: Record, by: Membership) -> Logged[Record]:
 
 @action(SET_RULES)
 def set_rules(*, congress: Congress, by: Membership, one_check: bool, reminds: bool, basis: str) -> Logged[DutyRules]:
-    """What is checked already and waits for its recheck keeps waiting."""
+    """Save the office's rules. Entries already awaiting a second check still need it."""
     values = {"one_check": one_check, "reminds": reminds, "basis": clean_text(basis, 200)}
     rules, _made = DutyRules.objects.update_or_create(congress=congress, defaults=values)
     return Logged(rules, {"one_check": one_check, "reminds": reminds, "basis": rules.basis}, congress)
@@ -94,25 +94,25 @@ def set_rules(*, congress: Congress, by: Membership, one_check: bool, reminds: b
 
 @action(VERIFY)
 def verify_record(*, record: Record, by: Membership, quantity: int | None = None) -> Logged[Record]:
-    """The recheck (复核), also after an objection: now it counts."""
+    """Approve an entry at the second check (复核) or after an objection, so that it counts."""
     return _decided(record, by, RecordState.VERIFIED, quantity=quantity)
 
 
 @action(REFUSE)
 def refuse_record(*, record: Record, by: Membership, reason: str, words: str = "") -> Logged[Record]:
-    """Say at the first check why it does not count. Raises ReasonNeeded for “another reason” without words."""
+    """Reject an entry at the first check. Raises ReasonNeeded for “another reason” with no explanation."""
     return _decided(record, by, RecordState.NOT_COUNTED, reason, words)
 
 
 @action(REJECT)
 def reject_record(*, record: Record, by: Membership, reason: str, words: str = "") -> Logged[Record]:
-    """The same at the recheck."""
+    """Reject an entry at the second check or after an objection."""
     return _decided(record, by, RecordState.NOT_COUNTED, reason, words)
 
 
 @action(OBJECT)
 def object_to_record(*, record: Record, by: Membership, words: str) -> Logged[Record]:
-    """The deputy disagrees, once: somebody else looks at it again."""
+    """Dispute a decision, so that someone else reviews it. Allowed once per entry."""
     if not words.strip():
         raise ReasonNeeded
     return _decided(record, by, RecordState.DISPUTED, words=words)

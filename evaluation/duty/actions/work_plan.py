@@ -1,4 +1,4 @@
-"""The year's plan of deputy work is published (代表法 art. 43)."""
+"""Publishing the annual deputy work plan (代表法 art. 43)."""
 
 from django.urls import reverse
 from django.utils import timezone
@@ -17,7 +17,7 @@ PUBLISHED = gettext_noop("The %(year)s deputy work plan has been published. Acti
 
 @action(PUBLISH)
 def publish_work_plan(*, congress: Congress, year: int, by: Membership) -> Logged[WorkPlan]:
-    """Show the activities of a year to every deputy; done again after changes, it bears the new day.
+    """Publish the year's activities to all deputies. Republishing updates the publication date.
 
     Raises NothingPlanned.
     """

@@ -1,4 +1,4 @@
-"""What pages show about activities."""
+"""Presenters for activity pages."""
 
 from django.utils import timezone
 from django.utils.functional import cached_property
@@ -28,7 +28,7 @@ def facts_of(activity: Activity) -> list[tuple[str, object]]:
 
 
 class ActivityPage:
-    """An activity as its page sees it, for one reader."""
+    """The activity page for one user."""
 
     def __init__(self, activity: Activity, reader: Membership) -> None:
         self.activity, self.reader = activity, reader
@@ -39,7 +39,7 @@ class ActivityPage:
 
     @property
     def figures(self) -> list[dict[str, object]]:
-        """Before it who comes, afterwards who came."""
+        """Reply counts until the activity is held, attendance counts afterwards."""
         before = (
             (_("Invited"), "invited"), (_("Attending"), "coming"), (_("On leave"), "excused"),
             (_("No reply yet"), "unanswered"),
@@ -60,7 +60,7 @@ class ActivityPage:
 
     @cached_property
     def has_come(self) -> bool:
-        """Whether its day is here or past."""
+        """Whether the start date is today or earlier."""
         return timezone.localdate(self.activity.begins_at) <= timezone.localdate()
 
     @cached_property
@@ -69,7 +69,7 @@ class ActivityPage:
 
     @cached_property
     def silent(self) -> int:
-        """Of how many this reader may ask again whether they come."""
+        """The number of deputies this user can remind to reply."""
         return self.sums["unanswered"] if not self.has_come and allowed(self.reader, REMIND, self.activity) else 0
 
     @cached_property
@@ -78,12 +78,12 @@ class ActivityPage:
 
     @cached_property
     def writable(self) -> bool:
-        """Whether this reader may put down now who was there."""
+        """Whether this user can record attendance now."""
         return self.has_come and allowed(self.reader, PUT_DOWN, self.activity)
 
     @cached_property
     def asking(self) -> list[Attendance]:
-        """Who asks for leave and waits for this reader's decision."""
+        """Leave requests awaiting this user's decision."""
         if not self.sums["asking"]:
             return []
         waiting = DECIDE_LEAVE.open_to(self.reader).filter(activity=self.activity)
@@ -91,14 +91,14 @@ class ActivityPage:
 
     @cached_property
     def objecting(self) -> list[Attendance]:
-        """Who says that the list is wrong."""
+        """Attendance objections that this user can resolve."""
         if not self.sums["objecting"]:
             return []
         return list(SETTLE.open_to(self.reader).filter(activity=self.activity).order_by("pk"))
 
     @property
     def unknown(self) -> int:
-        """Of how many nothing is known, although something is of others."""
+        """The number of deputies not yet recorded, or 0 if recording has not started."""
         count = self.sums["unknown"]
         return count if self.sums["came"] or self.sums["absent"] else 0
 
@@ -109,7 +109,7 @@ class ActivityPage:
 
 
 class InvitationPage:
-    """The same activity for a deputy who is invited."""
+    """The activity page for an invited deputy."""
 
     def __init__(self, attendance: Attendance) -> None:
         self.attendance, self.activity = attendance, attendance.activity
@@ -132,7 +132,7 @@ class InvitationPage:
 
     @property
     def state(self) -> str:
-        """Where the invitation stands, in one sentence."""
+        """The invitation's status as a sentence."""
         if self.activity.state == ActivityState.CANCELLED:
             return _("Cancelled: %(reason)s") % {"reason": self.activity.reason}
         if self.attendance.presence:

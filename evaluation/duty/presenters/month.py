@@ -1,4 +1,4 @@
-"""A month of activities, as it hangs on the wall of every office."""
+"""A monthly calendar of activities."""
 
 from calendar import Calendar
 from contextlib import suppress
@@ -13,11 +13,11 @@ from evaluation.core.calendar import is_working_day
 from evaluation.duty.models import Activity
 from evaluation.duty.states import ActivityState
 
-YEARS = range(1954, 2200)  # the first congresses, and longer than anybody plans
+YEARS = range(1954, 2200)  # from the first congresses to well beyond any plan
 
 
 def _first_of(month: str) -> date | None:
-    with suppress(ValueError):  # the thirteenth month
+    with suppress(ValueError):  # such as month 13
         day = parse_date(f"{month}-01")
         return day if day and day.year in YEARS else None
     return None
@@ -26,14 +26,14 @@ def _first_of(month: str) -> date | None:
 @dataclass(frozen=True, slots=True)
 class Day:
     day: date
-    inside: bool  # of the month, not of its neighbours
+    inside: bool  # false for padding days from adjacent months
     works: bool
     is_today: bool
     activities: list[Activity]
 
 
 class MonthPage:
-    """`month`: “2027-01”; anything else means the present one."""
+    """`month` has the form “2027-01”. An invalid value selects the current month."""
 
     def __init__(self, seen: QuerySet[Activity], month: str) -> None:
         self.today = timezone.localdate()

@@ -1,4 +1,4 @@
-"""What pages show about a deputy's own year and about single entries."""
+"""Presenters for a deputy's year and for individual duty records."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator
@@ -21,12 +21,12 @@ from evaluation.duty.transitions import CHECK, OBJECT, VERIFY, WITHDRAW
 from evaluation.duty.wording import MARKS, STEPS, state_of
 from evaluation.roster.models import Membership
 
-MOST_LINES = 20  # of a deputy's year on the page at once; of a month always all
+MOST_LINES = 20  # stop expanding months after this many entries; a month is never cut short
 
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One thing that a deputy did. `mark`: done, now, late or later."""
+    """An activity or record in a deputy's year. `mark` is done, now, late or later."""
 
     day: date
     title: str
@@ -38,7 +38,7 @@ class Line:
 
 @dataclass(frozen=True, slots=True)
 class MonthLines:
-    """`lines`: none where the month is folded and only its number of entries is shown."""
+    """`lines` is empty when the month is collapsed and shows only its count."""
 
     first_day: date
     count: int
@@ -46,7 +46,7 @@ class MonthLines:
 
 
 class MyDuty:
-    """A deputy's own year: what comes, and what is on record. `month`: one that is opened besides the latest."""
+    """A deputy's invitations and records for a year. `month` is expanded in addition to the latest months."""
 
     def __init__(self, who: Membership, year: int, month: int = 0) -> None:
         self.who, self.year, self.month = who, year, month
@@ -61,7 +61,7 @@ class MyDuty:
 
     @cached_property
     def _held(self) -> list[tuple[datetime, bool, str]]:
-        """When each was, whether the deputy was invited, and came; of a busy deputy there are hundreds."""
+        """(start, invited, presence) per held activity. A busy deputy has hundreds."""
         return list(self.attended.values_list("activity__begins_at", "invited", "presence"))
 
     @cached_property
@@ -74,7 +74,7 @@ class MyDuty:
 
     @property
     def headline(self) -> str:
-        """“今年受邀16次，参加15次”."""
+        """For example, “今年受邀16次，参加15次”."""
         if not self.invited:
             return _("Your %(year)s duty record") % {"year": self.year}
         return ngettext(
@@ -83,7 +83,7 @@ class MyDuty:
 
     @cached_property
     def invitations(self) -> list[tuple[Attendance, str, object]]:
-        """What is still to come, with the answer."""
+        """Upcoming invitations with their reply status."""
         return [(one, *state_of(one)) for one in invitations_of(self.who)]
 
     @property
@@ -94,7 +94,7 @@ class MyDuty:
 
     @cached_property
     def months(self) -> list[MonthLines]:
-        """What is on record, the latest first: so many months with their entries as a page can well hold."""
+        """Months with entries, newest first, expanded until `MOST_LINES` is reached."""
         days = [timezone.localdate(at) for at, *_rest in self._held] + list(self.records.values_list("day", flat=True))
         counts = Counter(day.month for day in days)
         shown: list[int] = []
@@ -120,7 +120,7 @@ class MyDuty:
 
 
 class RecordPage:
-    """One entry, for one reader."""
+    """The duty record page for one user."""
 
     def __init__(self, record: Record, reader: Membership) -> None:
         self.record, self.reader = record, reader
@@ -143,7 +143,7 @@ class RecordPage:
 
     @cached_property
     def decidable(self) -> bool:
-        """Whether this reader looks at it now."""
+        """Whether this user can do the first or second check now."""
         return any(allowed(self.reader, transition, self.record) for transition in (CHECK, VERIFY))
 
     @cached_property

@@ -1,4 +1,4 @@
-"""Who took part in a year: in all, and by group."""
+"""A year's participation, overall and by group."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -15,10 +15,10 @@ MOST_BARS = 30
 
 
 class Participation:
-    """Excused is not absent, and nobody is counted where they were not invited."""
+    """Leave is not counted as absence, and attendance only counts where the deputy was invited."""
 
     def __init__(self, by: Membership, year: int, *, by_group: bool = False) -> None:
-        """`by_group`: asked for the groups, which have a page of their own where there are many."""
+        """`by_group` requests the group breakdown, which gets its own page when there are many groups."""
         self.by, self.year, self.asked = by, year, by_group
 
     @cached_property
@@ -42,7 +42,7 @@ class Participation:
 
     @cached_property
     def title(self) -> str:
-        """The finding: “95.2% of those invited took part”."""
+        """The headline, such as “95.2% of those invited took part”."""
         if not self.total("invited"):
             return _("Participation")
         share = 100 * self.total("came") / self.total("invited")
@@ -61,7 +61,7 @@ class Participation:
 
     @property
     def chart(self) -> dict[str, object]:
-        """For each group how many of its invitations were followed."""
+        """Attendance, leave and absence per group."""
         rows = by_group(self.by, self.year)
         return _chart(_("By group"), _("Group"), [(row["mandate__group__name"], row) for row in rows])
 

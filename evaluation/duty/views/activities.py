@@ -1,4 +1,4 @@
-"""Activities: the list, one of them, planning and calling off."""
+"""Views for listing, showing, planning and cancelling activities."""
 
 from datetime import timedelta
 from functools import partial
@@ -36,7 +36,7 @@ def activity_of(by: Membership, code: str) -> Activity:
 
 @require_safe
 def activities(request: MemberRequest) -> HttpResponse:
-    """What comes, or with `?show=past` what was, the nearest first."""
+    """List upcoming activities, or past ones with `?show=past`, nearest first."""
     now, by = timezone.now(), request.membership
     seen = activities_visible_to(by)
     past = request.GET.get("show") == "past"
@@ -57,7 +57,7 @@ def activities_month(request: MemberRequest) -> HttpResponse:
 
 @require_safe
 def activity(request: MemberRequest, code: str) -> HttpResponse:
-    """For the office with everybody on the list; for a deputy the own invitation."""
+    """Show staff the attendance list, and a deputy their own invitation."""
     found, by = activity_of(request.membership, code), request.membership
     if by.role == Role.DEPUTY:
         own = Attendance.objects.select_related("activity").get(activity=found, mandate__deputy=by.deputy_id)

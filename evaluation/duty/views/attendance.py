@@ -1,4 +1,4 @@
-"""Invitations and their answers; who was there, and the code at the door."""
+"""Views for invitation replies, attendance and check-in."""
 
 from collections.abc import Callable
 from functools import partial
@@ -30,7 +30,7 @@ from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest, printed_address, safe_path
 
 ATTENDANCE = "duty/attendance.html"
-MOST_FOUND = 12  # names at once at the desk
+MOST_FOUND = 12  # search results shown at the check-in desk
 
 
 def _answer_as_invited(
@@ -41,7 +41,7 @@ def _answer_as_invited(
     form: forms.Form,
     message: str,
 ) -> HttpResponse:
-    """What a deputy says about the own invitation; a stranger's is not found. `next`: the page to go on with."""
+    """Run an action on the deputy's own invitation, or return 404. Redirects to `next` if it was posted."""
     there = request.POST.get("next", "")
     own = get_object_or_404(
         Attendance.objects.filter(transition.who(request.membership)), activity=activity_of(request.membership, code)
@@ -65,7 +65,7 @@ def answer_invitation(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def decide_leave(request: MemberRequest, code: str, number: int) -> HttpResponse:
-    """`number`: whose request; a stranger's is not found."""
+    """`number` is the attendance ID. Returns 404 if it belongs to another activity."""
     found = activity_of(request.membership, code)
     asking = get_object_or_404(Attendance, activity=found, pk=number)
     DECIDE_LEAVE.permit(request.membership, asking)
@@ -89,7 +89,7 @@ def resolve_objection(request: MemberRequest, code: str, number: int) -> HttpRes
 
 @require_safe
 def attendance(request: MemberRequest, code: str) -> HttpResponse:
-    """The ways to put down who was there."""
+    """Show the options for recording attendance."""
     found = activity_of(request.membership, code)
     check_form(request, PUT_DOWN, found)
     return render(request, ATTENDANCE, _sign_in_facts(found, request.membership))
@@ -110,7 +110,7 @@ def put_down_table(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def tick_attendance(request: MemberRequest, code: str) -> HttpResponse:
-    """The list itself, a page at a time. Where it is sent, `rest` says what is true of everybody still unknown."""
+    """The paginated checklist. On POST, `rest` sets the presence of everyone not yet recorded."""
     by, found = request.membership, activity_of(request.membership, code)
     check_form(request, PUT_DOWN, found)
     if request.method == "POST":
@@ -125,7 +125,7 @@ def tick_attendance(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def sign_in_desk(request: MemberRequest, code: str) -> HttpResponse:
-    """For a helper at the entrance: a few letters of the name, and one button."""
+    """Let staff at the entrance search for deputies and check them in."""
     by, found = request.membership, activity_of(request.membership, code)
     check_form(request, PUT_DOWN, found)
     if request.method == "POST":
@@ -143,7 +143,7 @@ def sign_in_desk(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_safe
 def sign_in_poster(request: MemberRequest, code: str) -> HttpResponse:
-    """The code that hangs at the entrance."""
+    """The QR code poster for the entrance."""
     found = activity_of(request.membership, code)
     PUT_DOWN.permit(request.membership, found)
     address = printed_address(request, reverse("present_here", args=[code]))
@@ -153,7 +153,7 @@ def sign_in_poster(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def present_here(request: MemberRequest, code: str) -> HttpResponse:
-    """Where the code at the entrance leads: one button."""
+    """The check-in page that the poster's QR code opens."""
     found = get_object_or_404(Activity, congress=request.membership.congress_id, code=code)
     SIGN_IN.permit(request.membership, found)
     if request.method == "POST":
@@ -170,7 +170,7 @@ def _sign_in_facts(found: Activity, by: Membership) -> dict[str, object]:
 def _put_down(
     request: MemberRequest, code: str, do: Callable[..., object], name: str, form: forms.Form
 ) -> HttpResponse:
-    """One of the ways; `name` is what the page calls its form."""
+    """Handle one of the attendance forms. `name` is its template context key."""
     found = activity_of(request.membership, code)
     PUT_DOWN.permit(request.membership, found)
     return answer(

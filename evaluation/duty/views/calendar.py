@@ -1,4 +1,4 @@
-"""The private address under which a telephone reads somebody's activities."""
+"""Private calendar feeds of activities."""
 
 from django.contrib.auth.decorators import login_not_required
 from django.http import HttpRequest, HttpResponse
@@ -20,7 +20,7 @@ from evaluation.roster.requests import MemberRequest, printed_address
 
 @require_http_methods(["GET", "POST"])
 def my_calendar(request: MemberRequest) -> HttpResponse:
-    """The address with its code; a POST makes a new one, and the old one is worth nothing."""
+    """Show the feed URL and its QR code. POST generates a new URL and invalidates the old one."""
     if request.method == "POST":
         renew_calendar_address(by=request.membership)
         return redirect("my_calendar")
@@ -34,7 +34,7 @@ def my_calendar(request: MemberRequest) -> HttpResponse:
 @never_cache
 @require_safe
 def calendar_file(request: HttpRequest, secret: str) -> HttpResponse:
-    """Telephones ask without a sign-in: the secret is the key, and it opens nothing else."""
+    """Calendar apps cannot sign in, so the secret in the URL grants access, to this feed only."""
     running = CalendarAddress.objects.filter(member__ended_at=None, member__user__is_active=True)
     known = get_object_or_404(running.select_related("member__user", "member__congress"), secret=secret)
     with translation.override(known.member.user.language):

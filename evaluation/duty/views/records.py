@@ -1,4 +1,4 @@
-"""A deputy's own year, what they add to it, and the month's check."""
+"""Views for a deputy's year, adding duty records and the monthly check."""
 
 from collections.abc import Callable
 from datetime import date
@@ -32,12 +32,12 @@ from evaluation.roster.states import Role
 
 @require_safe
 def my_duty(request: MemberRequest) -> HttpResponse:
-    """`?month=3`: with what was done in March."""
+    """`?month=3` also expands March."""
     year, month = year_asked(request), request.GET.get("month", "")
     published = WorkPlan.objects.filter(congress=request.membership.congress_id).first()
     page = MyDuty(request.membership, year, int(month) if month.isdecimal() else 0)
     facts = {"page": page, "last_year": year - 1, "published": published}
-    facts["own"] = request.membership.role == Role.DEPUTY  # a leader reads it, and acts as a deputy
+    facts["own"] = request.membership.role == Role.DEPUTY  # leaders can read, but must switch role to act
     return render(request, "duty/my_duty.html", facts)
 
 
@@ -74,14 +74,14 @@ def record(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_safe
 def photo(request: MemberRequest, code: str, number: int) -> FileResponse:
-    """Made by ourselves from what was sent, so it may be shown in the page."""
+    """Safe to serve inline, because uploads are re-encoded."""
     found = get_object_or_404(Photo, record=record_of(request.membership, code), pk=number)
     return FileResponse(found.image.open("rb"), content_type="image/jpeg")
 
 
 @require_POST
 def count_record(request: MemberRequest, code: str) -> HttpResponse:
-    """It was duty, and it took place: the first check or the second, as it stands."""
+    """Approve an entry at the first or second check, depending on its state."""
     found = record_of(request.membership, code)
     do = actions.check_record if found.state == RecordState.CLAIMED else actions.verify_record
     return _step(request, found, do, "count", CountForm(request.POST), _("Entry approved."))
@@ -137,7 +137,7 @@ def record_rules(request: MemberRequest) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def check_records(request: MemberRequest, month: str) -> HttpResponse:
-    """All entries of a month that this reader may look at; ticked ones pass together."""
+    """List the month's entries awaiting this user's check. POST approves the selected ones."""
     by = request.membership
     CHECK.permit_role(by)
     year, _dash, number = month.partition("-")
@@ -160,7 +160,7 @@ def _facts(found: Record, by: Membership) -> dict[str, object]:
 def _step(
     request: MemberRequest, found: Record, do: Callable[..., object], name: str, form: BaseForm, message: str
 ) -> HttpResponse:
-    """Decide about one entry; `name` is what its page calls the form."""
+    """Run an action on one entry. `name` is the form's template context key."""
     return answer(
         request,
         partial(do, record=found),
@@ -173,12 +173,12 @@ def _step(
 
 
 def _waiting(by: Membership) -> QuerySet[Record]:
-    """What this person may decide now."""
+    """Records that this member can decide now."""
     return (CHECK.open_to(by) | VERIFY.open_to(by)).filter(state__in=UNDECIDED)
 
 
 def _pass(found: QuerySet[Record], by: Membership) -> int:
-    """Whatever a colleague decided meanwhile stays as it is."""
+    """Approve the records and return the count, skipping any that a colleague has decided in the meantime."""
     passed = 0
     for one in found:
         do = actions.check_record if one.state == RecordState.CLAIMED else actions.verify_record

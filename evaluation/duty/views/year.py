@@ -1,4 +1,4 @@
-"""The year as a whole: the published plan of deputy work, and who took part."""
+"""Views for the annual work plan and participation."""
 
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
@@ -59,7 +59,7 @@ def work_plan_paper(request: MemberRequest, year: int) -> HttpResponse:
 
 @require_safe
 def participation(request: MemberRequest) -> HttpResponse:
-    """Every deputy beside what they were invited to; no ranks."""
+    """List each deputy's attendance against their invitations, without ranking."""
     by = request.membership
     if by.role not in LEADING:
         raise NotAllowed(role=by.get_role_display())

@@ -6,4 +6,4 @@ class PointsConfig(AppConfig):
     label = "points"
 
     def ready(self) -> None:
-        from evaluation.points import todos  # noqa: F401, PLC0415 - registers them; models are there only now
+        from evaluation.points import todos  # noqa: F401, PLC0415 - registers to-dos once models are loaded

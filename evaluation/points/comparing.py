@@ -1,4 +1,4 @@
-"""A year under a new table, beside the one in force: who would move."""
+"""Compares a year's scores under a draft table and the current one."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -44,16 +44,16 @@ class Move:
 
 
 def compare(new: Table, of_new: People, old: Table | None, of_old: People) -> list[Move]:
-    """Everybody, those who would move first."""
+    """Compare everyone's scores, listing those whose band would change first."""
     before = {outcome.name: outcome for outcome in replay(old, of_old)} if old else {}
     moves = [Move(outcome, before.get(outcome.name)) for outcome in replay(new, of_new)]
     return sorted(moves, key=lambda move: (not move.moves, -abs(move.difference)))
 
 
 def compare_year(congress: Congress, year: int, new: Table, old: Table | None) -> tuple[list[Move], int]:
-    """By the duty records of a year; of a large congress, for as many deputies as a page can wait for.
+    """Compare using a year's duty records. A large congress is sampled to keep the request fast.
 
-    Returns how many deputies were left out, too.
+    Also returns the number of deputies left out.
     """
     mandates = list(counted_mandates(congress, year).order_by("pk").values_list("pk", flat=True))
     asked = _at_once(year, mandates)
@@ -67,7 +67,7 @@ def compare_year(congress: Congress, year: int, new: Table, old: Table | None) -
 
 
 def _at_once(year: int, mandates: list[int]) -> list[int]:
-    """As many deputies, evenly from the whole roster, as have so many facts together."""
+    """Sample deputies evenly across the roster, to stay within about `MOST_FACTS` facts."""
     facts = Attendance.objects.filter(mandate__in=mandates, activity__begins_at__year=year).count()
     every = facts // MOST_FACTS + 1
     return mandates[::every]
@@ -79,11 +79,11 @@ def _entries(people: Mapping[str, list[Fact]], rules: Table) -> People:
 
 
 def compare_ledger(data: bytes, new: Table, old: Table | None) -> tuple[list[Move], list[Finding]]:
-    """By a ledger kept in Excel. With findings nothing is compared. Raises UnreadableFile."""
+    """Compare using an Excel ledger. If it has errors, return only those. Raises UnreadableFile."""
     ledger = read_ledger(data, new)
     known = read_ledger(data, old) if old else None
     if ledger.findings:
         return [], ledger.findings
-    if known is None or known.findings:  # a ledger in the words of the new table says nothing about the old one
+    if known is None or known.findings:  # the old table may not recognise the ledger's item names
         return compare(new, ledger.people, None, {}), []
     return compare(new, ledger.people, old, known.people), []

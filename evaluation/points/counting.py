@@ -1,7 +1,7 @@
-"""Counts what one deputy did in one year by a table. Pure; every point can be traced to an entry and a line.
+"""Scores one deputy's year against a points table. Pure; every point can be traced to an entry and a line.
 
-First each entry gets what it is worth, then limits take away from the latest entries: of a line, of its heading, of the
-whole table. So the points of the entries always add up to the score.
+Each entry first gets its full value. Line, heading and table caps are then deducted from the latest entries, so the
+entries' points always add up to the score.
 """
 
 from collections.abc import Iterable, Sequence
@@ -13,7 +13,7 @@ from typing import Literal
 
 from evaluation.points.rules import ZERO, Heading, Line, Period, Table
 
-OWN_JOB, REFUSED = "本职", "不计"  # roles of what was claimed and is worth nothing
+OWN_JOB, REFUSED = "本职", "不计"  # roles marking claims that score nothing
 MONTHS: dict[Period, int] = {"month": 1, "quarter": 3, "half_year": 6, "year": 12}
 
 Limit = Literal["own_job", "refused", "once", "cap", "heading", "total", "floor"]
@@ -22,7 +22,7 @@ WORTHLESS: dict[str, Limit] = {OWN_JOB: "own_job", REFUSED: "refused"}
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """Something that was done. `key` names it where it comes from."""
+    """An item of work to score. `key` identifies it in its source."""
 
     line: str
     day: date
@@ -33,7 +33,7 @@ class Entry:
 
 @dataclass(slots=True)
 class Award:
-    """What an entry is worth; without an entry, what everybody has from the start."""
+    """The points for an entry, or a line's starting points if `entry` is None."""
 
     line: Line
     entry: Entry | None
@@ -48,7 +48,7 @@ class Award:
 
 @dataclass(frozen=True, slots=True)
 class Score:
-    """What one deputy has reached. `talk`: lines that are a reason to talk to the deputy."""
+    """One deputy's score. `talk` lists the lines that call for a reminder talk."""
 
     awards: list[Award] = field(default_factory=list)
     talk: list[Line] = field(default_factory=list)
@@ -63,7 +63,7 @@ class Score:
 
 
 def count(table: Table, entries: Iterable[Entry]) -> Score:
-    """Count one deputy's entries of one year. Entries of lines that the table does not have are worth nothing."""
+    """Score one deputy's entries for a year. Entries for unknown lines are ignored."""
     by_line: dict[str, list[Entry]] = {line.code: [] for line in table.lines}
     for entry in sorted(entries, key=lambda entry: (entry.day, entry.key)):
         by_line.get(entry.line, []).append(entry)
@@ -103,7 +103,7 @@ def _raw(line: Line, entry: Entry) -> Decimal:
 
 
 def _together(line: Line, entries: Sequence[Entry]) -> list[Award]:
-    """Each entry is worth by how much it raises the value of all; none at all may be worth less than nothing."""
+    """Award each entry the amount it adds to the line's total. With no entries, the total may be negative."""
     so_far, quantity = line.value(ZERO), ZERO
     awards = [Award(line, None, so_far, so_far)] if so_far else []
     for entry in entries:
@@ -125,7 +125,7 @@ def _first_of_each(line: Line, entries: Sequence[Entry], period: Period) -> list
 
 
 def _fit(awards: Sequence[Award], low: Decimal | None, high: Decimal | None, limit: Limit) -> None:
-    """Bring the sum within its limits: the latest entries lose what is too much, or are spared what is too little."""
+    """Clamp the total by reducing awards or penalties, latest entries first."""
     total = sum((award.points for award in awards), ZERO)
     latest_first = sorted(awards, key=lambda award: award.entry.day if award.entry else date.min, reverse=True)
     excess = total - high if high is not None and total > high else ZERO

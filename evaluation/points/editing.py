@@ -1,4 +1,4 @@
-"""Changes of a table, as a form says them. What an office changes is its own rule from then on. Pure."""
+"""Applies form edits to a points table. Edited lines are marked as local rules. Pure."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -10,7 +10,7 @@ from evaluation.points.rules import Band, Heading, Line, Table
 def changed(
     table: Table, lines: Mapping[str, Mapping[str, Any]], removed: set[str], bands: Sequence[Band], *, ranks: bool
 ) -> Table:
-    """The table with other values of lines (by code), without some lines, with these bands, and ranks or not."""
+    """Return a copy with lines updated or removed (by code), and with the given bands and ranking setting."""
     headings = tuple(
         replace(
             heading,
@@ -27,7 +27,7 @@ def _line(line: Line, values: Mapping[str, Any]) -> Line:
 
 
 def with_line(table: Table, heading: str, line: Line) -> Table:
-    """The table with one more line under this heading, which is made if there is none."""
+    """Return a copy with `line` added under `heading`, creating the heading if needed."""
     if all(one.title != heading for one in table.headings):
         return replace(table, headings=(*table.headings, Heading(heading, (line,))))
     headings = (replace(one, lines=(*one.lines, line)) if one.title == heading else one for one in table.headings)

@@ -1,4 +1,4 @@
-"""Refusals of points."""
+"""Refusals raised by points actions."""
 
 from django.utils.translation import gettext_lazy as _
 

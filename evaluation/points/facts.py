@@ -1,4 +1,4 @@
-"""What duty records say, as entries of a table of points."""
+"""Converts duty facts into entries for scoring."""
 
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from evaluation.points.counting import OWN_JOB, REFUSED, Entry
 from evaluation.points.rules import Line, Table
 from evaluation.roster.models import Congress
 
-ROLES = {Part.LEAD: "领衔", Part.CO_SIGNER: "附议"}  # as tables write them
+ROLES = {Part.LEAD: "领衔", Part.CO_SIGNER: "附议"}  # the role names used in points tables
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,9 +26,9 @@ class Done:
 
 
 def entry_of(fact: Fact, counting: Callable[[str, str], Line | None], *, worthless: str = "") -> Entry | None:
-    """The entry of a fact; None where the table counts nothing of the kind. `worthless`: why it is worth nothing.
+    """Convert a fact, or return None if no line scores its kind. `worthless` is the reason it scores zero, if any.
 
-    `counting`: of the table, with a memory, as there are millions of facts of some thirty kinds.
+    `counting` is a cached `Table.counting`: there are millions of facts but only about thirty kinds.
     """
     role = ROLES.get(Part(fact.part), "") if fact.part else ""
     line = counting(fact.kind, role)
@@ -51,7 +51,7 @@ def done_in(congress: Congress, year: int, mandates: Collection[int], rules: Tab
 
 
 def _refused(first: date, last: date, mandates: Collection[int]) -> Iterator[tuple[Fact, str]]:
-    """What was claimed and does not count: it stands there with no points, so that nobody looks for it."""
+    """Yield rejected claims. They are listed with zero points so that they do not appear to be missing."""
     refused = Record.objects.filter(mandate__in=mandates, day__range=(first, last), state=RecordState.NOT_COUNTED)
     for record in refused.prefetch_related("decisions"):
         fact = Fact(

@@ -1,4 +1,4 @@
-"""Forms of points."""
+"""Forms for points tables and quarters."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -25,7 +25,7 @@ def points_field(label: Any, **options: Any) -> forms.DecimalField:
 
 @dataclass(frozen=True, slots=True)
 class LineFields:
-    """A line as it is, and its fields."""
+    """A line of the table and its form fields."""
 
     line: Line
     fields: list[BoundField]
@@ -44,7 +44,7 @@ class LineFields:
 
 
 class RulesForm(forms.Form):
-    """All of a table on one page: what is not touched stays as it is."""
+    """Edits a whole points table on one page, preserving untouched values."""
 
     lock_version = forms.IntegerField(widget=forms.HiddenInput)
     new_kind = forms.ChoiceField(label=_("What counts"), choices=[("", "—"), *Kind.choices], required=False)
@@ -108,7 +108,7 @@ class RulesForm(forms.Form):
         return [self[name] for name in self.fields if name.startswith(prefix)]
 
     def clean(self) -> dict[str, Any]:
-        """`rules`: the table as it stands in the form."""
+        """Return the edited table as `rules`."""
         typed = self.cleaned_data
         for number in range(self.band_count):
             title, first = typed.get(f"band-{number}-title"), typed.get(f"band-{number}-at_least")
@@ -156,7 +156,7 @@ class AdoptForm(forms.Form):
 
 
 class LedgerForm(TableForm):
-    """Last year's ledger, as the office kept it."""
+    """Uploads the office's ledger for last year."""
 
 
 class QuarterForm(forms.Form):

@@ -1,6 +1,6 @@
-"""The ledger: entries are added, never changed. Counting posts the difference between what is there and what should be.
+"""The append-only points ledger. Counting posts the difference between the stored and the computed points.
 
-So the ledger of a year always adds up to what its records and its table come to, and every correction can be seen.
+A year's ledger therefore always matches its records and table, and every correction stays visible.
 """
 
 from collections.abc import Callable, Collection, Iterator
@@ -27,14 +27,14 @@ Place = tuple[str, str]  # key and line of an entry
 
 
 class Posted(NamedTuple):
-    """What the ledger holds at one place, and how many corrections led there."""
+    """The points posted for one (key, line), and the number of corrections so far."""
 
     points: Decimal
     turn: int
 
 
 def lock_ledger(congress: Congress) -> None:
-    """Until the end of the transaction nobody else adds to the ledger or seals it."""
+    """Block other transactions from posting to or sealing the ledger until this one ends."""
     list(Congress.objects.select_for_update(no_key=True).filter(pk=congress.pk).values_list("pk"))
 
 
@@ -53,7 +53,7 @@ def count_year(congress: Congress, year: int, progress: Callable[[int, int], obj
 
 
 def _count(congress: Congress, year: int, table: PointsTable, mandates: Collection[int]) -> int:
-    """The same for some deputies. One at a time in a congress: two would post twice, and a seal would miss some."""
+    """Count a batch of deputies. Without the lock, concurrent runs could post twice and a seal could miss entries."""
     lock_ledger(congress)
     rules = table.rules
     done = done_in(congress, year, mandates, rules)
@@ -64,7 +64,7 @@ def _count(congress: Congress, year: int, table: PointsTable, mandates: Collecti
         for mandate, score in scores.items()
         for values in (
             *_missing(score, done[mandate], posted[mandate], date(year, 1, 1)),
-            *_taken_back(mandate, year, posted[mandate]),  # what the line above has left
+            *_taken_back(mandate, year, posted[mandate]),  # whatever `_missing` did not pop
         )
     ]
     if new:
@@ -74,7 +74,7 @@ def _count(congress: Congress, year: int, table: PointsTable, mandates: Collecti
 
 
 def _post(entries: list[dict[str, Any]]) -> None:
-    """In plain SQL: a large congress has two million entries at its first counting, and most time went to objects."""
+    """Insert with raw SQL: a large congress's first count has two million entries, and ORM overhead dominated."""
     now = connection.ops.adapt_datetimefield_value(timezone.now())
     places = ", ".join(["%s"] * (len(COLUMNS) + 1))
     statement = f"INSERT INTO points_entry ({', '.join(COLUMNS)}, posted_at) VALUES ({places})"  # noqa: S608 - names
@@ -92,7 +92,7 @@ def _posted(mandates: Collection[int], year: int) -> dict[int, dict[Place, Poste
 
 
 def _missing(score: Score, done: Done, posted: dict[Place, Posted], new_year: date) -> Iterator[dict[str, object]]:
-    """The entries that the ledger lacks: what is new, and what is worth something else now."""
+    """Yield new entries and corrections, popping each matched item from `posted`."""
     for award in score.awards:
         key = award.entry.key if award.entry else "start"
         known = posted.pop((key, award.line.code), None)
@@ -110,7 +110,7 @@ def _missing(score: Score, done: Done, posted: dict[Place, Posted], new_year: da
 
 
 def _taken_back(mandate: int, year: int, left: dict[Place, Posted]) -> Iterator[dict[str, object]]:
-    """The entries that take back what counts no longer: `left` are the places that nothing is counted at."""
+    """Yield reversals for the items in `left`, which were posted earlier but no longer count."""
     for (key, line), known in left.items():
         if known.points:
             last = Entry.objects.get(mandate=mandate, year=year, key=key, line=line, turn=known.turn)
@@ -119,9 +119,9 @@ def _taken_back(mandate: int, year: int, left: dict[Place, Posted]) -> Iterator[
 
 
 def _write_scores(year: int, table: PointsTable, scores: dict[int, Score]) -> None:
-    """What the lists show.
+    """Save the yearly totals shown in lists.
 
-    Band and reasons to talk come with the end of the year; a breach is one at once.
+    Bands and reasons for a talk are only set once the year is over, but a breach is flagged immediately.
     """
     is_over = year < timezone.localdate().year
     rules = table.rules

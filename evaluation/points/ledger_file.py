@@ -39,14 +39,14 @@ _UNTIL = re.compile(r"(?<=日)[-—–~至到].*$")  # 2022年3月27日—30日:
 
 @dataclass(frozen=True, slots=True)
 class Ledger:
-    """What each person did, in the order of the table. With findings it must not be used."""
+    """Entries per person, in spreadsheet order. Must not be used if there are findings."""
 
     people: dict[str, list[Entry]] = field(default_factory=dict)
     findings: list[Finding] = field(default_factory=list)
 
 
 def read_ledger(data: bytes, table: Table) -> Ledger:
-    """Read all sheets that have the columns. Raises UnreadableFile for what is no table."""
+    """Read every sheet with the required columns. Raises UnreadableFile if the file is not a spreadsheet."""
     findings, people = Findings(), dict[str, list[Entry]]()
     words = WORDS if table.subject == "deputy" else OF_GROUPS
     for line in read_plain(data, words, {"day", "item"}, findings):
@@ -55,7 +55,7 @@ def read_ledger(data: bytes, table: Table) -> Ledger:
 
 
 def _entry(line: PlainLine, table: Table) -> Entry:
-    """Where something cannot be read a stand-in takes its place, and the ledger is not used."""
+    """Parse a row. An unreadable cell gets a placeholder and adds a finding, which invalidates the ledger."""
     role = squeezed(line.cell("role"))
     item = line.read("item", lambda value: line_for(table, squeezed(value), role), "item_unknown")
     return Entry(
@@ -73,7 +73,7 @@ def read_whole_day(value: object) -> date | None:
 
 
 def _quantity(value: object) -> Decimal | None:
-    """Nothing is one; “3次” is three."""
+    """Parse a quantity: blank is 1, “3次” is 3."""
     text = re.sub(r"[次件条天个]$", "", squeezed(value))
     try:
         quantity = Decimal(text or 1)

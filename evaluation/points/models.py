@@ -12,12 +12,12 @@ from evaluation.roster.models import Congress, Mandate, Membership
 
 
 class PointsTable(models.Model):
-    """One version of the office's table of points. It never changes once it is adopted: the next one follows it."""
+    """One version of the office's points table. Once adopted it is immutable and can only be superseded."""
 
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="points_tables")
     year = models.PositiveSmallIntegerField(_("First year in force"))
-    data = models.JSONField()  # as `schemes.table_from` reads it
+    data = models.JSONField()  # parsed by `schemes.table_from`
     state = models.CharField(max_length=10, choices=TableState, default=TableState.DRAFT)
     basis = models.CharField(_("Adopted by"), max_length=200, blank=True)
     adopted_at = models.DateTimeField(null=True, blank=True)
@@ -44,14 +44,14 @@ class PointsTable(models.Model):
 
 
 class Entry(models.Model):
-    """Points that somebody got for something, or lost. Entries are never changed: a correction is a further one."""
+    """Points awarded or deducted. Entries are immutable: a correction is a new entry."""
 
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="points_entries")
     table = models.ForeignKey(PointsTable, models.PROTECT, related_name="entries")
     year = models.PositiveSmallIntegerField()
-    key = models.CharField(max_length=60)  # of the fact (`duty.queries.Fact`)
-    line = models.CharField(max_length=40)  # of the table
-    turn = models.PositiveSmallIntegerField(default=0)  # 0, then its corrections
+    key = models.CharField(max_length=60)  # `duty.queries.Fact.key`
+    line = models.CharField(max_length=40)  # `rules.Line.code`
+    turn = models.PositiveSmallIntegerField(default=0)  # 0 for the original, then 1, 2, ... for corrections
     day = models.DateField()
     title = models.CharField(max_length=120)
     claimed = models.DecimalField(max_digits=8, decimal_places=2)
@@ -68,15 +68,15 @@ class Entry(models.Model):
 
 
 class YearScore(models.Model):
-    """What a deputy's entries of a year add up to. Derived: counting writes it."""
+    """A deputy's total for a year, derived during counting."""
 
     mandate = models.ForeignKey(Mandate, models.CASCADE, related_name="year_scores")
-    congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")  # of the mandate: lists begin with it
+    congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")  # denormalised for list queries
     year = models.PositiveSmallIntegerField()
     claimed = models.DecimalField(max_digits=8, decimal_places=2)
     points = models.DecimalField(max_digits=8, decimal_places=2)
     band = models.CharField(max_length=20, blank=True)
-    talk = models.CharField(max_length=200, blank=True)  # lines that are a reason to talk
+    talk = models.CharField(max_length=200, blank=True)  # titles of the lines that call for a reminder talk
 
     class Meta:
         ordering = ["pk"]
@@ -88,11 +88,11 @@ class YearScore(models.Model):
 
 
 class Seal(models.Model):
-    """A digest over all entries since the last seal, and over that seal: printed, it shows that nothing was changed."""
+    """A digest of the previous seal and all entries since. A printed copy makes later changes detectable."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="points_seals")
     made_at = models.DateTimeField(auto_now_add=True)
-    last_entry = models.BigIntegerField()  # the entries up to this one
+    last_entry = models.BigIntegerField()  # ID of the last entry covered
     entries = models.PositiveIntegerField()
     digest = models.CharField(max_length=64)
 
@@ -104,7 +104,7 @@ class Seal(models.Model):
 
 
 class Quarter(models.Model):
-    """The points of a quarter: first every deputy checks the own line, then all lines are published."""
+    """A quarterly publication of points. Deputies check their own points before it is published."""
 
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="points_quarters")
@@ -141,13 +141,13 @@ class Quarter(models.Model):
 
 
 class QuarterLine(models.Model):
-    """One deputy on the published sheet, from the beginning of the year to the end of the quarter; it stays so."""
+    """A snapshot of one deputy's published totals, from the start of the year to the end of the quarter."""
 
     quarter = models.ForeignKey(Quarter, models.CASCADE, related_name="lines")
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="+")
     points = models.DecimalField(max_digits=8, decimal_places=2)
     band = models.CharField(max_length=20, blank=True)
-    rank = models.PositiveIntegerField(null=True)  # where the office's table has ranks
+    rank = models.PositiveIntegerField(null=True)  # only if the points table enables ranks
     invited = models.PositiveSmallIntegerField(default=0)
     came = models.PositiveSmallIntegerField(default=0)
     excused = models.PositiveSmallIntegerField(default=0)

@@ -1,4 +1,4 @@
-"""The sheet of points as a paper. Papers are Chinese, whatever language the reader has chosen."""
+"""The points sheet document. Documents are always in Chinese, whatever the user's language."""
 
 from textwrap import wrap
 
@@ -15,14 +15,14 @@ QUARTERS = ("第一季度", "第二季度", "第三季度", "第四季度")
 
 
 def points_sheet(quarter: Quarter) -> PointsSheet:
-    """履职积分公布表: what was published, as it stands for good."""
+    """Build the 履职积分公布表 from the published snapshot."""
     return PointsSheet(
         round=facts_of_office(quarter.congress, quarter.year),
         made_on=timezone.localdate(quarter.published_at) if quarter.published_at else None,
         quarter=QUARTERS[quarter.number - 1],
         until=quarter.last_day,
         order=BY_RANK if quarter.lines.exclude(rank=None).exists() else BY_ROSTER,
-        digest=" ".join(wrap(quarter.seal.digest, 8)) if quarter.seal else "",  # a line may end between groups
+        digest=" ".join(wrap(quarter.seal.digest, 8)) if quarter.seal else "",  # spaces allow line breaks
         rows=tuple(
             PointsRow(
                 name=line.mandate.deputy.distinct_name, group=line.mandate.group.name if line.mandate.group else "",

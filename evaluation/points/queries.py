@@ -20,7 +20,7 @@ from evaluation.roster.states import Role
 
 
 def table_of(congress: Congress, year: int) -> PointsTable | None:
-    """The table by which a year is counted: the one adopted last for it, or for an earlier year."""
+    """The table in force for a year: the latest adopted for that year or an earlier one."""
     return congress.points_tables.filter(state=TableState.ADOPTED, year__lte=year).first()
 
 
@@ -37,19 +37,19 @@ def counted_mandates(congress: Congress, year: int) -> QuerySet[Mandate]:
 
 
 def points_in(year: int, mandates: Collection[int]) -> dict[int, Decimal]:
-    """What deputies have in a year; who was not counted has none."""
+    """Map mandate IDs to the year's points, omitting deputies who have not been counted."""
     counted = YearScore.objects.filter(year=year, mandate__in=mandates)
     return dict(counted.values_list("mandate", "points"))
 
 
 def counting_congresses(year: int) -> QuerySet[Congress]:
-    """Those with a table in force."""
+    """Congresses with a points table in force."""
     tables = PointsTable.objects.filter(state=TableState.ADOPTED, year__lte=year)
     return Congress.objects.filter(pk__in=tables.values("congress"))
 
 
 def scores_visible_to(by: Membership, year: int) -> QuerySet[YearScore]:
-    """What everybody has in a year, as far as `by` may see the roster."""
+    """The year's scores for the deputies visible to `by`."""
     here = YearScore.objects.filter(congress=by.congress_id, year=year)
     seen = here if by.role in WHOLE else here.filter(of_visible_mandates(by))
     people = seen.select_related("mandate__deputy", "mandate__group")
@@ -57,7 +57,7 @@ def scores_visible_to(by: Membership, year: int) -> QuerySet[YearScore]:
 
 
 def last_job(congress: Congress) -> Job | None:
-    """The last counting that somebody asked for."""
+    """The congress's most recent points job."""
     return Job.objects.filter(congress=congress, kind__startswith="points.").order_by("pk").last()
 
 
@@ -66,7 +66,7 @@ def is_running(job: Job | None) -> bool:
 
 
 def addresses_of(mandate: Mandate, year: int) -> dict[str, str]:
-    """Where each fact of the year is read, and objected to."""
+    """Map the year's fact keys to the URLs where they can be viewed and disputed."""
     records = Record.objects.filter(mandate=mandate, day__year=year).values_list("pk", "code")
     attended = Attendance.objects.filter(mandate=mandate, activity__begins_at__year=year)
     activities = attended.values_list("pk", "activity__code")
@@ -75,13 +75,13 @@ def addresses_of(mandate: Mandate, year: int) -> dict[str, str]:
 
 
 def quarters_visible_to(by: Membership) -> QuerySet[Quarter]:
-    """What is published is for everybody in the congress; what deputies still check, for the office."""
+    """Everyone in the congress sees published quarters. The office also sees those still being checked."""
     here = Quarter.objects.filter(congress=by.congress_id).select_related("congress", "seal", "published_by__user")
     return here if by.role == Role.ORGANISER else here.filter(state=QuarterState.PUBLISHED)
 
 
 def next_quarter() -> dict[str, object]:
-    """The last quarter that is over, with a week for the deputies."""
+    """Form defaults: the last completed quarter, with a week for deputies to check."""
     today = timezone.localdate()
     last = today.replace(month=(today.month - 1) // 3 * 3 + 1, day=1) - timedelta(days=1)
     return {"year": last.year, "number": (last.month + 2) // 3, "check_until": today + timedelta(days=7)}
@@ -94,7 +94,7 @@ def lines_of(quarter: Quarter) -> QuerySet[QuarterLine]:
 
 
 def open_points(quarter: Quarter) -> int:
-    """Records of the quarter that nobody has decided about yet."""
+    """Count the quarter's undecided records."""
     waiting = (RecordState.CLAIMED, RecordState.CHECKED, RecordState.DISPUTED)
     first = date(quarter.year, quarter.number * 3 - 2, 1)
     found = Record.objects.filter(month__congress=quarter.congress_id, state__in=waiting)
@@ -105,7 +105,7 @@ def scores_of(mandate: Mandate) -> QuerySet[YearScore]:
     return YearScore.objects.filter(mandate=mandate).order_by("year")
 
 
-# to how much somebody was invited, came, and was excused
+# Counts of invitations, attendance and leave.
 ATTENDED = {
     "invited": Count("pk"),
     "came": Count("pk", Q(presence__in=THERE)),
@@ -114,12 +114,12 @@ ATTENDED = {
 
 
 def attendance_in(first: date, last: date, mandates: Collection[int]) -> dict[int, dict[str, int]]:
-    """The same of these days for each deputy who was invited to anything: of whole years `DutyYear` knows it."""
+    """Attendance counts per invited deputy for a date range. For whole years, use `DutyYear`."""
     days = {"activity__begins_at__gte": start_of(first), "activity__begins_at__lt": start_of(last + timedelta(days=1))}
     held = Attendance.objects.filter(mandate__in=mandates, invited=True, activity__state=ActivityState.HELD, **days)
     return {row.pop("mandate"): row for row in held.values("mandate").annotate(**ATTENDED)}
 
 
 def duty_years(year: int, mandates: Collection[int]) -> dict[int, DutyYear]:
-    """What stands beside points: to how much each deputy was invited, and came."""
+    """The attendance totals shown next to points, by mandate ID."""
     return {one.mandate_id: one for one in DutyYear.objects.filter(year=year, mandate__in=mandates)}

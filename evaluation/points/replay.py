@@ -1,4 +1,4 @@
-"""What a whole ledger comes to under a table."""
+"""Scores a whole ledger against a points table."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -11,7 +11,7 @@ from evaluation.points.rules import ZERO, Band, Line, Table
 
 @dataclass(frozen=True, slots=True)
 class LineTotal:
-    """What one person has under one line."""
+    """One person's total for one line."""
 
     line: Line
     quantity: Decimal
@@ -21,7 +21,7 @@ class LineTotal:
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """What one person comes to. The band is that of the last year."""
+    """One person's overall result. The band is for the most recent year."""
 
     name: str
     claimed: Decimal
@@ -31,7 +31,7 @@ class Outcome:
 
 
 def replay(table: Table, people: Mapping[str, Iterable[Entry]]) -> list[Outcome]:
-    """Count everybody; limits hold for each year by itself."""
+    """Score everyone, applying limits to each year separately."""
     return [_outcome(name, table, _by_year(table, entries)) for name, entries in people.items()]
 
 

@@ -1,6 +1,6 @@
-"""A table of points: what counts how much, within which limits, and where that stands. Pure.
+"""The structure of a points table: items, values, limits and their sources. Pure.
 
-`presets` holds tables as data, `counting` counts by them.
+`presets` holds tables as data, and `counting` applies them.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -20,21 +20,21 @@ PERIODS: tuple[Period, ...] = ("month", "quarter", "half_year", "year")
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One thing that counts.
+    """One scoring item.
 
-    by_role      other points for a role or a level: 领衔 20, 附议 15
-    basis        where the points stand, if not in the source of the table
-    kinds        the kinds of duty records that it counts, if not the one called like its code
-    role         counts only what was done in this role
-    unit         what a quantity of one is
-    also         other words by which ledgers call it
-    once         only the first counts in each such period
-    cap          the most points of a year
-    expected     so many together give the points; `per_extra` for each one more, `per_missing` less for each one fewer
-    granted      everybody has it from the start; other lines take away from it
-    least        fewer in a year are a reason to talk
-    veto         one is enough for a talk, whatever the points
-    empties      one is enough to leave nothing under the heading
+    by_role      points for a specific role or level: 领衔 20, 附议 15
+    basis        the rule's source, if different from the table's
+    kinds        the kinds of duty record it scores; defaults to its code
+    role         only score work done in this role
+    unit         the unit of quantity
+    also         alternative names used in ledgers
+    once         only the first entry in each such period counts
+    cap          maximum points per year
+    expected     the quantity that earns the points; add `per_extra` for each above, deduct `per_missing` for each below
+    granted      everyone starts with these points; other lines deduct from them
+    least        a yearly quantity below this calls for a reminder talk
+    veto         any entry calls for a reminder talk, whatever the score
+    empties      any entry caps the heading at zero
     """
 
     code: str
@@ -62,11 +62,11 @@ class Line:
         return self.kinds or (self.code,)
 
     def worth(self, role: str) -> Decimal:
-        """The points of one, done in this role."""
+        """Points per unit for this role."""
         return self.by_role.get(role, self.points)
 
     def value(self, quantity: Decimal) -> Decimal:
-        """What so many are worth together, where a number is expected."""
+        """Total points for `quantity` on a line with an `expected` target."""
         if quantity >= self.expected:
             return self.points + (quantity - self.expected) * self.per_extra
         return self.points - (self.expected - quantity) * self.per_missing if self.per_missing else ZERO
@@ -74,7 +74,7 @@ class Line:
 
 @dataclass(frozen=True, slots=True)
 class Heading:
-    """Lines that share limits. A bonus comes on top of what the whole table is limited to."""
+    """Lines that share limits. A bonus heading is exempt from the table's cap."""
 
     title: str
     lines: tuple[Line, ...]
@@ -85,7 +85,7 @@ class Heading:
 
 @dataclass(frozen=True, slots=True)
 class Band:
-    """From so many points on; the lowest takes everybody else. `talk`: a reason to talk, and nothing more."""
+    """A score band. The lowest has no `at_least`. `talk` calls for a reminder talk and has no other effect."""
 
     title: str
     at_least: Decimal | None = None
@@ -94,7 +94,7 @@ class Band:
 
 @dataclass(frozen=True, slots=True)
 class Table:
-    """The rules of one place."""
+    """One locality's scoring rules."""
 
     key: str
     name: str
@@ -105,7 +105,7 @@ class Table:
     subject: Subject = "deputy"
     bands: tuple[Band, ...] = ()
     cap: Decimal | None = None
-    ranks: bool = False  # whether the published sheet goes by points and says who is which
+    ranks: bool = False  # whether the published sheet is sorted by points and shows ranks
     note: str = ""
 
     @property
@@ -113,7 +113,7 @@ class Table:
         return (line for heading in self.headings for line in heading.lines)
 
     def named(self, written: str, role: str = "") -> Line | None:
-        """The line that a ledger means: by its code, its title or another word for it."""
+        """Find a line by its code, title or alternative name."""
         return _of_role(role, [line for line in self.lines if written in {line.code, line.title, *line.also}])
 
     def counting(self, kind: str, role: str = "") -> Line | None:
@@ -131,11 +131,11 @@ def band_of(bands: Sequence[Band], points: Decimal) -> Band | None:
 
 
 def ranks_of(scores: Iterable[Decimal]) -> dict[Decimal, int]:
-    """Points → rank. Who has the same shares it, and the next ones follow behind all of them: 1, 2, 2, 4."""
+    """Map points to ranks. Ties share a rank and leave a gap: 1, 2, 2, 4."""
     in_order = sorted(scores, reverse=True)
     return {points: place for place, points in reversed(list(enumerate(in_order, 1)))}
 
 
 def _of_role(role: str, lines: Sequence[Line]) -> Line | None:
-    """The line for this role, where several differ by it."""
+    """Pick the line for this role, falling back to the first."""
     return next((line for line in lines if line.role == role), lines[0] if lines else None)

@@ -27,7 +27,7 @@ def presets() -> dict[str, Table]:
 
 
 def line_for(table: Table, written: str, role: str = "") -> Line | None:
-    """The line that a ledger means, also where it uses the words of another table."""
+    """Find the line for a ledger's item name, also accepting names from other presets."""
     if line := table.named(written, role):
         return line
     known = next(filter(None, (other.named(written, role) for other in presets().values())), None)
@@ -45,7 +45,7 @@ def table_from(data: Mapping[str, Any]) -> Table:
 
 
 def table_data(table: Table) -> dict[str, Any]:
-    """The dictionary of a table: plain values, and only what differs from the defaults."""
+    """Serialise a table to plain values, omitting defaults."""
     return dict(_plain(table))
 
 

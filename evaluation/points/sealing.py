@@ -18,7 +18,7 @@ def _entries(congress: Congress, after: int, until: int | None = None) -> Iterab
 
 
 def seal(congress: Congress) -> Seal | None:
-    """Seal what was posted since the last seal; None if there is nothing. Call it in a transaction."""
+    """Seal any new entries and return the latest seal, or None if the ledger is empty. Call inside a transaction."""
     lock_ledger(congress)
     last = congress.points_seals.last()
     digest, entries, until = digest_of(_entries(congress, last.last_entry if last else 0), last.digest if last else "")
@@ -28,7 +28,7 @@ def seal(congress: Congress) -> Seal | None:
 
 
 def broken_seal(congress: Congress) -> Seal | None:
-    """The first seal under which something was changed; None while the whole ledger is as it was sealed."""
+    """Return the first seal whose digest no longer matches its entries, or None."""
     before, after = "", 0
     for one in congress.points_seals.all():
         digest, _entries_sealed, _last = digest_of(_entries(congress, after, one.last_entry), before)

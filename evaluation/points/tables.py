@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 
 class ScoresTable(Table):
-    """Beside the points stands to how much the deputy was invited; the usual order is that of the roster."""
+    """Points alongside attendance, in roster order by default."""
 
     title = _("Points")
     search = by_name("mandate__deputy__")
@@ -71,7 +71,7 @@ class ScoresTable(Table):
 
 
 class SheetTable(Table):
-    """What was published of a quarter."""
+    """A quarter's published points."""
 
     title = _("Published points")
     search = by_name("mandate__deputy__")

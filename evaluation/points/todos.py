@@ -1,4 +1,4 @@
-"""Who is asked to publish a quarter."""
+"""To-dos for publishing a quarter."""
 
 from collections.abc import Sequence
 

@@ -1,4 +1,4 @@
-"""Who may do what with points, and when: the module on one page."""
+"""Permissions and state transitions for points."""
 
 from functools import partial
 

@@ -80,7 +80,7 @@ class Attended(Protocol):
 
 
 def attendance_words(of: Attended) -> str:
-    """Came to 7 of 10, excused 2: what somebody could do stands beside what they did."""
+    """For example, “7 of 10, excused 2”: attendance is always shown against invitations."""
     share = gettext("%(present)s of %(invited)s") % {"present": of.came, "invited": of.invited}
     return _side_by_side(share, gettext("excused %(count)s") % {"count": of.excused}) if of.excused else share
 
@@ -136,7 +136,7 @@ def _limits(line: Line) -> Iterator[str]:
 
 
 def total_of(outcome: Outcome) -> str:
-    """78 points, 合格."""
+    """Format the score and band: “78 pt, 合格”."""
     points = gettext("%(points)s pt") % {"points": number(outcome.points)}
     return _side_by_side(points, outcome.band.title) if outcome.band else points
 

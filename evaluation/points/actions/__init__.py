@@ -1,4 +1,4 @@
-"""What people do with points."""
+"""Actions on points tables and quarters."""
 
 from evaluation.points.actions.quarters import ask_to_publish, count_now, publish_quarter, show_quarter
 from evaluation.points.actions.tables import adopt_table, discard_table, draw_up_table, edit_table

@@ -22,13 +22,13 @@ from evaluation.points.transitions import ASK_TO_PUBLISH, COUNT, PUBLISH, SHOW
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Role
 
-LAST = 4  # quarter: its points are those of the year
+LAST = 4  # the fourth quarter's total is the year's total
 CHECK = gettext_noop("Check your points for quarter %(quarter)s of %(year)s. They will be published after %(date)s.")
 
 
 @action(COUNT)
 def count_now(*, congress: Congress, year: int, by: Membership) -> Logged[Job]:
-    """Bring the ledger of a year up to date on a worker. Raises NoTable."""
+    """Enqueue a job to update the year's ledger. Raises NoTable."""
     if table_of(congress, year) is None:
         raise NoTable(year=year)
     key = f"points:{congress.pk}:{year}:{timezone.now():%Y%m%d%H%M%S}"
@@ -42,7 +42,7 @@ def count_now(*, congress: Congress, year: int, by: Membership) -> Logged[Job]:
 
 @action(SHOW)
 def show_quarter(*, congress: Congress, year: int, number: int, check_until: date, by: Membership) -> Logged[Quarter]:
-    """Ask every deputy to check the own line. Raises NoTable, QuarterNotOver, QuarterShown."""
+    """Ask all deputies to check their points. Raises NoTable, QuarterNotOver, QuarterShown."""
     if table_of(congress, year) is None:
         raise NoTable(year=year)
     if congress.points_quarters.filter(year=year, number=number).exists():
@@ -66,7 +66,7 @@ def show_quarter(*, congress: Congress, year: int, number: int, check_until: dat
 
 @action(ASK_TO_PUBLISH)
 def ask_to_publish(*, quarter: Quarter, by: Membership) -> Logged[Job]:
-    """Count once more, seal and publish, on a worker. Raises StillChecking."""
+    """Enqueue a job to recount, seal and publish. Raises StillChecking."""
     if quarter.publish_from > timezone.localdate():
         raise StillChecking(day=date_format(quarter.publish_from, "DATE_FORMAT"))
     facts = {"quarter": quarter.pk, "by": by.pk}
@@ -76,7 +76,7 @@ def ask_to_publish(*, quarter: Quarter, by: Membership) -> Logged[Job]:
 
 @action(PUBLISH)
 def publish_quarter(*, quarter: Quarter, by: Membership) -> Logged[Quarter]:
-    """Seal the ledger and write the lines of the sheet as they are now."""
+    """Seal the ledger and save a snapshot of each deputy's points."""
     quarter.seal = seal(quarter.congress)
     quarter.published_at, quarter.published_by = timezone.now(), by
     quarter.save(update_fields=["seal", "published_at", "published_by"])

@@ -1,4 +1,4 @@
-"""Drawing up the table of points and putting it into force."""
+"""Drafting and adopting points tables."""
 
 from django.utils import timezone
 
@@ -15,7 +15,7 @@ from evaluation.roster.models import Congress, Membership
 
 @action(DRAW_UP)
 def draw_up_table(*, congress: Congress, rules: Table, by: Membership) -> Logged[PointsTable]:
-    """Begin a new table from another one. Raises DraftExists."""
+    """Create a draft from existing rules. Raises DraftExists."""
     if congress.points_tables.filter(state=TableState.DRAFT).exists():
         raise DraftExists
     year = timezone.localdate().year
@@ -40,9 +40,9 @@ def discard_table(*, table: PointsTable, by: Membership) -> Logged[PointsTable]:
 
 @action(ADOPT)
 def adopt_table(*, table: PointsTable, year: int, basis: str, by: Membership) -> Logged[PointsTable]:
-    """Put a draft into force from a year on, and count by it. `basis`: who decided it, and when.
+    """Adopt a draft with effect from `year` and enqueue a recount. `basis` says who adopted it and when.
 
-    Years before the last one are counted when somebody asks for them.
+    Years before last year are only recounted on request.
     """
     this_year, congress = timezone.localdate().year, table.congress_id
     for counted in range(max(year, this_year - 1), this_year + 1):

@@ -1,4 +1,4 @@
-"""One deputy's year of points, down to the entries."""
+"""Presenters for one deputy's points and ledger entries in a year."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
@@ -18,14 +18,14 @@ from evaluation.points.wording import LIMITS, number, words_of
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.states import Role
 
-MOST_ENTRIES = 12  # of a line, unless it is asked for
+MOST_ENTRIES = 12  # lines with more entries start collapsed
 
 
 @dataclass(slots=True)
 class LineOfYear:
-    """What one line brought, with its entries; a correction stands among them.
+    """The points scored under one line, with its entries and corrections.
 
-    `is_open`: its entries stand on the page. Of many only the sum does, until somebody asks for them.
+    `is_open` says whether the entries are listed. A long list shows only its total until the user expands it.
     """
 
     code: str
@@ -54,7 +54,7 @@ class LineOfYear:
 
 
 def signed(points: Decimal) -> str:
-    """+5, −10, 0."""
+    """Format with a sign: +5, −10, 0."""
     return f"{'+' if points > 0 else '−' if points < 0 else ''}{number(abs(points))}"
 
 
@@ -62,7 +62,7 @@ class DeputyPage:
     """A deputy's points of a year for one reader."""
 
     def __init__(self, mandate: Mandate, year: int, reader: Membership, line: str = "") -> None:
-        """`line`: the code of one whose entries are all shown."""
+        """`line` is the code of a line to expand."""
         self.mandate, self.year, self.reader, self.line = mandate, year, reader, line
         self.deputy = mandate.deputy
 
@@ -93,7 +93,7 @@ class DeputyPage:
 
     @property
     def band(self) -> str:
-        """The band of a year that is over; before that, what is missing to the next one."""
+        """The band for a past year; otherwise the points needed to reach the next band."""
         if not self.score or not self.rules or self.year < timezone.localdate().year:
             return self.score.band if self.score else ""
         above = [band for band in self.rules.bands if band.at_least is not None and band.at_least > self.score.points]
@@ -109,7 +109,7 @@ class DeputyPage:
 
     @property
     def headings(self) -> Iterator[tuple[str, str, list[LineOfYear]]]:
-        """Each heading with its sum and its lines that brought something; last what an earlier table counted."""
+        """Yield each heading with its total and the lines that have entries. Lines from earlier tables come last."""
         entries: dict[str, list[Entry]] = {}
         for entry in Entry.objects.filter(mandate=self.mandate, year=self.year).order_by("day", "pk"):
             entries.setdefault(entry.line, []).append(entry)

@@ -1,4 +1,4 @@
-"""Published points for their pages."""
+"""Presenters for published points."""
 
 from django.utils.translation import gettext
 

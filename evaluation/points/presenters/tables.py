@@ -1,4 +1,4 @@
-"""Tables of points for their pages."""
+"""Presenters for points tables."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -21,7 +21,7 @@ class LineRow:
 
 
 class TablePage:
-    """A table as it is read."""
+    """A read-only display of a points table."""
 
     def __init__(self, table: PointsTable) -> None:
         self.table, self.rules = table, table.rules
@@ -35,7 +35,7 @@ class TablePage:
 
     @property
     def bands(self) -> Iterator[tuple[str, str]]:
-        """Each with its first point."""
+        """Yield each band's title and minimum score."""
         for band in self.rules.bands:
             first = (
                 _("any lower score")
@@ -51,7 +51,7 @@ def _row(line: Line) -> LineRow:
 
 @dataclass(frozen=True, slots=True)
 class Offered:
-    """Something from which a new table can begin."""
+    """A starting point for a new table."""
 
     key: str
     name: str
@@ -60,7 +60,7 @@ class Offered:
 
 
 def offered(known: PointsTable | None) -> list[Offered]:
-    """The own table first, then those of other places that count deputies."""
+    """The office's current table, followed by the presets that score deputies."""
     tables = [table for table in presets().values() if table.subject == "deputy"]
     own = [Offered("known", str(known), _("Your current table"), _lines(known.rules))] if known else []
     return own + [

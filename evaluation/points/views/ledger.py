@@ -1,4 +1,4 @@
-"""Views of what deputies have reached: everybody at a glance, one deputy down to the entries."""
+"""Views for the points overview and each deputy's entries."""
 
 from django.db.models import QuerySet
 from django.http import Http404, HttpResponse
@@ -25,7 +25,7 @@ READERS = (Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER, Role.DEPUTY)
 @require_safe
 @only_for(*READERS)
 def points(request: MemberRequest) -> HttpResponse:
-    """Everybody whom the reader may see; a deputy's own page."""
+    """List the scores visible to the user. Deputies get their own page instead."""
     by, year = request.membership, year_asked(request)
     if by.role == Role.DEPUTY:
         return _page(request, _seen(by).order_by("-term__number", "pk").first(), year)
@@ -70,7 +70,7 @@ def count_now(request: MemberRequest) -> HttpResponse:
 @require_safe
 @only_who_may(COUNT)
 def counting(request: MemberRequest) -> HttpResponse:
-    """How far the counting is; at its end the whole page is fetched again."""
+    """Show counting progress, and reload the page when the job finishes."""
     job = last_job(request.membership.congress)
     if not request.htmx or job is None:
         return redirect("points")

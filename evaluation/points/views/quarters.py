@@ -1,4 +1,4 @@
-"""Views of publishing: deputies check their own line first, then everybody can read all."""
+"""Views for publishing quarters. Deputies check their own points before everyone's are published."""
 
 from functools import partial
 
@@ -29,7 +29,7 @@ from evaluation.roster.views.guard import only_who_may
 
 @require_http_methods(["GET", "POST"])
 def quarters(request: MemberRequest) -> HttpResponse:
-    """The published quarters; and for the office the next one."""
+    """List quarters, with a form for the office to start the next one."""
     by = request.membership
     if request.method == "POST":
         SHOW.permit(by, by.congress)
@@ -69,7 +69,7 @@ def quarter_sheet(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 @only_who_may(PUBLISH)
 def publish_quarter(request: MemberRequest, code: str) -> HttpResponse:
-    """Counting comes first, on a worker; the page follows it."""
+    """Enqueue the recount and publication. The quarter page shows the progress."""
     actions.ask_to_publish(quarter=_quarter(request, code), by=request.membership)
     return redirect("quarter", code)
 

@@ -1,4 +1,4 @@
-"""Views of the table of points: reading, drawing up, trying out and adopting it."""
+"""Views for reading, drafting, testing and adopting points tables."""
 
 from functools import partial
 
@@ -30,7 +30,7 @@ from evaluation.roster.views.guard import only_who_may
 
 
 def _table(request: MemberRequest, code: str) -> PointsTable:
-    """A table that the current user may read: everybody those in force, the office drafts as well."""
+    """Get a table or 404. Everyone can read adopted tables; the office can also read drafts."""
     here = PointsTable.objects.filter(congress=request.membership.congress_id).select_related("congress")
     if not EDIT.role_may(request.membership):
         here = here.filter(state=TableState.ADOPTED)
@@ -39,7 +39,7 @@ def _table(request: MemberRequest, code: str) -> PointsTable:
 
 @require_safe
 def points_rules(request: MemberRequest) -> HttpResponse:
-    """The table in force, for everybody; and for the office where the next one begins."""
+    """Show the table in force and, for the office, starting points for a new draft."""
     congress = request.membership.congress
     draws_up = DRAW_UP.role_may(request.membership)
     table = table_of(congress, timezone.localdate().year)
@@ -119,7 +119,7 @@ def try_points(request: MemberRequest, code: str) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 @only_who_may(DRAW_UP)
 def points_of_groups(request: MemberRequest) -> HttpResponse:
-    """A year of deputies' groups or villages by the table of another place, from a ledger; nothing is kept."""
+    """Score an uploaded ledger of deputy groups or villages against a preset. Saves nothing."""
     tables = {key: table for key, table in presets().items() if table.subject != "deputy"}
     rules = tables.get(request.GET.get("by", ""), next(iter(tables.values())))
     form, findings, outcomes = LedgerForm(posted(request), request.FILES or None), [], []

@@ -60,7 +60,7 @@ def _number(value: Decimal) -> int | float:
 
 
 def _in_words(outcome: Outcome) -> str:
-    """One line a person, with what was not counted in full."""
+    """Format one person's result, including any limits applied."""
     facts = {"name": outcome.name, "points": _number(outcome.points), "claimed": _number(outcome.claimed)}
     message = _("%(name)s: %(points)s of %(claimed)s points claimed") % facts
     return f"{message} ({limits})" if (limits := limits_of(outcome)) else message

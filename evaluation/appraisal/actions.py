@@ -1,4 +1,4 @@
-"""What people do with the yearly appraisal."""
+"""Actions on annual appraisals."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -33,7 +33,7 @@ from evaluation.roster.parsing import Finding, Severity
 from evaluation.roster.parsing.sheets import UnreadableFile
 
 MOST_NAMED = 5
-POOR = frozenset({"不合格", "不称职", "不满意", "待改进", "较差", "差"})  # how offices call a poor year
+POOR = frozenset({"不合格", "不称职", "不满意", "待改进", "较差", "差"})  # band names that offices use for a poor year
 
 
 @action(BEGIN)
@@ -48,7 +48,7 @@ def begin_appraisal(*, congress: Congress, year: int, scheme: str, by: Membershi
 
 @action(TAKE_RATINGS)
 def take_ratings(*, appraisal: Appraisal, data: bytes, by: Membership) -> Logged[int]:
-    """Take over what sources hand in: a table with a column for each. Raises BadTable, UnreadableTable."""
+    """Import ratings from a spreadsheet with one column per source. Raises BadTable, UnreadableTable."""
     try:
         lines, findings = read_ratings(data, appraisal.scheme.handed_in)
     except UnreadableFile as wrong:
@@ -66,14 +66,14 @@ def take_ratings(*, appraisal: Appraisal, data: bytes, by: Membership) -> Logged
 
 @action(WORK_OUT)
 def work_out_anew(*, appraisal: Appraisal, by: Membership) -> Logged[Appraisal]:
-    """With what the sources say now; it is done every night, too."""
+    """Recalculate from the current scores. This also happens every night."""
     work_out(appraisal)
     return Logged(appraisal, None)
 
 
 @action(SETTLE)
 def settle_appraisal(*, appraisal: Appraisal, by: Membership) -> Logged[Appraisal]:
-    """Write down what the year came to for everybody. Raises Incomplete."""
+    """Finalise the appraisal and save each deputy's outcome. Raises Incomplete."""
     work_out(appraisal)
     found = list(standings(appraisal))
     missing = [standing.mandate.deputy.distinct_name for standing in found if standing.total is None]
@@ -87,7 +87,7 @@ def settle_appraisal(*, appraisal: Appraisal, by: Membership) -> Logged[Appraisa
         )
         for standing in found
     ]  # fmt: skip
-    values = ["appraisal", "points", "band", "is_poor"]  # in place of what was taken over for the same year
+    values = ["appraisal", "points", "band", "is_poor"]  # overwrites any imported outcome for the same year
     YearOutcome.objects.bulk_create(
         outcomes, 1000, update_conflicts=True, unique_fields=["mandate", "year"], update_fields=values
     )
@@ -98,9 +98,9 @@ def settle_appraisal(*, appraisal: Appraisal, by: Membership) -> Logged[Appraisa
 
 @action(TAKE_EARLIER)
 def take_earlier_years(*, congress: Congress, data: bytes, by: Membership) -> Logged[int]:
-    """Take over what years before this product came to, so that two years in a row mean something at once.
+    """Import historical outcomes, so that the rule on consecutive poor years applies from the start.
 
-    What was settled here stays as it is. Raises BadTable, UnreadableTable.
+    Existing outcomes are kept. Raises BadTable, UnreadableTable.
     """
     try:
         lines, findings = read_earlier(data)
@@ -124,7 +124,7 @@ def take_earlier_years(*, congress: Congress, data: bytes, by: Membership) -> Lo
 
 
 def _people(congress: Congress, lines: Iterable[tuple[int, str]], findings: list[Finding]) -> dict[str, int]:
-    """The running mandate behind each name. Raises BadTable with every finding."""
+    """Map names to mandate IDs in the current term. Raises BadTable with every finding."""
     mandates = Mandate.objects.filter(deputy__congress=congress, term__ended_on=None).select_related("deputy")
     names = [(mandate.deputy, mandate.pk) for mandate in mandates]
     plain = Counter(deputy.name for deputy, _pk in names)
@@ -142,14 +142,14 @@ def _people(congress: Congress, lines: Iterable[tuple[int, str]], findings: list
 
 @action(MAKE_FILES)
 def ask_for_files(*, congress: Congress, by: Membership) -> Logged[Job]:
-    """Make the duty files of all deputies on a worker."""
+    """Enqueue a job to generate all deputies' duty files."""
     key = f"appraisal:files:{congress.pk}:{timezone.now():%Y%m%d%H%M%S}"
     return Logged(jobs.enqueue(kind="appraisal.files", key=key, congress_id=congress.pk, facts={"by": by.pk}), None)
 
 
 @action(MAKE_FILES)
 def keep_files(*, congress: Congress, data: bytes, by: Membership) -> Logged[FileKit]:
-    """Keep the zip for download in place of the former one: it is a convenience, not a record."""
+    """Store the zip for download, replacing the previous one. It is not an archival record."""
     kit = FileKit.objects.filter(congress=congress).first() or FileKit(congress=congress)
     kit.file.delete(save=False)
     kit.made_by = by
@@ -160,6 +160,6 @@ def keep_files(*, congress: Congress, data: bytes, by: Membership) -> Logged[Fil
 
 @action(END_ACCOUNTS)
 def end_old_accounts(*, congress: Congress, by: Membership) -> Logged[int]:
-    """Whoever was not elected again is no deputy any more; other roles and all that was done stay."""
+    """End the deputy role of everyone not re-elected. Their other roles and their history are kept."""
     ended = without_mandate(congress).update(ended_at=timezone.now())
     return Logged(ended, {"accounts": ended}, congress)

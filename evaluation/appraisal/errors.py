@@ -1,4 +1,4 @@
-"""Refusals of the appraisal."""
+"""Refusals raised by appraisal actions."""
 
 from django.utils.translation import gettext_lazy as _
 

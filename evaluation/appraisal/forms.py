@@ -1,4 +1,4 @@
-"""Forms of the appraisal."""
+"""Forms for appraisals."""
 
 from typing import Any
 
@@ -11,7 +11,7 @@ from evaluation.points.wording import COMPLETENESS
 
 
 def scheme_choices() -> list[tuple[str, str]]:
-    """Each preset with what is known of it, in the language of the reader."""
+    """Label each preset with its name and completeness, in the user's language."""
     chinese = (get_language() or "").startswith("zh")
     return [
         (key, f"{one.name if chinese else one.name_en} · {COMPLETENESS[one.completeness]}")
@@ -25,7 +25,7 @@ class BeginForm(forms.Form):
 
 
 class AllowanceForm(forms.Form):
-    """Asked by GET: nothing is saved."""
+    """Submitted by GET; nothing is saved."""
 
     year = forms.IntegerField(label=_("Year"), min_value=2000, max_value=2100)
     rate = forms.DecimalField(
@@ -45,5 +45,5 @@ class TableFileForm(forms.Form):
     )
 
     def clean(self) -> dict[str, Any]:
-        """`data`: what the file holds."""
+        """Return the file's contents as `data`."""
         return {"data": self.cleaned_data["table"].read()} if "table" in self.cleaned_data else {}

@@ -15,9 +15,9 @@ class Appraisal(models.Model):
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="appraisals")
     year = models.PositiveSmallIntegerField(_("Year"))
-    data = models.JSONField()  # as `schemes.scheme_from` reads it
+    data = models.JSONField()  # parsed by `schemes.scheme_from`
     state = models.CharField(max_length=10, choices=AppraisalState, default=AppraisalState.OPEN)
-    worked_out_at = models.DateTimeField(null=True)  # when its standings were written last
+    worked_out_at = models.DateTimeField(null=True)  # when the standings were last calculated
     settled_at = models.DateTimeField(null=True, blank=True)
     settled_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
 
@@ -41,7 +41,7 @@ class Appraisal(models.Model):
 
 
 class Rating(models.Model):
-    """What one source that is handed in says of one deputy, out of a hundred."""
+    """An imported score out of 100 for one deputy from one source."""
 
     appraisal = models.ForeignKey(Appraisal, models.CASCADE, related_name="ratings")
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="+")
@@ -57,7 +57,7 @@ class Rating(models.Model):
 
 
 class Standing(models.Model):
-    """What an appraisal comes to for one deputy. Worked out anew until it is settled; then it stays."""
+    """One deputy's appraisal result, recalculated until the appraisal is final."""
 
     appraisal = models.ForeignKey(Appraisal, models.CASCADE, related_name="standings")
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="+")
@@ -77,7 +77,7 @@ class Standing(models.Model):
 
 
 class YearOutcome(models.Model):
-    """What a year came to for one deputy: settled here, or taken over from before this product."""
+    """A deputy's final result for a year, from an appraisal or a historical import."""
 
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="outcomes")
     year = models.PositiveSmallIntegerField(_("Year"))
@@ -95,7 +95,7 @@ class YearOutcome(models.Model):
 
 
 class FileKit(models.Model):
-    """The duty files of all deputies in one zip, as they were when somebody asked for them: for a change of term."""
+    """A zipped snapshot of all deputies' duty files, generated on request for a change of term."""
 
     congress = models.OneToOneField(Congress, models.PROTECT, related_name="file_kit")
     file = models.FileField(upload_to="kits/%Y")

@@ -1,4 +1,4 @@
-"""The duty file as a paper. Papers are Chinese, whatever language the reader has chosen."""
+"""The duty file document. Documents are always in Chinese, whatever the user's language."""
 
 from collections.abc import Callable
 
@@ -18,7 +18,7 @@ AS_THEY_ARE = 0  # zlib level: Word files are compressed already
 
 
 def duty_file(page: Page) -> DutyFile:
-    """履职档案: what the page shows to the same reader."""
+    """Build the 履职档案 from the data that this user sees on the page."""
     deputy, mandate, today = page.deputy, page.mandate, timezone.localdate()
     with translation.override("zh-hans"):
         return DutyFile(

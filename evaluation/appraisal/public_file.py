@@ -1,6 +1,6 @@
-"""The duty file as everybody may read it (代表法 art. 58): what was done, year by year.
+"""The public duty file (代表法 art. 58): a deputy's work, year by year.
 
-Never in it: leave and absence, points, bands, results and problems. Those have rules of their own for who reads them.
+It never includes leave, absence, points, bands, results or problems, which have their own access rules.
 """
 
 from dataclasses import dataclass, field

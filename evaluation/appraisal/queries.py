@@ -9,7 +9,7 @@ from evaluation.roster.states import Role
 
 
 def last_job(congress: Congress) -> Job | None:
-    """The last making of duty files that somebody asked for."""
+    """The most recent duty file export job."""
     return Job.objects.filter(congress=congress, kind="appraisal.files").order_by("pk").last()
 
 
@@ -32,7 +32,7 @@ def outcomes_of(mandate: Mandate) -> QuerySet[YearOutcome]:
 
 
 def without_mandate(congress: Congress) -> QuerySet[Membership]:
-    """Deputies of a former term who still have their role; nobody while no mandate runs."""
+    """Active deputy memberships with no current mandate. Empty if the congress has no current mandates at all."""
     running = Mandate.objects.filter(deputy__congress=congress, ended_on=None, term__ended_on=None)
     roles = Membership.objects.filter(congress=congress, role=Role.DEPUTY, ended_at=None)
     return roles.exclude(deputy__in=running.values("deputy")) if running.exists() else roles.none()

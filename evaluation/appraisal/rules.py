@@ -7,12 +7,12 @@ from decimal import ROUND_HALF_UP, Decimal
 from evaluation.points.rules import Band, Completeness
 
 HUNDRED = Decimal(100)
-RESULT, RECORDS = "result", "records"  # known to the product; other sources are handed in
+RESULT, RECORDS = "result", "records"  # computed by the system; other sources are imported
 
 
 @dataclass(frozen=True, slots=True)
 class Source:
-    """Who judges, and how much it weighs among the others."""
+    """A source of scores and its relative weight."""
 
     key: str
     title: str
@@ -21,7 +21,7 @@ class Source:
 
 @dataclass(frozen=True, slots=True)
 class Scheme:
-    """`poor_years`: so many poor years one after another in a term are a reason to talk; nothing follows by itself."""
+    """`poor_years` consecutive poor years in a term call for a talk. There are no automatic consequences."""
 
     key: str
     name: str
@@ -35,15 +35,15 @@ class Scheme:
 
     @property
     def handed_in(self) -> tuple[Source, ...]:
-        """The sources that somebody hands in."""
+        """The sources whose scores must be imported."""
         return tuple(source for source in self.sources if source.key not in (RESULT, RECORDS))
 
     def missing(self, scores: Mapping[str, Decimal]) -> list[Source]:
-        """What has still to be handed in. Not every deputy reports every year: then the other sources count alone."""
+        """Sources that still need a score. `RESULT` is optional, because not every deputy reports every year."""
         return [source for source in self.sources if source.key not in scores and source.key != RESULT]
 
     def total(self, scores: Mapping[str, Decimal]) -> Decimal:
-        """The weighted mean of the sources that there are, to one decimal."""
+        """The weighted mean of the available scores, to one decimal place."""
         there = [source for source in self.sources if source.key in scores]
         weight = sum(source.weight for source in there)
         summed = sum((min(scores[source.key], HUNDRED) * source.weight for source in there), Decimal(0))
@@ -51,9 +51,9 @@ class Scheme:
 
 
 def worth_of(counts: Sequence[int]) -> Decimal | None:
-    """Ballots of each grade, best first, as points out of a hundred; None without ballots.
+    """Convert ballot counts per grade, best first, to a score out of 100. Returns None if there are no ballots.
 
-    No scheme says how: the best grade is worth 100, the lowest nothing, those between lie evenly from 100 to 60.
+    No scheme specifies this. The lowest grade scores 0, and the others are evenly spaced from 100 down to 60.
     """
     steps = max(len(counts) - 2, 1)
     worth = [HUNDRED - Decimal(40) * place / steps for place in range(len(counts) - 1)] + [Decimal(0)]
@@ -64,5 +64,5 @@ def worth_of(counts: Sequence[int]) -> Decimal | None:
 
 
 def is_reason_to_talk(poor: Sequence[bool], years: int) -> bool:
-    """Whether the last so many years were poor; `poor` holds the years of one term, oldest first, without a gap."""
+    """Whether the last `years` years were all poor. `poor` lists consecutive years of one term, oldest first."""
     return len(poor) >= years and all(poor[-years:])

@@ -13,7 +13,7 @@ PRESETS = Path(__file__).parent / "presets"
 
 
 def raw_presets() -> dict[str, dict[str, Any]]:
-    """The presets as they are written, by key; an appraisal keeps a copy of its own."""
+    """The raw preset data by key. Each appraisal stores its own copy."""
     found = (tomllib.loads(path.read_text(encoding="utf-8")) for path in sorted(PRESETS.glob("*.toml")))
     return {preset["key"]: preset for preset in found}
 

@@ -1,4 +1,4 @@
-"""Reads what offices hand in as tables: points of a source, and what earlier years came to. Pure."""
+"""Parses spreadsheets of ratings and of earlier years' outcomes. Pure."""
 
 import re
 from collections.abc import Iterable
@@ -16,7 +16,7 @@ EARLIER = {"姓名": "name", "年度": "year", "年份": "year", "得分": "poin
 
 @dataclass(frozen=True, slots=True)
 class Earlier:
-    """What a year came to; a table says the points, the band, or both."""
+    """An earlier year's outcome, with points, a band or both."""
 
     row: int
     name: str
@@ -27,7 +27,7 @@ class Earlier:
 
 @dataclass(frozen=True, slots=True)
 class Rated:
-    """What one source says of one person."""
+    """One person's score from one source."""
 
     row: int
     name: str
@@ -36,7 +36,7 @@ class Rated:
 
 
 def read_earlier(data: bytes) -> tuple[list[Earlier], list[Finding]]:
-    """Earlier years of the deputies. Raises UnreadableFile."""
+    """Read earlier years' outcomes. Raises UnreadableFile."""
     findings = Findings()
     found = [_earlier(line) for line in read_plain(data, EARLIER, {"year"}, findings)]
     return found, findings.all
@@ -50,7 +50,7 @@ def _earlier(line: PlainLine) -> Earlier:
 
 
 def read_ratings(data: bytes, sources: Iterable[Source]) -> tuple[list[Rated], list[Finding]]:
-    """What the sources say, each in the column called like it. Raises UnreadableFile."""
+    """Read each source's scores from the column with its title. Raises UnreadableFile."""
     findings, columns = Findings(), {source.title: source.key for source in sources}
     found = [
         Rated(line.row, line.name, key, points)
@@ -75,6 +75,6 @@ def _rating(value: object) -> Decimal | None:
 
 
 def _year(value: object) -> int | None:
-    """2025, 2025年, 2025年度."""
+    """Parse 2025, 2025年 or 2025年度."""
     year = re.fullmatch(r"(20\d\d)(?:年度?)?", squeezed(value))
     return int(year[1]) if year else None

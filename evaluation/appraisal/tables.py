@@ -1,4 +1,4 @@
-"""Lists of the yearly appraisal."""
+"""Tables for annual appraisals."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 
 class SourceColumn(NumberColumn):
-    """What one source says."""
+    """The score from one source."""
 
     def __init__(self, source: Source) -> None:
         super().__init__(source.title, accessor="scores")
@@ -72,7 +72,7 @@ class StandingsTable(Table):
 
 
 class AllowancesTable(Table):
-    """The list to sign: rows of a year with the half-days on which the deputy was there."""
+    """The allowance list for signing, based on each deputy's half-days of attendance in a year."""
 
     search = by_name("mandate__deputy__")
     looks = "cards brief named"

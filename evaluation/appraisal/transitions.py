@@ -1,4 +1,4 @@
-"""Who may do what with the yearly appraisal, and when."""
+"""Permissions and state transitions for annual appraisals."""
 
 from functools import partial
 

@@ -1,4 +1,4 @@
-"""Views of the yearly appraisal."""
+"""Views for annual appraisals."""
 
 from functools import partial
 
@@ -42,7 +42,7 @@ from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 from evaluation.roster.views.guard import only_for, only_who_may
 
-READERS = (Role.ORGANISER, Role.PRESIDIUM)  # of everybody's; each deputy reads the own outcome in the duty file
+READERS = (Role.ORGANISER, Role.PRESIDIUM)  # see all outcomes; deputies see their own in the duty file
 
 HALF_A_DAY = 30  # yuan: 60 a day in 肃南县皇城镇 (2015)
 
@@ -66,7 +66,7 @@ def duty_file(request: MemberRequest, number: int) -> HttpResponse:
 @require_safe
 @only_for(*READERS, Role.GROUP_LEADER, Role.DEPUTY)
 def duty_file_paper(request: MemberRequest, number: int) -> HttpResponse:
-    """The same as Word or PDF (`?as=pdf`)."""
+    """Download the duty file as Word or PDF (`?as=pdf`)."""
     paper = papers.duty_file(_file(request, number))
     return send_word(render_paper(paper), file_name(paper), pdf=request.GET.get("as") == "pdf")
 
@@ -74,7 +74,7 @@ def duty_file_paper(request: MemberRequest, number: int) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 @only_for(*READERS)
 def appraisals(request: MemberRequest) -> HttpResponse:
-    """All years, and the beginning of the next one."""
+    """List appraisals, with a form to start a new one."""
     by = request.membership
     if request.method == "POST":
         BEGIN.permit(by, by.congress)
@@ -106,7 +106,7 @@ def appraisal(request: MemberRequest, code: str) -> HttpResponse:
 @require_safe
 @only_for(*READERS)
 def allowances(request: MemberRequest) -> HttpResponse:
-    """Half-days of attendance times what the office pays; as a list to sign, too."""
+    """Calculate allowances as half-days attended times the office's rate. Exports as a list for signing."""
     usual = {"year": timezone.localdate().year, "rate": HALF_A_DAY}
     form = AllowanceForm(request.GET if "rate" in request.GET else usual)
     if not form.is_valid():
@@ -121,7 +121,7 @@ def allowances(request: MemberRequest) -> HttpResponse:
 @require_POST
 @only_who_may(TAKE_RATINGS)
 def take_ratings(request: MemberRequest, code: str) -> HttpResponse:
-    """Points that the sources hand in, as a table."""
+    """Import ratings from a spreadsheet."""
     found = _appraisal(request, code)
     return answer(
         request,
@@ -151,7 +151,7 @@ def settle_appraisal(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 @only_who_may(TAKE_EARLIER)
 def take_earlier_years(request: MemberRequest) -> HttpResponse:
-    """What years before this product came to."""
+    """Import historical outcomes from a spreadsheet."""
     by = request.membership
     return answer(
         request,
@@ -183,7 +183,7 @@ def duty_files_progress(request: MemberRequest) -> HttpResponse:
 
 @require_safe
 def duty_files(request: MemberRequest) -> FileResponse:
-    """The zip that was made last, or 404."""
+    """Download the latest zip, or return 404."""
     if not MAKE_FILES.role_may(request.membership):
         raise Http404
     kit = get_object_or_404(FileKit, congress=request.membership.congress_id)
@@ -193,7 +193,7 @@ def duty_files(request: MemberRequest) -> FileResponse:
 @require_safe
 @only_who_may(END_ACCOUNTS)
 def term_change(request: MemberRequest) -> HttpResponse:
-    """What is to be done when a term ends, in order; `?format=xlsx` lists what is still open."""
+    """Show the end-of-term checklist. `?format=xlsx` exports the open items."""
     page = TermChange(request.membership)
     if wants_excel(request):
         return as_excel(_("End-of-term handover list"), *page.sheet())

@@ -1,4 +1,4 @@
-"""Why a table of the appraisal cannot be taken over."""
+"""Error messages for appraisal spreadsheet imports."""
 
 from collections.abc import Sequence
 
@@ -21,7 +21,7 @@ MOST_NAMED = 5
 
 
 def findings_in_words(findings: Sequence[Finding]) -> str:
-    """The first findings with their places, and how many follow."""
+    """Describe the first few findings with their row and column, and count the rest."""
     sentences = [_in_words(finding) for finding in sorted(findings, key=lambda finding: finding.row)[:MOST_NAMED]]
     if more := len(findings) - MOST_NAMED:
         sentences += [ngettext("%(count)s more", "%(count)s more", more) % {"count": more}] if more > 0 else []

@@ -1,4 +1,4 @@
-"""What a year comes to for everybody. Written down, so that pages of ten thousand deputies only read."""
+"""Calculates appraisal results and stores them, so that pages stay fast with ten thousand deputies."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
@@ -19,7 +19,7 @@ Scores = dict[str, Decimal]
 
 
 def work_out_open(congress: Congress) -> None:
-    """Those that are not settled yet, after points were counted."""
+    """Recalculate open appraisals after points have been counted."""
     with transaction.atomic():
         waiting = Appraisal.objects.select_for_update(no_key=True).filter(congress=congress, state=AppraisalState.OPEN)
         for appraisal in waiting:
@@ -27,7 +27,7 @@ def work_out_open(congress: Congress) -> None:
 
 
 def work_out(appraisal: Appraisal) -> None:
-    """Write what the year comes to for everybody as the sources stand now."""
+    """Replace all standings with ones calculated from the current scores."""
     people = counted_mandates(appraisal.congress, appraisal.year)
     mandates, scheme = list(people.order_by("pk").values_list("pk", flat=True)), appraisal.scheme
     earlier, scores = poor_years(mandates, appraisal.year), _scores(appraisal, scheme, mandates)
@@ -50,7 +50,7 @@ def _standing(appraisal: Appraisal, scheme: Scheme, mandate: int, scores: Scores
 
 
 def _scores(appraisal: Appraisal, scheme: Scheme, mandates: Collection[int]) -> defaultdict[int, Scores]:
-    """What each source says."""
+    """Collect each mandate's scores by source."""
     found: defaultdict[int, Scores] = defaultdict(dict)
     sources = {source.key for source in scheme.sources}
     if RECORDS in sources:
@@ -65,7 +65,7 @@ def _scores(appraisal: Appraisal, scheme: Scheme, mandates: Collection[int]) -> 
 
 
 def _results(year: int, mandates: Collection[int]) -> Iterator[tuple[int, Decimal]]:
-    """The results of the evaluation; each counts once the deputy was told."""
+    """Yield evaluation results as scores. A result only counts once the deputy has been told."""
     told = Result.objects.filter(assessment__plan__year=year, assessment__mandate__in=mandates, told_at__isnull=False)
     for result in told.select_related("assessment").prefetch_related("grades"):
         worth = worth_of([grade.count for grade in result.grades.all()])
@@ -74,7 +74,7 @@ def _results(year: int, mandates: Collection[int]) -> Iterator[tuple[int, Decima
 
 
 def poor_years(mandates: Collection[int], before: int) -> dict[int, list[bool]]:
-    """Whether the years just before were poor, oldest first, back to the first gap; a mandate is of one term."""
+    """Flag each preceding year as poor or not, oldest first, back to the nearest gap. A mandate covers one term."""
     known: defaultdict[int, dict[int, bool]] = defaultdict(dict)
     earlier = YearOutcome.objects.filter(mandate__in=mandates, year__lt=before)
     for mandate, year, poor in earlier.values_list("mandate", "year", "is_poor"):
@@ -83,6 +83,6 @@ def poor_years(mandates: Collection[int], before: int) -> dict[int, list[bool]]:
 
 
 def _without_gap(years: Mapping[int, bool], before: int) -> Iterator[bool]:
-    """Back from the year before."""
+    """Yield values backwards from `before - 1` until a year is missing."""
     while (before := before - 1) in years:
         yield years[before]

@@ -1,4 +1,4 @@
-"""An appraisal for its page."""
+"""Presenter for the appraisal page."""
 
 from django.db.models import Count
 from django.utils.functional import cached_property
@@ -8,20 +8,20 @@ from evaluation.appraisal.models import Appraisal
 
 
 class AppraisalPage:
-    """`show`: “best”, “talk” or everybody, as `queries.standings` has it."""
+    """`show` is “best”, “talk” or empty for everyone; see `queries.standings`."""
 
     def __init__(self, appraisal: Appraisal, show: str = "") -> None:
         self.appraisal, self.scheme, self.show = appraisal, appraisal.scheme, show
 
     @property
     def sources(self) -> list[tuple[str, str]]:
-        """Each source with its share of the whole."""
+        """Each source with its weight as a percentage."""
         whole = sum(source.weight for source in self.scheme.sources)
         return [(source.title, f"{round(source.weight * 100 / whole)}%") for source in self.scheme.sources]
 
     @cached_property
     def figures(self) -> list[dict[str, object]]:
-        """How many are in each band, and with how many a talk is due."""
+        """The number of deputies in each band, and the number who need a formal talk."""
         counted = self.appraisal.standings.order_by().values_list("band", "talk").annotate(Count("pk"))
         rows = [(band, talk, count) for band, talk, count in counted]
         bands = [

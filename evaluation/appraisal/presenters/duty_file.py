@@ -33,7 +33,7 @@ TITLES_SHOWN = 3
 
 @dataclass(frozen=True, slots=True)
 class Summary:
-    """What a year says about one thing; `mark` is a class of `span.state`."""
+    """A summary of one aspect of a year. `mark` is a CSS class for `span.state`."""
 
     words: str
     state: str = ""
@@ -87,7 +87,7 @@ class FileYear:
 
     @property
     def handling(self) -> Summary:
-        """How far the suggestions of the year are."""
+        """Progress on the year's suggestions."""
         if not self.followed:
             return Summary("")
         if self.solved == self.followed:
@@ -101,7 +101,7 @@ class FileYear:
 
 
 class DutyFile:
-    """The file of one mandate, for one reader: what they may not see elsewhere is not here either."""
+    """One mandate's duty file, limited to what the user is allowed to see elsewhere."""
 
     def __init__(self, mandate: Mandate, reader: Membership) -> None:
         self.mandate, self.reader, self.deputy = mandate, reader, mandate.deputy
@@ -109,7 +109,7 @@ class DutyFile:
 
     @cached_property
     def years(self) -> list[FileYear]:
-        """From the first to the last year of the term, this year at most."""
+        """The years of the mandate, up to the current year."""
         today, term = timezone.localdate(), self.mandate.term
         begun, ended = self.mandate.started_on or term.started_on, self.mandate.ended_on or term.ended_on or today
         found = {year: FileYear(year, year == today.year) for year in range(begun.year, min(ended, today).year + 1)}
@@ -149,7 +149,7 @@ class DutyFile:
             self._outcome(abouts)
 
     def _outcome(self, abouts: dict[int, FileYear]) -> None:
-        """What came of the evaluations, as far as the reader may know."""
+        """Add the evaluation results and rectification items visible to the user."""
         for result in results_visible_to(self.reader).select_related(None).filter(assessment__in=abouts):
             abouts[result.assessment_id].result = result
         for item in items_visible_to(self.reader).select_related(None).filter(assessment__in=abouts).order_by("pk"):
@@ -171,7 +171,7 @@ class DutyFile:
 
     @property
     def figures(self) -> Iterator[tuple[str, str, int, str]]:
-        """What the term adds up to: label, the words around a large number, the number."""
+        """Yield the term's totals as (label, prefix, number, suffix)."""
         years = self.years
         invited, came = sum(year.invited for year in years), sum(year.came for year in years)
         items = [item for year in years for item in year.items]

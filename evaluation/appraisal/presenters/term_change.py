@@ -1,4 +1,4 @@
-"""A change of term (换届) on one page: the files of the old one, what is still open, and whose accounts end."""
+"""The change of term (换届) page: the outgoing term's duty files, open items and accounts to end."""
 
 from typing import Any
 
@@ -45,18 +45,18 @@ class TermChange:
 
     @cached_property
     def accounts(self) -> int:
-        """Of deputies without a mandate, once the new roster is there."""
+        """The number of deputy accounts left without a mandate once the new roster is imported."""
         return without_mandate(self.by.congress).count()
 
     def sheet(self) -> tuple[list[str], list[list[Value]]]:
-        """Everything that the next term takes over, to hand on and to sign."""
+        """The handover list of open items for the next term, to be signed."""
         heading = [_("Deputy"), _("What"), _("Matter"), _("Status"), _("Due"), _("Handed over to")]
         read = self.items.values_list(*name_of("assessment__mandate__deputy"), "problem", "state", "due_on")
         items: list[list[Value]] = [
             [marked(name, mark), _("Rectification"), problem, str(ItemState(state).label), due_on, ""]
             for name, mark, problem, state, due_on in read
         ]
-        under_way: Any = listed(self.suggestions)  # with what it adds to them
+        under_way: Any = listed(self.suggestions)  # `listed` adds annotations
         suggestions: list[list[Value]] = [
             [one.first_signer, _("Suggestion"), one.title, one.get_state_display(), one.promised_on, ""]
             for one in under_way

@@ -6,5 +6,5 @@ class SuggestionConfig(AppConfig):
     label = "suggestion"
 
     def ready(self) -> None:
-        """Register what people are asked: models are there only now."""
+        """Register to-dos, which need the models to be loaded."""
         from evaluation.suggestion import todos  # noqa: F401, PLC0415

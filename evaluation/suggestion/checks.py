@@ -1,7 +1,7 @@
-"""What a writer is reminded of before a suggestion is submitted. Pure, readable rules: they refuse nothing.
+"""Hints shown to the author before submitting a suggestion. Pure and advisory: they never block submission.
 
-Sources: what is no suggestion (上海 art. 8, 北京 art. 12); the faults that a township's training text names: several
-matters on one sheet, one sentence only, no request.
+Sources: the rules on what does not qualify (上海 art. 8, 北京 art. 12), and the mistakes listed in a township's
+training material: several issues on one form, only one sentence, no request.
 """
 
 from collections.abc import Iterator
@@ -31,7 +31,7 @@ NO_SUGGESTION: tuple[tuple[tuple[str, ...], Promise], ...] = (
 
 
 def reminders(title: str, situation: str, proposal: str) -> Iterator[str | Promise]:
-    """What may be wrong with it, in the order of reading."""
+    """Yield possible problems, in reading order."""
     if any(sign in title for sign in SEVERAL):
         yield _("More than one issue? Write a suggestion for each, as they go to different units.")
     if len(situation) < A_SENTENCE:

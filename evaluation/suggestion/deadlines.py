@@ -1,4 +1,4 @@
-"""What is due when: computed from the day on which the clock began, never stored."""
+"""Deadlines are computed from `clock_from`, never stored."""
 
 from calendar import monthrange
 from datetime import date
@@ -10,13 +10,13 @@ from evaluation.suggestion.states import State
 
 
 def months_after(day: date, months: int) -> date:
-    """The same day so many months later; the last of the month where it is shorter."""
+    """Add calendar months, clamping to the last day of a shorter month."""
     year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
     return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))
 
 
 def after_days(day: date | None, working_days: int | None) -> date | None:
-    """None where the clock does not run, or no rule says how long."""
+    """Add working days. Returns None if the start date or the period is not set."""
     return working_days_from(day, working_days) if day and working_days else None
 
 
@@ -25,9 +25,9 @@ def after_months(day: date | None, months: int | None) -> date | None:
 
 
 def due_on(suggestion: Suggestion, rules: Rules) -> date | None:
-    """The day by which what the state waits for is to be done; None where no rule says one.
+    """The deadline for the current state, or None if no rule sets one.
 
-    What is promised is due on the day of the promise, which stands there.
+    Promises have their own due dates, which are not covered here.
     """
     match suggestion.state:
         case State.SUBMITTED | State.NUMBERED:
@@ -42,7 +42,7 @@ def due_on(suggestion: Suggestion, rules: Rules) -> date | None:
 
 
 def reply_due(suggestion: Suggestion, rules: Rules) -> date | None:
-    """When the answer is due: the first one from the hand-over, a further one from the decision to handle it again."""
+    """The reply deadline, counted from assignment or, for later replies, from the return for further handling."""
     months = rules.again_months if suggestion.turn else rules.reply_months
     return suggestion.extended_to or after_months(suggestion.clock_from, months)
 
@@ -53,5 +53,5 @@ def longest(suggestion: Suggestion, rules: Rules) -> date | None:
 
 
 def return_due(suggestion: Suggestion, rules: Rules) -> date | None:
-    """Until when a department may return what is not its business."""
+    """The deadline for a unit to return a suggestion outside its remit."""
     return after_days(suggestion.clock_from, rules.return_days)

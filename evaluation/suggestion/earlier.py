@@ -1,4 +1,4 @@
-"""What was asked before, and which department answered: found by titles that look alike."""
+"""Finds earlier suggestions with similar titles, and the units that handled them."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -10,17 +10,17 @@ from evaluation.core.similar import Likeness
 from evaluation.roster.models import Congress, Department
 from evaluation.suggestion.models import Handling, Suggestion
 
-ALIKE = 0.35  # from trials on made-up titles: the same subject in another village is still found
-LOOKED_AT = 500  # the latest ones: a year of a large city
+ALIKE = 0.35  # tuned on made-up titles, so that the same subject in another village still matches
+LOOKED_AT = 500  # recent suggestions to compare: a year's worth in a large city
 
 
 def subject_of(title: str) -> str:
-    """Without the frame that all titles have: 关于……的建议."""
+    """Strip the boilerplate that titles share: 关于……的建议."""
     return title.strip().removeprefix("关于").removesuffix("建议").removesuffix("的")
 
 
 def alike(title: str, among: QuerySet[Suggestion], most: int = 3) -> list[Suggestion]:
-    """Of the latest suggestions those about the same subject, the likest first."""
+    """Recent suggestions on the same subject, most similar first."""
     latest = list(among.defer("situation", "proposal").order_by("-pk")[:LOOKED_AT])
     found = Likeness([subject_of(one.title) for one in latest]).likest(subject_of(title), most)
     return [latest[number] for like, number in found if like >= ALIKE]
@@ -28,7 +28,7 @@ def alike(title: str, among: QuerySet[Suggestion], most: int = 3) -> list[Sugges
 
 @dataclass(frozen=True, slots=True)
 class Proposal:
-    """A department for a suggestion, and why it is proposed."""
+    """A recommended handling unit for a suggestion, with the reason."""
 
     suggestion: Suggestion
     department_id: int | None = None
@@ -36,7 +36,7 @@ class Proposal:
 
 
 def proposals(congress: Congress, waiting: Iterable[Suggestion]) -> Iterator[Proposal]:
-    """For each one the department that the deputy wishes, else the one that answered the likest earlier one."""
+    """Recommend the deputy's preferred unit, or else the lead unit of the most similar earlier suggestion."""
     departments = Department.objects.filter(congress=congress)
     led = Handling.objects.filter(department__in=departments.values("pk"), leads=True).order_by("-pk")
     earlier = list(led.values_list("suggestion__title", "department")[:LOOKED_AT])

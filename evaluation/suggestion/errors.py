@@ -1,4 +1,4 @@
-"""Refusals of suggestions."""
+"""Refusals raised by suggestion actions."""
 
 from django.utils.translation import gettext_lazy as _
 

@@ -1,4 +1,4 @@
-"""The figures that a congress reports of a year (办理情况): counted from the suggestions, never typed."""
+"""Annual handling statistics (办理情况), computed from the suggestions and never entered by hand."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator
@@ -19,7 +19,7 @@ from evaluation.suggestion.models import Handling, Rating, Reply, Signer, Sugges
 from evaluation.suggestion.states import Kind, Satisfaction, State, Supervision
 from evaluation.suggestion.wording import SYSTEM_WORDS
 
-# a page shows one of them, the papers all
+# A page shows one section; documents include them all.
 SECTIONS = {
     "received": pgettext_lazy("section of figures", "Received"),
     "units": pgettext_lazy("section of figures", "Units and replies"),
@@ -28,7 +28,7 @@ SECTIONS = {
     "promises": pgettext_lazy("section of figures", "Promises"),
 }
 BETWEEN_SESSIONS = Q(series__contains="闭会")
-# whose departments they are: by a word of their name, else the government's
+# Keywords that classify a unit by its name. The default is government.
 SYSTEMS = (
     ("court", ("法院",)),
     ("procuratorate", ("检察院",)),
@@ -39,12 +39,12 @@ SYSTEMS = (
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One figure, and of how many."""
+    """A count, with an optional denominator."""
 
     words: str
     count: int
     of: int = 0
-    leads: bool = False  # stands above the tables, too
+    leads: bool = False  # also shown as a headline figure
 
     @property
     def share(self) -> str:
@@ -58,20 +58,20 @@ class Block:
 
 
 def system_of(department: str) -> str:
-    """government, court, procuratorate, congress or party."""
+    """Classify a unit as government, court, procuratorate, congress or party."""
     return next((key for key, words in SYSTEMS if any(word in department for word in words)), "government")
 
 
 def accepted_in(congress: Congress, year: int, kind: Kind, path: str = "") -> Q:
-    """Accepted in the year and not withdrawn. `path` leads there from another table: joined, thousands of rows take a
-    third of the time that a list of their ids needs.
+    """Filter for suggestions accepted in the year and not withdrawn. `path` is the lookup prefix from another model:
+    for thousands of rows, a join takes a third of the time of an ID list.
     """
     facts = {"accepted_on__year": year, "term__in": congress.terms.values("pk"), "kind": kind}
     return Q(**{f"{path}{name}": value for name, value in facts.items()}) & ~Q(**{f"{path}state": State.WITHDRAWN})
 
 
 def years_of(congress: Congress) -> list[int]:
-    """From the last year in which something was accepted back to the first."""
+    """The years from the latest acceptance back to the earliest."""
     accepted = Suggestion.objects.filter(term__in=congress.terms.values("pk"), accepted_on__isnull=False)
     days = accepted.values_list("accepted_on", flat=True)
     first, last = days.order_by("accepted_on").first(), days.order_by("-accepted_on").first()
@@ -79,13 +79,13 @@ def years_of(congress: Congress) -> list[int]:
 
 
 def _least_content(asked: str, turn: Combinable) -> Max:
-    """The worst that was said in the highest `turn`: its last digit is the place among the words."""
+    """Aggregate the worst rating in the highest `turn`. The last digit is its index in `Satisfaction`."""
     rank = Case(*(When(**{asked: value}, then=number) for number, value in enumerate(Satisfaction.values)))
     return Max(turn * 10 + rank)
 
 
 class Figures:
-    """Of one congress and year. Each block asks the database once or twice, however many suggestions there are."""
+    """Statistics for one congress and year. The number of queries does not depend on the number of suggestions."""
 
     def __init__(self, congress: Congress, year: int) -> None:
         self.congress = congress
@@ -98,7 +98,7 @@ class Figures:
         return self.suggestions.count()
 
     def blocks(self, *sections: str) -> list[Block]:
-        """Those that have a figure, in the order of the procedure: of these `SECTIONS`, or of all."""
+        """The non-empty blocks of the given `SECTIONS`, or of all sections in workflow order."""
         counting = {
             "received": self._received, "units": self._departments, "handling": self._handled,
             "satisfaction": self._ratings, "promises": self._promises,
@@ -136,7 +136,7 @@ class Figures:
         yield Block(_("By policy area"), tuple(lines))
 
     def _departments(self) -> Iterator[Block]:
-        """How many departments took part, whose they are, and in which classes they answered."""
+        """Counts of handling units, by type of body and by reply category."""
         handlings = Handling.objects.filter(self.found("suggestion__")).order_by()
         names = dict(Department.objects.filter(congress=self.congress).values_list("pk", "name"))
         counted = handlings.values_list("department", "leads").annotate(Count("pk"))
@@ -175,7 +175,7 @@ class Figures:
         )  # fmt: skip
         earlier = Reply.objects.filter(suggestion=OuterRef("suggestion"), turn__lt=OuterRef("turn"))
         first = Reply.objects.filter(self.found("suggestion__"), ~Exists(earlier))
-        early = Q(made_at__lt=F("due_on"))  # spares most rows the time zone, which SQLite leaves to Python
+        early = Q(made_at__lt=F("due_on"))  # lets most rows skip time zone conversion, done in Python on SQLite
         in_time = Q(due_on=None) | early | Q(made_at__date__lte=F("due_on"))
         replies = first.aggregate(all=Count("pk"), in_time=Count("pk", filter=in_time))
         yield Block(_("Handled"), (
@@ -190,7 +190,7 @@ class Figures:
         ))  # fmt: skip
 
     def _ratings(self) -> Iterator[Block]:
-        """How satisfied they were at first and in the end: of each suggestion what the least content say."""
+        """Satisfaction with the first reply and the final outcome, using each suggestion's worst rating."""
         given = Rating.objects.filter(self.found("signer__suggestion__")).order_by().values("signer__suggestion")
         sides = [(asked, sign) for sign in (-1, 1) for asked in ("process", "result")]  # the first turn, then the last
         worst = {f"{asked}{sign}": _least_content(asked, sign * F("turn")) for asked, sign in sides}

@@ -10,7 +10,7 @@ from evaluation.suggestion.states import Kind, Satisfaction, State, Supervision
 class Suggestion(Case):
     """A deputy's suggestion, criticism or opinion (建议、批评和意见), written alone, jointly or by a delegation.
 
-    A motion (议案) is written and signed in the same way, so one that is none goes on as a suggestion in the same row.
+    Motions (议案) are written and signed the same way and share this model, so one can become a suggestion in place.
     """
 
     term = models.ForeignKey(Term, models.PROTECT, related_name="suggestions")
@@ -18,41 +18,41 @@ class Suggestion(Case):
     delegation = models.ForeignKey(
         DeputyGroup, models.PROTECT, null=True, blank=True, related_name="+", verbose_name=_("On behalf of")
     )
-    delegation_signed_at = models.DateTimeField(null=True, blank=True)  # its leader says that it agrees
+    delegation_signed_at = models.DateTimeField(null=True, blank=True)  # when its leader confirmed agreement
     wished = models.CharField(_("Preferred handling unit"), max_length=100, blank=True)
     state = models.CharField(max_length=14, choices=State, default=State.DRAFT)
     series = models.CharField(
         _("Session"), max_length=60, blank=True
-    )  # 十五届人大三次会议, 闭会期间: numbers run in it
+    )  # the numbering series, such as 十五届人大三次会议 or 闭会期间
     number = models.PositiveIntegerField(_("Number"), null=True, blank=True)
-    accepted_on = models.DateField(null=True, blank=True)  # in whose year it is counted
+    accepted_on = models.DateField(null=True, blank=True)  # determines the year in statistics
     field = models.CharField(
         _("Policy area"), max_length=20, blank=True
-    )  # 财政经济, 农业农村: as the rules name it then
+    )  # such as 财政经济 or 农业农村, as named in the rules at the time
     was_motion = models.BooleanField(default=False)
-    from_voters = models.BooleanField(default=False)  # what voters told at a station or before the evaluation
-    met_on = models.DateField(null=True, blank=True)  # the department talked with the deputies in person
+    from_voters = models.BooleanField(default=False)  # raised by voters at a station or before an evaluation
+    met_on = models.DateField(null=True, blank=True)  # when the unit met the deputies in person
     is_confidential = models.BooleanField(_("Only visible to those handling it"), default=False)
     clock_from = models.DateField(
         null=True, blank=True
-    )  # submission, hand-over, answer: what is due now counts from it
+    )  # start of the current deadline: the date of submission, assignment or reply
     extended_to = models.DateField(_("Extended to"), null=True, blank=True)
-    longer_until = models.DateField(_("Requested deadline"), null=True, blank=True)  # the department asks for more time
-    turn = models.PositiveSmallIntegerField(default=0)  # the answer that is rated; a promise that was kept is one, too
+    longer_until = models.DateField(_("Requested deadline"), null=True, blank=True)  # a pending extension request
+    turn = models.PositiveSmallIntegerField(default=0)  # the rating round; each reply or kept promise starts one
     merged_into = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="merged", db_index=False
     )
-    supervision = models.CharField(_("Supervised by"), max_length=10, choices=Supervision, blank=True)  # of a key one
+    supervision = models.CharField(_("Supervised by"), max_length=10, choices=Supervision, blank=True)  # if key
     supervisor = models.CharField(_("Supervisor"), max_length=40, blank=True)
-    published_on = models.DateField(null=True, blank=True)  # the answer
+    published_on = models.DateField(null=True, blank=True)  # when the reply was published
     lock_version = models.PositiveIntegerField(default=0)
-    # last in the row: lists of ten years read past no long text
+    # Long text columns come last, so that list queries over ten years of rows need not read past them.
     situation = models.TextField(_("Background and problem"))
     proposal = models.TextField(_("What you suggest"))
 
     class Meta:
         ordering = ["-pk"]
-        # lists of fifty thousand are counted and paged, and a year's figures found, without reading a row
+        # Covering indexes for counting and paginating fifty thousand rows, and for annual statistics.
         indexes = [
             models.Index(
                 fields=["term", "case_ptr", "state", "clock_from", "is_confidential", "kind", "supervision"],
@@ -90,7 +90,7 @@ class Suggestion(Case):
 
 
 class Signer(models.Model):
-    """Who raised it. The first one leads; the others have signed once they have said so themselves."""
+    """The lead signer or a co-signer. `signed_at` is null until a co-signer signs personally."""
 
     suggestion = models.ForeignKey(Suggestion, models.CASCADE, related_name="signers", db_index=False)
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="signed_suggestions")
@@ -110,7 +110,7 @@ class Signer(models.Model):
 
 
 class Handling(models.Model):
-    """A department that handles a suggestion: one leads and answers (主办), others tell it what they think (会办)."""
+    """A unit assigned to a suggestion. The lead unit (主办) replies; supporting units (会办) send it comments."""
 
     suggestion = models.ForeignKey(Suggestion, models.CASCADE, related_name="handlings", db_index=False)
     department = models.ForeignKey(Department, models.PROTECT, related_name="handlings")
@@ -130,7 +130,7 @@ class Handling(models.Model):
 
 
 class Reply(models.Model):
-    """What the leading department answered. The class is kept as it was worded then: rules change."""
+    """The lead unit's reply. The category's wording is copied here because the rules can change."""
 
     suggestion = models.ForeignKey(Suggestion, models.CASCADE, related_name="replies")
     turn = models.PositiveSmallIntegerField()
@@ -139,8 +139,8 @@ class Reply(models.Model):
     letter = models.CharField(max_length=4, blank=True)
     class_words = models.CharField(max_length=100, blank=True)
     contact = models.CharField(_("Contact name and phone number"), max_length=80)
-    document_number = models.CharField(_("Document number"), max_length=60, blank=True)  # of the department's register
-    due_on = models.DateField(null=True, blank=True)  # the last day for it, as it was then
+    document_number = models.CharField(_("Document number"), max_length=60, blank=True)  # issued by the unit
+    due_on = models.DateField(null=True, blank=True)  # the deadline at the time of the reply
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
     made_at = models.DateTimeField(auto_now_add=True)
 
@@ -153,7 +153,7 @@ class Reply(models.Model):
 
 
 class Rating(models.Model):
-    """What one signer says of an answer: how it was handled, and what came of it, are two questions."""
+    """One signer's rating of a reply. Handling and result are rated separately."""
 
     signer = models.ForeignKey(Signer, models.CASCADE, related_name="ratings", db_index=False)
     turn = models.PositiveSmallIntegerField()
@@ -172,11 +172,11 @@ class Rating(models.Model):
 
 
 class LocalRules(models.Model):
-    """The rules of an office from a day on; what was handed over before goes on by the earlier ones."""
+    """An office's rules, effective from `since`. Suggestions assigned before then keep the earlier rules."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="suggestion_rules")
     since = models.DateField()
-    data = models.JSONField()  # as `schemes.rules_from` reads it
+    data = models.JSONField()  # parsed by `schemes.rules_from`
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
     made_at = models.DateTimeField(auto_now_add=True)
 

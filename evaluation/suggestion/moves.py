@@ -1,4 +1,4 @@
-"""Everything that can be done with a suggestion on its page: one line each, in the order of the procedure."""
+"""The actions offered on a suggestion's page, in workflow order."""
 
 from django.utils.translation import gettext_lazy as _
 
@@ -11,7 +11,7 @@ from evaluation.suggestion.models import Suggestion
 NOTHING, REASON, TEXT = forms.MoveForm, forms.ReasonForm, forms.TextForm
 
 _ALL = (
-    # those who raise it
+    # Deputies
     Move(
         "sign", transitions.SIGN, actions.sign, NOTHING, _("Co-sign"),
     ),
@@ -34,7 +34,7 @@ _ALL = (
         "take-name-off", transitions.TAKE_NAME_OFF, actions.take_name_off, NOTHING, _("Withdraw signature"),
         _("If too few signatures remain, the motion will go no further."), is_aside=True,
     ),
-    # the office
+    # The office
     Move(
         "register", transitions.REGISTER, actions.register, forms.RegisterForm, _("Register motion"),
     ),
@@ -104,7 +104,7 @@ _ALL = (
         _("Continue without remaining ratings"),
         _("Only the ratings received will count."), is_aside=True,
     ),
-    # departments
+    # Handling units
     Move(
         "receive", transitions.RECEIVE, actions.receive, NOTHING, _("Acknowledge receipt"),
     ),
@@ -145,7 +145,7 @@ MOVES = {move.name: move for move in _ALL}
 
 
 def offered(suggestion: Suggestion, by: Membership) -> dict[str, list[Move[Suggestion]]]:
-    """What this person can do with it now: `moves`, for which somebody waits, the usual one first; and `asides`."""
+    """The member's available actions: `moves` are awaited, most common first; `asides` are optional."""
     found = possible(MOVES.values(), suggestion, by)
     asked = {"extend"} if suggestion.longer_until else set()
     asides = [move for move in found if move.is_aside and move.name not in asked]

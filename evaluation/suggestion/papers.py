@@ -1,4 +1,4 @@
-"""Papers about suggestions. They are Chinese, whatever language the reader has chosen."""
+"""Documents about suggestions. They are always in Chinese, whatever the user's language."""
 
 from collections.abc import Callable, Iterable
 from datetime import date
@@ -40,7 +40,7 @@ AS_THEY_ARE = 0  # zlib level: Word files are compressed already
 
 
 def suggestion_sheet(one: Suggestion) -> SuggestionSheet:
-    """代表建议表, as it goes to the department."""
+    """代表建议表: the form sent to the handling unit."""
     return SuggestionSheet(
         **_about(one), made_on=one.clock_from, is_motion=one.kind == Kind.MOTION, wished=one.wished,
         situation=_paragraphs(one.situation), proposal=_paragraphs(one.proposal),
@@ -48,13 +48,13 @@ def suggestion_sheet(one: Suggestion) -> SuggestionSheet:
 
 
 def suggestion_reply(one: Suggestion) -> SuggestionReply | None:
-    """代表建议答复: the last answer, if there is one."""
-    main = one.merged_into or one  # each of several that are handled together gets a letter of its own
+    """代表建议答复: the latest reply, if there is one."""
+    main = one.merged_into or one  # merged suggestions share a reply but each gets its own letter
     reply = main.replies.last()
     if reply is None:
         return None
     promise, department = open_promise(main), _lead(main)
-    frame = Letter(  # of the department, which signs it; the office of the congress gets a copy
+    frame = Letter(  # issued and signed by the unit, with a copy to the congress office
         number=reply.document_number, masthead=f"{department}文件", copied_to=staff_office_of(one.congress),
         printed_by=department, printed_on=timezone.localdate(reply.made_at),
         mark=f"{reply.letter}类" if reply.letter else "",
@@ -72,7 +72,7 @@ def suggestion_feedback(one: Suggestion) -> SuggestionFeedback | None:
 
 
 def suggestion_reminder(one: Suggestion) -> SuggestionReminder | None:
-    """催办函: while something is due from the department."""
+    """催办函: a reminder letter, available while something is due from the unit."""
     promise = open_promise(one) if one.state == State.PROMISED else None
     due = promise.due_on if promise else due_on(one, RuleBook(one.congress_id).on(one.clock_from))
     if due is None or one.state not in WITH_THE_DEPARTMENT:
@@ -93,7 +93,7 @@ PAPERS: dict[str, Callable[[Suggestion], Paper | None]] = {
 
 
 def hand_over_list(congress: Congress, suggestions: Iterable[Suggestion]) -> HandOverList:
-    """代表建议交办清单: with the last day of each and a place to sign for it."""
+    """代表建议交办清单: the assignment list, with deadlines and space for signatures."""
     today = timezone.localdate()
     return HandOverList(
         round=facts_of_office(congress, today.year), made_on=today, rows=_handed_over(congress, suggestions)
@@ -101,7 +101,7 @@ def hand_over_list(congress: Congress, suggestions: Iterable[Suggestion]) -> Han
 
 
 def hand_over_notice(congress: Congress, day: date) -> HandOverNotice:
-    """代表建议交办通知: the letter to the departments, with all that was handed over on a day."""
+    """代表建议交办通知: the notice to handling units, listing everything assigned on one day."""
     found = Suggestion.objects.filter(congress=congress, clock_from=day, state__in=WITH_THE_DEPARTMENT)
     rows = found.prefetch_related("signers__mandate__deputy", "handlings__department").order_by("series", "number")
     return HandOverNotice(round=facts_of_office(congress, day.year), made_on=day, rows=_handed_over(congress, rows))
@@ -120,7 +120,7 @@ def _handed_over(congress: Congress, suggestions: Iterable[Suggestion]) -> tuple
 
 
 def handling_report(congress: Congress, year: int) -> HandlingReport:
-    """办理情况报告 of a year; the promises that are late are named, but for what is confidential."""
+    """办理情况报告: the annual handling report. It lists overdue promises, except confidential ones."""
     figures = Figures(congress, year)
     late = Promise.objects.filter(
         figures.found("case__suggestion__"),
@@ -149,7 +149,7 @@ def handling_report(congress: Congress, year: int) -> HandlingReport:
 
 
 def hand_over_files(congress: Congress, suggestions: Iterable[Suggestion]) -> bytes:
-    """A zip with a folder for each department: the list that it signs, and the sheets of its suggestions."""
+    """A zip with one folder per unit, containing the list to sign and its suggestion forms."""
     folders: dict[str, list[Suggestion]] = {}
     for one in suggestions:
         folders.setdefault(_lead(one), []).append(one)

@@ -1,4 +1,4 @@
-"""What pages show about a suggestion, for one reader."""
+"""Presenters for suggestion pages."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -26,7 +26,7 @@ from evaluation.suggestion.states import ACCEPTED, WITH_THE_DEPARTMENT, Kind, St
 from evaluation.suggestion.transitions import EDIT, HAND_OVER
 from evaluation.suggestion.wording import MARKS, STEPS, TOLD_OUTSIDE
 
-# the way of every suggestion: in which states it has come to which stage
+# Progress stages, each with the states in which it is current.
 LINE = (
     ((State.DRAFT,), gettext_lazy("Written")),
     ((State.SUBMITTED,), gettext_lazy("Checked")),
@@ -46,7 +46,7 @@ OF_MOTIONS = (
 
 
 def public_history(suggestion: Suggestion | None) -> list[dict[str, object]]:
-    """What happened, for a voter who raised the matter: no names, and nothing of what is confidential."""
+    """The history shown to the voter who raised the issue, without names or confidential details."""
     if suggestion is None or suggestion.state == State.DRAFT:
         return []
     steps = suggestion.steps.filter(action__in=TOLD_OUTSIDE)
@@ -60,7 +60,7 @@ def public_history(suggestion: Suggestion | None) -> list[dict[str, object]]:
 
 
 class SuggestionPage:
-    """The whole case on one page."""
+    """The suggestion page for one user."""
 
     def __init__(self, suggestion: Suggestion, reader: Membership) -> None:
         self.suggestion, self.reader = suggestion, reader
@@ -81,13 +81,13 @@ class SuggestionPage:
 
     @property
     def reminds(self) -> bool:
-        """Whether the office can print a letter that reminds the department."""
+        """Whether the office can print a reminder letter to the unit."""
         waits = self.suggestion.state in WITH_THE_DEPARTMENT and self.due_on is not None
         return waits and HAND_OVER.role_may(self.reader)
 
     @property
     def reminder_letter(self) -> str:
-        """The key under which that letter gets a number; one for each day on which something is due."""
+        """The key used to number the reminder letter, unique per deadline."""
         return f"reminder-{self.suggestion.code}-{self.due_on:%Y%m%d}"
 
     @property
@@ -104,7 +104,7 @@ class SuggestionPage:
 
     @cached_property
     def photos(self) -> dict[int | None, list[Photo]]:
-        """Those of the matter under None, those of a kept promise under its number."""
+        """Photos grouped by promise ID. The suggestion's own photos are under None."""
         found: dict[int | None, list[Photo]] = {}
         for photo in self.suggestion.photos.all():
             found.setdefault(photo.promise_id, []).append(photo)
@@ -116,7 +116,7 @@ class SuggestionPage:
 
     @property
     def kept_promises(self) -> list[tuple[Promise, list[Photo]]]:
-        """All promises, with what shows that they were kept."""
+        """All promises, each with its photo evidence."""
         return [(one, self.photos.get(one.pk, [])) for one in self.promises]
 
     @cached_property
@@ -125,13 +125,13 @@ class SuggestionPage:
 
     @cached_property
     def asked(self) -> list[Signer]:
-        """Whoever signed or is asked to, the first one first."""
+        """Confirmed and pending signers, lead signer first."""
         found = self.suggestion.signers.select_related("mandate__deputy")
         return list(found.prefetch_related("ratings") if self.suggestion.turn else found)
 
     @cached_property
     def voices(self) -> list[Voice]:
-        """What voters say with whom it began."""
+        """Feedback from the voters who raised the issue."""
         return voices(self.suggestion) if self.suggestion.from_voters else []
 
     @property
@@ -140,7 +140,7 @@ class SuggestionPage:
 
     @property
     def needed(self) -> int:
-        """How many have to sign a motion."""
+        """The number of signatures a motion needs."""
         return motion_signers(self.suggestion.congress.level)
 
     @cached_property
@@ -160,20 +160,20 @@ class SuggestionPage:
 
     @cached_property
     def is_involved(self) -> bool:
-        """Whether the reader has to do with it: others read what was asked and answered, not who said what of it."""
+        """Whether the user is involved. Others see the suggestion and replies, but not individual ratings."""
         if self.reader.role == Role.DEPUTY:
             return any(one.mandate.deputy_id == self.reader.deputy_id for one in self.asked)
         return self.reader.role in {Role.ORGANISER, Role.PRESIDIUM, Role.DEPARTMENT}
 
     @property
     def reminders(self) -> list[str]:
-        """What the writer may mend before it is submitted."""
+        """Hints for the author before submitting."""
         one = self.suggestion
         return [str(words) for words in reminders(one.title, one.situation, one.proposal)]
 
     @cached_property
     def asked_before(self) -> list[tuple[Suggestion, str]]:
-        """Earlier suggestions about the same matter, each with the last answer."""
+        """Earlier suggestions on the same subject, each with its latest reply."""
         found = alike(self.suggestion.title, visible_to(self.reader).filter(state__in=ACCEPTED))
         answered = [one.merged_into_id or one.pk for one in found]
         replies = Reply.objects.filter(suggestion__in=answered, suggestion__is_confidential=False).order_by("turn")
@@ -182,7 +182,7 @@ class SuggestionPage:
 
     @property
     def ratings(self) -> list[tuple[str, str, str, str]]:
-        """Name, how it was handled, what came of it, what is missing: of the last answer."""
+        """(name, handling rating, result rating, comments) for the latest reply."""
         return [
             (
                 one.mandate.deputy.distinct_name,
@@ -196,7 +196,7 @@ class SuggestionPage:
         ]
 
     def _marks(self) -> Iterator[tuple[str, object]]:
-        """With what it is handled, who supervises it, and whether the answer is public."""
+        """Details of merging, supervision and publication."""
         one = self.suggestion
         if one.merged_into:
             yield _("Merged into"), one.merged_into
@@ -209,7 +209,7 @@ class SuggestionPage:
 
     @property
     def facts(self) -> Iterator[tuple[str, object]]:
-        """What stands beside the text."""
+        """Labelled details shown next to the text."""
         one = self.suggestion
         if one.number:
             yield one.get_kind_display(), _("%(series)s, no. %(number)s") % {"series": one.series, "number": one.number}
@@ -230,7 +230,7 @@ class SuggestionPage:
 
     @property
     def steps(self) -> list[dict[str, object]]:
-        """What happened, the latest first."""
+        """The history, newest first."""
         found = self.suggestion.steps.select_related("by__user", "by__department").order_by("-pk")
         seen = found if self.is_involved else found.exclude(action="suggestion.rate")
         return [
@@ -240,7 +240,7 @@ class SuggestionPage:
 
     @property
     def stages(self) -> list[dict[str, object]]:
-        """The way of every suggestion, with the place of this one; none for what left it."""
+        """Progress stages with the current one marked. Empty if the suggestion has left the normal workflow."""
         if self.suggestion.state in {State.LETTER, State.WITHDRAWN, State.EXPLAINED, State.MERGED}:
             return []
         line = OF_MOTIONS if self.suggestion.kind == Kind.MOTION else LINE

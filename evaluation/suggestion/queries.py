@@ -1,4 +1,4 @@
-"""Who sees which suggestions, and by which rules they are handled."""
+"""Queries for suggestion visibility and handling rules."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -17,14 +17,14 @@ from evaluation.suggestion.rules import Rules
 from evaluation.suggestion.schemes import USUAL, presets, rules_from
 from evaluation.suggestion.states import ACCEPTED, Kind, State
 
-# those whom it does not concern may read it, too
+# Suggestions that people who are not involved can also read.
 PUBLIC = Q(state__in=ACCEPTED, is_confidential=False)
-# who reads the figures of the whole congress
+# Roles that can read congress-wide statistics.
 READERS = {Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER, Role.DEPUTY}
 
 
 class RuleBook:
-    """The rules of one congress, version after version."""
+    """All versions of one congress's rules."""
 
     def __init__(self, congress_id: int) -> None:
         self.congress_id = congress_id
@@ -36,24 +36,24 @@ class RuleBook:
         return [(one.since, rules_from(one.data)) for one in found]
 
     def on(self, day: date | None = None) -> Rules:
-        """Those in force on a day; without one, today. An office that has set none follows the law alone."""
+        """The rules in force on `day` (default today). Falls back to the statutory rules if the office has none."""
         wanted = day or timezone.localdate()
         return next((rules for since, rules in self.versions if since <= wanted), presets()[USUAL])
 
 
 def rules_of(suggestion: Suggestion) -> Rules:
-    """Those in force when the clock began: new rules change no deadline that runs."""
+    """The rules in force on `clock_from`, so that new rules do not change a running deadline."""
     return RuleBook(suggestion.congress_id).on(suggestion.clock_from)
 
 
 def visible_to(by: Membership) -> QuerySet[Suggestion]:
-    """The office sees all but drafts, a deputy what is accepted and the own, a department what it handles."""
-    terms = Term.objects.filter(congress=by.congress_id).values("pk")  # with them the index of the lists begins
+    """The office sees all but drafts, deputies see accepted ones and their own, and units see those they handle."""
+    terms = Term.objects.filter(congress=by.congress_id).values("pk")  # the list index starts with `term`
     here = Suggestion.objects.filter(term__in=terms).select_related("congress", "term", "delegation", "merged_into")
     if by.ended_at is not None:
         return here.none()
     if by.role in {Role.ORGANISER, Role.SYSTEM}:
-        return here.filter(clock_from__isnull=False).exclude(state=State.DRAFT)  # nor drafts that were given up
+        return here.filter(clock_from__isnull=False).exclude(state=State.DRAFT)  # also hides withdrawn drafts
     if by.role == Role.DEPARTMENT:
         return here.filter(department(by))
     if by.role in {Role.PRESIDIUM, Role.GROUP_LEADER, Role.DEPUTY}:
@@ -63,12 +63,12 @@ def visible_to(by: Membership) -> QuerySet[Suggestion]:
 
 
 def word_of(congress_id: int) -> str:
-    """Stands in every text by which a suggestion of this congress is found: a search reads no other cases."""
+    """A token indexed with each of this congress's suggestions, so that searches skip all other cases."""
     return f"raised{congress_id}"
 
 
 def listed(found: QuerySet[Suggestion]) -> QuerySet[Suggestion]:
-    """With the name of the first signer, the department that answers, and the day of what is promised."""
+    """Annotate with the lead signer's name, the lead unit and the open promise's due date."""
     of = OuterRef("pk")
     promises = Promise.objects.filter(case=of, outcome=Outcome.OPEN, case__suggestion__state=State.PROMISED)
     return found.defer("situation", "proposal").annotate(
@@ -79,12 +79,12 @@ def listed(found: QuerySet[Suggestion]) -> QuerySet[Suggestion]:
 
 
 def own(by: Membership) -> Q:
-    """What this deputy signed or is asked to sign."""
+    """Match suggestions that this deputy has signed or been asked to sign."""
     return Q(pk__in=Signer.objects.filter(mandate__deputy=by.deputy_id or 0).values("suggestion"))
 
 
 def signers_of(suggestion: Suggestion) -> list[Signer]:
-    """Those who signed, the first one first."""
+    """Confirmed signers, lead signer first."""
     found = suggestion.signers.select_related("mandate__deputy", "mandate__group").exclude(signed_at=None)
     return list(found.prefetch_related("ratings"))
 
@@ -99,7 +99,7 @@ def open_promises(suggestions: Sequence[Suggestion]) -> dict[int, Promise]:
 
 
 def next_number(congress: Congress, kind: str = Kind.SUGGESTION) -> tuple[str, int]:
-    """The session whose numbers ran last, and the next free number in it."""
+    """The most recently used numbering series and its next number."""
     numbered = Suggestion.objects.filter(congress=congress, kind=kind, number__isnull=False)
     last = numbered.order_by("-pk").first()
     if last is None:

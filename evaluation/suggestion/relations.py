@@ -1,6 +1,6 @@
-"""How a person stands to suggestions. Each relation is a Q over the rows that it is asked of.
+"""Permission relations for suggestions. Each returns a Q matching the rows related to a member.
 
-Signers and departments are found by subqueries: several conditions on one joined table would have to hold for one row.
+Signers and units use subqueries, because conditions on a shared join would all have to match the same row.
 """
 
 from django.db.models import Q
@@ -37,12 +37,12 @@ def co_signer(by: Membership) -> Q:
 
 
 def delegation_leader(by: Membership) -> Q:
-    """Whoever leads the delegation in whose name it is raised."""
+    """Match suggestions raised on behalf of the delegation that the member leads."""
     return Q(delegation=by.group_id) if by.role == Role.GROUP_LEADER and by.group_id else NOBODY
 
 
 def writer(by: Membership) -> Q:
-    """A deputy who writes for the own mandate, while it runs."""
+    """Match the deputy's own active mandates."""
     return Q(deputy=by.deputy_id, ended_on=None) if by.role == Role.DEPUTY and by.deputy_id else NOBODY
 
 
@@ -65,10 +65,10 @@ def department(by: Membership) -> Q:
 
 
 def office_or_committee(by: Membership) -> Q:
-    """The committee that studies a motion; the office writes down what one without an account says."""
+    """The committee reviewing a motion, or the office on behalf of a committee with no account."""
     return leading_department(by) | office(by)
 
 
 def withdrawer(by: Membership) -> Q:
-    """Whoever made it; the office when all signers asked for it in writing."""
+    """The lead signer, or the office at the written request of all signers."""
     return first_signer(by) | office(by)

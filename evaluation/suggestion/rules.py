@@ -1,6 +1,6 @@
-"""How a place handles suggestions: its deadlines and its classes of answers, each with its source. Pure.
+"""Local rules for handling suggestions: deadlines and reply categories, each with its source. Pure.
 
-A parameter is None where no rule of the place says anything: then nothing is due.
+A period is None if no local rule sets it, in which case there is no deadline.
 """
 
 from collections.abc import Mapping
@@ -9,18 +9,18 @@ from dataclasses import dataclass, field
 
 @dataclass(frozen=True, slots=True)
 class AnswerClass:
-    """One class of answers. The same letter means different things in different places, so its words go with it."""
+    """A reply category. Letters mean different things in different localities, so the wording is stored too."""
 
     key: str
     words: str
     letter: str = ""
-    needs_date: bool = False  # a promise with its day
+    needs_date: bool = False  # requires a promise with a due date
 
     def __str__(self) -> str:
         return f"{self.letter}　{self.words}" if self.letter else self.words
 
 
-# as 常州 counts its suggestions (report of 2025)
+# The policy areas used by 常州 in its 2025 report.
 FIELDS = ("财政经济", "农业农村", "社会建设", "教科文卫", "环资城建", "监察司法", "其他")
 
 
@@ -31,23 +31,23 @@ class Rules:
     key: str
     name: str
     hand_over_days: int | None = None  # from submission
-    return_days: int | None = None  # from hand-over: a department returns what is not its business
-    co_opinion_months: int | None = None  # from hand-over: what a co-handling department says to the leading one
-    reply_months: int = 3  # from hand-over
-    longer_months: int = 3  # at most so many more, if the office agrees
-    feedback_days: int | None = None  # from the answer: the deputies rate it
+    return_days: int | None = None  # from assignment, for a unit to return a suggestion outside its remit
+    co_opinion_months: int | None = None  # from assignment, for supporting units to comment
+    reply_months: int = 3  # from assignment
+    longer_months: int = 3  # the maximum extension the office can grant
+    feedback_days: int | None = None  # from the reply, for deputies to rate it
     again_months: int | None = None  # from the decision to handle it again
-    motion_months: int | None = None  # from the end of the session: the report on a motion studied after it
+    motion_months: int | None = None  # from the end of the session, to report on a motion reviewed afterwards
     delegation_motions: bool = False  # whether a delegation may raise a motion, too
     classes: tuple[AnswerClass, ...] = ()
-    fields: tuple[str, ...] = FIELDS  # by which suggestions are counted
-    basis: Mapping[str, str] = field(default_factory=dict)  # parameter → where it stands
+    fields: tuple[str, ...] = FIELDS  # policy areas for statistics
+    basis: Mapping[str, str] = field(default_factory=dict)  # parameter → its source
 
     def class_of(self, key: str) -> AnswerClass | None:
         return next((one for one in self.classes if one.key == key), None)
 
 
-# deputies who have to sign a motion (地方组织法 art. 22): in a town, and in every other congress
+# Signatures needed for a motion (地方组织法 art. 22), in towns and at all other levels.
 MOTION_SIGNERS = {"town": 5}
 MOST_MOTION_SIGNERS = 10
 

@@ -1,4 +1,4 @@
-"""Rules of places as data: the TOML files in `presets/`, and what an office sets itself."""
+"""Local rules as data: the TOML files in `presets/`, and each office's own settings."""
 
 import tomllib
 from collections.abc import Mapping
@@ -21,7 +21,7 @@ def presets() -> dict[str, Rules]:
 
 
 def rules_data(rules: Rules) -> dict[str, Any]:
-    """The same as `rules_from` reads it: plain values."""
+    """Serialise rules to plain values. The inverse of `rules_from`."""
     return {
         "key": rules.key,
         "name": rules.name,

@@ -1,4 +1,4 @@
-"""Answers in an Excel table: written with the suggestions that wait, read back with what the department filled in."""
+"""Bulk replies in Excel: exports the pending suggestions and reads back the unit's replies."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -10,19 +10,19 @@ from evaluation.roster.parsing.sheets import open_sheets
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.rules import AnswerClass, Rules
 
-# heading → field of the form in which one suggestion is answered
+# Column heading → `AnswerForm` field
 COLUMNS = {
     "答复": "text", "答复类别": "answer_class", "承诺事项": "promise", "完成时限": "due_on", "联系人和电话": "contact",
     "发文字号": "document_number",
 }  # fmt: skip
-CODE = "识别码"  # finds the suggestion again, whatever else was changed
+CODE = "识别码"  # identifies the suggestion even if other cells are edited
 HEADINGS = (CODE, "编号", "标题", *COLUMNS)
 CLASSES = "答复类别说明"
 
 
 @dataclass(frozen=True, slots=True)
 class AnswerRow:
-    """`row` is the number that the sheet shows; `typed`: what the form is given."""
+    """`row` is the spreadsheet row number, and `typed` is the form data."""
 
     row: int
     code: str
@@ -30,7 +30,7 @@ class AnswerRow:
 
 
 def answer_sheet(waiting: Iterable[Suggestion], rules: Rules, contact: str) -> bytes:
-    """A line for each suggestion; the second sheet explains the classes."""
+    """Export one row per suggestion, with a second sheet explaining the reply categories."""
     lines = [[one.code, one.number, one.title, "", "", "", None, contact, ""] for one in waiting]
     classes = [[one.letter or one.words, one.words] for one in rules.classes]
     return to_xlsx([Sheet("答复", HEADINGS, lines), Sheet(CLASSES, ("填写", "含义"), classes)])

@@ -11,7 +11,7 @@ class Kind(TextChoices):
 
 
 class State(TextChoices):
-    """Where a suggestion or a motion stands. Late is no state: it is computed from the day on which the clock began."""
+    """The state of a suggestion or motion. Overdue is not a state: it is computed from `clock_from`."""
 
     DRAFT = "draft", _("Being written")
     SUBMITTED = "submitted", _("Being checked by the office")
@@ -26,7 +26,7 @@ class State(TextChoices):
     LETTER = "letter", _("Treated as a letter")
     WITHDRAWN = "withdrawn", pgettext_lazy("suggestion", "Withdrawn")
     MERGED = "merged", _("Merged with another suggestion")
-    # motions alone
+    # Motions only
     REGISTERED = "registered", _("Registered, awaiting presidium decision")
     ON_AGENDA = "on_agenda", _("On the session agenda")
     STUDIED = "studied", _("Under review after the session")
@@ -36,12 +36,12 @@ class State(TextChoices):
 WITH_THE_DEPARTMENT = (State.HANDED_OVER, State.HANDLING, State.PROMISED)
 OVER = (State.SOLVED, State.EXPLAINED, State.LETTER, State.WITHDRAWN, State.MERGED, State.CONCLUDED)
 UNDER_WAY = tuple(state for state in State if state not in OVER)
-# what a deputy other than the signers may read: the law has the handling reported and made public (代表法 art. 51)
+# States visible to deputies who did not sign. By law, handling must be reported and made public (代表法 art. 51).
 ACCEPTED = tuple(state for state in State if state not in {State.DRAFT, State.SUBMITTED, State.LETTER, State.WITHDRAWN})
 
 
 class Supervision(TextChoices):
-    """Whose member sees to it that a key suggestion (重点督办建议) is handled."""
+    """The body that supervises a key suggestion (重点督办建议)."""
 
     CHAIR = "chair", _("Chairpersons' meeting or presidium")
     COMMITTEE = "committee", _("Congress committee")

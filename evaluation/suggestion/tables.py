@@ -20,7 +20,7 @@ from evaluation.suggestion.wording import MARKS
 
 
 class SuggestionsTable(Table):
-    """Of `listed` suggestions. What is due is computed by the rules of the office."""
+    """Expects a queryset from `listed`. Deadlines are computed from the office's rules."""
 
     title = _("Suggestions")
     search = ("search_text",)
@@ -42,7 +42,7 @@ class SuggestionsTable(Table):
         return matching(CaseText, typed, word_of(self.book.congress_id))
 
     def render_due(self, record: Suggestion) -> date | None:
-        promised: date | None = record.promised_on  # type: ignore[attr-defined]  # of `listed`
+        promised: date | None = record.promised_on  # type: ignore[attr-defined]  # annotated by `listed`
         return promised or due_on(record, self.book.on(record.clock_from))
 
     value_due = render_due
@@ -57,7 +57,7 @@ class SuggestionsTable(Table):
 
 
 class PromisesTable(Table):
-    """Who promised what by when, and what was kept."""
+    """Promises with their unit, due date and outcome."""
 
     title = _("Promises")
     search = ("text__contains", "case__title__contains", "lead__contains")

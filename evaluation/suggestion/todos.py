@@ -1,4 +1,4 @@
-"""Who is asked for what about a suggestion, by when."""
+"""To-dos for suggestions, with their assignees and deadlines."""
 
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
@@ -65,13 +65,13 @@ OFFICE = {
     State.ON_AGENDA: CONCLUDE,
     State.STUDIED: CONCLUDE,
 }
-REMINDERS = (10, 3), (1, 10)  # working days before and after the last day; house rule: no regulation says them
-LOOK = "suggestion.remind"  # the job that looks whether somebody is to be reminded
-Asked = tuple[Kind, Who, str]  # the third tells several to-dos of one kind apart
+REMINDERS = (10, 3), (1, 10)  # working days before and after the deadline; our choice, as no regulation sets them
+LOOK = "suggestion.remind"  # the job that sends any reminders due
+Asked = tuple[Kind, Who, str]  # the string distinguishes to-dos of the same kind
 
 
 def look_tomorrow(congress_id: int) -> None:
-    """See tomorrow at nine who is to be reminded of a suggestion or a promise."""
+    """Enqueue the reminder job for suggestions and promises for 09:00 tomorrow."""
     day = timezone.localdate() + timedelta(days=1)
     jobs.enqueue(
         kind=LOOK, key=f"{LOOK}:{congress_id}:{day}", congress_id=congress_id, facts={"congress": congress_id},
@@ -113,7 +113,7 @@ def _of_deputies(one: Suggestion) -> Iterator[Asked]:
         who = Who(Role.DEPUTY, deputy_id=signer.mandate.deputy_id)
         if one.state == State.DRAFT and signer.signed_at is None:
             yield SIGN, who, str(signer.pk)
-        if one.state == State.DRAFT and signer.leads and one.clock_from:  # it was submitted once, and came back
+        if one.state == State.DRAFT and signer.leads and one.clock_from:  # submitted earlier and returned
             yield REWRITE, who, ""
         if one.state == State.ANSWERED and all(rating.turn != one.turn for rating in signer.ratings.all()):
             yield RATE, who, str(signer.pk)

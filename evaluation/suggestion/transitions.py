@@ -1,4 +1,4 @@
-"""Who may do what with a suggestion, when, and where it leads: the procedure on one page."""
+"""Permissions and state transitions for suggestions and motions."""
 
 from functools import partial
 
@@ -54,7 +54,7 @@ def suggestions() -> QuerySet[Suggestion]:
 
 of = partial(OfCase, rows=suggestions, not_now=NotNow)
 
-# -- those who raise it
+# -- deputies
 WRITE = Transition("suggestion.write", rows=Mandate.objects.select_related("deputy__congress", "term").all, who=writer)
 EDIT = of("suggestion.edit", who=first_signer, within={DRAFT})
 SIGN = of("suggestion.sign", who=asked_to_sign, within={DRAFT})
@@ -64,7 +64,7 @@ SIGN_AS_DELEGATION = of(
 )  # fmt: skip
 SUBMIT = of("suggestion.submit", who=first_signer, within={DRAFT}, to=SUBMITTED)
 WITHDRAW = of("suggestion.withdraw", who=withdrawer, within=set(State) - set(OVER), to=WITHDRAWN)
-RATE = of("suggestion.rate", who=signer, within={ANSWERED})  # the last rating leads on
+RATE = of("suggestion.rate", who=signer, within={ANSWERED})  # the final rating changes the state
 REOPEN = of("suggestion.reopen", who=signer, within={SOLVED, EXPLAINED}, to=NOT_SATISFIED)
 
 # -- the office of the congress
@@ -92,16 +92,16 @@ HANDLE_AGAIN = of("suggestion.handle_again", who=office, within={NOT_SATISFIED},
 EXPLAIN = of("suggestion.explain", who=office, within={NOT_SATISFIED}, to=EXPLAINED)
 SET_RULES = Transition("suggestion.set_rules", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 
-# -- motions: the presidium decides, the office puts it down
+# -- motions: the presidium decides and the office records it
 REGISTER = of(
     "suggestion.register", who=office, within={SUBMITTED}, to=REGISTERED, needs=[Condition(Q(kind=Kind.MOTION), NotNow)]
 )
 ADVISE = of("suggestion.advise", who=office_or_committee, within={REGISTERED})
-DECIDE = of("suggestion.decide", who=office, within={REGISTERED})  # the decision leads on
+DECIDE = of("suggestion.decide", who=office, within={REGISTERED})  # the next state depends on the decision
 CONCLUDE = of("suggestion.conclude", who=office, within={ON_AGENDA, STUDIED}, to=CONCLUDED)
 TAKE_NAME_OFF = of("suggestion.take_name_off", who=co_signer, within={REGISTERED, ON_AGENDA, STUDIED})
 
-# -- departments
+# -- handling units
 RECEIVE = of("suggestion.receive", who=leading_department, within={HANDED_OVER}, to=HANDLING)
 GIVE_BACK = of("suggestion.give_back", who=leading_department, within={HANDED_OVER}, to=NUMBERED)
 TELL_CONTACT = of("suggestion.tell_contact", who=department, within={HANDLING})

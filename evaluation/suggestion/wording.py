@@ -1,4 +1,4 @@
-"""What was done, in the words of those who read it; and the marks of states: done, now, late or later."""
+"""History labels, notification texts and CSS classes for states (done, now, late or later)."""
 
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import gettext_noop
@@ -39,7 +39,7 @@ STEPS = {
     "suggestion.conclude": _("Resolution"),
     "suggestion.take_name_off": _("Signature withdrawn"),
 }
-# what a voter reads who raised the matter
+# Steps shown to the voter who raised the issue.
 TOLD_OUTSIDE = tuple(
     f"suggestion.{name}"
     for name in (
@@ -66,7 +66,7 @@ MARKS: dict[str, str] = {
     State.STUDIED: "now",
     State.CONCLUDED: "done",
 }
-# deadlines, as `rules.PERIODS` names them
+# Labels for `rules.PERIODS`.
 PERIOD_WORDS = {
     "hand_over_days": _("Time to assign after submission (working days)"),
     "return_days": _("Time to return if outside a unit's remit (working days)"),
@@ -77,7 +77,7 @@ PERIOD_WORDS = {
     "again_months": _("Time to reply after further handling (months)"),
     "motion_months": _("Time to report on a motion reviewed after the session (months)"),
 }
-# whose departments they are
+# Labels for the types of body that units belong to.
 SYSTEM_WORDS = {
     "government": _("Government departments"),
     "court": _("Courts"),
@@ -85,7 +85,7 @@ SYSTEM_WORDS = {
     "congress": _("Congress bodies"),
     "party": _("Party and people's organisations"),
 }
-# notices
+# Notifications
 TO_SIGN = gettext_noop("%(name)s has asked you to co-sign a suggestion: %(title)s")
 TO_AGREE = gettext_noop("%(name)s has asked your delegation to raise a suggestion or motion: %(title)s")
 RETURNED = gettext_noop("Your suggestion has been returned for changes: %(title)s")

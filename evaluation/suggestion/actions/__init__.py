@@ -1,4 +1,4 @@
-"""What people do with suggestions: those who raise them, the office, and the departments."""
+"""Actions on suggestions by deputies, the office and handling units."""
 
 from evaluation.suggestion.actions.departments import (
     answer,

@@ -1,4 +1,4 @@
-"""What departments do: receive or return, talk with the deputies, answer, and keep what they promised."""
+"""Handling units' actions: receive or return, contact the deputies, reply and fulfil promises."""
 
 from datetime import date
 from typing import TYPE_CHECKING
@@ -44,7 +44,7 @@ def receive(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion]:
 
 @action(GIVE_BACK)
 def give_back(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
-    """It is not the business of this department: the office hands it over anew. Raises TooLateToReturn."""
+    """Return a suggestion outside this unit's remit, for the office to reassign. Raises TooLateToReturn."""
     last = return_due(suggestion, rules_of(suggestion))
     if last and timezone.localdate() > last:
         raise TooLateToReturn(day=date_format(last, "DATE_FORMAT"))
@@ -65,14 +65,14 @@ def tell_contact(*, suggestion: Suggestion, by: Membership, text: str, in_person
 
 @action(GIVE_OPINION)
 def give_opinion(*, suggestion: Suggestion, by: Membership, text: str) -> Logged[Suggestion]:
-    """What a co-handling department thinks; the leading one answers with it in mind."""
+    """Save a supporting unit's opinion for the lead unit to consider in its reply."""
     suggestion.handlings.filter(department=by.department_id).update(opinion=given(text))
     return Logged(suggestion, {"words": f"{_name(by)}：{text.strip()}"})
 
 
 @action(ASK_FOR_TIME)
 def ask_for_time(*, suggestion: Suggestion, by: Membership, until: date, reason: str) -> Logged[Suggestion]:
-    """Ask the office for a later day, with the reason. Raises DayPast."""
+    """Request a deadline extension from the office, with a reason. Raises DayPast."""
     _check(until)
     suggestion.longer_until = until
     suggestion.save(update_fields=["longer_until"])
@@ -92,7 +92,7 @@ def answer(
     due_on: date | None = None,
     document_number: str = "",
 ) -> Logged[Suggestion]:
-    """Answer everybody who signed. What is still to be done is promised, with its day. Raises DayNeeded, DayPast."""
+    """Reply to all signers. Outstanding work needs a promise with a due date. Raises DayNeeded, DayPast."""
     rules = rules_of(suggestion)
     chosen, last = rules.class_of(answer_class), reply_due(suggestion, rules)
     if bool(promise.strip()) != bool(due_on) or (chosen and chosen.needs_date and not due_on):
@@ -116,7 +116,7 @@ def answer(
 def keep_promise(
     *, suggestion: Suggestion, by: Membership, text: str, photos: "Sequence[File[bytes]]" = ()
 ) -> Logged[Suggestion]:
-    """It is done: those who raised it say whether it is solved. Raises NoPhotograph."""
+    """Mark the promise as kept and ask the signers whether the issue is resolved. Raises NoPhotograph."""
     done = clean_text(given(text), 300)
     promise = suggestion.promises.get(outcome=Outcome.OPEN)
     promise.outcome, promise.note = Outcome.KEPT, done
@@ -129,7 +129,7 @@ def keep_promise(
 
 @action(MOVE_PROMISE)
 def move_promise(*, suggestion: Suggestion, by: Membership, reason: str, due_on: date) -> Logged[Suggestion]:
-    """It is not done: say why, and by when it will be. Both days stay on record (上海 art. 22, 北京 art. 26)."""
+    """Postpone a promise, with a reason. Both due dates stay on record (上海 art. 22, 北京 art. 26)."""
     _check(due_on)
     missed = suggestion.promises.get(outcome=Outcome.OPEN)
     missed.outcome, missed.note = Outcome.MISSED, clean_text(given(reason), 300)
@@ -141,7 +141,7 @@ def move_promise(*, suggestion: Suggestion, by: Membership, reason: str, due_on:
 
 
 def _next_turn(suggestion: Suggestion) -> None:
-    """Those who signed are asked again what they think, from today."""
+    """Start a new round of ratings, with deadlines counted from today."""
     suggestion.turn += 1
     suggestion.clock_from = timezone.localdate()
     suggestion.save(update_fields=["turn", "clock_from"])

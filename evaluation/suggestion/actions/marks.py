@@ -1,4 +1,4 @@
-"""What the office puts down about a suggestion besides its way: handled with another, key, confidential, published."""
+"""Office actions outside the main workflow: merging, and marking as key, confidential or published."""
 
 from django.utils import timezone
 
@@ -22,7 +22,7 @@ TAKES_OTHERS = (State.NUMBERED, State.HANDED_OVER, State.HANDLING)
 
 @action(MERGE)
 def merge(*, suggestion: Suggestion, by: Membership, into: int) -> Logged[Suggestion]:
-    """Have it handled with number `into` of the same session (并案): whoever signed it is answered there, and rates it.
+    """Merge into suggestion number `into` of the same session (并案). The signers receive and rate its reply.
 
     Raises NotTogether.
     """
@@ -47,7 +47,7 @@ def merge(*, suggestion: Suggestion, by: Membership, into: int) -> Logged[Sugges
 
 @action(NAME_KEY)
 def name_key(*, suggestion: Suggestion, by: Membership, supervision: str, supervisor: str) -> Logged[Suggestion]:
-    """A key suggestion (重点督办): somebody of the congress sees to it, and it counts for those who signed."""
+    """Mark as a key suggestion (重点督办), name its supervisor and credit the signers' duty records."""
     suggestion.supervision, suggestion.supervisor = supervision, clean_text(supervisor, 40)
     suggestion.save(update_fields=["supervision", "supervisor"])
     for signer in signers_of(suggestion):
@@ -62,7 +62,7 @@ def name_key(*, suggestion: Suggestion, by: Membership, supervision: str, superv
 
 @action(CONFINE)
 def confine(*, suggestion: Suggestion, by: Membership, is_confidential: bool) -> Logged[Suggestion]:
-    """Only those who handle it read it, or everybody again; they are told, for they may speak of it accordingly."""
+    """Set or clear confidentiality. Signers and units are notified, so they know whether they can discuss it."""
     if suggestion.is_confidential != is_confidential:
         people = {*signers(suggestion), *departments(suggestion)}
         text = CONFINED if is_confidential else OPENED
@@ -74,7 +74,7 @@ def confine(*, suggestion: Suggestion, by: Membership, is_confidential: bool) ->
 
 @action(PUBLISH)
 def publish(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion]:
-    """The answer stands on the public page of the office or the department."""
+    """Record that the reply has been published on the office's or the unit's public page."""
     suggestion.published_on = timezone.localdate()
     suggestion.save(update_fields=["published_on"])
     return Logged(suggestion)

@@ -1,4 +1,4 @@
-"""What becomes of a motion (议案): registered, studied by a committee, decided by the presidium."""
+"""Actions on motions (议案): registration, committee review and the presidium's decision."""
 
 from datetime import date
 
@@ -22,7 +22,7 @@ from evaluation.suggestion.wording import A_SUGGESTION, DECIDED, FOR_YOU
 def register(
     *, suggestion: Suggestion, by: Membership, series: str, number: int, committee: Department | None = None
 ) -> Logged[Suggestion]:
-    """Number a motion, and ask a committee what it thinks, if there is one. Raises NumberTaken."""
+    """Number a motion and optionally refer it to a committee. Raises NumberTaken."""
     take_number(suggestion, series, number)
     on_record(suggestion, DutyKind.MOTION)
     if committee:
@@ -33,7 +33,7 @@ def register(
 
 @action(ADVISE)
 def advise(*, suggestion: Suggestion, by: Membership, text: str) -> Logged[Suggestion]:
-    """What the committee proposes to the presidium."""
+    """Save the committee's recommendation to the presidium."""
     suggestion.handlings.filter(leads=True).update(opinion=given(text))
     return Logged(suggestion, {"words": text.strip()})
 
@@ -42,7 +42,7 @@ def advise(*, suggestion: Suggestion, by: Membership, text: str) -> Logged[Sugge
 def decide(
     *, suggestion: Suggestion, by: Membership, decision: str, reason: str = "", session_ends: date | None = None
 ) -> Logged[Suggestion]:
-    """Put down what the presidium decided. What is no motion goes on as a suggestion, with the reason.
+    """Record the presidium's decision. Converting the motion to a suggestion requires a reason.
 
     Raises ReasonNeeded.
     """
@@ -64,14 +64,14 @@ def decide(
 
 @action(CONCLUDE)
 def conclude(*, suggestion: Suggestion, by: Membership, text: str) -> Logged[Suggestion]:
-    """What the congress or its standing committee resolved about the motion."""
+    """Record the resolution of the congress or its standing committee on the motion."""
     tell(suggestion, signers(suggestion), DECIDED, once="concluded")
     return Logged(suggestion, {"words": given(text)})
 
 
 @action(TAKE_NAME_OFF)
 def take_name_off(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion]:
-    """A deputy no longer stands behind the motion; with too few left, its handling ends (上海 art. 13)."""
+    """Withdraw a deputy's signature. The motion is withdrawn if too few remain (上海 art. 13)."""
     mine = suggestion.signers.get(mandate__deputy=by.deputy_id)
     records.take_back([source(mine)])
     mine.signed_at = None

@@ -1,4 +1,4 @@
-"""What the office does alike with a suggestion and a motion when it accepts them."""
+"""Helpers shared by the actions that accept suggestions and motions."""
 
 from django.db import IntegrityError, transaction
 from django.utils import timezone
@@ -14,14 +14,14 @@ from evaluation.suggestion.queries import signers_of
 
 
 def given(reason: str) -> str:
-    """The reason that somebody else will read. Raises ReasonNeeded."""
+    """Clean a required reason. Raises ReasonNeeded."""
     if not reason.strip():
         raise ReasonNeeded
     return clean_text(reason, 1000)
 
 
 def take_number(suggestion: Suggestion, series: str, number: int) -> None:
-    """From today it is counted. Raises NumberTaken."""
+    """Assign the number and set the acceptance date to today. Raises NumberTaken."""
     suggestion.accepted_on = timezone.localdate()
     suggestion.series, suggestion.number = clean_text(series, 60), number
     try:
@@ -33,7 +33,7 @@ def take_number(suggestion: Suggestion, series: str, number: int) -> None:
 
 
 def on_record(suggestion: Suggestion, kind: Kind) -> None:
-    """From now on it is on the record of those who signed."""
+    """Add a duty record for each signer."""
     for signer in signers_of(suggestion):
         records.record(
             mandate=signer.mandate, kind=kind, day=suggestion.clock_from or timezone.localdate(),

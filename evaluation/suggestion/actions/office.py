@@ -1,4 +1,4 @@
-"""What the office of the congress does: check, number, hand over, and see to it that it is handled."""
+"""The office's actions: check, number, assign and follow up suggestions."""
 
 from collections.abc import Collection
 from datetime import date
@@ -36,14 +36,14 @@ from evaluation.suggestion.wording import A_LETTER, AGAIN, EXPLAINED, FOR_YOU, H
 
 @action(RETURN)
 def return_to_change(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
-    """Give it back to be written more clearly; what was signed stays signed until the text changes."""
+    """Return the suggestion for clarification. Signatures stay valid until the text changes."""
     tell(suggestion, signers(suggestion), RETURNED, once=f"returned:{suggestion.lock_version}")
     return Logged(suggestion, {"words": given(reason)})
 
 
 @action(TREAT_AS_LETTER)
 def treat_as_letter(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
-    """It is none of what a suggestion can be about (上海 art. 8, 北京 art. 12): say why, and answer it as a letter."""
+    """Treat an out-of-scope suggestion as a letter, giving the reason (上海 art. 8, 北京 art. 12)."""
     tell(suggestion, signers(suggestion), A_LETTER, once="letter")
     return Logged(suggestion, {"words": given(reason)})
 
@@ -52,7 +52,7 @@ def treat_as_letter(*, suggestion: Suggestion, by: Membership, reason: str) -> L
 def accept(
     *, suggestion: Suggestion, by: Membership, series: str, number: int, field: str = "", is_confidential: bool = False
 ) -> Logged[Suggestion]:
-    """Accept and number it; from now on it is on the record of those who signed. Raises NumberTaken."""
+    """Accept and number the suggestion, and credit the signers' duty records. Raises NumberTaken."""
     suggestion.is_confidential, suggestion.field = is_confidential, clean_text(field, 20)
     suggestion.save(update_fields=["is_confidential", "field"])
     take_number(suggestion, series, number)
@@ -64,7 +64,7 @@ def accept(
 def hand_over(
     *, suggestion: Suggestion, by: Membership, lead: Department, others: Collection[Department] = ()
 ) -> Logged[Suggestion]:
-    """Hand it over to the department that answers, and to those that tell it what they think. The clock begins."""
+    """Assign a lead unit and supporting units. The reply period starts today."""
     suggestion.handlings.all().delete()
     beside = [one for one in others if one != lead]
     Handling.objects.bulk_create(
@@ -81,7 +81,7 @@ def hand_over(
 
 @action(TAKE_BACK)
 def take_back(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
-    """It went to the wrong department, or that one is no more: it can be handed over anew."""
+    """Cancel an assignment to a wrong or dissolved unit, so that the suggestion can be reassigned."""
     tell(suggestion, departments(suggestion), TAKEN_BACK, once=f"taken_back:{suggestion.steps.count()}")
     suggestion.handlings.all().delete()
     suggestion.extended_to = suggestion.longer_until = None
@@ -91,7 +91,7 @@ def take_back(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[
 
 @action(EXTEND)
 def extend(*, suggestion: Suggestion, by: Membership, until: date) -> Logged[Suggestion]:
-    """Agree to more time, once; those who signed are told. Raises DayPast, NoMoreTime, LongerThanAllowed."""
+    """Extend the deadline, once only, and notify the signers. Raises DayPast, NoMoreTime, LongerThanAllowed."""
     last = longest(suggestion, rules_of(suggestion))
     if last is None:
         raise NoMoreTime
@@ -108,9 +108,9 @@ def extend(*, suggestion: Suggestion, by: Membership, until: date) -> Logged[Sug
 
 @action(CLOSE_RATING)
 def close_rating(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion]:
-    """Go on with the ratings that are there. Raises NobodyRated as long as somebody can still say that it is solved.
+    """Proceed with the ratings so far. Raises NobodyRated if there are none and a signer can still rate.
 
-    When all who signed have left, it ends without that.
+    If all signers have left, the suggestion is closed without a rating.
     """
     if Rating.objects.filter(signer__suggestion=suggestion, turn=suggestion.turn).exists():
         go_on(suggestion)
@@ -124,7 +124,7 @@ def close_rating(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion
 
 @action(HANDLE_AGAIN)
 def handle_again(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
-    """Give it back to the department with what is missing (上海 art. 21, 北京 art. 27). The clock begins anew."""
+    """Send it back to the unit, saying what is missing, and restart the reply period (上海 art. 21, 北京 art. 27)."""
     suggestion.clock_from, suggestion.extended_to, suggestion.longer_until = timezone.localdate(), None, None
     suggestion.save(update_fields=["clock_from", "extended_to", "longer_until"])
     tell(suggestion, departments(suggestion), AGAIN, once=f"again:{suggestion.turn}")
@@ -133,6 +133,6 @@ def handle_again(*, suggestion: Suggestion, by: Membership, reason: str) -> Logg
 
 @action(EXPLAIN)
 def explain(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
-    """Nothing more can be done: tell those who signed what the office found (上海 art. 21). It is not solved."""
+    """Close the suggestion unresolved and explain the office's findings to the signers (上海 art. 21)."""
     tell(suggestion, signers(suggestion), EXPLAINED, once="explained")
     return Logged(suggestion, {"words": given(reason)})

@@ -1,4 +1,4 @@
-"""What deputies do: write, sign, submit, rate."""
+"""Deputies' actions: write, sign, submit and rate."""
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, NotRequired, TypedDict, Unpack
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 
 class Text(TypedDict):
-    """What is written. `others`: who is asked to sign it, too."""
+    """A suggestion's editable fields. `others` are the deputies asked to co-sign."""
 
     title: str
     situation: str
@@ -42,7 +42,7 @@ class Text(TypedDict):
 
 @action(WRITE)
 def write(*, mandate: Mandate, by: Membership, **text: Unpack[Text]) -> Logged[Suggestion]:
-    """Begin a suggestion. Nobody but those who are to sign it sees it before it is submitted."""
+    """Create a draft, visible only to those asked to sign it until it is submitted."""
     suggestion = Suggestion(congress=mandate.deputy.congress, term=mandate.term)
     _save(suggestion, text)
     keep_photos(suggestion, text.get("photos", ()))
@@ -54,7 +54,7 @@ def write(*, mandate: Mandate, by: Membership, **text: Unpack[Text]) -> Logged[S
 
 @action(EDIT)
 def edit(*, suggestion: Suggestion, by: Membership, lock_version: int, **text: Unpack[Text]) -> Logged[Suggestion]:
-    """Change the text. Who signed another text is asked again. New photographs take the place of the earlier ones.
+    """Edit a draft. If the text changes, co-signers must sign again. New photos replace the old ones.
 
     Raises EditedElsewhere, NoPhotograph.
     """
@@ -77,14 +77,14 @@ def edit(*, suggestion: Suggestion, by: Membership, lock_version: int, **text: U
 
 @action(SIGN)
 def sign(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion]:
-    """The deputy has read it, and it says what they want (上海 art. 4, 北京 art. 11)."""
+    """Co-sign, confirming that the deputy has read the text and agrees with it (上海 art. 4, 北京 art. 11)."""
     suggestion.signers.filter(mandate__deputy=by.deputy_id).update(signed_at=timezone.now())
     return Logged(suggestion)
 
 
 @action(SIGN_AS_DELEGATION)
 def sign_as_delegation(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion]:
-    """The leader says that the delegation talked about it and agrees."""
+    """Record the leader's confirmation that the delegation has discussed it and agrees."""
     suggestion.delegation_signed_at = timezone.now()
     suggestion.save(update_fields=["delegation_signed_at"])
     return Logged(suggestion)
@@ -92,7 +92,7 @@ def sign_as_delegation(*, suggestion: Suggestion, by: Membership) -> Logged[Sugg
 
 @action(SUBMIT)
 def submit(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion]:
-    """Hand it to the office, with those who have signed by now. Raises TooFewSigned."""
+    """Submit to the office, dropping anyone who has not signed yet. Raises TooFewSigned."""
     suggestion.signers.filter(signed_at=None).delete()
     if suggestion.delegation_signed_at is None:
         suggestion.delegation = None
@@ -107,7 +107,7 @@ def submit(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion]:
 
 @action(WITHDRAW)
 def withdraw(*, suggestion: Suggestion, by: Membership, reason: str = "") -> Logged[Suggestion]:
-    """End it; a joint one only by the office, when all signers asked for it (上海 art. 10). Raises OthersSigned."""
+    """Only the office can withdraw a joint suggestion, at all signers' request (上海 art. 10). Raises OthersSigned."""
     if by.role == Role.DEPUTY and suggestion.signers.filter(leads=False, signed_at__isnull=False).exists():
         raise OthersSigned
     sources = [source(signer) for signer in suggestion.signers.all()]
@@ -116,22 +116,22 @@ def withdraw(*, suggestion: Suggestion, by: Membership, reason: str = "") -> Log
 
 
 def is_supported(motion: Suggestion) -> bool:
-    """Whether as many signed as the law asks, or a delegation raised it where the rules of the place allow that."""
+    """Whether the motion has the legal minimum of signers, or comes from a delegation where local rules allow it."""
     if motion.delegation_id and rules_of(motion).delegation_motions:
         return True
     return len(signers_of(motion)) >= motion_signers(motion.congress.level)
 
 
 def source(signer: Signer) -> str:
-    """What the deputy's record of duty calls it."""
+    """The `source` key of the signer's duty record."""
     return f"suggestion:{signer.suggestion_id}:{signer.mandate_id}"
 
 
 @action(RATE)
 def rate(*, suggestion: Suggestion, by: Membership, process: str, result: str, reason: str = "") -> Logged[Suggestion]:
-    """Say of the last answer how it was handled and what came of it. Who is not satisfied says what is missing.
+    """Rate the handling and result of the latest reply. A “not satisfied” rating needs a reason.
 
-    The last one to rate leads the suggestion on. Raises ReasonNeeded.
+    The suggestion moves to its next state once every signer has rated. Raises ReasonNeeded.
     """
     if Satisfaction.NOT in {process, result} and not reason.strip():
         raise ReasonNeeded
@@ -147,14 +147,14 @@ def rate(*, suggestion: Suggestion, by: Membership, process: str, result: str, r
 
 @action(REOPEN)
 def reopen(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
-    """It turns out not to be solved: the office looks into it. Raises ReasonNeeded."""
+    """Reopen an unresolved suggestion for the office to review. Raises ReasonNeeded."""
     if not reason.strip():
         raise ReasonNeeded
     return Logged(suggestion, {"words": clean_text(reason, 1000)})
 
 
 def go_on(suggestion: Suggestion) -> None:
-    """Where the ratings lead: it is solved when those who raised it say so, and nothing promised is left."""
+    """Set the state from the ratings: resolved if no signer is dissatisfied and no promise is open."""
     given = Rating.objects.filter(signer__suggestion=suggestion, turn=suggestion.turn).values_list("process", "result")
     if any(Satisfaction.NOT in one for one in given):
         suggestion.state = State.NOT_SATISFIED
@@ -164,7 +164,7 @@ def go_on(suggestion: Suggestion) -> None:
 
 
 def _save(suggestion: Suggestion, text: Text) -> bool:
-    """Whether the words changed."""
+    """Save the fields and return whether the text changed."""
     suggestion.kind = text.get("kind", suggestion.kind)
     suggestion.from_voters = text.get("from_voters", suggestion.from_voters)
     suggestion.delegation = text.get("delegation", suggestion.delegation)

@@ -10,6 +10,6 @@ from evaluation.suggestion.transitions import SET_RULES
 
 @action(SET_RULES)
 def set_rules(*, congress: Congress, by: Membership, rules: Rules) -> Logged[LocalRules]:
-    """Handle by these rules from today on; the earlier ones stay on record for what they began."""
+    """Apply new rules from today. Earlier versions are kept for deadlines already running."""
     new = LocalRules.objects.create(congress=congress, since=timezone.localdate(), data=rules_data(rules), by=by)
     return Logged(new, {"key": rules.key}, new)

@@ -5,7 +5,7 @@ from evaluation.suggestion.queries import word_of
 
 
 def keep_findable(one: Suggestion) -> None:
-    """By its words, by those who signed it, by the departments, by their answers. Call it when any of these changed."""
+    """Rebuild the search index from the text, signers, units and replies. Call whenever any of them changes."""
     names = one.signers.values_list("mandate__deputy__name", flat=True)
     departments = one.handlings.values_list("department__name", flat=True)
     answers = one.replies.values_list("text", flat=True)

@@ -1,4 +1,4 @@
-"""Every move tells the people whom it concerns."""
+"""Notifications about suggestions, and their recipients."""
 
 from collections.abc import Iterable
 
@@ -14,7 +14,7 @@ A_TITLE = 60
 
 
 def tell(suggestion: Suggestion, to: Iterable[int], text: str, *, once: str, **facts: Fact) -> None:
-    """Write a notice about the suggestion to these users; `once` names the occasion."""
+    """Notify these users about the suggestion. `once` is the deduplication key for the event."""
     announce(
         congress_id=suggestion.congress_id, to=to, key=f"suggestion:{suggestion.pk}:{once}", text=text,
         facts={"title": suggestion.title[:A_TITLE], **facts}, link=reverse("suggestion", args=[suggestion.code]),
@@ -22,19 +22,19 @@ def tell(suggestion: Suggestion, to: Iterable[int], text: str, *, once: str, **f
 
 
 def signers(suggestion: Suggestion, *, signed: bool = True) -> list[int]:
-    """The users of those who signed, or of those who are asked to."""
+    """User IDs of the signers or, with `signed=False`, of those yet to sign."""
     people = suggestion.signers.filter(signed_at__isnull=not signed).values("mandate__deputy")
     return _users(Membership.objects.filter(role=Role.DEPUTY, deputy__in=people))
 
 
 def departments(suggestion: Suggestion) -> list[int]:
-    """The users of the departments that handle it."""
+    """User IDs of the handling units' members."""
     handling = suggestion.handlings.values("department")
     return _users(Membership.objects.filter(role=Role.DEPARTMENT, department__in=handling))
 
 
 def delegation_leaders(suggestion: Suggestion) -> list[int]:
-    """Those who have not yet said whether the delegation agrees."""
+    """User IDs of the delegation's leaders, while its agreement is pending."""
     if suggestion.delegation_id is None or suggestion.delegation_signed_at:
         return []
     return _users(Membership.objects.filter(role=Role.GROUP_LEADER, group=suggestion.delegation_id))

@@ -1,4 +1,4 @@
-"""What the moves of a suggestion ask for."""
+"""Forms for actions on a suggestion."""
 
 from typing import Any
 
@@ -17,7 +17,7 @@ from evaluation.suggestion.states import Decision, Satisfaction, Supervision
 
 
 class MoveForm(forms.Form):
-    """What one move asks for besides; it knows the suggestion and the reader."""
+    """Base form for an action's inputs, with access to the suggestion and the acting member."""
 
     def __init__(self, *args: Any, suggestion: Suggestion, by: Membership, **options: Any) -> None:
         self.suggestion, self.by = suggestion, by

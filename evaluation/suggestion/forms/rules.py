@@ -1,4 +1,4 @@
-"""The rules of an office as a form: the periods, the classes of answers, and where they stand."""
+"""The form for an office's rules: deadlines, reply categories and their sources."""
 
 import re
 from typing import Any
@@ -52,7 +52,7 @@ class RulesForm(forms.Form):
         self.order_fields(["name", *PERIODS, "delegation_motions", "classes", "fields_named", "basis"])
 
     def clean_classes(self) -> list[AnswerClass]:
-        """A class that keeps its words keeps its key."""
+        """Parse one reply category per line. Unchanged categories keep their keys."""
         known = {(one.letter, one.words): one.key for one in self.rules.classes}
         found = []
         for number, line in enumerate(filter(str.strip, self.cleaned_data["classes"].splitlines()), 1):
@@ -74,7 +74,7 @@ class RulesForm(forms.Form):
         return found or self.rules.fields
 
     def clean(self) -> dict[str, Any]:
-        """With `rules`, as they are kept: what was changed has the new source."""
+        """Return the edited `rules`, with the new source set on each changed value."""
         given = super().clean() or {}
         if self.errors:
             return given

@@ -1,4 +1,4 @@
-"""The form in which a suggestion is written."""
+"""The form for writing a suggestion."""
 
 import re
 from typing import Any
@@ -72,7 +72,7 @@ class SuggestionForm(forms.Form):
         return self.mandate.group if self.cleaned_data["delegation"] else None
 
     def clean_others(self) -> list[Mandate]:
-        """The mandates of those named, each once."""
+        """Resolve the co-signers' names to mandates, without duplicates."""
         names = [name for name in BETWEEN_NAMES.split(self.cleaned_data["others"]) if name]
         unmarked = {name.partition("（")[0] for name in names}
         serving = Mandate.objects.filter(term=self.mandate.term_id, ended_on=None).select_related("deputy")

@@ -1,4 +1,4 @@
-"""A department answers several suggestions on one page, or many in an Excel table."""
+"""Bulk replies by a handling unit, on one page or by spreadsheet."""
 
 from collections.abc import Mapping, Sequence
 
@@ -24,12 +24,12 @@ from evaluation.suggestion.sheet import CODE, COLUMNS, AnswerRow, answer_sheet, 
 from evaluation.suggestion.transitions import ANSWER
 
 Fault = tuple[int, str, str]  # row, column, reason
-A_PAGE = 20  # at once; the next ones follow when these are answered
+A_PAGE = 20  # suggestions shown at once; more appear as these are answered
 
 
 @require_http_methods(["GET", "POST"])
 def answer_several(request: MemberRequest) -> HttpResponse:
-    """Those with a text are answered; one that is refused comes back as typed, with the reason."""
+    """Submit each reply that has text. Failed replies are redisplayed with their errors."""
     by = request.membership
     ANSWER.permit_role(by)
     waiting = ANSWER.open_to(by).order_by("clock_from", "pk")[:A_PAGE]
@@ -45,7 +45,7 @@ def answer_several(request: MemberRequest) -> HttpResponse:
 
 
 def _form(number: int, request: MemberRequest, **about: object) -> AnswerForm:
-    """Bound only if something was written for this one."""
+    """Build one suggestion's form, bound only if reply text was entered."""
     written = request.POST.get(f"{number}-text", "").strip()
     return AnswerForm(request.POST if written else None, prefix=str(number), use_required_attribute=False, **about)
 
@@ -61,7 +61,7 @@ def _answered(form: AnswerForm) -> bool:
 
 @require_http_methods(["GET", "POST"])
 def answer_by_table(request: MemberRequest) -> HttpResponse:
-    """The Excel table of what waits; sent back, its answers are taken over as a whole or not at all."""
+    """GET downloads a spreadsheet of pending suggestions. POST imports its replies, all or nothing."""
     by = request.membership
     ANSWER.permit_role(by)
     waiting = ANSWER.open_to(by).order_by("clock_from", "pk")
@@ -88,7 +88,7 @@ def answer_by_table(request: MemberRequest) -> HttpResponse:
 
 
 def _take_over(rows: Sequence[AnswerRow], waiting: Mapping[str, Suggestion], by: Membership) -> list[Fault]:
-    """Answer them all. With a fault in any row nothing is saved; each names its row, column and reason."""
+    """Save all replies, or none if any row is invalid. Returns the errors as (row, column, reason)."""
     faults: list[Fault] = []
     headings = {field: heading for heading, field in COLUMNS.items()}
     with transaction.atomic():

@@ -1,4 +1,4 @@
-"""Pages of suggestions: the list, writing, the whole case, and each thing that can be done with it."""
+"""Views for listing, writing, showing and acting on suggestions."""
 
 from functools import partial
 
@@ -29,14 +29,14 @@ TABS = {"over": Q(state__in=OVER), "key": ~Q(supervision=""), "motions": Q(kind=
 
 @require_safe
 def suggestions(request: MemberRequest) -> HttpResponse:
-    """What is under way, what is over; a deputy begins with the own ones."""
+    """List suggestions by tab. Deputies see their own by default."""
     by, show = request.membership, request.GET.get("show", "")
     writes = by.role == Role.DEPUTY
     if writes and not show and "q" not in request.GET:
         show = "own"
     which = own(by) if show == "own" else TABS.get(show, Q(state__in=UNDER_WAY))
     found = listed(visible_to(by).select_related(None).filter(which if "q" not in request.GET else Q()))
-    order = ("-pk",) if "q" in request.GET else ("-term_id", "-pk")  # as the index in use has them
+    order = ("-pk",) if "q" in request.GET else ("-term_id", "-pk")  # matches the index used
     table = SuggestionsTable(found.order_by(*order), RuleBook(by.congress_id))
     facts = {"show": show, "writes": writes, "hands_over": HAND_OVER.role_may(by)}
     facts |= {"answers": ANSWER.role_may(by), "reports": by.role in READERS}
@@ -91,7 +91,7 @@ def edit_suggestion(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def move_suggestion(request: MemberRequest, code: str, name: str) -> HttpResponse:
-    """Do what a button of the page says, after what it asks for."""
+    """Show the form for an action in `MOVES`, and run the action on POST."""
     by, move = request.membership, MOVES.get(name)
     found = suggestion_of(by, code)
     if move is None:
@@ -109,5 +109,5 @@ def move_suggestion(request: MemberRequest, code: str, name: str) -> HttpRespons
 
 
 def _still_seen(by: Membership, found: Suggestion) -> bool:
-    """A department that returned a suggestion sees it no more."""
+    """A unit loses access to a suggestion after returning it."""
     return visible_to(by).filter(pk=found.pk).exists()

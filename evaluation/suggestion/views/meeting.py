@@ -1,4 +1,4 @@
-"""The hand-over meeting (交办会): one table, one decision for each suggestion, then all of them at once."""
+"""The assignment meeting (交办会): choose units for each suggestion, then assign them in bulk."""
 
 from django.contrib import messages
 from django.db.models import Max
@@ -18,12 +18,12 @@ from evaluation.suggestion.queries import visible_to
 from evaluation.suggestion.states import WITH_THE_DEPARTMENT
 from evaluation.suggestion.transitions import HAND_OVER
 
-A_TABLE = 50  # at once; the next ones follow when these are handed over
+A_TABLE = 50  # suggestions shown at once; more appear as these are assigned
 
 
 @require_http_methods(["GET", "POST"])
 def hand_over_meeting(request: MemberRequest) -> HttpResponse:
-    """`lead-17` names the department that answers suggestion 17, `help-17` one that helps; without a lead it waits."""
+    """`lead-17` is suggestion 17's lead unit and `help-17` a supporting unit. Rows with no lead unit are skipped."""
     by = request.membership
     HAND_OVER.permit_role(by)
     waiting = HAND_OVER.open_to(by).order_by("series", "number")
@@ -37,7 +37,7 @@ def hand_over_meeting(request: MemberRequest) -> HttpResponse:
                 continue
             try:
                 actions.hand_over(suggestion=one, lead=lead, others=[other] if other else [], by=by)
-            except Refusal:  # a colleague was quicker: it stays as that one decided
+            except Refusal:  # a colleague got there first; keep their decision
                 continue
             done += 1
         messages.success(request, ngettext("%d suggestion assigned.", "%d suggestions assigned.", done) % done)
@@ -51,5 +51,5 @@ def hand_over_meeting(request: MemberRequest) -> HttpResponse:
 
 
 def _chosen(names: SafeString, department_id: int | None) -> SafeString:
-    """The same options, written once for fifty rows of forty departments, with one of them selected."""
+    """Select one of the prerendered options. This avoids rendering forty units for each of fifty rows."""
     return SafeString(names.replace(f'value="{department_id}"', f'value="{department_id}" selected'))

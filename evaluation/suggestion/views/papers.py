@@ -1,4 +1,4 @@
-"""Papers about suggestions as Word or PDF (`?as=pdf`)."""
+"""Suggestion documents as Word or PDF (`?as=pdf`)."""
 
 from django.db.models import QuerySet
 from django.http import Http404, HttpResponse
@@ -32,14 +32,14 @@ def suggestion_paper(request: MemberRequest, code: str, name: str) -> HttpRespon
 
 @require_safe
 def print_hand_over_list(request: MemberRequest) -> HttpResponse:
-    """What was handed over and waits for the signature of a department."""
+    """Download the list of assigned suggestions that units have yet to sign for."""
     by = request.membership
     return _send(request, hand_over_list(by.congress, _handed_over(by)))
 
 
 @require_safe
 def hand_over_package(request: MemberRequest) -> HttpResponse:
-    """Everything for the hand-over meeting at once: for each department its list and its suggestions."""
+    """Download a zip for the assignment meeting, with each unit's list and suggestions."""
     by = request.membership
     files = hand_over_files(by.congress, _handed_over(by))
     name = content_disposition_header(as_attachment=True, filename="代表建议交办材料.zip")

@@ -13,7 +13,7 @@ from evaluation.suggestion.tables import PromisesTable
 
 @require_safe
 def promises(request: MemberRequest) -> HttpResponse:
-    """Everything that was promised in answers that this reader may see; what is due next comes first."""
+    """List the promises in replies visible to the user, earliest due date first."""
     lead = Handling.objects.filter(suggestion=OuterRef("case"), leads=True).values("department__name")[:1]
     seen = visible_to(request.membership).filter(pk=OuterRef("case"))
     found = Promise.objects.filter(Exists(seen)).select_related("case")

@@ -1,4 +1,4 @@
-"""How the suggestions of a year were handled: the figures as page, Excel file and Word paper."""
+"""Annual suggestion handling statistics as a page, spreadsheet or document."""
 
 from django.http import HttpResponse
 from django.shortcuts import render
@@ -20,7 +20,7 @@ from evaluation.suggestion.queries import READERS
 
 @require_safe
 def handling_report(request: MemberRequest) -> HttpResponse:
-    """`?year=2026`; `?format=xlsx` and `?as=word` or `?as=pdf` are the same figures to take along."""
+    """Show the statistics for `?year=2026`. Export with `?format=xlsx`, `?as=word` or `?as=pdf`."""
     by = request.membership
     if by.role not in READERS:
         raise NotAllowed(role=by.get_role_display())

@@ -1,4 +1,4 @@
-"""By which rules an office handles suggestions: read by everybody, set by the organiser."""
+"""Views for an office's handling rules. Everyone can read them; the organiser sets them."""
 
 from functools import partial
 
@@ -21,7 +21,7 @@ from evaluation.suggestion.wording import PERIOD_WORDS
 
 @require_http_methods(["GET", "POST"])
 def handling_rules(request: MemberRequest) -> HttpResponse:
-    """The rules of today with their sources; the organiser takes over those of a place by one press."""
+    """Show the current rules and their sources. POST adopts a preset."""
     by = request.membership
     if request.method == "POST":
         SET_RULES.permit(by, by.congress)

@@ -1,7 +1,6 @@
-"""A case: somebody raised it, somebody answers for it, by a day. It is over when the raiser says that it is solved.
+"""A case is an issue with a responsible party and a deadline. It ends when the person who raised it confirms a fix.
 
-A kind of case is a model of its own that inherits from `Case` (`Suggestion`, `Concern`, the rectification's `Item`):
-one row there, one here.
+Each kind of case (`Suggestion`, `Concern`, the rectification `Item`) extends `Case` through multi-table inheritance.
 """
 
 from django.db import models
@@ -14,7 +13,7 @@ from evaluation.roster.models import Congress, Membership
 
 
 class Case(models.Model):
-    """What all kinds of cases have: a name, what happened, and what was promised."""
+    """The base for all kinds of case: a title, a history of steps, and promises."""
 
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="cases")
@@ -29,14 +28,14 @@ class Case(models.Model):
 
 
 class Step(models.Model):
-    """One thing that was done with a case: everybody who sees the case reads it."""
+    """An entry in a case's history, visible to anyone who can see the case."""
 
     case = models.ForeignKey(Case, models.CASCADE, related_name="steps")
     at = models.DateTimeField(auto_now_add=True)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
-    action = models.CharField(max_length=60)  # as in the log of events: "suggestion.hand_over"
+    action = models.CharField(max_length=60)  # the audit event name, such as "suggestion.hand_over"
     words = models.TextField(blank=True)  # a reason, or what was done
-    due_on = models.DateField(null=True, blank=True)  # the day that was set with it
+    due_on = models.DateField(null=True, blank=True)  # the deadline set by this step
 
     class Meta:
         ordering = ["pk"]
@@ -46,7 +45,7 @@ class Step(models.Model):
 
 
 class Promise(models.Model):
-    """What will be done by a day. A day that is moved makes the promise a missed one, and the next row follows it."""
+    """A commitment with a due date. Postponing it marks this row as missed and creates a new one."""
 
     case = models.ForeignKey(Case, models.CASCADE, related_name="promises", db_index=False)
     text = models.CharField(_("Promised action"), max_length=200)
@@ -70,7 +69,7 @@ class Promise(models.Model):
 
 
 class Photo(models.Model):
-    """A photograph of the matter, or of what was promised and done: made anew, small and without metadata."""
+    """A photo of the issue or of a fulfilled promise, re-encoded at a smaller size without metadata."""
 
     case = models.ForeignKey(Case, models.CASCADE, related_name="photos")
     promise = models.ForeignKey(Promise, models.CASCADE, null=True, blank=True, related_name="photos")
@@ -84,7 +83,7 @@ class Photo(models.Model):
 
 
 class CaseText(SearchText):
-    """By what a case is found."""
+    """The search index entry for a case."""
 
     case = models.OneToOneField(Case, models.CASCADE, primary_key=True, related_name="search_text")
 

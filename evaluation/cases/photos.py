@@ -1,4 +1,4 @@
-"""Photographs of a case: kept with it, and shown to whoever may see it."""
+"""Storing and serving case photos."""
 
 from typing import TYPE_CHECKING
 
@@ -15,12 +15,12 @@ if TYPE_CHECKING:
 
 
 def keep_photos(case: Case, photos: "Iterable[File[bytes]]", promise: Promise | None = None) -> None:
-    """`promise`: they show that it was kept. Raises NoPhotograph."""
+    """Resize and save photos, optionally as evidence that `promise` was kept. Raises NoPhotograph."""
     for small, _taken_on in shrunk(photos):
         Photo(case=case, promise=promise).image.save(f"{case.code}.jpg", small)
 
 
 def send_photo(case: Case, number: int) -> FileResponse:
-    """Made by ourselves from what was sent, so it may be shown in the page. The caller checked who sees the case."""
+    """Safe to serve inline, because uploads are re-encoded. The caller must check access to the case."""
     found = get_object_or_404(Photo, case=case, pk=number)
     return FileResponse(found.image.open("rb"), content_type="image/jpeg")

@@ -3,7 +3,7 @@ from django.utils.translation import gettext_lazy as _
 
 
 class Outcome(TextChoices):
-    """What became of a promise. One whose day has passed and that is still open is overdue: computed, never stored."""
+    """A promise's outcome. Overdue (open and past its due date) is computed, never stored."""
 
     OPEN = "open", _("Not due yet")
     KEPT = "kept", _("Kept")

@@ -1,4 +1,4 @@
-"""What is done with a case stands in the log of events, and as a step that people read."""
+"""Each action on a case is logged as both an audit event and a user-visible step."""
 
 from typing import TYPE_CHECKING, cast
 
@@ -12,7 +12,7 @@ if TYPE_CHECKING:
 
 
 class OfCase(Transition[M]):
-    """A transition of a kind of case. The fact `words` is kept in the step and not in the log, `due_on` in both."""
+    """A case transition. `words` is saved only in the step; `due_on` is also saved in the audit log."""
 
     def log(self, by: "Membership", about: Model, facts: Facts) -> None:
         words = str(facts.get("words") or "")

@@ -1,4 +1,4 @@
-"""What voters say of a case that began with them. Whoever knows them registers a function; `cases` knows none."""
+"""Voter feedback on cases that voters raised. Other apps register providers, so `cases` does not depend on them."""
 
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
@@ -16,7 +16,7 @@ _listeners: list[Listener] = []
 
 
 def register_voices(listener: Listener) -> Listener:
-    """Register a function that says what the voters behind a case say now."""
+    """Register a function that returns the current voter feedback for a case."""
     if listener not in _listeners:
         _listeners.append(listener)
     return listener

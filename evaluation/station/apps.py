@@ -6,5 +6,5 @@ class StationConfig(AppConfig):
     label = "station"
 
     def ready(self) -> None:
-        """Register what people are asked and what voters say: models are there only now."""
+        """Register prompts, to-dos and voter feedback, which need the models to be loaded."""
         from evaluation.station import asks, todos, voices  # noqa: F401, PLC0415

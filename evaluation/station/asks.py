@@ -1,4 +1,4 @@
-"""What people are asked about stations: one line for each station, however many voters came."""
+"""Prompts about stations. Concerns are summarised in one line, however many there are."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -39,7 +39,7 @@ def at_stations(who: Membership) -> Iterator[Ask]:
 
 
 def _at_desks(stations: QuerySet[Station], book: RuleBook) -> Iterator[Ask]:
-    """The concerns to sort, and the next reception day that is not public yet."""
+    """Prompt to triage concerns and to announce the next reception day."""
     now = timezone.now()
     unannounced = Reception.objects.filter(
         station=OuterRef("pk"),

@@ -1,4 +1,4 @@
-"""Refusals of stations."""
+"""Refusals raised by station actions."""
 
 from django.utils.translation import gettext_lazy as _
 

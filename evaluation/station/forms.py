@@ -1,4 +1,4 @@
-"""Forms of stations."""
+"""Forms for stations and concerns."""
 
 import re
 from secrets import token_hex
@@ -25,7 +25,7 @@ BETWEEN_NAMES = re.compile(r"[\s,，、;；]+")
 
 
 class StationForm(forms.Form):
-    """The deputies by name, or a whole group at once."""
+    """Deputies can be added by name or as a whole group."""
 
     name = forms.CharField(label=_("Station name"), max_length=60)
     address = forms.CharField(label=_("Address"), max_length=120)
@@ -108,7 +108,7 @@ class RotaForm(forms.Form):
 
 
 class HearForm(forms.Form):
-    """The same at the desk and behind the poster: one field has to be filled in."""
+    """The concern form for both the desk and the public page. Users only have to fill in the text."""
 
     text = forms.CharField(
         label=_("What is it about?"), max_length=LONGEST, widget=forms.Textarea(attrs={"rows": 5}),
@@ -192,7 +192,7 @@ class RulesForm(forms.Form):
         self.order_fields([*LIMITS, "basis"])
 
     def clean(self) -> dict[str, Any]:
-        """With `rules`: what was changed has the new source."""
+        """Return the edited `rules`, with the new source set on each changed value."""
         given = super().clean() or {}
         if self.errors:
             return given

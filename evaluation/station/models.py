@@ -28,7 +28,7 @@ class Station(models.Model):
         verbose_name=_("Liaison officer"),
     )
     deputies = models.ManyToManyField(Mandate, related_name="stations", verbose_name=_("Deputies"))
-    heard = models.PositiveIntegerField(default=0, editable=False)  # the last number that was given
+    heard = models.PositiveIntegerField(default=0, editable=False)  # the last receipt number issued
 
     class Meta:
         ordering = ["name", "pk"]
@@ -39,7 +39,7 @@ class Station(models.Model):
 
 
 class Reception(models.Model):
-    """A day on which deputies receive voters at a station: an activity of theirs, public once it is announced."""
+    """A day on which deputies meet voters at a station. It is backed by an activity, and public once announced."""
 
     station = models.ForeignKey(Station, models.PROTECT, related_name="receptions")
     activity = models.OneToOneField(Activity, models.CASCADE, related_name="reception")
@@ -53,29 +53,29 @@ class Reception(models.Model):
 
 
 class Concern(Case):
-    """What a voter said at a station (群众意见): answered, passed on or taken up, until the voter calls it solved."""
+    """A voter's concern (群众意见), answered, forwarded or taken up until the voter confirms it is resolved."""
 
     station = models.ForeignKey(
         Station, models.PROTECT, related_name="concerns", db_index=False
-    )  # others begin with it
-    number = models.PositiveIntegerField(_("Receipt number"))  # runs in the station; it stands on the slip
+    )  # covered by the composite indexes
+    number = models.PositiveIntegerField(_("Receipt number"))  # sequential per station; printed on the receipt
     way = models.CharField(max_length=10, choices=Way)
     state = models.CharField(max_length=10, choices=State, default=State.HEARD)
-    made_on = models.DateField(auto_now_add=True)  # as `made_at`, for the sums of a year
-    clock_from = models.DateField()  # what is due now counts from it
+    made_on = models.DateField(auto_now_add=True)  # the date of `made_at`, for yearly totals
+    clock_from = models.DateField()  # start of the current deadline
     takes_longer = models.BooleanField(default=False)
-    was_late = models.BooleanField(default=False)  # something was done with it after its last day
+    was_late = models.BooleanField(default=False)  # acted on after its deadline
     addressed_to = models.ForeignKey(Mandate, models.PROTECT, null=True, blank=True, related_name="+")
     department = models.ForeignKey(Department, models.PROTECT, null=True, blank=True, related_name="concerns")
-    passed_to = models.CharField(max_length=60, blank=True)  # a village committee, a street office: no account
+    passed_to = models.CharField(max_length=60, blank=True)  # may have no account, such as a village committee
     taken_up_as = models.ForeignKey(Suggestion, models.PROTECT, null=True, blank=True, related_name="concerns")
     phone = models.CharField(_("Phone"), max_length=40, blank=True)
-    # why somebody should look twice before anything is done: an address in it, a flood
+    # Why it is flagged for review, such as containing a URL or arriving in a flood.
     doubt = models.CharField(max_length=12, blank=True)
-    # SHA-256 of the code on the slip; the code itself is told once and not kept
+    # SHA-256 of the look-up code. The code itself is shown once and not stored.
     code_digest = models.CharField(max_length=64, db_index=True)
-    sent_once = models.CharField(max_length=32, null=True, unique=True)  # noqa: DJ001 - of the form that was sent
-    sender = models.CharField(max_length=16, blank=True)  # of one day and unreadable: to see a flood
+    sent_once = models.CharField(max_length=32, null=True, unique=True)  # noqa: DJ001 - the form's idempotency key
+    sender = models.CharField(max_length=16, blank=True)  # daily hash of the IP address, to detect flooding
     text = models.TextField(_("Opinion text"))
 
     class Meta:
@@ -90,7 +90,7 @@ class Concern(Case):
 
 
 class StationYear(models.Model):
-    """How many concerns a station heard in a year, and what became of them. `sums` defines and writes the figures."""
+    """A station's yearly concern totals by outcome, defined and written by `sums`."""
 
     station = models.ForeignKey(Station, models.CASCADE, related_name="years", db_index=False)
     year = models.PositiveSmallIntegerField()
@@ -110,11 +110,11 @@ class StationYear(models.Model):
 
 
 class LocalRules(models.Model):
-    """The rules of an office from a day on; what came before goes on by the earlier ones."""
+    """An office's rules, effective from `since`. Earlier concerns keep the earlier rules."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="station_rules")
     since = models.DateField()
-    data = models.JSONField()  # as `rules.Rules` takes it
+    data = models.JSONField()  # keyword arguments for `rules.Rules`
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
 
     class Meta:
@@ -125,7 +125,7 @@ class LocalRules(models.Model):
 
 
 class Equipment(models.Model):
-    """What a station has in a year and nobody can count: a place, a sign, money. Lines of `stars`."""
+    """A station's declared facilities for a year, such as premises, signage and funding, as `stars` line codes."""
 
     station = models.ForeignKey(Station, models.CASCADE, related_name="equipment")
     year = models.PositiveSmallIntegerField()

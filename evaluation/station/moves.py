@@ -1,4 +1,4 @@
-"""Everything that can be done with a concern on its page, the usual thing first."""
+"""The actions offered on a concern's page, most common first."""
 
 from django.utils.translation import gettext_lazy as _
 

@@ -1,4 +1,4 @@
-"""What pages show about stations and concerns, for one reader."""
+"""Presenters for station and concern pages."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -24,7 +24,7 @@ SHOWN = 12  # reception days
 
 
 class Rota:
-    """The next reception days of a station; `public`: those that were announced."""
+    """A station's upcoming reception days. `public` limits them to those announced."""
 
     def __init__(self, station: Station, *, public: bool = False) -> None:
         found = coming(station)
@@ -66,13 +66,13 @@ class StationPage:
 
     @cached_property
     def begun(self) -> Reception | None:
-        """The reception whose list is still open."""
+        """The reception that has started but has not been closed."""
         open_list = Q(activity__state="planned", activity__begins_at__lte=timezone.now())
         return self.station.receptions.filter(open_list).select_related("activity").first()
 
     @cached_property
     def arrived(self) -> str:
-        """Who has signed in today."""
+        """Names of the deputies who have checked in to the open reception."""
         if self.begun is None:
             return ""
         there = self.begun.activity.attendances.filter(presence__in=THERE).select_related("mandate__deputy")
@@ -80,7 +80,7 @@ class StationPage:
 
     @cached_property
     def is_quiet(self) -> bool:
-        """A hint, early and for the station alone."""
+        """Whether there are no upcoming receptions or no recent concerns. An early hint for the station only."""
         lately = timezone.localdate() - timedelta(days=QUIET_DAYS)
         return not self.rota.days or not self.station.concerns.filter(made_on__gte=lately).exists()
 
@@ -111,7 +111,7 @@ class StationPage:
 
 
 class ConcernPage:
-    """A concern, for those who handle it."""
+    """The concern page for staff."""
 
     def __init__(self, concern: Concern, reader: Membership) -> None:
         self.concern, self.reader = concern, reader
@@ -150,7 +150,7 @@ class ConcernPage:
 
     @property
     def steps(self) -> list[dict[str, object]]:
-        """What happened, the latest first."""
+        """The history, newest first."""
         return [
             {"at": step.at, "what": STEPS[step.action], "who": step.by.user, "note": step.words}
             for step in self.concern.steps.select_related("by__user").order_by("-pk")
@@ -158,7 +158,7 @@ class ConcernPage:
 
 
 class SlipPage:
-    """The same concern for the voter, who reads no names of clerks."""
+    """The concern page for the voter, without staff names."""
 
     def __init__(self, concern: Concern) -> None:
         self.concern = concern
@@ -198,5 +198,5 @@ class SlipPage:
             for step in self.concern.steps.exclude(action="station.new_slip").order_by("-pk")
         ]
         events += public_history(self.concern.taken_up_as)
-        events.sort(key=lambda step: step["at"], reverse=True)  # type: ignore[arg-type, return-value]  # moments
+        events.sort(key=lambda step: step["at"], reverse=True)  # type: ignore[arg-type, return-value]  # datetimes
         return [*events, {"at": self.concern.made_at, "what": _("Received by station"), "who": "", "note": ""}]

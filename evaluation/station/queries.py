@@ -1,4 +1,4 @@
-"""Who sees which stations and concerns, by which rules, and what is due when."""
+"""Queries for station and concern visibility, rules and deadlines."""
 
 from datetime import date
 from typing import Any
@@ -24,7 +24,7 @@ LEADING = frozenset({Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER, Role.SYS
 
 
 class RuleBook:
-    """The rules of one congress, version after version."""
+    """All versions of one congress's rules."""
 
     def __init__(self, congress_id: int) -> None:
         self.congress_id = congress_id
@@ -41,7 +41,7 @@ class RuleBook:
 
 
 def due_on(concern: Concern, rules: Rules) -> date | None:
-    """The last day for what the state waits for; computed, never stored."""
+    """The deadline for the current state. Computed, never stored."""
     if concern.state == State.HEARD:
         return working_days_from(concern.clock_from, rules.sort_days)
     if concern.state == State.PASSED_ON:
@@ -51,14 +51,14 @@ def due_on(concern: Concern, rules: Rules) -> date | None:
 
 
 def stations_visible_to(by: Membership) -> QuerySet[Station]:
-    """The office and who leads see all, a keeper and a deputy the own ones."""
+    """The office and leaders see all stations. Liaison officers and deputies see their own."""
     seen = Station.objects.filter(congress=by.congress_id) if by.role in LEADING else own_stations(by)
     return seen.select_related("congress", "keeper__user") if by.ended_at is None else seen.none()
 
 
 def with_sums(stations: QuerySet[Station]) -> QuerySet[Station]:
-    """With how many concerns wait, and how many deputies are assigned."""
-    of = OuterRef("pk")  # joined they would be multiplied
+    """Annotate with the numbers of pending concerns and assigned deputies."""
+    of = OuterRef("pk")  # subqueries, because joins would multiply the counts
     people = Station.deputies.through.objects.filter(station=of)
     waiting = Concern.objects.filter(station=of, state__in=WAITING).order_by()
     return stations.annotate(waiting=_count(waiting), people=_count(people)).order_by("name", "pk")
@@ -69,10 +69,10 @@ def _count(rows: QuerySet[Any]) -> Coalesce:
 
 
 def concerns_visible_to(by: Membership) -> QuerySet[Concern]:
-    """Whoever may answer, and who leads: voters are named nowhere, but may have left a telephone number."""
+    """Limited to handlers, the office and the presidium: concerns are anonymous but may include a phone number."""
     is_assigned = by.role in {Role.KEEPER, Role.DEPUTY}
     stations = own_stations(by) if is_assigned else Station.objects.all()
-    stations = stations.filter(congress=by.congress_id)  # their index is asked, not that of all cases
+    stations = stations.filter(congress=by.congress_id)  # uses the station index instead of the one on all cases
     here = Concern.objects.filter(station__in=stations.values("pk")).select_related(
         "congress", "station", "department", "addressed_to__deputy"
     )
@@ -82,12 +82,12 @@ def concerns_visible_to(by: Membership) -> QuerySet[Concern]:
 
 
 def words_of(station: Station) -> tuple[str, str]:
-    """Stand in every text by which a concern is found: a search reads no other cases, and no other stations."""
+    """Tokens indexed with each concern, so that searches skip other cases and other stations."""
     return f"heard{station.congress_id}", f"station{station.pk}"
 
 
 def words_for(by: Membership) -> list[str]:
-    """Those of the concerns that somebody may see."""
+    """The search tokens for the concerns visible to `by`."""
     if by.role in {Role.KEEPER, Role.DEPUTY}:
         return [words_of(station)[1] for station in own_stations(by)]
     return [f"heard{by.congress_id}"]
@@ -106,13 +106,13 @@ def today_at(station: Station) -> Reception | None:
 
 
 def slip_of(typed: str) -> str:
-    """The code as it stands in the address of its page; empty if no slip has it."""
+    """Normalise a look-up code for use in a URL. Returns an empty string if it is unknown."""
     known = Concern.objects.filter(code_digest=digest_of(typed)).exists()
     return "".join(filter(str.isalnum, typed)) if known else ""
 
 
 def concern_of_slip(code: str) -> Concern:
-    """The concern behind the code on a slip. Raises UnknownSlip."""
+    """Find a concern by its look-up code. Raises UnknownSlip."""
     found = Concern.objects.select_related("congress", "station__congress", "department", "taken_up_as")
     known = found.filter(code_digest=digest_of(code)).first()
     if known is None:

@@ -1,4 +1,4 @@
-"""What the product knows of stations in a year, for their stars: counted for many at once, from no folder."""
+"""Computes the yearly inputs to station star ratings in bulk, from stored data instead of paperwork."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable
@@ -27,7 +27,7 @@ Shares = dict[str, Share]
 
 
 def shares_of(stations: Collection[Station], year: int) -> dict[int, Shares]:
-    """Station → line → what was reached, in seven questions however many stations."""
+    """Map station ID → line code → share achieved, in seven queries regardless of the number of stations."""
     found: dict[int, Shares] = {one.pk: {"keeper": Share(one.keeper_id is not None, 1)} for one in stations}
     people = Counter(Station.deputies.through.objects.filter(station__in=found).values_list("station", flat=True))
     deeds = _deputies_who(found, year)
@@ -43,7 +43,7 @@ def shares_of(stations: Collection[Station], year: int) -> dict[int, Shares]:
 
 
 def _deputies_who(stations: Iterable[int], year: int) -> dict[tuple[int, str], set[int]]:
-    """Station and line → the deputies who did it in the year, at an activity or by themselves."""
+    """Map (station, line) to the deputies with a matching attendance or duty record in the year."""
     line_of: dict[str, str] = {kind: line for line, kinds in DEEDS.items() for kind in kinds}
     came = Attendance.objects.filter(
         activity__begins_at__year=year, activity__state=ActivityState.HELD, presence__in=THERE,
@@ -59,7 +59,7 @@ def _deputies_who(stations: Iterable[int], year: int) -> dict[tuple[int, str], s
 
 
 def _days(stations: Iterable[int], year: int, rules: Rules) -> dict[int, Shares]:
-    """Receptions of the year that are over: held, written down, and announced in time."""
+    """Shares of the year's past receptions that were held, recorded and announced on time."""
     over = Reception.objects.filter(
         station__in=stations, activity__begins_at__year=year, activity__ends_at__lt=timezone.now()
     ).values_list("station", "activity__state", "activity__begins_at", "announced_on")
@@ -81,7 +81,7 @@ def _days(stations: Iterable[int], year: int, rules: Rules) -> dict[int, Shares]
 
 
 def _heard(stations: Iterable[int], year: int, rules: Rules) -> dict[int, Shares]:
-    """Concerns of the year. One that waits too long is late as well as one that was answered too late."""
+    """Shares for the year's concerns. Both overdue concerns and late replies count as late."""
     today = timezone.localdate()
     late = (
         Q(state=State.HEARD, clock_from__lt=working_days_from(today, -rules.sort_days))
@@ -104,7 +104,7 @@ def _heard(stations: Iterable[int], year: int, rules: Rules) -> dict[int, Shares
 
 @dataclass(frozen=True, slots=True)
 class Rating:
-    """A station in a year, so far."""
+    """A station's rating for the year to date."""
 
     station: Station
     shares: Shares
@@ -120,7 +120,7 @@ class Rating:
 
     @property
     def headings(self) -> list[tuple[str, list[tuple[Line, float, Share | None]]]]:
-        """Each line with its points, and of how many it was reached."""
+        """The lines under each heading, with their points and the share achieved."""
         return [
             (
                 title,

@@ -1,4 +1,4 @@
-"""How a person stands to stations and to what is heard there. Each relation is a Q over the rows it is asked of."""
+"""Permission relations for stations and concerns. Each returns a Q matching the rows related to a member."""
 
 from django.db.models import Q, QuerySet
 
@@ -9,7 +9,7 @@ from evaluation.station.models import Station
 
 
 def own_stations(by: Membership) -> QuerySet[Station]:
-    """Those that somebody keeps, or to which they are assigned as a deputy."""
+    """Stations where the member is the liaison officer or an assigned deputy."""
     if by.role == Role.KEEPER:
         return Station.objects.filter(keeper=by)
     if by.role == Role.DEPUTY and by.deputy_id:
@@ -18,7 +18,7 @@ def own_stations(by: Membership) -> QuerySet[Station]:
 
 
 def at_station(*roles: Role, field: str = "station") -> Relation:
-    """The office, and those of these roles whose own station it is. `field`: where the row has it."""
+    """Match all rows for the office, and their own stations' rows for `roles`. `field` is the station lookup."""
 
     def relation(by: Membership) -> Q:
         if by.role in {Role.ORGANISER, Role.SYSTEM}:
@@ -33,7 +33,7 @@ def assigned_deputy(by: Membership) -> Q:
 
 
 def handler(by: Membership) -> Q:
-    """Whoever can answer a concern: the station, and the department to which it was passed on."""
+    """Match concerns the member can answer: their station's, or those forwarded to their unit."""
     if by.role == Role.DEPARTMENT:
         return Q(department=by.department_id or 0)
     return at_station(Role.KEEPER, Role.DEPUTY)(by)

@@ -8,11 +8,11 @@ HOUSE = "没有统一规定；为本系统的建议值，请按本地办法修�
 
 @dataclass(frozen=True, slots=True)
 class Rules:
-    announce_days: int = 3  # before a reception its day, place and deputies are public
-    receptions: int = 2  # of each deputy in a year
-    sort_days: int = 3  # until it is clear who answers
-    answer_days: int = 15  # from then on
-    longest_days: int = 30  # the same, if it takes longer and the voter was told why
+    announce_days: int = 3  # notice period for a reception's date, place and deputies
+    receptions: int = 2  # per deputy per year
+    sort_days: int = 3  # to decide who replies
+    answer_days: int = 15  # to reply, from forwarding
+    longest_days: int = 30  # replaces `answer_days` after an extension is explained to the voter
     basis: Mapping[str, str] = field(
         default_factory=lambda: {
             "announce_days": "多地代表联络站工作制度：接待日3日前公布时间、地点和代表姓名",

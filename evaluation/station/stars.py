@@ -1,4 +1,4 @@
-"""The star rating of stations: lines and points as data, each worth as much as its share is reached. Pure."""
+"""Station star ratings. Criteria are data, and each scores in proportion to the share achieved. Pure."""
 
 import tomllib
 from collections.abc import Collection, Mapping
@@ -11,7 +11,7 @@ PRESET = Path(__file__).parent / "presets" / "stars.toml"
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """`declared`: nobody can count it, so the station says it once a year."""
+    """A rating criterion. `declared` ones cannot be computed, so the station reports them once a year."""
 
     code: str
     title: str
@@ -23,7 +23,7 @@ class Line:
 class Scheme:
     name: str
     source: str
-    stars: Mapping[int, float]  # stars → points from which on
+    stars: Mapping[int, float]  # stars → minimum points
     headings: tuple[tuple[str, tuple[Line, ...]], ...]
 
     @property
@@ -33,7 +33,7 @@ class Scheme:
 
 @dataclass(frozen=True, slots=True)
 class Share:
-    """So many of so many: 5 of 6 days were announced in time. More than all is all."""
+    """A ratio, such as 5 of 6 days announced on time. Capped at 100%."""
 
     done: int
     of: int

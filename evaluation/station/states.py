@@ -4,7 +4,7 @@ from django.utils.translation import pgettext_lazy
 
 
 class State(TextChoices):
-    """Where a concern stands. Late is no state: it is computed from the day on which the clock began."""
+    """The state of a concern. Overdue is not a state: it is computed from `clock_from`."""
 
     HEARD = "heard", _("Awaiting triage")
     PASSED_ON = "passed_on", _("Forwarded")
@@ -15,12 +15,12 @@ class State(TextChoices):
     SOLVED = "solved", pgettext_lazy("suggestion", "Resolved")
 
 
-WAITING = (State.HEARD, State.PASSED_ON)  # somebody has to do something by a day
+WAITING = (State.HEARD, State.PASSED_ON)  # states with a deadline
 OVER = (State.REFERRED, State.ANSWERED, State.SOLVED)
 
 
 class Way(TextChoices):
-    """How it came to the station."""
+    """How a concern reached the station."""
 
     DESK = "desk", _("At the desk")
     WEB = "web", _("By QR code")

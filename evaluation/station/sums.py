@@ -26,7 +26,7 @@ def of_year(year: int) -> QuerySet[Concern]:
 
 
 def sum_up(station_id: int, year: int) -> None:
-    """Count again. The station is locked first, so the later of two actions counts both changes."""
+    """Recompute the totals. The station lock serialises concurrent updates."""
     list(Station.objects.select_for_update(no_key=True).filter(pk=station_id).values_list("pk"))
     row = StationYear(station_id=station_id, year=year, **of_year(year).filter(station=station_id).aggregate(**SUMS))
     unique = ["station", "year"]

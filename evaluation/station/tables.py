@@ -1,4 +1,4 @@
-"""The lists of stations and of what was heard there."""
+"""Tables of stations and concerns."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -19,11 +19,11 @@ from evaluation.station.queries import RuleBook, due_on, words_for
 from evaluation.station.rated import Rating, rated
 from evaluation.station.wording import MARKS
 
-LONGEST_NUMBER = 9  # digits: more is a telephone
+LONGEST_NUMBER = 9  # this many digits or more is treated as a phone number
 
 
 class StationsTable(Table):
-    """Of stations `with_sums`."""
+    """Expects a queryset from `with_sums`."""
 
     looks = "cards brief"
     title = _("Liaison stations")
@@ -53,7 +53,7 @@ class ConcernsTable(Table):
         self.by, self.book = by, RuleBook(by.congress_id)
 
     def found(self, typed: str) -> Q:
-        """The number on a slip, or words."""
+        """Search by receipt number or text."""
         if typed.isdecimal() and len(typed) < LONGEST_NUMBER:
             return Q(number=int(typed))
         return matching(CaseText, typed, *words_for(self.by))
@@ -78,7 +78,7 @@ class ConcernsTable(Table):
 
 
 class StarsTable(Table):
-    """Stations; what a year is worth is counted for those on the page."""
+    """Star ratings, computed only for the stations on the current page."""
 
     title = _("Station star ratings")
     name = Column(_("Station name"), linkify=("station_stars", [A("code")]))

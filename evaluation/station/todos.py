@@ -1,4 +1,4 @@
-"""A deputy to whom a voter wrote is asked to answer; everything else is asked of the station (`asks`)."""
+"""To-dos for concerns addressed to a particular deputy. The station's own prompts are in `asks`."""
 
 from collections.abc import Iterator, Sequence
 

@@ -1,4 +1,4 @@
-"""Who may do what at a station and with what is heard there: the module on one page."""
+"""Permissions and state transitions for stations and concerns."""
 
 from functools import partial
 from typing import cast
@@ -44,7 +44,7 @@ def concerns() -> QuerySet[Concern]:
 
 
 class OfConcern(OfCase[Concern]):
-    """Also updates the sums of the year in which the concern was heard."""
+    """Also updates the totals for the year in which the concern was received."""
 
     def log(self, by: Membership, about: Model, facts: Facts) -> None:
         super().log(by, about, facts)
@@ -52,7 +52,7 @@ class OfConcern(OfCase[Concern]):
         sum_up(concern.station_id, concern.made_on.year)
 
 
-# -- what was heard
+# -- concerns
 of = partial(OfConcern, rows=concerns, who=at_station(Role.KEEPER, Role.DEPUTY), not_now=NotNow)
 ANSWER = of("station.answer", who=handler, within={HEARD, PASSED_ON}, to=ANSWERED)
 PASS_ON = of("station.pass_on", within={HEARD, PASSED_ON}, to=PASSED_ON)
@@ -62,6 +62,6 @@ TAKE_UP = of("station.take_up", who=assigned_deputy, within={HEARD, PASSED_ON}, 
 LENGTHEN = of("station.lengthen", who=handler, within={PASSED_ON}, needs=[Condition(Q(takes_longer=False), NotNow)])
 NEW_SLIP = of("station.new_slip")
 
-# -- the voter, who comes with the code of the slip and no account
+# -- the voter, who has a look-up code but no account
 CONFIRM = of("station.confirm_solved", who=staff(), within={ANSWERED, TAKEN_UP}, to=SOLVED)
 REOPEN = of("station.reopen", who=staff(), within={ANSWERED, TAKEN_UP}, to=HEARD)

@@ -1,4 +1,4 @@
-"""What voters say whose concerns became a suggestion: its page shows it."""
+"""Voter feedback on concerns that became suggestions, shown on the suggestion page."""
 
 from collections.abc import Iterator
 
@@ -10,7 +10,7 @@ IS_SOLVED = {"station.confirm_solved": True, "station.reopen": False}
 
 @register_voices
 def voters_at_stations(case: Case) -> Iterator[Voice]:
-    """The last word of each of them."""
+    """Yield each voter's latest feedback."""
     steps = Step.objects.filter(case__concern__taken_up_as=case.pk, action__in=IS_SOLVED).order_by("pk")
     last = {step.case_id: step for step in steps}
     yield from (Voice(IS_SOLVED[step.action], step.words) for step in last.values())

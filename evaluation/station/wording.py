@@ -1,4 +1,4 @@
-"""What was done, in the words of those who read it; the marks of states; limits."""
+"""History labels, CSS classes for states, and labels for rules."""
 
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
@@ -16,7 +16,7 @@ STEPS = {
     "station.confirm_solved": _("Voter feedback: resolved"),
     "station.reopen": _("Voter feedback: not resolved"),
 }
-# how it stands, for the voter who holds the slip
+# Status wording for the voter.
 FOR_VOTERS: dict[str, str | Promise] = {
     State.HEARD: _("Received. The station is looking into it"),
     State.PASSED_ON: _("Forwarded to the relevant organisation"),

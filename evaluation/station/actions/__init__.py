@@ -1,4 +1,4 @@
-"""What people do at a station, and with what is heard there."""
+"""Actions on liaison stations and voters' concerns."""
 
 from evaluation.station.actions.concerns import (
     Slip,

@@ -1,4 +1,4 @@
-"""What is heard at a station: written down, answered or passed on, until the voter says that it is solved."""
+"""Recording, answering and forwarding concerns, until the voter confirms that they are resolved."""
 
 import re
 from dataclasses import dataclass
@@ -40,13 +40,13 @@ if TYPE_CHECKING:
 
     from django.core.files.base import File
 
-LOOK_TWICE, TOO_MANY = 10, 60  # messages of one connection on one day; a village may share one
+LOOK_TWICE, TOO_MANY = 10, 60  # daily messages per IP address; a whole village may share one
 TITLE = 40
 
 
 @dataclass(frozen=True, slots=True)
 class Slip:
-    """What the voter takes along. The code is told once and kept nowhere."""
+    """The voter's receipt. The look-up code is shown once and only its hash is stored."""
 
     concern: Concern
     code: str
@@ -65,9 +65,9 @@ def hear(
     sent_once: str = "",
     sender: str = "",
 ) -> Logged[Slip]:
-    """Write down what a voter says, in the voter's words. `sent_once`: a form that arrives twice is one concern.
+    """Record a concern in the voter's own words. `sent_once` is an idempotency key for the form.
 
-    What looks like spam or comes in a flood is marked for a second look; nothing sincere is dropped.
+    Suspected spam and flooding are flagged for review, so that genuine messages are not lost.
     Raises NothingSaid, TooMany, NoPhotograph.
     """
     text = clean_text(text, LONGEST)
@@ -109,13 +109,13 @@ def _slip(concern: Concern) -> Slip:
 
 @action(NEW_SLIP)
 def new_slip(*, concern: Concern, by: Membership) -> Logged[Slip]:
-    """The voter has lost the slip: a new code, and the former one opens nothing any more."""
+    """Replace a lost receipt with a new look-up code, invalidating the old one."""
     return Logged(_slip(concern))
 
 
 @action(ANSWER)
 def answer(*, concern: Concern, by: Membership, words: str) -> Logged[Concern]:
-    """Tell the voter what was done. On the spot, or when the answer of others has come."""
+    """Reply to the voter, either directly or after another organisation has responded."""
     _time(concern)
     return Logged(concern, {"words": _required_words(words)})
 
@@ -124,7 +124,7 @@ def answer(*, concern: Concern, by: Membership, words: str) -> Logged[Concern]:
 def pass_on(
     *, concern: Concern, by: Membership, department: Department | None = None, passed_to: str = "", words: str = ""
 ) -> Logged[Concern]:
-    """To a department with an account, which answers here, or to a committee or office that is only named."""
+    """Forward to a unit with an account, which replies here, or to an outside body named in `passed_to`."""
     _time(concern)
     concern.department = department
     concern.passed_to = department.name if department else _required_words(clean_text(passed_to, 60))
@@ -135,20 +135,20 @@ def pass_on(
 
 @action(REFER)
 def refer(*, concern: Concern, by: Membership, words: str) -> Logged[Concern]:
-    """What is in court or arbitration, and personal complaints, belongs to the petition office: say where it is."""
+    """Direct the voter to the petition office, which handles personal complaints and court or arbitration cases."""
     _time(concern)
     return Logged(concern, {"words": _required_words(words)})
 
 
 @action(SET_ASIDE_IT)
 def set_aside(*, concern: Concern, by: Membership, words: str) -> Logged[Concern]:
-    """Abuse, advertising, nonsense: it stays on record with the reason and counts nowhere."""
+    """Decline abuse, advertising or nonsense. It is kept with the reason but excluded from annual statistics."""
     return Logged(concern, {"words": _required_words(words)})
 
 
 @action(TAKE_UP)
 def take_up(*, concern: Concern, by: Membership, title: str, proposal: str) -> Logged[Suggestion]:
-    """A deputy of the station makes a suggestion of it; the voter can follow what becomes of that."""
+    """Turn the concern into a suggestion by one of the station's deputies. The voter can follow its progress."""
     _time(concern)
     mandate = Mandate.objects.filter(deputy=by.deputy_id, ended_on=None).order_by("pk")[0]
     concern.taken_up_as = write(
@@ -167,7 +167,7 @@ def take_up(*, concern: Concern, by: Membership, title: str, proposal: str) -> L
 
 @action(LENGTHEN)
 def lengthen(*, concern: Concern, by: Membership, words: str) -> Logged[Concern]:
-    """It takes longer; the voter reads why."""
+    """Extend the reply deadline. The voter sees the reason."""
     concern.takes_longer = True
     concern.save(update_fields=["takes_longer"])
     return Logged(concern, {"words": _required_words(words)})
@@ -175,20 +175,20 @@ def lengthen(*, concern: Concern, by: Membership, words: str) -> Logged[Concern]
 
 @action(CONFIRM)
 def confirm_solved(*, concern: Concern, by: Membership) -> Logged[Concern]:
-    """The voter says so, and nobody else can."""
+    """Mark the concern as resolved. Only the voter can do this."""
     return Logged(concern)
 
 
 @action(REOPEN)
 def reopen(*, concern: Concern, by: Membership, words: str = "") -> Logged[Concern]:
-    """The voter says “not solved”: the station looks at it again from today."""
+    """Reopen a concern that the voter says is unresolved, restarting the deadline from today."""
     concern.takes_longer = False
     _clock(concern, "takes_longer")
     return Logged(concern, {"words": clean_text(words, 500)})
 
 
 def _time(concern: Concern) -> None:
-    """Keep in mind that the last day had passed."""
+    """Set `was_late` if the deadline has passed."""
     last = due_on(concern, RuleBook(concern.congress_id).on(concern.clock_from))
     if last and last < timezone.localdate():
         concern.was_late = True
@@ -201,7 +201,7 @@ def _clock(concern: Concern, *changed: str) -> None:
 
 
 def _required_words(words: str) -> str:
-    """Words that the voter reads. Raises NothingSaid."""
+    """Clean required text that the voter will see. Raises NothingSaid."""
     if not words.strip():
         raise NothingSaid
     return clean_text(words, 1000)

@@ -1,4 +1,4 @@
-"""Reception days: planned for a year at once, announced, and closed with who was there."""
+"""Scheduling reception days in bulk, announcing them and closing their attendance."""
 
 from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta
@@ -30,7 +30,7 @@ class Every(StrEnum):
 
 
 def days_of(first: date, every: str, times: int) -> Iterator[date]:
-    """The same weekday, or the same day of the month. One that falls on a holiday moves to the next working day."""
+    """Yield recurring dates. If `first` is a working day, non-working dates move to the next working day."""
     for number in range(times):
         match every:
             case Every.WEEK:
@@ -46,9 +46,9 @@ def days_of(first: date, every: str, times: int) -> Iterator[date]:
 def plan_rota(
     *, station: Station, by: Membership, first: date, every: str, times: int, begins: time, ends: time, people: int
 ) -> Logged[list[Reception]]:
-    """Plan `times` reception days; the station's deputies take turns, so many `people` at a time.
+    """Schedule `times` reception days, rotating through the station's deputies `people` at a time.
 
-    Each of them finds the day in the own calendar, and is asked whether they come. Raises NobodyAssigned.
+    Each deputy gets an invitation and a calendar entry. Raises NobodyAssigned.
     """
     deputies = list(station.deputies.filter(ended_on=None).order_by("pk"))
     if not deputies:
@@ -84,7 +84,7 @@ def announce_rota(*, station: Station, by: Membership) -> Logged[int]:
 
 @action(CLOSE_DAY)
 def close_day(*, station: Station, by: Membership) -> Logged[Reception]:
-    """The reception is over: who has not signed in was not there. Raises NoReception."""
+    """Close the reception, marking deputies who have not checked in as absent. Raises NoReception."""
     begun = station.receptions.filter(activity__state="planned", activity__begins_at__lte=timezone.now())
     today = begun.select_related("activity__congress").first()
     if today is None:

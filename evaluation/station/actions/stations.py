@@ -1,4 +1,4 @@
-"""The office sets stations up, with their keeper, their deputies and the rules."""
+"""Setting up stations with their liaison officer, deputies and rules."""
 
 from collections.abc import Collection
 from dataclasses import asdict
@@ -30,20 +30,20 @@ def add_station(*, congress: Congress, by: Membership, **facts: Unpack[Facts]) -
 
 @action(EDIT)
 def edit_station(*, station: Station, by: Membership, **facts: Unpack[Facts]) -> Logged[Station]:
-    """Reception days that are planned keep their deputies."""
+    """Edit a station. Reception days already scheduled keep their deputies."""
     return Logged(_save(station, facts))
 
 
 @action(SET_RULES)
 def set_rules(*, congress: Congress, by: Membership, rules: Rules) -> Logged[LocalRules]:
-    """From today on; what runs goes on by the rules under which it began."""
+    """Apply new rules from today. Running deadlines keep the earlier rules."""
     kept = LocalRules.objects.create(congress=congress, since=timezone.localdate(), data=asdict(rules), by=by)
     return Logged(kept, {}, kept)
 
 
 @action(EQUIP)
 def declare_equipment(*, station: Station, by: Membership, year: int, lines: Collection[str]) -> Logged[Equipment]:
-    """Once a year: what the station has and nobody can count."""
+    """Save the station's annual declaration of facilities, which cannot be derived from other data."""
     kept, _new = Equipment.objects.update_or_create(
         station=station, year=year, defaults={"lines": sorted(lines), "by": by}
     )

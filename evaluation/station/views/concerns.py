@@ -1,4 +1,4 @@
-"""What was heard at stations, for those who answer it."""
+"""Staff views for concerns."""
 
 from datetime import timedelta
 from functools import partial
@@ -30,7 +30,7 @@ A_MONTH = timedelta(days=31)
 
 @require_safe
 def concerns(request: MemberRequest) -> HttpResponse:
-    """What waits, the oldest first; `?show=all` of one `?station=`, else of a month. A search looks through all."""
+    """List pending concerns, oldest first. `?show=all` lists a `?station=` or the last month. Search covers all."""
     by, searched = request.membership, "q" in request.GET
     everything = searched or request.GET.get("show") == "all"
     found = concerns_visible_to(by)
@@ -57,7 +57,7 @@ def concern(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def move_concern(request: MemberRequest, code: str, name: str) -> HttpResponse:
-    """Do what a button of the page says, after what it asks for."""
+    """Show the form for an action in `MOVES`, and run the action on POST."""
     found, move = concern_of(request.membership, code), MOVES.get(name)
     if move is None:
         raise Http404

@@ -1,4 +1,4 @@
-"""The star rating: of all stations at once, and of one with what its points are made of."""
+"""Views for star ratings: the overview and one station's breakdown."""
 
 from functools import partial
 
@@ -23,7 +23,7 @@ from evaluation.station.views.stations import station_of
 
 @require_safe
 def stars(request: MemberRequest) -> HttpResponse:
-    """The year so far, in the order of names: a rating is no ranking."""
+    """List year-to-date ratings, sorted by name to avoid implying a ranking."""
     year = timezone.localdate().year
     table = StarsTable(stations_visible_to(request.membership), year)
     return render_list(request, table, "station/stars.html", {"year": year, "scheme": scheme()})

@@ -1,4 +1,4 @@
-"""Pages of those who run a station."""
+"""Views for station staff."""
 
 from functools import partial
 
@@ -36,7 +36,7 @@ def station_of(by: Membership, code: str) -> Station:
 
 @require_safe
 def stations(request: MemberRequest) -> HttpResponse:
-    """All that this reader may see; whoever has only one is taken to it."""
+    """List the visible stations. Redirect if there is only one and the user cannot add more."""
     by = request.membership
     found = stations_visible_to(by)
     adds = ADD.role_may(by)
@@ -112,7 +112,7 @@ def close_day(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def hear(request: MemberRequest, code: str) -> HttpResponse:
-    """The desk: one field, one button, and the slip comes out of the printer."""
+    """Record a concern at the desk and show the receipt for printing."""
     found = station_of(request.membership, code)
     check_form(request, HEAR, found)
     return answer(
@@ -126,7 +126,7 @@ def hear(request: MemberRequest, code: str) -> HttpResponse:
 
 
 def show_slip(request: MemberRequest, slip: actions.Slip) -> HttpResponse:
-    """To print for the voter; the code is on no other page."""
+    """Render the voter's printable receipt. The look-up code cannot be shown again."""
     address = printed_address(request, reverse("slip", args=[slip.code]))
     facts = {"concern": slip.concern, "code": grouped(slip.code), "address": address, "picture": qr(address)}
     return render(request, "station/slip.html", facts)
@@ -134,7 +134,7 @@ def show_slip(request: MemberRequest, slip: actions.Slip) -> HttpResponse:
 
 @require_safe
 def station_poster(request: MemberRequest, code: str) -> HttpResponse:
-    """What hangs at the station: the poster, the rota to print, and the code with which deputies sign in."""
+    """Printouts for the station: the poster, the rota and the deputies' check-in QR code."""
     found = station_of(request.membership, code)
     here = printed_address(request, reverse("station_here", args=[code]))
     facts = {"station": found, "rota": Rota(found, public=True), "here": qr(here)}
@@ -157,7 +157,7 @@ def station_poster_picture(request: MemberRequest, code: str, kind: str) -> Http
 
 @require_http_methods(["GET", "POST"])
 def station_rules(request: MemberRequest) -> HttpResponse:
-    """The limits of today with their sources: read by everybody, set by the organiser."""
+    """Show the current rules and their sources. Only the organiser can change them."""
     by = request.membership
     if request.method == "POST":
         SET_RULES.permit_role(by)

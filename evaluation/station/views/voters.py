@@ -1,4 +1,4 @@
-"""Pages for voters, who have no account: the station's own page, and what became of a concern."""
+"""Views for voters, who have no account: the station's public page and concern tracking."""
 
 import hmac
 
@@ -32,7 +32,7 @@ def _station(request: HttpRequest, code: str) -> Station:
 
 
 def sender_of(request: HttpRequest) -> str:
-    """The connection of a day as a number that leads nowhere: to count, not to know who it was."""
+    """A keyed daily hash of the IP address, for rate limiting without identifying the sender."""
     origin = f"{timezone.localdate()} {request.META.get('REMOTE_ADDR', '')}"
     return hmac.new(settings.SECRET_KEY.encode(), origin.encode(), "sha256").hexdigest()[:16]
 
@@ -41,7 +41,7 @@ def sender_of(request: HttpRequest) -> str:
 @never_cache
 @require_http_methods(["GET", "POST"])
 def meet(request: HttpRequest, code: str) -> HttpResponse:
-    """Where the code on the poster leads: the next reception days, and a form that asks for one thing."""
+    """The page that the poster's QR code opens: upcoming reception days and the concern form."""
     station = _station(request, code)
     form = HearForm(request.POST or None, request.FILES or None, station=station, to=request.GET.get("to", ""))
     refusal = None
@@ -64,7 +64,7 @@ def meet(request: HttpRequest, code: str) -> HttpResponse:
 @login_not_required
 @require_safe
 def rota_file(request: HttpRequest, code: str) -> HttpResponse:
-    """The announced days for the calendar of any telephone."""
+    """An iCalendar feed of announced reception days."""
     station = _station(request, code)
     events = [
         Event(
@@ -81,7 +81,7 @@ def rota_file(request: HttpRequest, code: str) -> HttpResponse:
 @never_cache
 @require_http_methods(["GET", "POST"])
 def slip(request: HttpRequest, code: str) -> HttpResponse:
-    """What became of it. The voter says whether it is solved: `solved=yes` or `solved=no`, with words."""
+    """Show a concern's progress. The voter posts `solved=yes`, or `solved=no` with a comment."""
     concern = concern_of_slip(code)
     name_office(request, concern.congress)
     if request.method == "POST":
@@ -96,7 +96,7 @@ def slip(request: HttpRequest, code: str) -> HttpResponse:
 
 @require_safe
 def station_here(request: MemberRequest, code: str) -> HttpResponse:
-    """Where the code at the entrance leads a deputy: to the button of today's reception."""
+    """Redirect a deputy who scanned the entrance QR code to check-in for today's reception."""
     found = get_object_or_404(Station, congress=request.membership.congress_id, code=code)
     today = today_at(found)
     return (

@@ -1,4 +1,4 @@
-"""What the office and deputies decide to show."""
+"""Actions that control what the office and deputies publish."""
 
 from collections.abc import Collection
 from datetime import date
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 @action(SWITCH)
 def switch_parts(*, congress: Congress, by: Membership, parts: Collection[str]) -> Logged[Site]:
-    """Show these parts and no others; what was public before keeps its day."""
+    """Enable exactly these sections. Those already public keep their publication date."""
     site, _made = Site.objects.get_or_create(congress=congress)
     today = timezone.localdate().isoformat()
     site.parts = {part: site.parts.get(part, today) for part in parts}
@@ -50,7 +50,7 @@ def write_article(*, congress: Congress, by: Membership, **content: Unpack[Conte
 
 @action(EDIT)
 def edit_article(*, article: Article, by: Membership, **content: Unpack[Content]) -> Logged[Article]:
-    """Change it, or take it back: a draft is seen by the office alone."""
+    """Edit or unpublish an article. Only the office can see drafts."""
     return Logged(_save(article, content), {"public": content["is_public"]})
 
 
@@ -67,7 +67,7 @@ def _save(article: Article, content: Content) -> Article:
 def save_profile(
     *, deputy: Deputy, by: Membership, words: str, shows_post: bool, photo: "File[bytes] | None" = None
 ) -> Logged[Profile]:
-    """What the deputy agrees to show. Raises NoPhotograph."""
+    """Save the profile details that the deputy consents to publish. Raises NoPhotograph."""
     profile = Profile.objects.filter(deputy=deputy).first() or Profile(deputy=deputy)
     profile.words, profile.shows_post = clean_text(words, 300), shows_post
     profile.agreed_on, profile.agreed_by = timezone.localdate(), by
@@ -83,6 +83,6 @@ def save_profile(
 
 @action(AGREE)
 def withdraw_profile(*, deputy: Deputy, by: Membership) -> Logged[Deputy]:
-    """Show no more than what has to be public."""
+    """Delete the profile, leaving only the mandatory information public."""
     Profile.objects.filter(deputy=deputy).delete()
     return Logged(deputy)

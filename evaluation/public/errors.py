@@ -1,4 +1,4 @@
-"""Refusals of public pages."""
+"""Refusals raised by public site actions."""
 
 from django.utils.translation import gettext_lazy as _
 

@@ -1,4 +1,4 @@
-"""Atom feeds of what is public."""
+"""Atom feeds for the public site."""
 
 from datetime import datetime, time
 from typing import Any
@@ -22,8 +22,8 @@ from evaluation.suggestion.models import Reply
 LATEST = 30
 
 
-class PublicFeed(Feed):  # type: ignore[type-arg]  # the class takes no argument when it runs
-    """Of one part; 404 while it is off."""
+class PublicFeed(Feed):  # type: ignore[type-arg]  # Feed is not generic at run time
+    """The feed for one section. Returns 404 while the section is disabled."""
 
     feed_type = Atom1Feed
     part: Part
@@ -58,7 +58,7 @@ class NewsFeed(PublicFeed):
 
 
 class AnswersFeed(PublicFeed):
-    """Suggestions as they are answered."""
+    """The latest replies to suggestions."""
 
     part = Part.SUGGESTIONS
 

@@ -1,4 +1,4 @@
-"""Forms of what is public."""
+"""Forms for managing the public site."""
 
 from typing import Any
 

@@ -7,10 +7,10 @@ from evaluation.roster.models import Congress, Deputy, Membership
 
 
 class Site(models.Model):
-    """What a congress shows to everybody; without a row, nothing."""
+    """A congress's public site settings. With no row, nothing is public."""
 
     congress = models.OneToOneField(Congress, models.PROTECT, related_name="public_site")
-    parts = models.JSONField(default=dict)  # `states.Part` → the day since when it is public
+    parts = models.JSONField(default=dict)  # `states.Part` → the date it was made public
 
     class Meta:
         ordering = ["pk"]
@@ -23,7 +23,7 @@ class Site(models.Model):
 
 
 class Profile(models.Model):
-    """What a deputy agreed to show beyond what has to be public."""
+    """Optional details that a deputy has consented to publish."""
 
     deputy = models.OneToOneField(Deputy, models.CASCADE, related_name="profile")
     photo = models.FileField(_("Photo"), upload_to="public/%Y", blank=True)
@@ -40,7 +40,7 @@ class Profile(models.Model):
 
 
 class Article(models.Model):
-    """News, a notice or a report, with what government websites ask for beside it."""
+    """News, a notice or a report, with the metadata that government websites require."""
 
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="articles")
@@ -51,8 +51,8 @@ class Article(models.Model):
     document_number = models.CharField(_("Document number"), max_length=40, blank=True)  # 发文字号
     dated_on = models.DateField(_("Document date"), null=True, blank=True)  # 成文日期
     in_force = models.BooleanField(default=True)  # 效力状态
-    fulfils = models.CharField(max_length=20, blank=True)  # what has to be public each year: `obligations`
-    published_at = models.DateTimeField(null=True, blank=True)  # none: only the office sees it
+    fulfils = models.CharField(max_length=20, blank=True)  # key of an annual requirement in `obligations`
+    published_at = models.DateTimeField(null=True, blank=True)  # null for drafts, which only the office sees
     text = models.TextField(_("Text"))
 
     class Meta:

@@ -1,6 +1,6 @@
-"""What has to be public each year, by which law, and since when it is (本年应公开).
+"""Annual publication requirements (本年应公开), with their legal basis and the date each was met.
 
-A report is done by an article that says so; everything else shows itself in what the product knows.
+A report requirement is met by an article with `fulfils` set. The others are derived from existing data.
 """
 
 from collections.abc import Callable, Iterator
@@ -24,14 +24,14 @@ Since = Callable[[Congress, int], date | None]
 
 @dataclass(frozen=True, slots=True)
 class Obligation:
-    """`part`: what has to be switched on for it. `since`: the day on which the thing itself was there."""
+    """`part` is the section that must be enabled. `since` returns the date the content became available."""
 
     key: str
     title: str | Promise
     basis: str
     part: Part
     since: Since = lambda _congress, year: date(year, 1, 1)
-    of_towns: bool = True  # some are asked of counties and above only
+    of_towns: bool = True  # some apply only at county level and above
 
 
 def _plan(congress: Congress, year: int) -> date | None:
@@ -60,7 +60,7 @@ OBLIGATIONS = (
     ),
     Obligation("rota", _("Station reception days"), "", Part.STATIONS, _rota),
 )  # fmt: skip
-REPORTS = [("", "—"), ("suggestions", OBLIGATIONS[3].title)]  # what an article can be
+REPORTS = [("", "—"), ("suggestions", OBLIGATIONS[3].title)]  # choices for `Article.fulfils`
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +71,7 @@ class Line:
 
 
 def obligations_of(congress: Congress, year: int, site: Site | None = None) -> Iterator[Line]:
-    """Each with the day since when it is public in this year; none: still to do."""
+    """Yield each requirement with the date it was met in `year`, or None if it is outstanding."""
     site = site or Site.objects.filter(congress=congress).first()
     parts = site.parts if site else {}
     rota = RuleBook(congress.pk).on().source_of("announce_days")

@@ -1,4 +1,4 @@
-"""Numbers of people do not become public by a slip: telephones and identity cards in a text are left out. Pure."""
+"""Redacts mobile and identity card numbers, so that they are not published by accident. Pure."""
 
 import re
 
@@ -7,5 +7,5 @@ IDENTITY = re.compile(r"(?<!\d)[1-9]\d{5}(?:19|20)\d{9}[\dXx](?!\d)")
 
 
 def without_numbers(text: str) -> str:
-    """The text with ××× for each mobile telephone and identity card."""
+    """Replace each mobile number and identity card number with ×××."""
     return MOBILE.sub("×××", IDENTITY.sub("×××", text))

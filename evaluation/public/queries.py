@@ -1,4 +1,4 @@
-"""What everybody may read: nothing of a part that is switched off. Each page takes at most five questions."""
+"""Queries for the public site. Disabled sections are never shown. Each page takes at most five queries."""
 
 from datetime import date
 
@@ -22,7 +22,7 @@ NO_DEED = {Kind.SESSION_LEAVE, Kind.LEAVE, Kind.LATE, Kind.ABSENT, Kind.BREACH}
 
 
 def site_of(code: str, *parts: str) -> Site:
-    """The public pages of a congress. Raises Http404 as long as one of these parts is not switched on."""
+    """Return a congress's public site. Raises Http404 if any of these sections is disabled."""
     found = Site.objects.select_related("congress").filter(congress__code=code).first()
     if found is None or not found.parts or not all(found.shows(part) for part in parts):
         raise Http404
@@ -34,7 +34,7 @@ def articles_of(congress: Congress) -> QuerySet[Article]:
 
 
 def deputies_of(congress: Congress) -> QuerySet[Mandate]:
-    """Who represents people now."""
+    """The mandates of serving deputies."""
     found = Mandate.objects.filter(deputy__congress=congress, ended_on=None, term__ended_on=None)
     return found.select_related("deputy__profile", "group", "constituency").order_by(
         "group__order", "group__pk", "deputy__pinyin", "pk"
@@ -42,7 +42,7 @@ def deputies_of(congress: Congress) -> QuerySet[Mandate]:
 
 
 def deeds_of(mandate: Mandate, congress: Congress, year: int) -> dict[str, int]:
-    """How often the deputy did what in a year, in words; nothing that was missed."""
+    """Count a deputy's work in a year by kind label, excluding leave, lateness, absence and breaches."""
     found: dict[str, int] = {}
     for fact in verified(congress, date(year, 1, 1), date(year, 12, 31), [mandate.pk]):
         if fact.kind not in NO_DEED:
@@ -53,19 +53,19 @@ def deeds_of(mandate: Mandate, congress: Congress, year: int) -> dict[str, int]:
 
 def suggestions_of(congress: Congress) -> QuerySet[Suggestion]:
     """Accepted and not confidential, the latest first (代表法 art. 51)."""
-    terms = congress.terms.values("pk")  # their index is asked, not that of all cases
+    terms = congress.terms.values("pk")  # uses the term index instead of the one on all cases
     seen = Suggestion.objects.filter(PUBLIC, term__in=terms)
     return listed(seen).select_related("congress").order_by("-pk")
 
 
 def promises_of(congress: Congress) -> QuerySet[Promise]:
-    """What is due or was due; one that a later answer replaced is none."""
+    """Promises on public suggestions, except those replaced by a later reply."""
     found = Promise.objects.filter(case__in=suggestions_of(congress).order_by().values("pk"))
     return found.exclude(outcome=Outcome.REPLACED).select_related("case").order_by("due_on", "pk")
 
 
 def results_of(congress: Congress) -> QuerySet[Result]:
-    """Of plans that have them announced at the meeting, and once that was done."""
+    """Announced results of plans that require announcement at the meeting."""
     announced = Q(assessment__plan__parameters__announce__value="on_the_spot") & ~Q(state=ResultState.GRADED)
     found = Result.objects.filter(announced, assessment__plan__congress=congress, told_at__isnull=False)
     found = found.select_related("assessment__plan", "assessment__mandate__deputy").prefetch_related("grades")
@@ -73,7 +73,7 @@ def results_of(congress: Congress) -> QuerySet[Result]:
 
 
 def receptions_of(congress: Congress) -> QuerySet[Reception]:
-    """Announced days from today on."""
+    """Announced receptions that have not ended."""
     found = Reception.objects.filter(
         station__congress=congress, announced_on__isnull=False, activity__ends_at__gte=timezone.now()
     )
@@ -85,7 +85,7 @@ def stations_of(congress: Congress) -> QuerySet[Station]:
 
 
 def sums_of_promises(congress: Congress) -> dict[str, int]:
-    """Kept, not kept in time, and not due yet: one that is overdue counts as not kept."""
+    """Count kept, missed and open promises. Overdue ones count as missed."""
     late = Q(outcome=Outcome.OPEN, due_on__lt=timezone.localdate())
     missed = Q(outcome=Outcome.MISSED) | late
     return promises_of(congress).order_by().aggregate(

@@ -3,7 +3,7 @@ from django.utils.translation import gettext_lazy as _
 
 
 class Part(TextChoices):
-    """What an office may show to everybody; each is switched on for itself."""
+    """Sections of the public site, each enabled separately."""
 
     NEWS = "news", _("News and notices")
     DEPUTIES = "deputies", _("Deputies: name, level, group and constituency")

@@ -1,4 +1,4 @@
-"""Lists that everybody reads."""
+"""Tables for the public site."""
 
 from django.db.models import QuerySet
 from django.urls import reverse
@@ -75,7 +75,7 @@ class PromisesTable(Table):
 
 
 class ResultsTable(Table):
-    """As they were announced at the meeting: the grade, in the order of the agenda."""
+    """Grades as announced at the meeting, in agenda order."""
 
     title = _("Duty report results")
     search = by_name("assessment__mandate__deputy__")
@@ -85,13 +85,13 @@ class ResultsTable(Table):
     told_at = Column(_("Announced"))
 
     def render_grade(self, record: Result) -> str:
-        return record.grade or votes_sentence([record])  # a plan may have no rule that makes a grade
+        return record.grade or votes_sentence([record])  # some plans have no grading rule
 
     def render_told_at(self, record: Result) -> object:
         return timezone.localdate(record.told_at)
 
 
-SHOWN_AS = {  # the menu of the pages: part → (address, words)
+SHOWN_AS = {  # the navigation menu: section → (URL name, label)
     Part.DEPUTIES: ("public_deputies", _("Deputies")),
     Part.PLAN: ("public_plan", _("Annual work plan")),
     Part.SUGGESTIONS: ("public_suggestions", _("Suggestions")),

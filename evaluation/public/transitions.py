@@ -1,4 +1,4 @@
-"""Who decides what is public."""
+"""Permissions for managing the public site."""
 
 from django.db.models import Q
 
@@ -10,7 +10,7 @@ from evaluation.roster.states import Role
 
 
 def oneself_or_office(by: Membership) -> Q:
-    """A deputy for the own page; the office for a deputy who agreed on paper."""
+    """Deputies manage their own profile. The office can act for a deputy who consented on paper."""
     if by.role == Role.DEPUTY:
         return Q(pk=by.deputy_id or 0)
     return staff(Role.ORGANISER)(by) if by.role == Role.ORGANISER else NOBODY

@@ -1,4 +1,4 @@
-"""Where the office switches parts on and writes news, and deputies say what may be shown of them."""
+"""Views for enabling sections, writing articles and editing deputies' public profiles."""
 
 from functools import partial
 
@@ -22,7 +22,7 @@ from evaluation.roster.states import Role
 
 @require_http_methods(["GET", "POST"])
 def public_site(request: MemberRequest) -> HttpResponse:
-    """What is public, what has to be, and the articles."""
+    """Show the enabled sections, publication requirements and articles."""
     by = request.membership
     SWITCH.permit_role(by)
     site = Site.objects.filter(congress=by.congress_id).first()
@@ -72,7 +72,7 @@ def edit_article(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def my_public_page(request: MemberRequest, number: int = 0) -> HttpResponse:
-    """A deputy decides for the own page; the office writes down what a deputy agreed to on paper (`number`)."""
+    """Edit the deputy's own profile. The office passes a deputy ID as `number` to record consent given on paper."""
     by = request.membership
     wanted = number or (by.deputy_id if by.role == Role.DEPUTY else 0)
     deputy = get_object_or_404(Deputy.objects.select_related("congress"), congress=by.congress_id, pk=wanted or 0)

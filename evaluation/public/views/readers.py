@@ -1,4 +1,4 @@
-"""Pages for everybody: no account, no script, no cookie; a browser or a proxy may keep them for five minutes."""
+"""Public pages. They need no account, scripts or cookies, and browsers and proxies may cache them for five minutes."""
 
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -30,7 +30,7 @@ Page = Callable[..., HttpResponseBase]
 
 
 def public(*parts: str) -> Callable[[Callable[..., HttpResponseBase]], Page]:
-    """Open to everybody once these parts are switched on; the view gets the site instead of its code."""
+    """Make a view public while these sections are enabled. It receives the site instead of the congress code."""
 
     def make(view: Callable[..., HttpResponseBase]) -> Page:
         @login_not_required
@@ -103,7 +103,7 @@ def _facts_of(mandate: Mandate, site: Site) -> Iterator[tuple[str, object]]:
 
 @public(Part.DEPUTIES, Part.PHOTOGRAPHS)
 def portrait(_request: HttpRequest, site: Site, number: int) -> FileResponse:
-    """Only of a deputy who agreed."""
+    """Serve a deputy's photo, only if they have consented."""
     agreed = Profile.objects.exclude(photo="").filter(deputy__congress=site.congress)
     found = get_object_or_404(agreed, deputy__mandates=number)
     return FileResponse(found.photo.open("rb"), content_type="image/jpeg")
@@ -124,7 +124,7 @@ def suggestions(request: HttpRequest, site: Site) -> HttpResponse:
 
 @public(Part.SUGGESTIONS)
 def suggestion(request: HttpRequest, site: Site, code: str) -> HttpResponse:
-    """With its answers; whom to telephone in the department stands on the deputies' page only."""
+    """Show a suggestion and its replies. The unit's contact details appear only on the deputies' page."""
     found = get_object_or_404(queries.suggestions_of(site.congress).defer(None), code=code)
     texts = {"situation": without_numbers(found.situation), "proposal": without_numbers(found.proposal)}
     replies = [(one, without_numbers(one.text)) for one in found.replies.order_by("-turn")]

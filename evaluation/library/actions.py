@@ -1,4 +1,4 @@
-"""Texts come into the library, and deputies read them."""
+"""Adding, removing and reading library texts."""
 
 from datetime import date
 from typing import TYPE_CHECKING
@@ -34,9 +34,9 @@ def add_text(
     is_shared: bool = False,
     read_by: date | None = None,
 ) -> Logged[Text]:
-    """Take a text apart by its articles and keep it; one of the same title becomes an earlier version.
+    """Split a text into articles and save it, superseding any text with the same title.
 
-    A template is kept as its file. Raises NothingToKeep.
+    Templates are stored as files. Raises NothingToKeep.
     """
     parsed = parse(text)
     name = clean_text(title or parsed.title or (file.name or "" if file else ""), 150)
@@ -64,7 +64,7 @@ def add_text(
 
 @action(REMOVE)
 def remove_text(*, text: Text, by: Membership) -> Logged[str]:
-    """Loaded by mistake. Raises HasReaders."""
+    """Delete a text that was added by mistake. Raises HasReaders."""
     if text.readings.exists():
         raise HasReaders
     title, number = text.title, text.pk
@@ -75,13 +75,13 @@ def remove_text(*, text: Text, by: Membership) -> Logged[str]:
 
 @action(READ)
 def read_text(*, text: Text, by: Membership) -> Logged[Reading]:
-    """The deputy says so; what was asked of everybody is training, and on the duty record."""
+    """Record that the deputy has read the text. Required reading also goes on their duty record as training."""
     mandate = Mandate.objects.filter(deputy=by.deputy_id).order_by("ended_on", "-pk")[0]
     today = timezone.localdate()
     try:
         with transaction.atomic():
             reading = Reading.objects.create(text=text, mandate=mandate, read_on=today)
-    except IntegrityError:  # a thumb pressed twice
+    except IntegrityError:  # double submission
         return Logged(text.readings.get(mandate=mandate), None)
     if text.read_by:
         source = f"reading:{reading.pk}"

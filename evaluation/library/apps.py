@@ -6,5 +6,5 @@ class LibraryConfig(AppConfig):
     label = "library"
 
     def ready(self) -> None:
-        """Register what deputies are asked to read: models are there only now."""
+        """Register reading to-dos, which need the models to be loaded."""
         from evaluation.library import todos  # noqa: F401, PLC0415

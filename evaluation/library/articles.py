@@ -1,8 +1,8 @@
-"""A law or a rule as offices get it: Markdown, plain text or the text of a Word file, taken apart by article. Pure.
+"""Splits a law or regulation into articles. Accepts Markdown, plain text or text extracted from Word. Pure.
 
-# 中华人民共和国…法            the title; without a sign, the first line
-2025年3月11日 …第四次修正      what stands before the first article is its history
-## 第一章 总则                 chapters, with or without the signs
+# 中华人民共和国…法            the first line is the title, with or without #
+2025年3月11日 …第四次修正      text before the first article is the history
+## 第一章 总则                 a chapter, with or without ##
 第一条 …                       an article, with all paragraphs up to the next one
 """
 
@@ -35,13 +35,13 @@ class Parsed:
 
     @property
     def dated_on(self) -> date | None:
-        """The last day that the history names."""
+        """The latest date mentioned in the history."""
         days = [date(*map(int, found)) for found in DAY.findall(self.history)]
         return max(days, default=None)
 
 
 def parse(text: str) -> Parsed:
-    """Take a text apart. One without articles is one piece for each heading."""
+    """Split a text by article, or by heading if it has no articles."""
     lines = [line.strip() for line in COMMENT.sub("", text).splitlines() if line.strip()]
     title = lines[0].lstrip("# ") if lines else ""
     numbered = any(ARTICLE.match(line) for line in lines[1:])

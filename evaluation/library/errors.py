@@ -1,4 +1,4 @@
-"""Refusals of the library."""
+"""Refusals raised by library actions."""
 
 from django.utils.translation import gettext_lazy as _
 

@@ -1,4 +1,4 @@
-"""The importer of the library."""
+"""The form for adding a text to the library."""
 
 from typing import Any
 

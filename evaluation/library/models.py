@@ -8,13 +8,13 @@ from evaluation.roster.models import Congress, Mandate
 
 
 class Text(models.Model):
-    """A law, a rule, something to learn from, or a template; loaded by an office."""
+    """A law, regulation, training text or template uploaded by an office."""
 
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="texts")
     shelf = models.CharField(_("Category"), max_length=10, choices=Shelf)
     title = models.CharField(_("Title"), max_length=150)
-    history = models.TextField(_("History"), blank=True)  # passed and amended when, by whom
+    history = models.TextField(_("History"), blank=True)  # when and by whom it was passed and amended
     dated_on = models.DateField(_("Version date"), null=True, blank=True)
     is_shared = models.BooleanField(_("Share with lower-level congresses"), default=False)
     read_by = models.DateField(_("Reading deadline for all deputies"), null=True, blank=True)
@@ -31,7 +31,7 @@ class Text(models.Model):
 
 
 class TextWords(SearchText):
-    """What the search looks through: title and articles."""
+    """The search index entry for a text's title and articles."""
 
     text = models.OneToOneField(Text, models.CASCADE, primary_key=True, related_name="search_text")
 
@@ -60,7 +60,7 @@ class Article(models.Model):
 
 
 class Reading(models.Model):
-    """A deputy has read a text: it is on the duty record."""
+    """Records that a deputy has read a text."""
 
     text = models.ForeignKey(Text, models.CASCADE, related_name="readings")
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="readings")

@@ -1,4 +1,4 @@
-"""What is in the library of a reader."""
+"""Queries for library texts and their readers."""
 
 from django.db.models import OuterRef, Q, QuerySet, Subquery
 
@@ -9,7 +9,7 @@ LEVELS_ABOVE = 3  # town → county → city → province
 
 
 def texts_visible_to(by: Membership) -> QuerySet[Text]:
-    """The own ones, and what the congresses above share."""
+    """Texts of the member's congress, plus those shared by higher-level congresses."""
     above = Q()
     for depth in range(1, LEVELS_ABOVE + 1):
         above |= Q(**{"__".join(["subordinates"] * depth): by.congress_id})
@@ -18,7 +18,7 @@ def texts_visible_to(by: Membership) -> QuerySet[Text]:
 
 
 def readers_of(text: Text, by: Membership) -> QuerySet[Mandate]:
-    """Every deputy of the office, with the day on which they read it."""
+    """The congress's deputies, annotated with the date they read the text."""
     read = Reading.objects.filter(text=text, mandate__deputy=OuterRef("deputy")).values("read_on")[:1]
     here = Mandate.objects.filter(deputy__congress=by.congress_id, ended_on=None).select_related("deputy", "group")
     return here.annotate(read_on=Subquery(read)).order_by("group__order", "deputy__pinyin", "pk")

@@ -1,4 +1,4 @@
-"""The lists of the library."""
+"""Tables for the library."""
 
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _

@@ -1,6 +1,6 @@
-"""What every deputy of a congress is asked to read: one row for all of them, as there may be ten thousand.
+"""Required reading to-dos. All deputies share one row per text, because there may be ten thousand of them.
 
-Whoever has read it is left out where the first page reads the to-dos (`unread`).
+The home page uses `unread` to hide the texts that a deputy has already read.
 """
 
 from collections.abc import Iterator, Sequence
@@ -25,7 +25,7 @@ def text_todos(texts: Sequence[Text]) -> Iterator[Todo]:
 
 
 def unread(who: Membership) -> Q:
-    """To-dos for every deputy, without the texts that this one has read."""
+    """Match reading to-dos for texts that this deputy has not read."""
     read = Reading.objects.filter(mandate__deputy=who.deputy_id or 0).values("text")
     return Q(kind=READ.name) & ~Q(subject_id__in=read)
 

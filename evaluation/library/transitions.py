@@ -1,4 +1,4 @@
-"""Who puts texts into the library, and who reads them."""
+"""Permissions for the library."""
 
 from django.db.models import Q
 
@@ -10,7 +10,7 @@ from evaluation.roster.states import Role
 
 
 def reader(by: Membership) -> Q:
-    """Deputies: that the text is in their library was asked when it was found."""
+    """Allow any deputy. The text's visibility was already checked when it was looked up."""
     return ~NOBODY if by.role == Role.DEPUTY and by.deputy_id else NOBODY
 
 

@@ -1,4 +1,4 @@
-"""Pages of the library."""
+"""Views for the library."""
 
 from functools import partial
 from typing import Any
@@ -33,7 +33,7 @@ PLAIN = (".md", ".txt")
 
 @require_safe
 def library(request: MemberRequest) -> HttpResponse:
-    """What is in force; `?shelf=law`, `?q=` looks through titles and articles."""
+    """List current texts. `?shelf=law` filters by category, and `?q=` searches titles and articles."""
     by, shelf = request.membership, request.GET.get("shelf", "")
     found = texts_visible_to(by).filter(is_current=True)
     found = found.filter(shelf=shelf) if shelf in Shelf.values else found
@@ -120,7 +120,7 @@ def text_file(request: MemberRequest, code: str) -> FileResponse:
 
 @require_safe
 def good_suggestions(request: MemberRequest) -> HttpResponse:
-    """Solved, say those who made them: with the answer, to learn from."""
+    """Show suggestions that their signers confirmed as resolved, with the replies, as examples to learn from."""
     solved = visible_to(request.membership).filter(state=State.SOLVED, is_confidential=False)
     title = _("Resolved suggestions")
     found = solved.prefetch_related("replies").order_by("-pk")[:20]

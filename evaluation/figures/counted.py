@@ -1,6 +1,6 @@
-"""The figures of deputy work that an office reports each year: counted, never typed, and adding up.
+"""Annual statistics on deputy work. They are computed, never entered by hand, so the totals are consistent.
 
-Composition, participation, suggestions and stations; by level, group and year.
+Covers composition, participation, suggestions and stations, by level, group and year.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -27,12 +27,12 @@ from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.states import Kind
 from evaluation.suggestion.states import State as Suggested
 
-YEARS = 5  # of the comparison
+YEARS = 5  # years to compare
 
 
 @dataclass(frozen=True, slots=True)
 class Chapter:
-    """One question about a year; its parts are counted when they are asked for."""
+    """A section of the statistics, computed on demand."""
 
     key: str
     title: str | Promise
@@ -53,7 +53,7 @@ def _composition(congress: Congress, _year: int) -> Iterator[Part]:
 
 
 def _participation(congress: Congress, year: int) -> Iterator[Part]:
-    """How many of the invitations were followed: nobody is counted where they were not invited."""
+    """Attendance as a share of invitations. Uninvited attendance is not counted."""
     found = DutyYear.objects.filter(congress=congress, year=year, invited__gt=0).order_by()
     sums = found.aggregate(**SUMS_OF_YEARS)
     invited, came, excused = (sums[f"sum_{name}"] for name in ("invited", "came", "excused"))
@@ -69,13 +69,13 @@ def _participation(congress: Congress, year: int) -> Iterator[Part]:
 
 
 def _sums(found: QuerySet[DutyYear], by: str) -> Iterator[tuple[Any, int, int]]:
-    """Of each value of `by` how many came, and of how many invitations."""
+    """Yield (value, attended, invited), grouped by the field `by`."""
     for row in found.values(by).annotate(**SUMS_OF_YEARS):
         yield row[by], row["sum_came"], row["sum_invited"]
 
 
 def _suggestions(congress: Congress, year: int) -> Iterator[Part]:
-    """The same as in the report on how they were handled."""
+    """The same statistics as in the suggestion handling report."""
     figures = Figures(congress, year)
     if figures.total:
         for block in figures.blocks():
@@ -107,7 +107,7 @@ def _receptions(congress: Congress) -> QuerySet[Reception]:
 
 
 def _years(congress: Congress, year: int) -> Iterator[Part]:
-    """The years up to this one, where there is something to compare."""
+    """Trends up to `year`, for measures with at least two years of data."""
     last = range(year - YEARS + 1, year + 1)
     duty = DutyYear.objects.filter(congress=congress, year__in=last, invited__gt=0).order_by("year")
     if len(rows := [(str(one), done, of) for one, done, of in _sums(duty, "year")]) > 1:
@@ -134,7 +134,7 @@ def _of_all(lines: Iterable[tuple[str, int]], of: int) -> list[Line]:
 
 
 def _shares(title: str, rows: Iterable[tuple[str, int, int]]) -> Part:
-    """(words, so many, of so many) as lines."""
+    """Build a part from (label, count, total) rows."""
     return Part(title, [Line(words, done, per_cent(done, of)) for words, done, of in rows])
 
 

@@ -1,4 +1,4 @@
-"""年度代表工作统计表, an annex of the yearly report. Papers are Chinese, whatever language the reader has chosen."""
+"""年度代表工作统计表, an annex to the annual report. Documents are always in Chinese, whatever the user's language."""
 
 from django.utils import timezone, translation
 

@@ -19,7 +19,7 @@ from evaluation.suggestion.figures import Figures
 
 @require_safe
 def figures(request: MemberRequest) -> HttpResponse:
-    """`?year=2026&about=stations`; `?format=xlsx` and `?as=word` or `?as=pdf` are the same figures to take along."""
+    """Show statistics for `?year=2026&about=stations`. Export with `?format=xlsx`, `?as=word` or `?as=pdf`."""
     by = request.membership
     if by.role not in {Role.ORGANISER, Role.PRESIDIUM}:
         raise NotAllowed(role=by.get_role_display())

@@ -41,6 +41,9 @@ class Migration(migrations.Migration):
                 ('late', models.PositiveIntegerField()),
                 ('solved', models.PositiveIntegerField()),
             ],
+            options={
+                'constraints': [models.UniqueConstraint(fields=('station', 'year'), name='station_year_once')],
+            },
         ),
         migrations.RemoveIndex(
             model_name='concern',
@@ -53,10 +56,6 @@ class Migration(migrations.Migration):
         migrations.AddIndex(
             model_name='concern',
             index=models.Index(fields=['station', 'made_on', 'case_ptr'], name='concern_day'),
-        ),
-        migrations.AddConstraint(
-            model_name='stationyear',
-            constraint=models.UniqueConstraint(fields=('station', 'year'), name='station_year_once'),
         ),
         migrations.RunPython(sum_up, migrations.RunPython.noop),
     ]

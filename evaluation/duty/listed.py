@@ -14,6 +14,7 @@ from evaluation.roster.parsing.sheets import Cells, open_sheets
 
 YES = frozenset(["是", "√", "✓", "✔", "☑", "有", "1", "y", "yes"])
 NO = frozenset(["否", "×", "✕", "✗", "✘", "x", "无", "0", "n", "no"])
+NOT_THERE = "未到"
 SIGNED = re.compile(r"签到|签名|到会|出席|参会")  # columns in which an empty cell means absent
 GUEST = re.compile(r"列席|旁听|工作人员|记者|来宾|嘉宾")
 SAYS_NOTHING = {"number", "phone", "sex", "birth_month", "party", "employer_title", "title", "group", "constituency"}
@@ -66,6 +67,14 @@ def _lines(cells: Cells, header: Header) -> Iterator[tuple[int, str, str, bool]]
             text = squeezed(cell)
             if at == place or not text or field_name in SAYS_NOTHING:
                 continue
-            words.append(heading if text.lower() in YES else f"未{heading}" if text.lower() in NO else text)
+            words.append(heading if text.lower() in YES else _denied(heading) if text.lower() in NO else text)
             signed |= bool(SIGNED.search(heading)) and text.lower() not in NO
+        if any(mark and mark.excused for mark in map(mark_in, words)):  # leave explains the “no”
+            words = [word for word in words if word != NOT_THERE]
         yield number, name, " ".join(words), signed
+
+
+def _denied(heading: str) -> str:
+    """A “no” under 出席 means absent. Under 请假, 迟到 or 缺席 it adds nothing."""
+    mark = mark_in(heading)
+    return NOT_THERE if mark and mark.presence == PRESENT else ""

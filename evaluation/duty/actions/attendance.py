@@ -172,6 +172,9 @@ def _write(activity: Activity, marks: Mapping[int, Mark], rest: str) -> bool:
     """Save the marks and return whether everyone's attendance is now recorded."""
     known = {one.mandate_id: one for one in activity.attendances.all()}
     new = [Attendance(activity=activity, mandate_id=pk, invited=False) for pk in marks if pk not in known]
+    here = Mandate.objects.filter(deputy__congress=activity.congress_id, pk__in=[one.mandate_id for one in new])
+    ours = set(here.values_list("pk", flat=True))  # the IDs come from a form
+    new = [one for one in new if one.mandate_id in ours]
     for one in (*known.values(), *new):
         if mark := marks.get(one.mandate_id):
             _mark(one, mark)

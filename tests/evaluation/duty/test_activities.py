@@ -44,8 +44,9 @@ from evaluation.duty.papers import work_plan
 from evaluation.duty.presenters.activities import ActivityPage
 from evaluation.duty.presenters.month import MonthPage
 from evaluation.duty.presenters.year import Participation
+from evaluation.duty.saying import Mark
 from evaluation.duty.states import ActivityState, Answer, Presence
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Mandate, Membership
 from tests.factories import make_activity
 from tests.people import People, make_deputy
 
@@ -291,3 +292,19 @@ def test_a_month_shows_its_activities_and_days_off(people: People) -> None:
     for odd in ("2027-13", "0001-01", "9999-12", "x"):
         assert MonthPage(Activity.objects.all(), odd).first == timezone.localdate().replace(day=1)
     assert MonthPage(Activity.objects.all(), "nonsense").first.day == 1
+
+
+def test_a_table_may_answer_yes_and_no(people: People) -> None:
+    activity = make_activity(people.insider, days=-1)
+    rows = [("唐小溪", *"是否否"), ("苏映荷", *"否是否"), ("温向阳", *"否否否"), ("阿依古丽·买买提", *"是否是")]
+    data = to_xlsx([Sheet("签到表", ("姓名", "出席", "请假", "迟到", "备注"), rows)])
+    put_down_table(activity=activity, data=data, by=people.insider)
+    found = [of(activity, row[0]) for row in rows]
+    assert [one.presence for one in found] == [Presence.PRESENT, Presence.ABSENT, Presence.ABSENT, Presence.PARTLY]
+    assert [one.answer == Answer.EXCUSED for one in found] == [False, True, False, False]
+
+
+def test_a_deputy_of_another_congress_cannot_be_put_on_the_list(people: People) -> None:
+    activity, other = make_activity(people.insider, days=-1), Mandate.objects.get(deputy__congress=people.neighbour)
+    put_down_attendance(activity=activity, marks={other.pk: Mark(Presence.PRESENT)}, rest="", by=people.insider)
+    assert not other.attendances.exists()

@@ -8,12 +8,14 @@ from django.contrib.syndication.views import Feed
 from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.feedgenerator import Atom1Feed
+from django.utils.html import escape
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
 
 from evaluation.core.calendar import SHANGHAI
 from evaluation.public.models import Article, Site
+from evaluation.public.privacy import without_numbers
 from evaluation.public.queries import articles_of, receptions_of, site_of, suggestions_of
 from evaluation.public.states import Part
 from evaluation.station.models import Reception
@@ -67,7 +69,10 @@ class AnswersFeed(PublicFeed):
         return answered.select_related("suggestion__congress").order_by("-pk")[:LATEST]
 
     def item_title(self, item: Reply) -> str:
-        return _("Replied: %(title)s") % {"title": item.suggestion.title}
+        return _("Replied: %(title)s") % {"title": without_numbers(item.suggestion.title)}
+
+    def item_description(self, item: Reply) -> str:
+        return escape(without_numbers(item.text))
 
     def item_link(self, item: Reply) -> str:
         return reverse("public_suggestion", args=[item.suggestion.congress.code, item.suggestion.code])

@@ -10,6 +10,7 @@ from evaluation.cases.models import Promise
 from evaluation.cases.states import Outcome
 from evaluation.duty.kinds import Kind
 from evaluation.duty.queries import verified
+from evaluation.duty.states import ActivityState
 from evaluation.public.models import Article, Site
 from evaluation.result.models import Result
 from evaluation.result.states import ResultState
@@ -76,7 +77,7 @@ def receptions_of(congress: Congress) -> QuerySet[Reception]:
     """Announced receptions that have not ended."""
     found = Reception.objects.filter(
         station__congress=congress, announced_on__isnull=False, activity__ends_at__gte=timezone.now()
-    )
+    ).exclude(activity__state=ActivityState.CANCELLED)
     return found.select_related("station", "activity").order_by("activity__begins_at", "pk")
 
 

@@ -11,6 +11,7 @@ from evaluation.cases.models import Promise
 from evaluation.cases.states import Outcome
 from evaluation.core.tables import Column, StateColumn, Table, by_name
 from evaluation.public.models import Site
+from evaluation.public.privacy import without_numbers
 from evaluation.public.states import Part
 from evaluation.result.models import Result
 from evaluation.result.presenters.result import votes_sentence
@@ -50,7 +51,7 @@ class SuggestionsTable(Table):
     state = StateColumn(_("Status"), marks=MARKS)
 
     def render_name(self, record: Suggestion) -> SafeString:
-        return _link("public_suggestion", record.congress.code, record.code, record.title)
+        return _link("public_suggestion", record.congress.code, record.code, without_numbers(record.title))
 
 
 class PromisesTable(Table):
@@ -65,8 +66,12 @@ class PromisesTable(Table):
         super().__init__(rows)
         self.site = site
 
+    def render_text(self, value: str) -> str:
+        return without_numbers(value)
+
     def render_of(self, record: Promise) -> SafeString:
-        return _link("public_suggestion", self.site.congress.code, record.case.code, record.case.title)
+        title = without_numbers(record.case.title)
+        return _link("public_suggestion", self.site.congress.code, record.case.code, title)
 
     def render_outcome(self, record: Promise, value: str) -> SafeString:
         late = record.outcome == Outcome.OPEN and record.due_on < timezone.localdate()

@@ -5,9 +5,11 @@ from django.urls import reverse
 from django.utils.functional import Promise
 
 from evaluation.public.models import Site
+from evaluation.public.privacy import without_numbers
 from evaluation.public.tables import SHOWN_AS
 
 register = template.Library()
+register.filter("without_numbers", without_numbers)
 
 
 @register.filter

@@ -12,7 +12,10 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
+from evaluation.cases.models import Promise
 from evaluation.duty.actions import publish_work_plan
+from evaluation.duty.models import Activity
+from evaluation.duty.states import ActivityState
 from evaluation.public.actions import save_profile, switch_parts, write_article
 from evaluation.public.obligations import obligations_of
 from evaluation.public.privacy import without_numbers
@@ -20,6 +23,7 @@ from evaluation.public.states import OF_TERM, Part
 from evaluation.roster.models import Deputy, Membership
 from evaluation.station.actions import announce_rota, plan_rota
 from evaluation.suggestion import actions as suggesting
+from evaluation.suggestion.models import Suggestion
 from tests.documents.test_photographs import photograph
 from tests.factories import (
     hand_over,
@@ -165,3 +169,18 @@ def test_a_stranger_changes_nothing(people: People, signed_in: Callable[[Members
 )
 def test_numbers_of_people_are_left_out(text: str, said: str) -> None:
     assert without_numbers(text) == said
+
+
+def test_a_mobile_number_in_a_title_or_promise_is_not_published(people: People, addresses: dict[str, str]) -> None:
+    switch(people, *Part)
+    Suggestion.objects.update(title="请联系13912345678")
+    Promise.objects.update(text="回电13912345678")
+    assert [name for name, address in addresses.items() if "13912345678" in Client().get(address).text] == []
+    assert "将更换，电话×××" in Client().get(addresses["suggestions_feed"]).text
+
+
+def test_a_cancelled_reception_is_no_longer_announced(people: People, addresses: dict[str, str]) -> None:
+    switch(people, Part.STATIONS)
+    assert "石桥村" in Client().get(addresses["receptions_feed"]).text
+    Activity.objects.update(state=ActivityState.CANCELLED)
+    assert "石桥村" not in Client().get(addresses["receptions_feed"]).text

@@ -4,6 +4,7 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db import IntegrityError, transaction
+from django.db.models import F
 from django.utils import timezone
 
 from evaluation.core import todos
@@ -76,7 +77,7 @@ def remove_text(*, text: Text, by: Membership) -> Logged[str]:
 @action(READ)
 def read_text(*, text: Text, by: Membership) -> Logged[Reading]:
     """Record that the deputy has read the text. Required reading also goes on their duty record as training."""
-    mandate = Mandate.objects.filter(deputy=by.deputy_id).order_by("ended_on", "-pk")[0]
+    mandate = Mandate.objects.filter(deputy=by.deputy_id).order_by(F("ended_on").asc(nulls_first=True), "-pk")[0]
     today = timezone.localdate()
     try:
         with transaction.atomic():

@@ -8,6 +8,7 @@
 
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 
@@ -36,7 +37,10 @@ class Parsed:
     @property
     def dated_on(self) -> date | None:
         """The latest date mentioned in the history."""
-        days = [date(*map(int, found)) for found in DAY.findall(self.history)]
+        days = []
+        for found in DAY.findall(self.history):
+            with suppress(ValueError):  # a typing error such as 2月30日
+                days.append(date(*map(int, found)))
         return max(days, default=None)
 
 

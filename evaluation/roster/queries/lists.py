@@ -1,6 +1,6 @@
 """Lists of the roster, ready for a page: what a line shows is fetched with it."""
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Count, F, Q, QuerySet
 
 from evaluation.roster.models import Mandate, Membership, Term
 from evaluation.roster.queries.visible import mandates_visible_to
@@ -16,7 +16,9 @@ def listed_mandates(by: Membership, term: Term | None, *, group: str = "") -> Qu
     mandates = mandates_visible_to(by).filter(term=term).select_related("deputy", "group", "constituency")
     if group.isdecimal():
         mandates = mandates.filter(group_id=int(group))
-    return mandates.prefetch_related("prior_reports").order_by("ended_on", "group__order", "pk")
+    return mandates.prefetch_related("prior_reports").order_by(
+        F("ended_on").asc(nulls_first=True), "group__order", "pk"
+    )
 
 
 def empty_columns(mandates: QuerySet[Mandate]) -> set[str]:

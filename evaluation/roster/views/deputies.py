@@ -1,6 +1,7 @@
 """Views of the deputies: the list, one person, changes by hand."""
 
 from django.contrib import messages
+from django.db.models import F
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
@@ -41,7 +42,11 @@ def deputies(request: MemberRequest) -> HttpResponse:
 @require_safe
 def deputy(request: MemberRequest, number: int) -> HttpResponse:
     person = _person(request, number)
-    mandates = queries.mandates_visible_to(request.membership).filter(deputy=person).order_by("ended_on", "-pk")
+    mandates = (
+        queries.mandates_visible_to(request.membership)
+        .filter(deputy=person)
+        .order_by(F("ended_on").asc(nulls_first=True), "-pk")
+    )
     known = [
         (_("Sex"), person.get_sex_display()),
         (_("Born"), person.birth_month),

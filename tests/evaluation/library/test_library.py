@@ -111,3 +111,7 @@ def test_a_template_stays_the_file_that_it_is(people: People, signed_in: SignedI
     got = client.get(reverse("text_file", args=[kept.code]))
     assert b"".join(got) == b"PK any"
     got.close()
+
+
+def test_an_impossible_date_is_ignored() -> None:
+    assert parse("办法\n2024年3月1日通过，2025年2月30日修正\n第一条 为了规范。").dated_on == date(2024, 3, 1)

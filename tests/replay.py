@@ -6,7 +6,7 @@ a statement than a database takes to run it.
     def certified(hall): ...
 
 Each test still has rows and objects of its own. This suits a fixture that depends on nothing but the database and the
-time, and leaves nothing but rows, keys of votes and its result.
+time, and leaves nothing but rows, keys of votes and its result. On PostgreSQL it always runs.
 """
 
 import pickle
@@ -28,7 +28,7 @@ from voting.views.booth import _cached_pages
 P = ParamSpec("P")
 R = TypeVar("R")
 Write = tuple[str, Any, bool]  # the statement, its values, and whether these are many rows
-WRITING = ("INSERT", "UPDATE", "DELETE", "SELECT setval")
+WRITING = ("INSERT", "UPDATE", "DELETE")
 
 
 @dataclass(frozen=True)
@@ -65,6 +65,8 @@ def replayed(fixture: Callable[P, R]) -> Callable[P, R]:
 
 def run_or_replay(name: Hashable, work: Callable[[], R]) -> R:
     """`name` tells this work from any other on the same rows."""
+    if connection.vendor != "sqlite":
+        return work()
     minute = time.time() // 60  # no test gets rows that are more than a minute old
     situation = name, _all_rows(), minute, connection.in_atomic_block  # in which nothing happens "on commit"
     if situation in _recordings and _recordings[situation].ended <= time.time():  # nor rows from its future
@@ -91,11 +93,8 @@ def _record(fixture: Callable[[], object]) -> Recording:
 
 def _same_numbers() -> list[Write]:
     """After these statements new rows get the numbers that they would get now."""
-    if connection.vendor == "sqlite":
-        now = _ask("SELECT * FROM sqlite_sequence")
-        return [("DELETE FROM sqlite_sequence", [], False), ("INSERT INTO sqlite_sequence VALUES (%s, %s)", now, True)]
-    [now] = _ask("SELECT json_object_agg(sequencename, coalesce(last_value, 0) + 1)::text FROM pg_sequences")
-    return [("SELECT setval(key, value::bigint, false) FROM json_each_text(%s::json)", now, False)]
+    now = _ask("SELECT * FROM sqlite_sequence")
+    return [("DELETE FROM sqlite_sequence", [], False), ("INSERT INTO sqlite_sequence VALUES (%s, %s)", now, True)]
 
 
 def _key_files() -> set[Path]:
@@ -104,8 +103,7 @@ def _key_files() -> set[Path]:
 
 def _all_rows() -> Hashable:
     filled = sorted(table for (table,) in _ask(_which_are_filled()))
-    row = "*" if connection.vendor == "sqlite" else "one::text"
-    return tuple((table, *_ask(f'SELECT {row} FROM "{table}" one ORDER BY 1')) for table in filled)  # noqa: S608 - our own names
+    return tuple((table, *_ask(f'SELECT * FROM "{table}" ORDER BY 1')) for table in filled)  # noqa: S608 - our own names
 
 
 @cache

@@ -98,7 +98,7 @@ def dump() -> dict[str, list[str]]:
 
 @pytest.fixture
 def unswept(transactional_db: None) -> Iterator[None]:
-    """Without PostgreSQL's sweeper: where it finds dead rows of earlier tests, it moves rows of this one by chance."""
+    """Without autovacuum, which frees the space of deleted rows at moments of its own choice."""
     tables = [model._meta.db_table for model in apps.get_app_config("voting").get_models()]
 
     def sweep(*, on: bool) -> None:
@@ -122,6 +122,7 @@ def test_property_2_the_order_of_casting_leaves_no_trace(monkeypatch: pytest.Mon
     secrets = [f"SECRET{n:010}" for n in range(30)]
     dumps = []
     for order in (list(range(30)), list(range(29, -1, -1)), dice.sample(range(30), 30)):
+        wipe()  # also before the first vote: PostgreSQL would put its rows into the gaps that earlier tests left
         stream, numbers = iter(secrets), count()
         with monkeypatch.context() as fixed:
             fixed.setattr("voting.actions.print_slips.new_secret", lambda stream=stream: next(stream))
@@ -139,7 +140,6 @@ def test_property_2_the_order_of_casting_leaves_no_trace(monkeypatch: pytest.Mon
                 room.cast(room.slips[voter], marks, trackers=trackers, remarks=remark)
             room.close().count().certify()
         dumps.append(dump())
-        wipe()
     assert dumps[0]["voting.SignedBook"], "the dump looks at something"
     assert len(dumps[0]["voting.Remark"]) == 10
     traces = {table: [dump[table] for dump in dumps] for table in dumps[0]}

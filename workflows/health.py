@@ -122,8 +122,12 @@ def further_signs() -> Iterator[Sign]:
             else _("All machines that hold voting keys are responding."),
             _("Ask your IT department to check duty-keys there. Do not restart the other machines until it is back."),
         )
+    yield _backup_sign()
+
+
+def _backup_sign() -> Sign:
     saved = _happened("backup")
-    yield Sign(
+    return Sign(
         "backup",
         time() - saved < OLDEST_BACKUP,
         _("Last backup: %(day)s.")

@@ -5,18 +5,20 @@ Called by the sweeper for all offices at once, so a row that fails holds up no o
 
 import logging
 from collections.abc import Callable, Iterable
+from datetime import timedelta
 from typing import TypeVar
 
 from django.db import transaction
-from django.db.models import Model
+from django.db.models import Min, Model
 from django.utils import timezone
 
 from evaluation.core import todos
 from evaluation.core.audit import log_event
-from evaluation.plan.models import Assessment
+from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.queries import rules_of
 from evaluation.rectification.actions import escalate_item
 from evaluation.rectification.models import Item
-from evaluation.rectification.queries import escalation_day, unescalated
+from evaluation.rectification.queries import unescalated
 from evaluation.roster.queries import system_membership
 
 logger = logging.getLogger(__name__)
@@ -35,31 +37,39 @@ def expire_answers() -> int:
 def escalate_overdue() -> int:
     """Escalate every rectification item that is overdue as long as its plan allows; return how many.
 
-    What was escalated is in the item's row, so that it happens once.
+    What was escalated is in the item's row, so that it happens once. Items within their days of grace are not read:
+    in the week after a city's deadline they are thousands.
     """
-    return _each(unescalated(timezone.localdate()), _escalate)
+    today = timezone.localdate()
+    late = unescalated(today)
+    oldest = dict(late.order_by().values_list("assessment__plan").annotate(Min("due_on")))
+
+    def escalate_in(plan: Plan) -> int:
+        days = rules_of(plan).escalate_after_days
+        if not days or oldest[plan.pk] > (due_by := today - timedelta(days)):
+            return 0
+        return _each(late.filter(assessment__plan=plan, due_on__lte=due_by), _escalate)
+
+    return _each(Plan.objects.filter(pk__in=oldest), escalate_in)
 
 
-def _expire(about: Assessment) -> bool:
+@transaction.atomic
+def _expire(about: Assessment) -> int:
     log_event(system_membership(about.plan.congress), "result.expire_answer", about.result)
-    return True
+    return 1
 
 
-def _escalate(item: Item) -> bool:
-    day = escalation_day(item)
-    if day is None or day > timezone.localdate():
-        return False
+def _escalate(item: Item) -> int:
     escalate_item(item=item, by=system_membership(item.assessment.plan.congress))
-    return True
+    return 1
 
 
-def _each(rows: Iterable[M], step: Callable[[M], bool]) -> int:
-    """Do it to each row in a transaction of its own, log what fails; return for how many it was done."""
+def _each(rows: Iterable[M], step: Callable[[M], int]) -> int:
+    """Do the step for each row and log what fails; return the sum of what the steps return."""
     done = 0
     for row in rows:
         try:
-            with transaction.atomic():
-                done += step(row)
+            done += step(row)
         except Exception:
             logger.exception("%s of %s %s failed", step.__name__, type(row).__name__, row.pk)
     return done

@@ -1,6 +1,7 @@
 """What the sweeper does for all offices at once is not stopped by one row that fails."""
 
 from datetime import timedelta
+from unittest.mock import patch
 
 import pytest
 from django.utils.timezone import localdate
@@ -33,7 +34,7 @@ def test_an_answer_expires_beside_one_that_fails(
 
 def test_an_item_is_escalated_beside_one_whose_plan_is_broken(people: People, caplog: pytest.LogCaptureFixture) -> None:
     plans = [make_plan(people.town, year=year) for year in (2025, 2026)]
-    broken, sound = (
+    _broken, sound = (
         Item.objects.create(
             assessment=make_assessment(plan, people.deputy_mandate), source="question", problem="走访偏少",
             state="under_way", due_on=localdate() - timedelta(days=60),
@@ -45,4 +46,14 @@ def test_an_item_is_escalated_beside_one_whose_plan_is_broken(people: People, ca
     assert escalate_overdue() == 1
     sound.refresh_from_db()
     assert sound.is_escalated
-    assert f"Item {broken.pk} failed" in caplog.text
+    assert f"Plan {plans[0].pk} failed" in caplog.text
+
+
+@pytest.mark.parametrize(("days_late", "escalated"), [(6, 0), (7, 1)])
+def test_items_are_not_read_during_their_days_of_grace(people: People, days_late: int, escalated: int) -> None:
+    about = make_assessment(make_plan(people.town, escalate_after_days=7), people.deputy_mandate)
+    for days in (1, days_late):
+        about.items.create(source="self", problem="走访偏少", state="under_way", due_on=localdate() - timedelta(days))
+    with patch.object(Item, "from_db", wraps=Item.from_db) as read:
+        assert escalate_overdue() == escalated
+    assert read.called == bool(escalated)

@@ -57,3 +57,17 @@ def test_a_long_fault_does_not_leave_the_items_behind(large: Plan) -> None:
     Job.objects.update(due_at=timezone.now())
     run_due()
     assert large.assessments.get().items.count() == 1
+
+
+def test_finished_batches_are_shown_and_not_repeated(large: Plan, people: People) -> None:
+    make_assessment(large, people.other_mandate)
+    with (
+        patch.object(deployment, "BATCH", 1),
+        patch("workflows.jobs.work.PROGRESS_EVERY", 0),
+        patch.object(deployment, "open_reports", side_effect=[None, OSError]),
+    ):
+        run_due()
+    assert '<progress value="1" max="2"' in sign_in(people.insider).get(reverse("year_of", args=[large.code])).text
+    Job.objects.update(due_at=timezone.now())
+    run_due()
+    assert (deployment.unfinished_deployment(large), Item.objects.filter(assessment__plan=large).count()) == (None, 1)

@@ -165,10 +165,12 @@ def _silence() -> float:
 
 def jobs_now() -> dict[str, float]:
     waiting = Q(state=Job.State.WAITING, due_at__lte=timezone.now())
+    # a nightly job belongs to no office that could resolve it, and the next night does its work
+    superseded = Q(congress=None, finished_at__lt=timezone.now() - timedelta(days=1))
     found = Job.objects.aggregate(
         waiting=Count("pk", filter=waiting),
         since=Min("due_at", filter=waiting),
-        failed=Count("pk", filter=FAILED),
+        failed=Count("pk", filter=FAILED & ~superseded),
     )
     oldest = (timezone.now() - found["since"]).total_seconds() if found["since"] else 0
     return {"waiting": found["waiting"], "oldest": oldest, "failed": found["failed"]}

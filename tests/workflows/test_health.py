@@ -56,7 +56,8 @@ def test_a_machine_that_cannot_answer_pages_says_so(monkeypatch: pytest.MonkeyPa
 
 
 def test_figures_are_for_the_machine_itself() -> None:
-    Job.objects.create(kind="papers.make", key="one", state=Job.State.FAILED)
+    Job.objects.create(kind="papers.make", key="one", state=Job.State.FAILED, finished_at=timezone.now())
+    Job.objects.create(kind="log.seal", key="old", state=Job.State.FAILED, finished_at=timezone.now() - timedelta(2))
     status, told = ask("/metrics")
     assert status == 200
     assert "duty_jobs_failed 1" in told

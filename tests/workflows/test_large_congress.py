@@ -7,11 +7,12 @@ import pytest
 from django.db import connection
 from django.db.models import Model
 from django.db.models.signals import post_init
-from django.test import Client
+from django.test import Client, TestCase
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from evaluation.core.models import Todo
+from evaluation.plan.actions import defer_assessment
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import deputies_behind
 from tests.large import analyse, fill, make_city, pages_of
@@ -113,3 +114,6 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
     with CaptureQueriesContext(connection) as asked:
         assert remind_people(plan=plan, todos=everybody, by=organiser) == 8
     assert len(asked) <= 15, "however many are reminded"
+    with CaptureQueriesContext(connection) as asked, TestCase.captureOnCommitCallbacks(execute=True):
+        defer_assessment(assessment=plan.assessments.earliest("order"), reason="住院", by=organiser)
+    assert len(asked) <= 30, "however many others take part"

@@ -56,6 +56,6 @@ def test_everything_due_happens_once(installation: Installation, broker: Redis |
     wait_for(lambda: installation.all_ended(JOBS + 1))
     states = installation.states()
     inside = {key for key in states if "outside" not in key}
-    assert {states[key] for key in inside} == {"done"}
+    assert set(states.values()) == {"done"}
     assert installation.effects() == Counter(inside)
     assert {installation.sent(key) for key in set(states) - inside} == {1}

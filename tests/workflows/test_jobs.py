@@ -7,7 +7,9 @@ from datetime import timedelta
 from queue import SimpleQueue
 
 import pytest
+import time_machine
 from django.db import transaction
+from django.db.models.functions import Now
 from django.utils import timezone
 
 from documents.errors import Refusal
@@ -15,7 +17,7 @@ from evaluation.core import jobs
 from evaluation.core.models import Job
 from workflows.jobs import claim, registry, sweeper, tasks
 from workflows.jobs.registry import NotSent, Style, runner
-from workflows.jobs.run import run, run_due
+from workflows.jobs.run import UNKNOWN, run, run_due
 from workflows.jobs.work import Work
 
 pytestmark = pytest.mark.django_db
@@ -98,11 +100,31 @@ def test_a_refusal_is_final_and_its_sentences_are_kept() -> None:
     assert (state_of(job), job.error) == (State.FAILED, "The plan is closed. Open a new plan.")
 
 
-def test_a_kind_that_nobody_runs_fails_with_a_sentence() -> None:
-    job = send("test.nobody")
+def test_an_unknown_kind_waits_for_a_worker_of_the_new_version() -> None:
+    job = send("test.new")
     run(job.pk)
-    assert state_of(job) == State.FAILED
-    assert job.error
+    assert (state_of(job), job.error) == (State.WAITING, UNKNOWN)
+    runner("test.new")(lambda _work: None)
+    with time_machine.travel(job.due_at):
+        run(job.pk)
+    assert state_of(job) == State.DONE
+
+
+def test_a_machine_whose_clock_is_ahead_takes_no_living_claim() -> None:
+    job = send("test.any")
+    assert claim.claim(job.pk)
+    with time_machine.travel(timezone.now() + 2 * claim.lease()):
+        assert sweeper.release_abandoned() == 0
+
+
+def test_a_message_about_finished_jobs_is_not_passed_on(monkeypatch: pytest.MonkeyPatch) -> None:
+    runner("test.any")(lambda _work: None)
+    ids, messages = [send("test.any", key).pk for key in "abc"], list[object]()
+    monkeypatch.setattr(tasks.run_jobs, "apply_async", lambda message, **_more: messages.append(message))
+    for _ in range(4):  # the same message from four sweeps
+        tasks.run_jobs(ids, "jobs")
+    assert messages == [(ids[1:], "jobs"), (ids[2:], "jobs")]
+    assert not claim.due()
 
 
 def test_long_work_shows_progress_and_ends_in_one_transaction() -> None:
@@ -126,7 +148,7 @@ def test_who_lost_the_claim_changes_nothing_any_more() -> None:
     @runner("test.slow", style=Style.LONG)
     def slow(work: Work) -> registry.Ending:
         # the lease runs out, and another worker takes over
-        Job.objects.filter(pk=work.job.pk).update(claimed_at=timezone.now() - claim.lease() * 2)
+        Job.objects.filter(pk=work.job.pk).update(claimed_at=Now() - claim.lease() * 2)
         sweeper.release_abandoned()
         assert claim.claim(work.job.pk) is not None
         return lambda: send("test.child", "doubled")
@@ -137,7 +159,7 @@ def test_who_lost_the_claim_changes_nothing_any_more() -> None:
     assert not Job.objects.filter(key="doubled").exists()
 
 
-def test_the_sweeper_frees_a_dead_claim_and_rings_for_all_that_is_due() -> None:
+def test_the_sweeper_frees_a_dead_claim_and_queues_all_that_is_due() -> None:
     @runner("test.inside")
     def inside(_work: Work) -> None: ...
 
@@ -146,19 +168,19 @@ def test_the_sweeper_frees_a_dead_claim_and_rings_for_all_that_is_due() -> None:
     sweeper.sweep(queued.extend)
     assert queued == []
 
-    Job.objects.update(claimed_at=timezone.now() - claim.lease() * 2)
+    Job.objects.update(claimed_at=Now() - claim.lease() * 2)
     sweeper.sweep(queued.extend)
     assert queued == [job]
 
 
-def test_an_job_that_kills_its_workers_is_given_up() -> None:
+def test_a_job_that_kills_its_workers_is_given_up() -> None:
     @runner("test.poison", attempts=2)
     def poison(_work: Work) -> None: ...
 
     job = send("test.poison")
     for _ in range(2):
         assert claim.claim(job.pk)
-        Job.objects.update(claimed_at=timezone.now() - claim.lease() * 2)
+        Job.objects.update(claimed_at=Now() - claim.lease() * 2)
         sweeper.release_abandoned()
     assert state_of(job) == State.FAILED
 
@@ -172,7 +194,7 @@ def test_what_died_on_its_way_out_is_uncertain_and_never_sent_again() -> None:
 
     job, queued = send("test.mail"), list[Job]()
     assert claim.claim(job.pk)
-    Job.objects.update(claimed_at=timezone.now() - claim.lease() * 2)
+    Job.objects.update(claimed_at=Now() - claim.lease() * 2)
     sweeper.sweep(queued.extend)
     assert (state_of(job), queued, run(job.pk), sent) == (State.UNCERTAIN, [], False, [])
 

@@ -4,14 +4,17 @@ from unittest.mock import patch
 
 import pytest
 import time_machine
+from axes.models import AccessFailureLog
 from django.utils import timezone
 
+from evaluation.account.sessions import SessionStore
 from evaluation.core import jobs
 from evaluation.core.models import Job, Notice
 from evaluation.core.notices import announce
 from evaluation.roster.models import Congress
 from tests.people import People
-from workflows.jobs.run import run
+from workflows.account.runners import forget_sign_ins, seal_every_day
+from workflows.jobs.run import run, run_due
 from workflows.pruning.runners import delete_what_is_over, prune_every_night
 
 
@@ -38,3 +41,24 @@ def test_a_fault_in_one_office_stops_no_other_and_is_not_hidden(people: People) 
     ):
         delete_what_is_over()
     assert moved.call_count == Congress.objects.count() > 1
+
+
+@pytest.mark.django_db
+def test_a_log_that_cannot_be_sealed_leaves_no_other_unsealed(people: People) -> None:
+    seal_every_day()
+    with patch("workflows.account.runners.seal_log", autospec=True, side_effect=chain([KeyError], repeat(0))) as sealed:
+        run_due()
+    assert sealed.call_count == Congress.objects.count() > 1
+    assert Job.objects.get().state == Job.State.WAITING
+
+
+@pytest.mark.django_db
+def test_sessions_and_failed_sign_ins_are_deleted_after_their_time() -> None:
+    SessionStore().create()
+    AccessFailureLog.objects.create(username="heqing")
+    left = []
+    for days in (0, 182, 184):
+        with time_machine.travel(timezone.now() + timedelta(days)):
+            forget_sign_ins()
+        left.append((SessionStore.get_model_class().objects.count(), AccessFailureLog.objects.count()))
+    assert left == [(1, 1), (0, 1), (0, 0)]

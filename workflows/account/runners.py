@@ -9,9 +9,9 @@ from evaluation.account.sessions import SessionStore
 from evaluation.core import jobs
 from evaluation.log.sealing import seal_log
 from evaluation.roster.models import Congress
-from workflows.jobs.registry import Ending, Style, runner
+from workflows.jobs.registry import Style, runner
 from workflows.jobs.sweeper import on_sweep
-from workflows.jobs.work import Work
+from workflows.jobs.work import Work, for_each
 
 KEPT = timedelta(days=183)  # 网络安全法: logs are kept for at least six months
 
@@ -29,9 +29,5 @@ def seal_every_day() -> None:
 
 
 @runner("log.seal", style=Style.LONG, bulk=True)
-def seal_logs(work: Work) -> Ending | None:
-    congresses = list(Congress.objects.order_by("pk"))
-    for number, congress in enumerate(congresses, 1):
-        seal_log(congress)
-        work.progress(number, len(congresses))
-    return None
+def seal_logs(work: Work) -> None:
+    for_each(list(Congress.objects.order_by("pk")), seal_log, work)

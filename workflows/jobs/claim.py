@@ -1,13 +1,14 @@
 """Job state changes. Each is a conditional UPDATE whose row count shows whether the worker still holds the job.
 
 `attempts` is a fencing token, incremented on each claim: a worker whose lease has expired cannot finish a job that
-another worker has taken over.
+another worker has taken over. Leases go by the database's clock: a machine that is ahead would declare all others dead.
 """
 
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 from django.conf import settings
 from django.db.models import F, QuerySet
+from django.db.models.functions import Now
 from django.utils import timezone
 
 from evaluation.core.models import Job
@@ -26,11 +27,13 @@ def backoff(attempts: int) -> timedelta:
     return timedelta(seconds=min(10 * 4 ** (attempts - 1), LONGEST_WAIT.total_seconds()))
 
 
-def claim(job_id: int, now: datetime | None = None) -> Job | None:
+def due() -> QuerySet[Job]:
+    return Job.objects.filter(state=State.WAITING, due_at__lte=timezone.now())
+
+
+def claim(job_id: int) -> Job | None:
     """Take a waiting job that is due; None when somebody else has it, or it is not due."""
-    now = now or timezone.now()
-    due = Job.objects.filter(pk=job_id, state=State.WAITING, due_at__lte=now)
-    if not due.update(state=State.CLAIMED, claimed_at=now, attempts=F("attempts") + 1):
+    if not due().filter(pk=job_id).update(state=State.CLAIMED, claimed_at=Now(), attempts=F("attempts") + 1):
         return None
     return Job.objects.get(pk=job_id)
 
@@ -41,17 +44,17 @@ def _claimed(job: Job) -> QuerySet[Job]:
 
 def abandoned() -> QuerySet[Job]:
     """Claims without a heartbeat for longer than the lease."""
-    return Job.objects.filter(state=State.CLAIMED, claimed_at__lt=timezone.now() - lease())
+    return Job.objects.filter(state=State.CLAIMED, claimed_at__lt=Now() - lease())
 
 
 def renew(job: Job) -> bool:
     """Send a heartbeat; False when the claim is lost."""
-    return bool(_claimed(job).update(claimed_at=timezone.now()))
+    return bool(_claimed(job).update(claimed_at=Now()))
 
 
 def report(job: Job, done: int, of: int) -> bool:
     """Save progress and renew the claim; False if the claim is lost."""
-    return bool(_claimed(job).update(done=done, of=of, claimed_at=timezone.now()))
+    return bool(_claimed(job).update(done=done, of=of, claimed_at=Now()))
 
 
 def finish(job: Job) -> bool:

@@ -3,7 +3,6 @@
 import logging
 
 from django.db import transaction
-from django.utils import timezone
 from django.utils.translation import gettext_noop
 
 from documents.disk import is_disk_full
@@ -38,7 +37,7 @@ def run(job_id: int) -> bool:
         return False
     known = find(job.kind)
     if known is None:
-        claim.fail(job, UNKNOWN)
+        claim.retry_later(job, UNKNOWN)  # during an upgrade: a worker of the new version will take it
         return True
     try:
         _do(known, job)
@@ -93,8 +92,7 @@ def run_due(limit: int = 10_000) -> int:
     """
     ran = 0
     while ran < limit:
-        waiting = Job.objects.filter(state=Job.State.WAITING, due_at__lte=timezone.now())
-        ids = list(waiting.values_list("pk", flat=True)[:100])
+        ids = list(claim.due().values_list("pk", flat=True)[:100])
         progress = sum(run(pk) for pk in ids)
         if not progress:
             break

@@ -3,15 +3,12 @@
 import logging
 from collections.abc import Callable, Sequence
 
-from django.utils import timezone
-
 from evaluation.core.models import Job
 from workflows.jobs import claim
 from workflows.jobs.registry import BULK, OUTGOING, Style, find, kinds
 from workflows.jobs.run import INTERRUPTED, PROGRAM_ERROR
 
 logger = logging.getLogger(__name__)
-State = Job.State
 AT_ONCE = 500  # jobs per queue per sweep
 
 _functions: list[Callable[[], object]] = []
@@ -32,8 +29,7 @@ def sweep(wake_workers: Callable[[Sequence[Job]], object]) -> None:
             function()
         except Exception:
             logger.exception("%s failed in a sweep", function.__name__)
-    due = Job.objects.filter(state=State.WAITING, due_at__lte=timezone.now())
-    bulk, outgoing = kinds(BULK), kinds(OUTGOING)
+    due, bulk, outgoing = claim.due(), kinds(BULK), kinds(OUTGOING)
     queues = due.exclude(kind__in=bulk + outgoing), due.filter(kind__in=bulk), due.filter(kind__in=outgoing)
     if found := [job for queue in queues for job in queue[:AT_ONCE]]:
         wake_workers(found)

@@ -13,7 +13,7 @@ from threading import Thread
 from celery import shared_task
 
 from evaluation.core.models import Job
-from workflows.jobs import sweeper
+from workflows.jobs import claim, sweeper
 from workflows.jobs.registry import URGENT, find
 from workflows.jobs.run import run
 
@@ -24,10 +24,15 @@ _woken: SimpleQueue[Sequence[Job]] = SimpleQueue()
 
 @shared_task(name="jobs.run")
 def run_jobs(ids: Sequence[int], queue: str) -> None:
-    """Requeue the rest for a free worker, then run the first."""
-    if others := ids[1:]:
+    """Run the first job that still waits, and requeue the rest for a free worker.
+
+    While workers are down, every sweep sends the same jobs again. These messages end here once the jobs are done.
+    """
+    waiting = list(claim.due().filter(pk__in=ids).values_list("pk", flat=True))
+    if others := waiting[1:]:
         _send(others, queue)
-    run(ids[0])
+    if waiting:
+        run(waiting[0])
 
 
 @shared_task(name="jobs.sweep")

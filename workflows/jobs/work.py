@@ -2,11 +2,11 @@
 
 import logging
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from time import monotonic
-from typing import Any
+from typing import Any, TypeVar
 
 from django.db import DatabaseError, connection
 
@@ -14,6 +14,7 @@ from evaluation.core.models import Job
 from workflows.jobs import claim
 
 logger = logging.getLogger(__name__)
+T = TypeVar("T")
 PROGRESS_EVERY = 0.5  # minimum seconds between progress writes
 
 
@@ -34,6 +35,21 @@ class Work:
         if done >= of or monotonic() - self._reported_at >= PROGRESS_EVERY:
             self._reported_at = monotonic()
             claim.report(self.job, done, of)
+
+
+def for_each(rows: Sequence[T], step: Callable[[T], object], work: Work | None = None) -> None:
+    """Do the step for all rows, even if some fail; then raise the last error, so that the job is tried again."""
+    failure = None
+    for done, row in enumerate(rows, 1):
+        try:
+            step(row)
+        except Exception as error:
+            logger.exception("%s failed for row %s", step.__name__, getattr(row, "pk", done))
+            failure = error
+        if work:
+            work.progress(done, len(rows))
+    if failure:
+        raise failure
 
 
 @contextmanager

@@ -1,6 +1,5 @@
 """What is over leaves the database every night."""
 
-import logging
 from datetime import datetime, timedelta
 
 from django.utils import timezone
@@ -18,11 +17,9 @@ from voting.pruning import prune_polls
 from workflows.account.runners import KEPT
 from workflows.jobs.registry import Style, runner
 from workflows.jobs.sweeper import on_sweep
-from workflows.jobs.work import Work
+from workflows.jobs.work import Work, for_each
 from workflows.lists.runners import delete_old_lists
 from workflows.processes import thin_out_cycles
-
-logger = logging.getLogger(__name__)
 
 NIGHT = 3  # o'clock
 JOBS_DONE = timedelta(days=90)  # until then a page may show how one ended
@@ -47,17 +44,14 @@ def delete_what_is_over() -> None:
     Job.objects.filter(state=Job.State.DONE, due_at__lt=now - JOBS_DONE).delete()
     Notice.objects.filter(made_at__lt=now - KEPT).delete()
     thin_out_cycles(now - KEPT)
-    failure = None
-    for congress in Congress.objects.order_by("pk"):
-        try:
-            _move_log(congress, now - KEPT)
-            for plan in congress.plans.filter(state=PlanState.FINISHED, upward_report__at__lt=now - KEPT):
-                _move_year(plan)
-        except Exception as error:
-            logger.exception("pruning failed for congress %s", congress.pk)
-            failure = error
-    if failure:  # only now: one office's broken row stops no other office
-        raise failure
+    for_each(list(Congress.objects.order_by("pk")), _move_to_files)
+
+
+def _move_to_files(congress: Congress) -> None:
+    before = timezone.now() - KEPT
+    _move_log(congress, before)
+    for plan in congress.plans.filter(state=PlanState.FINISHED, upward_report__at__lt=before):
+        _move_year(plan)
 
 
 def _move_log(congress: Congress, before: datetime) -> None:

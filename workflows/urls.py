@@ -5,7 +5,7 @@ from workflows import handing_over, views
 urlpatterns = [
     path("", views.my_todos, name="my_todos"),
     path("settings/health/", views.health, name="health"),
-    path("below/", views.subordinates, name="below"),
+    path("subordinates/", views.subordinates, name="subordinates"),
     path("people/<int:number>/hand-over/", handing_over.hand_over, name="hand_over"),
     path("year/", views.year, name="year"),
     path("year/<slug:code>/", views.year_of, name="year_of"),

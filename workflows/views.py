@@ -20,9 +20,9 @@ from evaluation.roster.transitions import CREATE_CONGRESS
 from evaluation.roster.views.guard import only_who_may
 from workflows.chart import draw
 from workflows.deployment import unfinished_deployment
-from workflows.first_page import FirstPage
 from workflows.flows import CycleFlow
 from workflows.health import further_signs, vital_signs
+from workflows.home import HomePage
 from workflows.inbox import done_by
 from workflows.newcomer import newcomer
 from workflows.onboarding import onboarding_steps
@@ -43,18 +43,18 @@ def my_todos(request: MemberRequest) -> HttpResponse:
     who, today = request.membership, timezone.localdate()
     if who.role == Role.AUDITOR:  # is asked for nothing, and reads one page
         return redirect("event_log")
-    first = FirstPage(who, request.memberships, today, lists_all=request.GET.get("show") == "all")
-    beginning = [] if first.years else onboarding_steps(who, first.draft)
+    home = HomePage(who, request.memberships, today, lists_all=request.GET.get("show") == "all")
+    onboarding = [] if home.years else onboarding_steps(who, home.draft)
     is_above = who.role in ABOVE
     facts = {
-        "first": first,
-        "newcomer": newcomer(who, first.years),
+        "home": home,
+        "newcomer": newcomer(who, home.years),
         "today": today,
         # under the office's own year, the card is fetched when the reader scrolls to it
-        "below_later": is_above and any(vars(year.plan)["has_subordinates"] for year in first.years),
-        "below": progress_of_subordinates(who, with_results=False) if is_above and not first.years else [],
-        "beginning": beginning,
-        "first_open": next((step for step in beginning if not step.done), None),
+        "subordinates_later": is_above and any(vars(year.plan)["has_subordinates"] for year in home.years),
+        "subordinates": progress_of_subordinates(who, with_results=False) if is_above and not home.years else [],
+        "onboarding": onboarding,
+        "first_open": next((step for step in onboarding if not step.done), None),
         "done": done_by(who),
         "signs": [sign for sign in vital_signs() if not sign.well] if CREATE_CONGRESS.role_may(who) else [],
     }
@@ -99,8 +99,8 @@ def subordinates(request: MemberRequest) -> HttpResponse:
     if request.membership.role not in ABOVE:
         raise Http404
     if request.htmx:
-        below = progress_of_subordinates(request.membership, with_results=False)
-        return render(request, "workflows/below.html", {"below": below})
+        progress = progress_of_subordinates(request.membership, with_results=False)
+        return render(request, "workflows/subordinates_card.html", {"subordinates": progress})
     return render_list(
         request, SubordinatesTable(progress_of_subordinates(request.membership)), "workflows/subordinates.html"
     )

@@ -13,5 +13,5 @@ urlpatterns = [
     path("results/<slug:code>/answer/", results.answer_objection, name="answer_objection"),
     path("meetings/<slug:code>/results/", results.results, name="results"),
     path("meetings/<slug:code>/results/announce/", results.announce_results, name="announce_results"),
-    path("meetings/<slug:code>/results/hold/", results.keep_results_private, name="keep_results_private"),
+    path("meetings/<slug:code>/results/keep-private/", results.keep_results_private, name="keep_results_private"),
 ]

@@ -1,7 +1,7 @@
 """What the pages of a running site are like: `python -m tests.e2e.measures [address] [user …]`.
 
 Every page that a person reaches by links is opened once for each kind of page, at a desk and on a phone. Printed are
-its height, whether the next act stands in the first screen, whether it is wider than the screen, and what axe-core
+its height, whether the next action stands in the first screen, whether it is wider than the screen, and what axe-core
 finds. Without arguments: the demonstration accounts of `make run` at port 8000.
 """
 
@@ -20,11 +20,11 @@ SCREENS = {"desk": (1280, 900), "phone": (390, 780)}
 USERS = ("qinghe-organiser", "qinghe-0013", "baishi-organiser", "yunlan-organiser", "yunlan-0001")
 MOST_PAGES = 200  # of one person
 FACTS = """() => {
-  const act = [...document.querySelectorAll("main .primary")].find((one) => one.checkVisibility());
+  const button = [...document.querySelectorAll("main .primary")].find((one) => one.checkVisibility());
   const root = document.documentElement;
   return {
     height: root.scrollHeight,
-    below: Boolean(act) && act.getBoundingClientRect().bottom > innerHeight,
+    below: Boolean(button) && button.getBoundingClientRect().bottom > innerHeight,
     wider: root.scrollWidth > root.clientWidth + 1,
     links: [...document.querySelectorAll("a[href]:not([download])")].map((one) => one.href),
   };
@@ -99,7 +99,7 @@ def main(home: str = "http://127.0.0.1:8000", *users: str) -> None:
         browser = playwright.chromium.launch(executable_path=CHROMIUM, args=ARGUMENTS)
         for who in users or USERS:
             for one in measure(browser, home, who, PASSWORD):
-                marks = [word for word, is_so in (("act below", one.below), ("wider", one.wider)) if is_so]
+                marks = [word for word, is_so in (("action below", one.below), ("wider", one.wider)) if is_so]
                 print(f"{one.height:6} px  {one.screen:5}  {who:17} {one.path}", *marks, *one.found, sep="  ")  # noqa: T201
                 seen.append(one)
         browser.close()
@@ -107,7 +107,7 @@ def main(home: str = "http://127.0.0.1:8000", *users: str) -> None:
         own = [one for one in seen if one.screen == screen]
         longest = max(own, key=lambda one: one.height)
         print(  # noqa: T201
-            f"{screen}: {len(own)} pages, the longest {longest.height} px ({longest.path}); next act below the first"
+            f"{screen}: {len(own)} pages, the longest {longest.height} px ({longest.path}); next action below the first"
             f" screen on {sum(one.below for one in own)}, wider than the screen {sum(one.wider for one in own)},"
             f" axe findings {sum(len(one.found) for one in own)}"
         )

@@ -99,7 +99,7 @@ def test_the_tables_of_the_office(people: People, signed_in: Callable[[Membershi
     told = "".join(str(cell) for cell in holder)
     assert secret not in told
     assert card.digest not in told
-    below = rows(signed_in(people.superior), "below")
+    below = rows(signed_in(people.superior), "subordinates")
     assert people.town.name in {line[0] for line in below}
     assert all(len(line) == 10 for line in below)
 

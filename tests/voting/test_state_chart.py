@@ -23,14 +23,14 @@ from voting.specs import Actor, QuestionSpec, RollSpec, Second, VoteRules
 from voting.states import CHART, Attendance, Role, Rule, State
 
 
-def all_acts() -> dict[str, Callable[..., Any]]:
+def all_actions() -> dict[str, Callable[..., Any]]:
     modules = [import_module(f"voting.actions.{found.name}") for found in pkgutil.iter_modules(actions.__path__)]
     functions = [pair for module in modules for pair in inspect.getmembers(module, inspect.isfunction)]
     return {name: function for name, function in functions if name in CHART}
 
 
 K = 2
-ACTS = all_acts()
+ACTIONS = all_actions()
 _PRINT = ["print_slips", "confirm_batch"]
 _OPEN = [*_PRINT, "open_poll"]
 _CLOSE = [*_OPEN, "end_casting", "explain_missing_slips", "close_poll"]
@@ -52,8 +52,8 @@ SHEETS = [PaperTotals(returned=2, invalid=0, rows=(row,) * 3) for row in ((2, 0,
 
 
 def test_every_action_of_the_chart_exists_and_obeys_it() -> None:
-    assert set(ACTS) == set(CHART)
-    assert all(function.__wrapped__ for function in ACTS.values())  # type: ignore[attr-defined]
+    assert set(ACTIONS) == set(CHART)
+    assert all(function.__wrapped__ for function in ACTIONS.values())  # type: ignore[attr-defined]
 
 
 def test_every_state_can_be_reached_and_only_void_has_no_way_out_but_a_new_round() -> None:
@@ -100,7 +100,7 @@ class Walker:
                     self.cast(place, "01-")
             if name == "end_casting" and self.start is not State.ENDED:
                 for teller, number in product(self.room.tellers, range(1, self.poll.paper_returned + 1)):
-                    ACTS["enter_paper"](poll=self.poll, by=teller, number=number, marks="012")
+                    ACTIONS["enter_paper"](poll=self.poll, by=teller, number=number, marks="012")
         assert self.poll.state == self.start
 
     @property
@@ -194,7 +194,7 @@ class Walker:
             arguments_of["second"] = Second(self.another(by, chart).officer_id, pin=PIN)
         events = PollEvent.objects.filter(poll=self.poll).count()
         try:
-            result = ACTS[name](poll=self.poll, by=by, **arguments_of)
+            result = ACTIONS[name](poll=self.poll, by=by, **arguments_of)
         except Refusal as refusal:
             self.trail.append(type(refusal).__name__)
             self.refused(refusal, name, by, before)

@@ -43,7 +43,7 @@ OF_PLAN = ("year_of", "year_charts", "plan", "archive", "list_papers", "choose_d
 
 
 @pytest.mark.once
-def test_first_pages_stay_small(people: People, signed_in: Callable[[Membership], Client]) -> None:
+def test_home_pages_stay_small(people: People, signed_in: Callable[[Membership], Client]) -> None:
     plan = fill(people.town, people.term, people.insider)
     analyse()
     too_much: list[str] = []
@@ -74,8 +74,8 @@ def test_first_pages_stay_small(people: People, signed_in: Callable[[Membership]
                 too_much.append(f"{name}?q={sought}: {len(asked)} queries, {len(page.content)} bytes")
     post_init.disconnect(count)
     assert too_much == []
-    some, every = (browser.get("/", asked).context["first"] for asked in ({}, {"show": "all"}))
-    assert [(len(page.acts), len(page.unlisted)) for page in (some, every)] == [(20, 553), (573, 0)]
+    some, every = (browser.get("/", asked).context["home"] for asked in ({}, {"show": "all"}))
+    assert [(len(page.todos), len(page.unlisted)) for page in (some, every)] == [(20, 553), (573, 0)]
     assert some.title == every.title
     (waiting,) = some.waiting
     assert (len(waiting.shown), waiting.more, waiting.of) == (5, 569, 1147)

@@ -120,13 +120,13 @@ def test_a_superior_sees_progress_and_what_was_published(
 ) -> None:
     play.hand_in(ours)
     play.accept(ours)
-    page = signed_in(people.superior).get("/below/").content.decode()
+    page = signed_in(people.superior).get("/subordinates/").content.decode()
     assert "青禾镇人大" in page
     assert "1/2" in page
     assert "白石镇人大" in page
     assert "尚未发布方案" in page
     assert "一年来，我走访选民三十户" not in page
-    assert "/below/" in signed_in(people.superior).get("/").content.decode()
-    assert "/below/" not in signed_in(people.insider).get("/").content.decode()
+    assert "/subordinates/" in signed_in(people.superior).get("/").content.decode()
+    assert "/subordinates/" not in signed_in(people.insider).get("/").content.decode()
     create_plan(congress=people.neighbour, scheme="town", year=2026, title="未发布的方案", by=people.stranger)
-    assert "未发布的方案" not in signed_in(people.superior).get("/below/").content.decode()
+    assert "未发布的方案" not in signed_in(people.superior).get("/subordinates/").content.decode()

@@ -1,4 +1,4 @@
-"""Acts on notices: a call made, stuck work decided about, robots named."""
+"""Actions on notices: a call made, stuck work decided about, robots named."""
 
 from django.utils import timezone
 from django.utils.formats import date_format

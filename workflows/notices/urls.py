@@ -10,7 +10,7 @@ urlpatterns = [
     path("calls/<int:number>/made/", views.make_call, name="make_call"),
     path("stuck/", views.list_stuck, name="list_stuck"),
     path("stuck/<int:number>/again/", views.send_again, name="send_again"),
-    path("stuck/<int:number>/settled/", views.resolve_job, name="resolve_job"),
+    path("stuck/<int:number>/resolve/", views.resolve_job, name="resolve_job"),
     path("group-chats/", views.list_group_chats, name="list_group_chats"),
     path("group-chats/<int:number>/end/", views.end_group_chat, name="end_group_chat"),
 ]

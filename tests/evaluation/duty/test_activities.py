@@ -242,7 +242,7 @@ def test_an_attendance_has_no_event_and_no_to_do_of_its_own(people: People) -> N
     assert not Todo.objects.exists()
 
 
-def test_the_first_page_asks_for_what_is_due(people: People) -> None:
+def test_the_home_page_asks_for_what_is_due(people: People) -> None:
     coming, over = make_activity(people.insider, days=3), make_activity(people.insider, days=-1)
     assert [ask.url for ask in asked_of(people.deputy)] == [f"/activities/{coming.code}/"]
     answer_invitation(attendance=of(coming, "唐小溪"), comes=False, reason="出差", by=people.deputy)

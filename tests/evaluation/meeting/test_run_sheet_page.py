@@ -46,7 +46,7 @@ def sheet(here: Hall, browser: Client) -> str:
     return browser.get(address("run_sheet", here)).content.decode()
 
 
-def red_acts(page: str) -> list[str]:
+def primary_buttons(page: str) -> list[str]:
     found = _Buttons()
     found.feed(page)
     return found.red
@@ -54,11 +54,11 @@ def red_acts(page: str) -> list[str]:
 
 def test_the_red_button_is_the_clocks_until_the_speech_is_over(hall: Make, people: People, signed_in: SignedIn) -> None:
     here, browser = hall().to_speeches(), signed_in(people.insider)
-    assert red_acts(sheet(here, browser)) == ["开始计时"]
+    assert primary_buttons(sheet(here, browser)) == ["开始计时"]
     start_clock(agenda_item=here.place(), by=here.by)
-    assert red_acts(sheet(here, browser)) == ["述职结束，停止计时"]
+    assert primary_buttons(sheet(here, browser)) == ["述职结束，停止计时"]
     stop_clock(agenda_item=here.place(), by=here.by)
-    assert red_acts(sheet(here, browser)) == ["唐小溪述职评议完毕，继续"]
+    assert primary_buttons(sheet(here, browser)) == ["唐小溪述职评议完毕，继续"]
 
 
 def test_what_the_button_itself_brings_about_is_no_alarm(hall: Make, people: People, signed_in: SignedIn) -> None:
@@ -69,7 +69,7 @@ def test_what_the_button_itself_brings_about_is_no_alarm(hall: Make, people: Peo
     here.vote("00", "00", "00", "00", "01").certify()
     page = sheet(here, browser)
     assert "未满足" not in page
-    assert red_acts(page) == ["宣布完毕，继续"]
+    assert primary_buttons(page) == ["宣布完毕，继续"]
 
 
 def test_the_list_of_those_who_draw_stays_open_in_between(hall: Make, people: People, signed_in: SignedIn) -> None:

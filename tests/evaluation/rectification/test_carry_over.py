@@ -15,7 +15,7 @@ from evaluation.rectification.queries import (
     unresolved,
 )
 from evaluation.rectification.states import ItemState
-from tests.evaluation.rectification.test_rectification_acts import handed_in, planned
+from tests.evaluation.rectification.test_rectification_actions import handed_in, planned
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 from workflows.deployment import deploy_some

@@ -15,7 +15,7 @@ from tests.people import PASSWORD, People
 SignedIn = Callable[[Membership], Client]
 
 
-def test_the_right_password_opens_the_first_page(people: People, client: Client) -> None:
+def test_the_right_password_opens_the_home_page(people: People, client: Client) -> None:
     answer = client.post("/sign-in/", {"username": "heqing", "password": PASSWORD})
     assert (answer.status_code, answer.headers["Location"]) == (302, "/")
 

@@ -84,9 +84,9 @@ def test_two_people_enter_a_batch_and_the_chief_resolves_differences(desk: Calla
     page = chief.get(f"/votes/{room.poll.code}/paper/?lang=en").content.decode()
     assert "计一" in page
     assert "不满意" in page
-    settle = f"/votes/{room.poll.code}/paper/settle/"
-    assert chief.post(settle, {"number": 1, "take": "first", "reason": ""}).status_code == 422
-    assert chief.post(settle, {"number": 1, "take": "first", "reason": "原票为不满意"}).status_code == 302
+    address = f"/votes/{room.poll.code}/paper/resolve/"
+    assert chief.post(address, {"number": 1, "take": "first", "reason": ""}).status_code == 422
+    assert chief.post(address, {"number": 1, "take": "first", "reason": "原票为不满意"}).status_code == 302
     assert differences(room.poll) == []
     room.close().count()
     assert room.poll.channels.get(channel="paper").returned == 6
@@ -105,7 +105,7 @@ def test_the_button_that_the_chief_presses_decides(
     for name, marks in (("计一", "012"), ("计二", "011")):
         enter(desk(name), room, 1, marks)
     data = {"number": 1, "take": button, "marks": typed, "reason": "看原票"}
-    answer = desk("总监立").post(f"/votes/{room.poll.code}/paper/settle/", data)
+    answer = desk("总监立").post(f"/votes/{room.poll.code}/paper/resolve/", data)
     assert answer.status_code == (302 if taken else 422)
     assert open_entries(room.poll)[1].get(RESOLVED, (None,))[0] == taken
 

@@ -21,7 +21,7 @@ from tests.factories import make_activity, publish
 from tests.people import People
 from tests.workflows import play
 from tests.workflows.conftest import Committed
-from workflows.first_page import Act, FirstPage
+from workflows.home import HomePage, TodoLine
 from workflows.inbox import Line, collections_of, todos_of
 from workflows.kinds import kinds
 from workflows.year import Year
@@ -41,7 +41,7 @@ def test_a_deputy_sees_the_report_and_its_deadline(town_plan: Plan, people: Peop
     assert f"/reports/{ours.code}/write/" in page
 
 
-def test_a_draft_that_waits_is_named_on_the_first_page(people: People, signed_in: SignedIn) -> None:
+def test_a_draft_that_waits_is_named_on_the_home_page(people: People, signed_in: SignedIn) -> None:
     """Copied or new, its scheme is chosen: nobody is asked to choose one again."""
     draft = create_plan(congress=people.town, scheme="town", year=2026, by=people.insider)
     page = signed_in(people.insider).get("/").content.decode()
@@ -111,12 +111,12 @@ def test_each_sees_only_what_is_asked_of_them(town_plan: Plan, ours: Assessment,
 def test_what_waits_in_another_role_is_one_click_away(town_plan: Plan, people: People, signed_in: SignedIn) -> None:
     """A leader who reports too has one list; the button opens the page in the role that may see it."""
     roles = [people.colleague, people.colleague_as_deputy]
-    (act,) = FirstPage(people.colleague_as_deputy, roles, localdate()).acts
-    assert act.member == people.colleague
+    (line,) = HomePage(people.colleague_as_deputy, roles, localdate()).todos
+    assert line.member == people.colleague
     browser = signed_in(people.colleague_as_deputy)
     assert f'name="membership" value="{people.colleague.pk}"' in browser.get("/").content.decode()
-    answer = browser.post("/role/", {"membership": people.colleague.pk, "next": act.url}, follow=True)
-    assert (answer.status_code, answer.wsgi_request.path) == (HTTPStatus.OK, act.url)
+    answer = browser.post("/role/", {"membership": people.colleague.pk, "next": line.url}, follow=True)
+    assert (answer.status_code, answer.wsgi_request.path) == (HTTPStatus.OK, line.url)
 
 
 def test_who_has_nothing_to_do_sees_whom_they_wait_for(
@@ -134,7 +134,7 @@ def test_who_has_nothing_to_do_sees_whom_they_wait_for(
 
 def test_reports_are_counted_for_whoever_waits_for_them(town_plan: Plan, ours: Assessment, people: People) -> None:
     play.hand_in(ours)
-    reports = next(one for one in FirstPage(people.insider, [people.insider], localdate()).waiting if one.of)
+    reports = next(one for one in HomePage(people.insider, [people.insider], localdate()).waiting if one.of)
     assert (reports.done, reports.of) == (1, 2)
     assert [person.name for person in reports.shown] == ["阿依古丽·买买提"]
 
@@ -142,8 +142,8 @@ def test_reports_are_counted_for_whoever_waits_for_them(town_plan: Plan, ours: A
 def test_of_two_years_under_way_the_earlier_comes_first(town_plan: Plan, people: People) -> None:
     following = copy_plan(plan=town_plan, year=2027, by=people.insider)
     Plan.objects.filter(pk=following.pk).update(state=PlanState.RUNNING)
-    assert [year.plan.year for year in FirstPage(people.insider, [people.insider], localdate()).years] == [2026, 2027]
-    [report] = FirstPage(people.deputy, [people.deputy], localdate()).acts
+    assert [year.plan.year for year in HomePage(people.insider, [people.insider], localdate()).years] == [2026, 2027]
+    [report] = HomePage(people.deputy, [people.deputy], localdate()).todos
     assert "2026" in report.about
 
 
@@ -188,7 +188,9 @@ def test_a_collector_is_told_about_whom_to_write_and_by_when(
     last = town_plan.schedule.get(stage="opinions").due_on
     assert f"{last.month}月{last.day}日" in page
     assert "本周没有" not in page
-    assert people.collector in [act.member for act in FirstPage(people.colleague, [people.collector], localdate()).acts]
+    assert people.collector in [
+        line.member for line in HomePage(people.colleague, [people.collector], localdate()).todos
+    ]
     assert [c.late for c in collections_of(people.collector, last)] == [False]
     assert [c.late for c in collections_of(people.collector, last + timedelta(days=1))] == [True]
     close_collection(assessment=ours, by=people.colleague)
@@ -219,7 +221,7 @@ def test_the_presidium_begins_with_the_picture_of_the_year(
     assert f"/year/{town_plan.code}/pictures/" in page
 
 
-def test_while_a_year_runs_the_first_page_never_says_nothing(
+def test_while_a_year_runs_the_home_page_never_says_nothing(
     town_plan: Plan, people: People, signed_in: SignedIn
 ) -> None:
     for member in (people.teller, people.presidium, people.administrator, people.other_leader, people.collector):
@@ -227,7 +229,7 @@ def test_while_a_year_runs_the_first_page_never_says_nothing(
         assert "现在没有等您办的事" not in page, member
 
 
-def test_an_invitation_is_answered_on_the_first_page_by_one_press(people: People, signed_in: SignedIn) -> None:
+def test_an_invitation_is_answered_on_the_home_page_by_one_press(people: People, signed_in: SignedIn) -> None:
     activity = make_activity(people.insider, days=3)
     deputy = signed_in(people.deputy)
     address = reverse("answer_invitation", args=[activity.code])
@@ -238,11 +240,11 @@ def test_an_invitation_is_answered_on_the_first_page_by_one_press(people: People
 
 
 def test_the_same_thing_about_several_people_is_one_line(people: People, town_plan: Plan) -> None:
-    first = FirstPage(people.insider, [people.insider], localdate())
+    home = HomePage(people.insider, [people.insider], localdate())
     day = localdate()
-    first.acts = [  # what the rows would give
-        Act("审阅述职报告", f"/{number}/", people.insider, name, day) for number, name in enumerate("甲乙丙丁")
+    home.todos = [  # what the rows would give
+        TodoLine("审阅述职报告", f"/{number}/", people.insider, name, day) for number, name in enumerate("甲乙丙丁")
     ]
-    (line,) = first.later
+    (line,) = home.later
     assert [name for name, _url in line.links] == ["乙", "丙", "丁"]
-    assert not first.folded
+    assert not home.folded

@@ -1,4 +1,4 @@
-"""Everybody's first page: what I do next in all my roles, whom I wait for, and what comes then."""
+"""Everybody's home page: what I do next in all my roles, whom I wait for, and what comes then."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -30,7 +30,7 @@ from workflows.waiting import Waiting, todos_seen_by, waiting_for, with_waiting_
 from workflows.year import Year, stages_asked
 from workflows.year_charts import YearCharts
 
-SHOWN = 7  # acts; the others are folded away
+SHOWN = 7  # lines; the others are folded away
 OF_A_KIND = 20  # to-dos; the others are counted, and listed on request
 ELSEWHERE = {Role.DEPARTMENT, Role.KEEPER}  # their work does not follow the year of the evaluation
 UNDER_WAY = ("now", "late")
@@ -38,7 +38,7 @@ READ = ("id", "kind", "subject_type", "subject_id", "period", "due_on", "group_i
 
 
 @dataclass(frozen=True, slots=True)
-class Act:
+class TodoLine:
     """Something that I have to do, in one of my roles. `links`: where it can be done for one person at once."""
 
     title: str
@@ -50,7 +50,7 @@ class Act:
     reply: Reply | None = None
 
 
-class FirstPage:
+class HomePage:
     """For the person who has these memberships and acts in `who`."""
 
     def __init__(self, who: Membership, mine: Iterable[Membership], today: date, *, lists_all: bool = False) -> None:
@@ -58,14 +58,14 @@ class FirstPage:
         self.mine = [who, *(one for one in mine if one.pk != who.pk)]
 
     @cached_property
-    def acts(self) -> list[Act]:
+    def todos(self) -> list[TodoLine]:
         """The earliest first; what has no day comes last, and of two the one in the present role first."""
         found = [
-            act
+            line
             for one in self.mine
-            for act in (*self._escalated(one), *self._collections(one), *self._todos(one), *self._asked(one))
+            for line in (*self._escalated(one), *self._collections(one), *self._todos(one), *self._asked(one))
         ]
-        return sorted(found, key=lambda act: act.due_on or date.max)
+        return sorted(found, key=lambda line: line.due_on or date.max)
 
     @cached_property
     def _own(self) -> list[Any]:
@@ -99,33 +99,33 @@ class FirstPage:
 
     @property
     def names_roles(self) -> bool:
-        """Whether an act says in which role it is done: only where that differs."""
-        return any(act.member != self.who for act in self.acts)
+        """Whether a to-do says in which role it is done: only where that differs."""
+        return any(line.member != self.who for line in self.todos)
 
     @property
-    def next(self) -> Act | None:
-        return self.acts[0] if self.acts else None
+    def next(self) -> TodoLine | None:
+        return self.todos[0] if self.todos else None
 
     @cached_property
-    def lines(self) -> list[Act]:
-        """What comes after the next act: the same thing asked about several people for one day is one line."""
-        found: dict[object, Act] = {}
-        for act in self.acts[1:]:
-            joins = act.member == self.who and act.about and not act.links
-            key = (act.title, act.due_on) if joins else id(act)
+    def lines(self) -> list[TodoLine]:
+        """What comes after the next to-do: the same thing asked about several people for one day is one line."""
+        found: dict[object, TodoLine] = {}
+        for line in self.todos[1:]:
+            joins = line.member == self.who and line.about and not line.links
+            key = (line.title, line.due_on) if joins else id(line)
             if first := found.get(key):
-                links = (*(first.links or ((first.about, first.url),)), (act.about, act.url))
+                links = (*(first.links or ((first.about, first.url),)), (line.about, line.url))
                 found[key] = replace(first, about="", links=links)
             else:
-                found[key] = act
+                found[key] = line
         return list(found.values())
 
     @property
-    def later(self) -> list[Act]:
+    def later(self) -> list[TodoLine]:
         return self.lines[: SHOWN - 1]
 
     @property
-    def folded(self) -> list[Act]:
+    def folded(self) -> list[TodoLine]:
         """What else there is is no reason to scroll."""
         return self.lines[SHOWN - 1 :]
 
@@ -141,8 +141,8 @@ class FirstPage:
     @cached_property
     def _open(self) -> list[Plan]:
         items = Item.objects.filter(assessment__plan=OuterRef("pk"), escalated_at__isnull=False)
-        below = Congress.objects.filter(parent=OuterRef("congress"))
-        plans = open_plans(*self.mine).annotate(has_escalations=Exists(items), has_subordinates=Exists(below))
+        subordinates = Congress.objects.filter(parent=OuterRef("congress"))
+        plans = open_plans(*self.mine).annotate(has_escalations=Exists(items), has_subordinates=Exists(subordinates))
         return list(with_waiting_facts(plans, self.who).prefetch_related("schedule"))
 
     @cached_property
@@ -170,7 +170,7 @@ class FirstPage:
     @cached_property
     def picture(self) -> YearCharts | None:
         """For the presidium, which leads the year and does not do its work: how far it has come."""
-        leads = self.who.role == Role.PRESIDIUM and not self.acts and self.years
+        leads = self.who.role == Role.PRESIDIUM and not self.todos and self.years
         return YearCharts(self.years[0]) if leads else None
 
     @property
@@ -194,10 +194,10 @@ class FirstPage:
     @property
     def title(self) -> str:
         """The answer to “what now?”, as a sentence."""
-        count = len(self.acts) + len(self.unlisted)
+        count = len(self.todos) + len(self.unlisted)
         if not count:
-            return self._title_without_acts()
-        days = [act.due_on for act in self.acts if act.due_on]
+            return self._title_without_todos()
+        days = [line.due_on for line in self.todos if line.due_on]
         days += [todo.due_on for todo in self.unlisted if todo.due_on]
         every = ngettext("%d thing to do", "%d things to do", count) % count
         if today := sum(day <= self.today for day in days):
@@ -206,7 +206,7 @@ class FirstPage:
             return every + _(", %d due this week") % soon
         return every
 
-    def _title_without_acts(self) -> str:
+    def _title_without_todos(self) -> str:
         """Where a year runs there is always something to say."""
         if self.picture:
             return str(self.picture.progress["title"])
@@ -222,22 +222,22 @@ class FirstPage:
             return _("Under way: %(stages)s") % {"stages": pgettext("between counts", ", ").join(under_way)}
         return _("You have nothing to do right now")
 
-    def _escalated(self, who: Membership) -> list[Act]:
+    def _escalated(self, who: Membership) -> list[TodoLine]:
         if not any(vars(plan)["has_escalations"] for plan in self.plans):
             return []
         items = escalated_to(who).values_list("code", "problem", "due_on", *name_of("assessment__mandate__deputy"))
         return [
-            Act(
+            TodoLine(
                 _("Follow up overdue rectification"), reverse("item", args=[code]), who,
                 f"{marked(name, mark)} · {problem}", due_on,
             )
             for code, problem, due_on, name, mark in items
         ]  # fmt: skip
 
-    def _collections(self, who: Membership) -> list[Act]:
+    def _collections(self, who: Membership) -> list[TodoLine]:
         page = reverse("add_opinion")
         return [
-            Act(
+            TodoLine(
                 _("Record people's opinions of the deputies"), page, who,
                 self.of_year(collection.plan.year), collection.due_on,
                 links=tuple((a.mandate.deputy.distinct_name, f"{page}?assessment={a.pk}") for a in collection.about),
@@ -245,13 +245,13 @@ class FirstPage:
             for collection in collections_of(who, self.today)
         ]  # fmt: skip
 
-    def _asked(self, who: Membership) -> list[Act]:
-        return [Act(ask.title, ask.url, who, ask.about, ask.due_on, reply=ask.reply) for ask in asked_of(who)]
+    def _asked(self, who: Membership) -> list[TodoLine]:
+        return [TodoLine(ask.title, ask.url, who, ask.about, ask.due_on, reply=ask.reply) for ask in asked_of(who)]
 
-    def _todos(self, who: Membership) -> list[Act]:
+    def _todos(self, who: Membership) -> list[TodoLine]:
         years = {period_of(year.plan): year.plan.year for year in self.years}
         return [
-            Act(
+            TodoLine(
                 line.title, line.url, who, self.of_year(years.get(line.todo.period), line.about), line.todo.due_on,
             )
             for asked, line in self._listed if asked == who.pk

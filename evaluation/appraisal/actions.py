@@ -8,14 +8,14 @@ from django.utils import timezone
 
 from evaluation.appraisal.errors import AppraisalExists, BadTable, Incomplete
 from evaluation.appraisal.models import Appraisal, FileKit, Rating, YearOutcome
-from evaluation.appraisal.queries import standings, without_mandate
+from evaluation.appraisal.queries import deputy_appraisals, without_mandate
 from evaluation.appraisal.schemes import presets, raw_presets
 from evaluation.appraisal.table_files import read_earlier, read_ratings
 from evaluation.appraisal.transitions import (
     BEGIN,
     END_ACCOUNTS,
+    FINALISE,
     MAKE_FILES,
-    SETTLE,
     TAKE_EARLIER,
     TAKE_RATINGS,
     WORK_OUT,
@@ -71,29 +71,29 @@ def work_out_anew(*, appraisal: Appraisal, by: Membership) -> Logged[Appraisal]:
     return Logged(appraisal, None)
 
 
-@action(SETTLE)
-def settle_appraisal(*, appraisal: Appraisal, by: Membership) -> Logged[Appraisal]:
+@action(FINALISE)
+def finalise_appraisal(*, appraisal: Appraisal, by: Membership) -> Logged[Appraisal]:
     """Finalise the appraisal and save each deputy's outcome. Raises Incomplete."""
     work_out(appraisal)
-    found = list(standings(appraisal))
-    missing = [standing.mandate.deputy.distinct_name for standing in found if standing.total is None]
+    found = list(deputy_appraisals(appraisal))
+    missing = [one.mandate.deputy.distinct_name for one in found if one.total is None]
     if missing:
         names = join_words(missing[:MOST_NAMED]) + ("…" if len(missing) > MOST_NAMED else "")
         raise Incomplete(names=names)
     outcomes = [
         YearOutcome(
-            mandate_id=standing.mandate_id, year=appraisal.year, appraisal=appraisal, points=standing.total,
-            band=standing.band, is_poor=standing.is_poor,
+            mandate_id=one.mandate_id, year=appraisal.year, appraisal=appraisal, points=one.total,
+            band=one.band, is_poor=one.is_poor,
         )
-        for standing in found
+        for one in found
     ]  # fmt: skip
     values = ["appraisal", "points", "band", "is_poor"]  # overwrites any imported outcome for the same year
     YearOutcome.objects.bulk_create(
         outcomes, 1000, update_conflicts=True, unique_fields=["mandate", "year"], update_fields=values
     )
-    appraisal.settled_at, appraisal.settled_by = timezone.now(), by
-    appraisal.save(update_fields=["settled_at", "settled_by"])
-    return Logged(appraisal, {"deputies": len(found), "talks": sum(standing.talk for standing in found)})
+    appraisal.finalised_at, appraisal.finalised_by = timezone.now(), by
+    appraisal.save(update_fields=["finalised_at", "finalised_by"])
+    return Logged(appraisal, {"deputies": len(found), "talks": sum(one.talk for one in found)})
 
 
 @action(TAKE_EARLIER)
@@ -148,7 +148,7 @@ def ask_for_files(*, congress: Congress, by: Membership) -> Logged[Job]:
 
 
 @action(MAKE_FILES)
-def keep_files(*, congress: Congress, data: bytes, by: Membership) -> Logged[FileKit]:
+def store_duty_files(*, congress: Congress, data: bytes, by: Membership) -> Logged[FileKit]:
     """Store the zip for download, replacing the previous one. It is not an archival record."""
     kit = FileKit.objects.filter(congress=congress).first() or FileKit(congress=congress)
     kit.file.delete(save=False)

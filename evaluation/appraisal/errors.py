@@ -5,8 +5,8 @@ from django.utils.translation import gettext_lazy as _
 from documents.errors import Refusal
 
 
-class Settled(Refusal):
-    code = "appraisal.settled"
+class AlreadyFinal(Refusal):
+    code = "appraisal.already_final"
     what = _("This year's appraisal is final.")
     why = _("Deputies have seen the results.")
     now = _("Make any corrections in next year's appraisal.")

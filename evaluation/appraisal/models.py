@@ -17,18 +17,18 @@ class Appraisal(models.Model):
     year = models.PositiveSmallIntegerField(_("Year"))
     data = models.JSONField()  # parsed by `schemes.scheme_from`
     state = models.CharField(max_length=10, choices=AppraisalState, default=AppraisalState.OPEN)
-    worked_out_at = models.DateTimeField(null=True)  # when the standings were last calculated
-    settled_at = models.DateTimeField(null=True, blank=True)
-    settled_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
+    worked_out_at = models.DateTimeField(null=True)  # when the rows were last calculated
+    finalised_at = models.DateTimeField(null=True, blank=True)
+    finalised_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
 
     class Meta:
         ordering = ["-year"]
         constraints = [
             models.UniqueConstraint(fields=["congress", "year"], name="appraisal_once"),
             models.CheckConstraint(
-                name="appraisal_settled_by_somebody",
-                condition=Q(settled_at__isnull=True, settled_by__isnull=True)
-                | Q(settled_at__isnull=False, settled_by__isnull=False),
+                name="appraisal_finalised_by_somebody",
+                condition=Q(finalised_at__isnull=True, finalised_by__isnull=True)
+                | Q(finalised_at__isnull=False, finalised_by__isnull=False),
             ),
         ]
 
@@ -56,10 +56,10 @@ class Rating(models.Model):
         return f"{self.mandate_id} {self.source} {self.points}"
 
 
-class Standing(models.Model):
+class DeputyAppraisal(models.Model):
     """One deputy's appraisal result, recalculated until the appraisal is final."""
 
-    appraisal = models.ForeignKey(Appraisal, models.CASCADE, related_name="standings")
+    appraisal = models.ForeignKey(Appraisal, models.CASCADE, related_name="deputy_appraisals")
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="+")
     scores = models.JSONField(default=dict)  # source → points
     total = models.DecimalField(max_digits=6, decimal_places=2, null=True)  # None: a source is missing
@@ -69,8 +69,8 @@ class Standing(models.Model):
 
     class Meta:
         ordering = ["pk"]
-        constraints = [models.UniqueConstraint(fields=["appraisal", "mandate"], name="standing_once")]
-        indexes = [models.Index(fields=["appraisal", "band", "talk"], name="standing_band")]
+        constraints = [models.UniqueConstraint(fields=["appraisal", "mandate"], name="deputy_appraisal_once")]
+        indexes = [models.Index(fields=["appraisal", "band", "talk"], name="deputy_appraisal_band")]
 
     def __str__(self) -> str:
         return f"{self.appraisal_id} {self.mandate_id} {self.total}"

@@ -2,7 +2,7 @@
 
 from django.db.models import QuerySet
 
-from evaluation.appraisal.models import Appraisal, Standing, YearOutcome
+from evaluation.appraisal.models import Appraisal, DeputyAppraisal, YearOutcome
 from evaluation.core.models import Job
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.states import Role
@@ -17,9 +17,9 @@ def appraisals_of(by: Membership) -> QuerySet[Appraisal]:
     return Appraisal.objects.filter(congress=by.congress_id).select_related("congress")
 
 
-def standings(appraisal: Appraisal, show: str = "") -> QuerySet[Standing]:
+def deputy_appraisals(appraisal: Appraisal, show: str = "") -> QuerySet[DeputyAppraisal]:
     """In the order of the roster. `show`: “best” for the highest band (先进推荐), “talk” where a talk is due."""
-    found = appraisal.standings.select_related("mandate__deputy", "mandate__group")
+    found = appraisal.deputy_appraisals.select_related("mandate__deputy", "mandate__group")
     if show == "best":
         found = found.filter(band=appraisal.scheme.bands[0].title, talk=False)
     if show == "talk":

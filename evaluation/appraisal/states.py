@@ -4,4 +4,4 @@ from django.utils.translation import pgettext_lazy
 
 class AppraisalState(TextChoices):
     OPEN = "open", pgettext_lazy("appraisal", "In progress")
-    SETTLED = "settled", pgettext_lazy("appraisal", "Finalised")
+    FINAL = "final", pgettext_lazy("appraisal", "Finalised")

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from django.db.models import QuerySet
     from django.utils.safestring import SafeString
 
-    from evaluation.appraisal.models import Appraisal, Standing
+    from evaluation.appraisal.models import Appraisal, DeputyAppraisal
     from evaluation.appraisal.rules import Source
     from evaluation.duty.models import DutyYear
 
@@ -37,7 +37,7 @@ class SourceColumn(NumberColumn):
         return Decimal(value[self.key]) if self.key in value else None
 
 
-class StandingsTable(Table):
+class DeputyAppraisalsTable(Table):
     search = by_name("mandate__deputy__")
     looks = "cards brief named"
     name = Column(
@@ -49,7 +49,7 @@ class StandingsTable(Table):
     band = Column(_("Band"))
     talk = Column(_("Reminder"))
 
-    def __init__(self, rows: QuerySet[Standing], appraisal: Appraisal) -> None:
+    def __init__(self, rows: QuerySet[DeputyAppraisal], appraisal: Appraisal) -> None:
         self.scheme, self.title = appraisal.scheme, gettext("%(year)s appraisal") % {"year": appraisal.year}
         sources = [(f"source_{source.key}", SourceColumn(source)) for source in self.scheme.sources]
         names = [name for name, _column in sources]
@@ -61,13 +61,13 @@ class StandingsTable(Table):
     def value_total(self, value: Decimal | None) -> Decimal | None:
         return value
 
-    def render_talk(self, record: Standing) -> SafeString | str:
+    def render_talk(self, record: DeputyAppraisal) -> SafeString | str:
         if record.talk:
             return format_html('<span class="state late">{}</span>', gettext("Formal talk needed"))
         missing = join_words(source.title for source in self.scheme.missing(record.scores))
         return gettext("missing: %(sources)s") % {"sources": missing} if missing else ""
 
-    def value_talk(self, record: Standing) -> str:
+    def value_talk(self, record: DeputyAppraisal) -> str:
         return "√" if record.talk else ""
 
 

@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from evaluation.appraisal.errors import Settled
+from evaluation.appraisal.errors import AlreadyFinal
 from evaluation.appraisal.models import Appraisal
 from evaluation.appraisal.states import AppraisalState
 from evaluation.core.transitions import Transition
@@ -16,7 +16,7 @@ of_appraisal = partial(
     rows=Appraisal.objects.select_related("congress").all,
     who=staff(Role.ORGANISER),
     within={AppraisalState.OPEN},
-    not_now=Settled,
+    not_now=AlreadyFinal,
 )
 
 BEGIN = of_congress("appraisal.begin")
@@ -25,4 +25,4 @@ END_ACCOUNTS = of_congress("appraisal.end_old_accounts")
 MAKE_FILES = of_congress("appraisal.make_duty_files")
 TAKE_RATINGS = of_appraisal("appraisal.take_ratings")
 WORK_OUT = of_appraisal("appraisal.work_out")
-SETTLE = of_appraisal("appraisal.settle", to=AppraisalState.SETTLED)
+FINALISE = of_appraisal("appraisal.finalise", to=AppraisalState.FINAL)

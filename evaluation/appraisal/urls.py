@@ -16,5 +16,5 @@ urlpatterns = [
     path("appraisals/<slug:code>/", views.appraisal, name="appraisal"),
     path("appraisals/<slug:code>/ratings/", views.take_ratings, name="take_ratings"),
     path("appraisals/<slug:code>/work-out/", views.work_out_anew, name="work_out_appraisal"),
-    path("appraisals/<slug:code>/settle/", views.settle_appraisal, name="settle_appraisal"),
+    path("appraisals/<slug:code>/finalise/", views.finalise_appraisal, name="finalise_appraisal"),
 ]

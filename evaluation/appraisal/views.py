@@ -19,13 +19,13 @@ from evaluation.appraisal.models import Appraisal, FileKit
 from evaluation.appraisal.presenters.appraisal import AppraisalPage
 from evaluation.appraisal.presenters.duty_file import DutyFile
 from evaluation.appraisal.presenters.term_change import TermChange
-from evaluation.appraisal.queries import appraisals_of, last_job, standings
-from evaluation.appraisal.tables import AllowancesTable, StandingsTable
+from evaluation.appraisal.queries import appraisals_of, deputy_appraisals, last_job
+from evaluation.appraisal.tables import AllowancesTable, DeputyAppraisalsTable
 from evaluation.appraisal.transitions import (
     BEGIN,
     END_ACCOUNTS,
+    FINALISE,
     MAKE_FILES,
-    SETTLE,
     TAKE_EARLIER,
     TAKE_RATINGS,
     WORK_OUT,
@@ -96,10 +96,10 @@ def appraisals(request: MemberRequest) -> HttpResponse:
 def appraisal(request: MemberRequest, code: str) -> HttpResponse:
     found = _appraisal(request, code)
     page = AppraisalPage(found, request.GET.get("show", ""))
-    settles = allowed(request.membership, SETTLE, found)
-    form = TableFileForm() if settles and page.scheme.handed_in else None
-    facts = {"page": page, "settles": settles, "form": form}
-    table = StandingsTable(standings(found, page.show), found)
+    may_finalise = allowed(request.membership, FINALISE, found)
+    form = TableFileForm() if may_finalise and page.scheme.handed_in else None
+    facts = {"page": page, "may_finalise": may_finalise, "form": form}
+    table = DeputyAppraisalsTable(deputy_appraisals(found, page.show), found)
     return render_list(request, table, "appraisal/appraisal.html", facts)
 
 
@@ -142,9 +142,9 @@ def work_out_anew(request: MemberRequest, code: str) -> HttpResponse:
 
 
 @require_POST
-@only_who_may(SETTLE)
-def settle_appraisal(request: MemberRequest, code: str) -> HttpResponse:
-    actions.settle_appraisal(appraisal=_appraisal(request, code), by=request.membership)
+@only_who_may(FINALISE)
+def finalise_appraisal(request: MemberRequest, code: str) -> HttpResponse:
+    actions.finalise_appraisal(appraisal=_appraisal(request, code), by=request.membership)
     return redirect("appraisal", code)
 
 

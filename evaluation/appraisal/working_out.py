@@ -7,7 +7,7 @@ from decimal import Decimal
 from django.db import transaction
 from django.utils import timezone
 
-from evaluation.appraisal.models import Appraisal, Standing, YearOutcome
+from evaluation.appraisal.models import Appraisal, DeputyAppraisal, YearOutcome
 from evaluation.appraisal.rules import RECORDS, RESULT, Scheme, is_reason_to_talk, worth_of
 from evaluation.appraisal.states import AppraisalState
 from evaluation.points.queries import counted_mandates, points_in
@@ -27,22 +27,24 @@ def work_out_open(congress: Congress) -> None:
 
 
 def work_out(appraisal: Appraisal) -> None:
-    """Replace all standings with ones calculated from the current scores."""
+    """Replace all rows with ones calculated from the current scores."""
     people = counted_mandates(appraisal.congress, appraisal.year)
     mandates, scheme = list(people.order_by("pk").values_list("pk", flat=True)), appraisal.scheme
     earlier, scores = poor_years(mandates, appraisal.year), _scores(appraisal, scheme, mandates)
-    appraisal.standings.all().delete()
-    rows = (_standing(appraisal, scheme, mandate, scores[mandate], earlier.get(mandate, [])) for mandate in mandates)
-    Standing.objects.bulk_create(rows, batch_size=1000)
+    appraisal.deputy_appraisals.all().delete()
+    rows = (_appraise(appraisal, scheme, mandate, scores[mandate], earlier.get(mandate, [])) for mandate in mandates)
+    DeputyAppraisal.objects.bulk_create(rows, batch_size=1000)
     appraisal.worked_out_at = timezone.now()
     appraisal.save(update_fields=["worked_out_at"])
 
 
-def _standing(appraisal: Appraisal, scheme: Scheme, mandate: int, scores: Scores, earlier: list[bool]) -> Standing:
+def _appraise(
+    appraisal: Appraisal, scheme: Scheme, mandate: int, scores: Scores, earlier: list[bool]
+) -> DeputyAppraisal:
     total = scheme.total(scores) if scores and not scheme.missing(scores) else None
     band = band_of(scheme.bands, total) if total is not None else None
     poor = band is not None and band.talk
-    return Standing(
+    return DeputyAppraisal(
         appraisal=appraisal, mandate_id=mandate, total=total, band=band.title if band else "", is_poor=poor,
         talk=is_reason_to_talk([*earlier, poor], scheme.poor_years),
         scores={source: str(points) for source, points in scores.items()},

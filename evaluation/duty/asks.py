@@ -12,7 +12,7 @@ from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Attendance
 from evaluation.duty.queries import invitations_of
 from evaluation.duty.states import ActivityState, Answer
-from evaluation.duty.transitions import DECIDE_LEAVE, PUT_DOWN, SETTLE
+from evaluation.duty.transitions import DECIDE_LEAVE, PUT_DOWN, RESOLVE_OBJECTION
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
@@ -45,7 +45,7 @@ def _invited(who: Membership) -> Iterator[Ask]:
 def _held_by(who: Membership) -> Iterator[Ask]:
     asking, objecting = (
         Attendance.objects.filter(~one.never(who), *(need.holds for need in one.needs), activity=OuterRef("pk"))
-        for one in (DECIDE_LEAVE, SETTLE)  # the organiser's permission is checked once, below
+        for one in (DECIDE_LEAVE, RESOLVE_OBJECTION)  # the organiser's permission is checked once, below
     )
     planned_here = PUT_DOWN.open_to(who).exclude(by_name=True, kind=Kind.STATION_DUTY)  # handled by the station app
     planned = Q(state=ActivityState.PLANNED) & (Exists(asking) | Q(ends_at__lt=timezone.now()))

@@ -66,7 +66,7 @@ DECIDE_LEAVE = Transition(
 OBJECT_TO_LIST = Transition(
     "duty.object_to_attendance", rows=attendances, who=own, needs=[Condition(Q(activity__state=HELD), ListOpen)]
 )
-SETTLE = Transition(
+RESOLVE_OBJECTION = Transition(
     "duty.resolve_objection", rows=attendances, who=of_activity(holder), never=oneself,
     needs=[Condition(~Q(objection=""), NothingObjected)],
 )  # fmt: skip

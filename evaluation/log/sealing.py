@@ -13,7 +13,7 @@ from evaluation.log.models import LogSeal
 from evaluation.roster.models import Congress
 
 FIELDS = ("pk", "at", "user", "role", "action", "target_type", "target_id", "facts")
-SETTLED = timedelta(hours=1)  # longer than any action takes, so no event with a lower ID can still appear
+COMMITTED_AFTER = timedelta(hours=1)  # longer than any action takes, so no event with a lower ID can still appear
 
 Line = tuple[str, ...]
 
@@ -22,8 +22,8 @@ def lines_of(congress: Congress, after: int = 0, until: int | None = None) -> It
     """Events serialised for sealing and export: identical on every database, with IDs instead of names."""
     found = AuditEvent.objects.filter(congress=congress, pk__gt=after).order_by("pk")
     if until is None:  # up to the first that is too young, even if another server's clock made the next one older
-        young = found.filter(at__gte=timezone.now() - SETTLED).first()
-        found = found.filter(at__lt=timezone.now() - SETTLED, **({"pk__lt": young.pk} if young else {}))
+        young = found.filter(at__gte=timezone.now() - COMMITTED_AFTER).first()
+        found = found.filter(at__lt=timezone.now() - COMMITTED_AFTER, **({"pk__lt": young.pk} if young else {}))
     else:
         found = found.filter(pk__lte=until)
     for number, at, *rest, facts in found.values_list(*FIELDS).iterator():

@@ -46,7 +46,7 @@ def agenda_of(meeting: Meeting) -> QuerySet[AgendaItem]:
     return meeting.deputies.select_related("assessment__mandate__deputy", "assessment__plan").order_by("order", "pk")
 
 
-def unsettled(meeting: Meeting) -> QuerySet[AgendaItem]:
+def without_accepted_report(meeting: Meeting) -> QuerySet[AgendaItem]:
     """Whoever on the agenda has no accepted report yet."""
     accepted = DutyReport.objects.filter(state=ReportState.ACCEPTED).values("assessment_id")
     return agenda_of(meeting).exclude(assessment__in=accepted).select_related("assessment__report")

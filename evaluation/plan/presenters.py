@@ -232,7 +232,7 @@ class PlanPage:
         return LeftOffList(missing, self.plan.year) if missing else None
 
     @cached_property
-    def _settled(self) -> dict[str, bool]:
+    def _steps_done(self) -> dict[str, bool]:
         days = schedule_of(self.plan)
         dated = not undated(self.rules, days) and days[Stage.MEETING][1] >= timezone.localdate()
         saved = {name: name in self.plan.steps_done for name in STEPS}
@@ -248,14 +248,14 @@ class PlanPage:
         """The first drafting page that is not complete."""
         if SchemeText.objects.filter(plan=self.plan, confirmed_at=None).exists():
             return "confirm_scheme"
-        return next(name for name, done in self._settled.items() if not done)
+        return next(name for name, done in self._steps_done.items() if not done)
 
     @property
     def steps(self) -> list[dict[str, object]]:
         """The progress indicator for drafting: completed steps and the current one."""
         here = self.step if self.step in STEPS else self.open_step
         return [
-            {"label": label, "state": "now" if name == here else "done" if self._settled[name] else "next"}
+            {"label": label, "state": "now" if name == here else "done" if self._steps_done[name] else "next"}
             for name, label in STEPS.items()
         ]
 

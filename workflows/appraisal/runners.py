@@ -1,6 +1,6 @@
 """The duty files of all deputies are made in the background."""
 
-from evaluation.appraisal.actions import keep_files
+from evaluation.appraisal.actions import store_duty_files
 from evaluation.appraisal.papers import all_files
 from evaluation.roster.models import Membership
 from workflows.jobs.registry import Ending, Style, runner
@@ -11,4 +11,4 @@ from workflows.jobs.work import Work
 def make_files(work: Work) -> Ending | None:
     by = Membership.objects.select_related("user", "congress").get(pk=work.facts["by"])
     data = all_files(by, work.progress)
-    return lambda: keep_files(congress=by.congress, data=data, by=by)
+    return lambda: store_duty_files(congress=by.congress, data=data, by=by)

@@ -24,11 +24,11 @@ class Migration(migrations.Migration):
                 ('code', evaluation.core.codes.CodeField(default=evaluation.core.codes.public_code, editable=False, max_length=12, unique=True)),
                 ('year', models.PositiveSmallIntegerField(verbose_name='Year')),
                 ('data', models.JSONField()),
-                ('state', models.CharField(choices=[('open', 'In progress'), ('settled', 'Finalised')], default='open', max_length=10)),
+                ('state', models.CharField(choices=[('open', 'In progress'), ('final', 'Finalised')], default='open', max_length=10)),
                 ('worked_out_at', models.DateTimeField(null=True)),
-                ('settled_at', models.DateTimeField(blank=True, null=True)),
+                ('finalised_at', models.DateTimeField(blank=True, null=True)),
                 ('congress', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='appraisals', to='roster.congress')),
-                ('settled_by', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
+                ('finalised_by', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
             ],
             options={
                 'ordering': ['-year'],
@@ -61,7 +61,7 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
-            name='Standing',
+            name='DeputyAppraisal',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('scores', models.JSONField(default=dict)),
@@ -69,7 +69,7 @@ class Migration(migrations.Migration):
                 ('band', models.CharField(blank=True, max_length=20)),
                 ('is_poor', models.BooleanField(default=False)),
                 ('talk', models.BooleanField(default=False)),
-                ('appraisal', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='standings', to='appraisal.appraisal')),
+                ('appraisal', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='deputy_appraisals', to='appraisal.appraisal')),
                 ('mandate', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.mandate')),
             ],
             options={
@@ -97,19 +97,19 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='appraisal',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('settled_at__isnull', True), ('settled_by__isnull', True)), models.Q(('settled_at__isnull', False), ('settled_by__isnull', False)), _connector='OR'), name='appraisal_settled_by_somebody'),
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('finalised_at__isnull', True), ('finalised_by__isnull', True)), models.Q(('finalised_at__isnull', False), ('finalised_by__isnull', False)), _connector='OR'), name='appraisal_finalised_by_somebody'),
         ),
         migrations.AddConstraint(
             model_name='rating',
             constraint=models.UniqueConstraint(fields=('appraisal', 'mandate', 'source'), name='rating_once'),
         ),
         migrations.AddIndex(
-            model_name='standing',
-            index=models.Index(fields=['appraisal', 'band', 'talk'], name='standing_band'),
+            model_name='deputyappraisal',
+            index=models.Index(fields=['appraisal', 'band', 'talk'], name='deputy_appraisal_band'),
         ),
         migrations.AddConstraint(
-            model_name='standing',
-            constraint=models.UniqueConstraint(fields=('appraisal', 'mandate'), name='standing_once'),
+            model_name='deputyappraisal',
+            constraint=models.UniqueConstraint(fields=('appraisal', 'mandate'), name='deputy_appraisal_once'),
         ),
         migrations.AddConstraint(
             model_name='yearoutcome',

@@ -8,7 +8,7 @@ from evaluation.appraisal.models import Appraisal
 
 
 class AppraisalPage:
-    """`show` is “best”, “talk” or empty for everyone; see `queries.standings`."""
+    """`show` is “best”, “talk” or empty for everyone; see `queries.deputy_appraisals`."""
 
     def __init__(self, appraisal: Appraisal, show: str = "") -> None:
         self.appraisal, self.scheme, self.show = appraisal, appraisal.scheme, show
@@ -22,7 +22,7 @@ class AppraisalPage:
     @cached_property
     def figures(self) -> list[dict[str, object]]:
         """The number of deputies in each band, and the number who need a formal talk."""
-        counted = self.appraisal.standings.order_by().values_list("band", "talk").annotate(Count("pk"))
+        counted = self.appraisal.deputy_appraisals.order_by().values_list("band", "talk").annotate(Count("pk"))
         rows = [(band, talk, count) for band, talk, count in counted]
         bands = [
             {"label": band.title, "value": sum(count for title, _talk, count in rows if title == band.title)}

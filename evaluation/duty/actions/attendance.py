@@ -19,7 +19,7 @@ from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.saying import Mark, read_line
 from evaluation.duty.states import THERE, ActivityState, Answer, Presence
 from evaluation.duty.sums import sum_up
-from evaluation.duty.transitions import HOLD, OBJECT_TO_LIST, PUT_DOWN, SETTLE, SIGN_IN
+from evaluation.duty.transitions import HOLD, OBJECT_TO_LIST, PUT_DOWN, RESOLVE_OBJECTION, SIGN_IN
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.parsing.sheets import UnreadableFile
 from evaluation.roster.queries import system_membership
@@ -131,7 +131,7 @@ def object_to_attendance(*, attendance: Attendance, by: Membership, words: str) 
     return Logged(attendance, None)
 
 
-@action(SETTLE)
+@action(RESOLVE_OBJECTION)
 def resolve_objection(*, attendance: Attendance, by: Membership, there: bool) -> Logged[Attendance]:
     """Mark the deputy present or leave the attendance unchanged, and notify them."""
     attendance.objection = ""

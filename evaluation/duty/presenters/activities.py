@@ -10,7 +10,7 @@ from evaluation.core.wording import join_words
 from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.queries import sums_of
 from evaluation.duty.states import ActivityState, Answer
-from evaluation.duty.transitions import CANCEL, DECIDE_LEAVE, EDIT, PUT_DOWN, REMIND, SETTLE
+from evaluation.duty.transitions import CANCEL, DECIDE_LEAVE, EDIT, PUT_DOWN, REMIND, RESOLVE_OBJECTION
 from evaluation.roster.models import Membership
 
 
@@ -94,7 +94,7 @@ class ActivityPage:
         """Attendance objections that this user can resolve."""
         if not self.sums["objecting"]:
             return []
-        return list(SETTLE.open_to(self.reader).filter(activity=self.activity).order_by("pk"))
+        return list(RESOLVE_OBJECTION.open_to(self.reader).filter(activity=self.activity).order_by("pk"))
 
     @property
     def unknown(self) -> int:

@@ -24,7 +24,7 @@ from evaluation.duty.presenters.activities import ActivityPage, InvitationPage
 from evaluation.duty.queries import deputies_here, people_of
 from evaluation.duty.states import THERE, Presence
 from evaluation.duty.tables import TickTable
-from evaluation.duty.transitions import ANSWER, DECIDE_LEAVE, OBJECT_TO_LIST, PUT_DOWN, SETTLE, SIGN_IN
+from evaluation.duty.transitions import ANSWER, DECIDE_LEAVE, OBJECT_TO_LIST, PUT_DOWN, RESOLVE_OBJECTION, SIGN_IN
 from evaluation.duty.views.activities import activity_of
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest, printed_address, safe_path
@@ -82,7 +82,7 @@ def object_to_attendance(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def resolve_objection(request: MemberRequest, code: str, number: int) -> HttpResponse:
     objected = get_object_or_404(Attendance, activity=activity_of(request.membership, code), pk=number)
-    SETTLE.permit(request.membership, objected)
+    RESOLVE_OBJECTION.permit(request.membership, objected)
     actions.resolve_objection(attendance=objected, by=request.membership, there=request.POST.get("there") == "yes")
     return redirect("activity", code)
 

@@ -54,8 +54,8 @@ def call_vote(*, meeting: Meeting, by: Membership) -> Logged[Poll]:
     After a void round it begins a new one, and the steps of the vote are open again.
     Raises VoteCalled while there is one, NamesakesOpen, and what the vote itself refuses (voting.errors).
     """
-    if unsettled := namesakes_open(meeting):
-        raise unsettled
+    if refusal := namesakes_open(meeting):
+        raise refusal
     former = poll_of(meeting)
     if former is None:
         poll = _prepare(meeting, by)

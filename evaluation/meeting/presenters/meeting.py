@@ -4,7 +4,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.people import people_words
-from evaluation.meeting.queries import attendance_of, rules_of, unsettled
+from evaluation.meeting.queries import attendance_of, rules_of, without_accepted_report
 
 
 def facts_of(meeting: Meeting) -> list[tuple[str, object]]:
@@ -31,7 +31,7 @@ def facts_of(meeting: Meeting) -> list[tuple[str, object]]:
 def unaccepted_words(meeting: Meeting) -> list[str]:
     """Whose report is not settled, and how far it is: to be known before the meeting is declared ready."""
     words = []
-    for agenda_item in unsettled(meeting):
+    for agenda_item in without_accepted_report(meeting):
         report = getattr(agenda_item.assessment, "report", None)
         state = report.get_state_display() if report else _("not started")
         words.append(_("%(name)s: %(state)s") % {"name": agenda_item.deputy.distinct_name, "state": state})

@@ -24,7 +24,7 @@ from evaluation.roster.views.guard import only_who_may, posted
 if TYPE_CHECKING:
     from documents.tables import Value
 
-CONFIRMED, MOST_CONFIRMED = "settled_tables", 50
+CONFIRMED, MOST_CONFIRMED = "confirmed_tables", 50
 LIST_OF = {"deputies": "deputies", "voters": "voter_reps", "attendance": "standing_members"}
 
 

@@ -21,13 +21,13 @@ take_earlier_years  POST   422     404    404    404    404   404     404    404
 appraisal           GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
 take_ratings        POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 work_out_appraisal  POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
-settle_appraisal    POST   409     404    404    404    404   404     404    404    404   | 404    404   404    | in
+finalise_appraisal  POST   409     404    404    404    404   404     404    404    404   | 404    404   404    | in
 """
 
 
 def arguments(people: People) -> dict[str, dict[str, Any]]:
     appraisal = begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=people.insider)
-    names = ("appraisal", "take_ratings", "work_out_appraisal", "settle_appraisal")
+    names = ("appraisal", "take_ratings", "work_out_appraisal", "finalise_appraisal")
     return {name: {"code": appraisal.code} for name in names} | {
         name: {"number": people.deputy_mandate.pk} for name in ("duty_file", "duty_file_paper")
     }

@@ -10,14 +10,14 @@ from documents.tables import Sheet, to_xlsx
 from evaluation.appraisal.actions import (
     begin_appraisal,
     end_old_accounts,
-    settle_appraisal,
+    finalise_appraisal,
     take_earlier_years,
     take_ratings,
 )
-from evaluation.appraisal.errors import BadTable, Incomplete, Settled
-from evaluation.appraisal.models import Appraisal, Standing, YearOutcome
+from evaluation.appraisal.errors import AlreadyFinal, BadTable, Incomplete
+from evaluation.appraisal.models import Appraisal, DeputyAppraisal, YearOutcome
 from evaluation.appraisal.presenters.term_change import TermChange
-from evaluation.appraisal.queries import standings
+from evaluation.appraisal.queries import deputy_appraisals
 from evaluation.appraisal.rules import worth_of
 from evaluation.appraisal.schemes import presets
 from evaluation.duty.models import Activity, Attendance, Record
@@ -56,8 +56,8 @@ def did(mandate: Mandate, deeds: dict[str, int]) -> None:
     Record.objects.bulk_create(Record(kind=kind, quantity=n, title=kind, **facts) for kind, n in deeds.items())
 
 
-def by_name(appraisal: Appraisal) -> dict[str, Standing]:
-    return {standing.mandate.deputy.name: standing for standing in standings(appraisal)}
+def by_name(appraisal: Appraisal) -> dict[str, DeputyAppraisal]:
+    return {one.mandate.deputy.name: one for one in deputy_appraisals(appraisal)}
 
 
 def test_56_deputies_come_out_as_47_8_and_1_with_one_flag(people: People) -> None:
@@ -76,10 +76,10 @@ def test_56_deputies_come_out_as_47_8_and_1_with_one_flag(people: People) -> Non
     take_earlier_years(congress=congress, data=table(("姓名", "年度", "得分"), (ill, 2018, 0)), by=people.stranger)
 
     appraisal = begin_appraisal(congress=congress, year=2019, scheme="rongchang", by=people.stranger)
-    bands = list(standings(appraisal).values_list("band", flat=True))
+    bands = list(deputy_appraisals(appraisal).values_list("band", flat=True))
     assert [bands.count(band.title) for band in appraisal.scheme.bands] == [47, 8, 1]
-    assert [standing.mandate.deputy.name for standing in standings(appraisal, "talk")] == [ill]
-    assert standings(appraisal, "best").count() == 47
+    assert [one.mandate.deputy.name for one in deputy_appraisals(appraisal, "talk")] == [ill]
+    assert deputy_appraisals(appraisal, "best").count() == 47
 
 
 def test_three_sources_weigh_70_20_and_10(people: People) -> None:
@@ -94,7 +94,7 @@ def test_three_sources_weigh_70_20_and_10(people: People) -> None:
     assert found["唐小溪"].total == Decimal("81.0")  # 80 × 0.7 + 90 × 0.2 + 70 × 0.1
     assert [source.title for source in appraisal.scheme.missing(found["苏映荷"].scores)] == ["代表互评"]
     with pytest.raises(Incomplete, match="苏映荷"):
-        settle_appraisal(appraisal=appraisal, by=people.insider)
+        finalise_appraisal(appraisal=appraisal, by=people.insider)
 
 
 def test_who_did_not_report_this_year_is_judged_by_the_other_sources() -> None:
@@ -109,7 +109,7 @@ def test_grades_are_worth_points() -> None:
     ]  # fmt: skip
 
 
-def test_a_settled_year_counts_for_the_next(people: People) -> None:
+def test_a_final_year_counts_for_the_next(people: People) -> None:
     table_of_town = draw_up_table(congress=people.town, rules=tables()["default"], by=people.insider)
     adopt_table(table=table_of_town, year=2025, basis="主席团通过", by=people.insider)
     for year in (2025, 2026):
@@ -117,15 +117,15 @@ def test_a_settled_year_counts_for_the_next(people: People) -> None:
     taken_over = table(("姓名", "年度", "得分"), ("唐小溪", 2025, 90))
     take_earlier_years(congress=people.town, data=taken_over, by=people.insider)
     first = begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=people.insider)
-    settle_appraisal(appraisal=first, by=people.insider)
+    finalise_appraisal(appraisal=first, by=people.insider)
     YearScore.objects.filter(year=2025).update(points=99)  # a correction comes too late
     assert by_name(Appraisal.objects.get())["唐小溪"].total == Decimal(0)
     assert YearOutcome.objects.filter(year=2025, is_poor=True).count() == 4
     second = begin_appraisal(congress=people.town, year=2026, scheme="rongchang", by=people.insider)
-    assert all(standing.talk for standing in standings(second))
+    assert all(one.talk for one in deputy_appraisals(second))
     first.refresh_from_db()
-    with pytest.raises(Settled):
-        settle_appraisal(appraisal=first, by=people.insider)
+    with pytest.raises(AlreadyFinal):
+        finalise_appraisal(appraisal=first, by=people.insider)
 
 
 def test_a_table_with_faults_changes_nothing(people: People) -> None:

@@ -18,6 +18,7 @@ from evaluation.opinion.errors import CollectionPast
 from evaluation.plan.errors import RoundVoted
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of
+from evaluation.plan.todos import plan_reminders
 from evaluation.result.models import Objection
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import system_membership
@@ -26,7 +27,6 @@ from workflows.conditions import READY
 from workflows.flows import CycleFlow
 from workflows.nodes import Step
 from workflows.processes import running_cycle
-from workflows.reminding.runners import remind_from
 from workflows.scope import number_in, scope_of
 
 Rounds = dict[int, int | None]  # assessment → its group
@@ -54,7 +54,6 @@ def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
     for plan, found in _subjects(action, targets).items():
         if action == "plan.publish_plan":
             CycleFlow.start.run(_process_seed=plan)
-            remind_from(plan)
         if action in {"plan.rejoin_round", "plan.replace_assessment"}:
             found |= _come_in(action, targets[0])  # noqa: PLW2901
         changed = todos.refresh(Assessment, found) if found else False
@@ -165,4 +164,4 @@ def _of_plans(plans: Iterable[Plan]) -> list[Todo]:
 
 
 # the plan itself is locked first by its own actions: to lock it here, last, would close a circle
-todos.derive(Plan, Subject(Plan.objects.all, _of_plans, lock=False))
+todos.derive(Plan, Subject(Plan.objects.all, _of_plans, lock=False, reminders=plan_reminders))

@@ -72,12 +72,21 @@ class Kind:
 
 
 @dataclass(frozen=True, slots=True)
+class Reminders:
+    """How many working days before and after a to-do's deadline people are reminded; always on the day, too."""
+
+    before: tuple[int, ...]
+    after: tuple[int, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class Subject:
     """What to-dos may be about: its rows, the rule that derives the to-dos, and the name shown for a row.
 
-    read    adds to the rows what the rule reads beside them, and may leave out those that can have no to-dos
-    shown   the fields that a list of to-dos reads
-    label   turns their values into the row's code in addresses and its name; dates come as ISO text
+    read       adds to the rows what the rule reads beside them, and may leave out those that can have no to-dos
+    shown      the fields that a list of to-dos reads
+    label      turns their values into the row's code in addresses and its name; dates come as ISO text
+    reminders  the days, or a function that finds them by the to-dos' `period`; None: nobody is reminded
     """
 
     rows: Callable[[], QuerySet[Any]]
@@ -86,6 +95,7 @@ class Subject:
     lock: bool = True  # False: the rule itself locks what it reads
     shown: Sequence[str] = ("code", "title")
     label: Callable[..., tuple[str, str]] = lambda code, name: (code, name)
+    reminders: Reminders | Callable[[str], Reminders] | None = None
 
 
 _subjects: dict[str, Subject] = {}
@@ -103,6 +113,17 @@ def title_of(kind: str) -> str:
 
 def has_todos(model: type[Model]) -> bool:
     return model._meta.label_lower in _subjects  # noqa: SLF001 - Django documents it
+
+
+def with_reminders() -> QuerySet[Todo]:
+    """The to-dos that have a deadline to remind people of."""
+    names = [name for name, subject in _subjects.items() if subject.reminders]
+    return Todo.objects.filter(subject_type__in=names, due_on__isnull=False)
+
+
+def reminders_of(subject_type: str, period: str) -> Reminders | None:
+    days = _subjects[subject_type].reminders
+    return days(period) if callable(days) else days
 
 
 def labels_of(todos: Sequence[Todo]) -> list[tuple[str, str]]:

@@ -6,13 +6,12 @@ In Shigu, deputies submit entries at the end of a month and get their points ear
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 
-from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core import jobs, todos
-from evaluation.core.calendar import morning, working_days_from
+from evaluation.core import todos
+from evaluation.core.calendar import working_days_from
 from evaluation.core.models import Todo
-from evaluation.core.todos import Kind, Subject, Who
+from evaluation.core.todos import Kind, Reminders, Subject, Who
 from evaluation.duty.models import Month, Record
 from evaluation.duty.states import UNDECIDED, RecordState
 from evaluation.roster.models import Membership
@@ -21,22 +20,12 @@ from evaluation.roster.states import Role
 FIRST = Kind("duty.check_records", _("Check deputies' entries"), "check_records", ("duty.check_record",))
 AGAIN = Kind("duty.recheck_records", _("Recheck deputies' entries"), "check_records", ("duty.verify_record",))
 WORKING_DAYS = 5  # into the next month: our interpretation of 月初
-REMINDERS = (1,), (2, 5)  # working days before and after the due date; one is always sent on the day
-LOOK = "duty.remind"  # the job that sends any reminders due
+REMINDERS = Reminders(before=(1,), after=(2, 5))
 
 
 def due_on(month: Month) -> date:
     last = (month.first_day + timedelta(days=31)).replace(day=1) - timedelta(days=1)
     return working_days_from(last, WORKING_DAYS)
-
-
-def look_tomorrow(month: Month) -> None:
-    """Enqueue the month's reminder job for 09:00 tomorrow."""
-    day = timezone.localdate() + timedelta(days=1)
-    jobs.enqueue(
-        kind=LOOK, key=f"{LOOK}:{month.pk}:{day}", congress_id=month.congress_id, facts={"month": month.pk},
-        due_at=morning(day),
-    )  # fmt: skip
 
 
 def month_todos(months: Sequence[Month]) -> Iterator[Todo]:
@@ -78,4 +67,4 @@ def _label(first_day: str) -> tuple[str, str]:
     return month.code, str(month)
 
 
-todos.derive(Month, Subject(Month.objects.all, month_todos, shown=("first_day",), label=_label))
+todos.derive(Month, Subject(Month.objects.all, month_todos, shown=("first_day",), label=_label, reminders=REMINDERS))

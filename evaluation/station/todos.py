@@ -6,13 +6,14 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.core import todos
 from evaluation.core.models import Todo
-from evaluation.core.todos import Kind, Subject, Who
+from evaluation.core.todos import Kind, Reminders, Subject, Who
 from evaluation.roster.states import Role
 from evaluation.station.models import Concern
 from evaluation.station.queries import RuleBook, due_on
 from evaluation.station.states import State
 
 WRITTEN = Kind("station.written", _("A voter has sent you a message"), "concern", ("station.answer", "station.take_up"))
+REMINDERS = Reminders(before=(1,), after=(1, 5))  # our choice, as no regulation sets them
 
 
 def concern_todos(concerns: Sequence[Concern]) -> Iterator[Todo]:
@@ -23,4 +24,4 @@ def concern_todos(concerns: Sequence[Concern]) -> Iterator[Todo]:
             yield WRITTEN.ask(who, one, congress_id=one.congress_id, due_on=last)
 
 
-todos.derive(Concern, Subject(Concern.objects.select_related("addressed_to").all, concern_todos))
+todos.derive(Concern, Subject(Concern.objects.select_related("addressed_to").all, concern_todos, reminders=REMINDERS))

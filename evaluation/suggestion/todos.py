@@ -1,16 +1,13 @@
 """To-dos for suggestions, with their assignees and deadlines."""
 
 from collections.abc import Iterator, Sequence
-from datetime import timedelta
 
 from django.db.models import prefetch_related_objects
-from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core import jobs, todos
-from evaluation.core.calendar import morning
+from evaluation.core import todos
 from evaluation.core.models import Todo
-from evaluation.core.todos import Kind, Subject, Who
+from evaluation.core.todos import Kind, Reminders, Subject, Who
 from evaluation.roster.states import Role
 from evaluation.suggestion.deadlines import after_months, due_on, return_due
 from evaluation.suggestion.models import Suggestion
@@ -65,18 +62,8 @@ OFFICE = {
     State.ON_AGENDA: CONCLUDE,
     State.STUDIED: CONCLUDE,
 }
-REMINDERS = (10, 3), (1, 10)  # working days before and after the deadline; our choice, as no regulation sets them
-LOOK = "suggestion.remind"  # the job that sends any reminders due
+REMINDERS = Reminders(before=(10, 3), after=(1, 10))  # our choice, as no regulation sets them
 Asked = tuple[Kind, Who, str]  # the string distinguishes to-dos of the same kind
-
-
-def look_tomorrow(congress_id: int) -> None:
-    """Enqueue the reminder job for suggestions and promises for 09:00 tomorrow."""
-    day = timezone.localdate() + timedelta(days=1)
-    jobs.enqueue(
-        kind=LOOK, key=f"{LOOK}:{congress_id}:{day}", congress_id=congress_id, facts={"congress": congress_id},
-        due_at=morning(day),
-    )  # fmt: skip
 
 
 def suggestion_todos(suggestions: Sequence[Suggestion]) -> Iterator[Todo]:
@@ -131,4 +118,4 @@ def _of_departments(one: Suggestion) -> Iterator[Asked]:
             yield OPINION, who, str(handling.department_id)
 
 
-todos.derive(Suggestion, Subject(Suggestion.objects.all, suggestion_todos))
+todos.derive(Suggestion, Subject(Suggestion.objects.all, suggestion_todos, reminders=REMINDERS))

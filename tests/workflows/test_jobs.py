@@ -254,17 +254,17 @@ def test_nobody_waits_for_a_silent_broker_and_what_gathers_goes_in_one_message(m
         tasks.wake_workers([Job(pk=number, kind="notice.mail")])
     answers.set()
     assert messages.get(timeout=60) == ([2, 3], "outgoing")
-    tasks.wake_workers([Job(pk=4, kind="plan.remind")])
+    tasks.wake_workers([Job(pk=4, kind="reminders.send")])
     assert messages.get(timeout=60) == ([4], "bulk")
 
 
 def test_a_sweep_finds_an_urgent_job_behind_any_backlog(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sweeper, "AT_ONCE", 1)
-    for number, kind in enumerate(["plan.remind", "notice.mail"] * 2 + ["archive.make_kit"]):
+    for number, kind in enumerate(["reminders.send", "notice.mail"] * 2 + ["archive.make_kit"]):
         send(kind, str(number))
     queued: list[Job] = []
     sweeper.sweep(queued.extend)
-    assert [job.kind for job in queued] == ["archive.make_kit", "plan.remind", "notice.mail"]
+    assert [job.kind for job in queued] == ["archive.make_kit", "reminders.send", "notice.mail"]
 
 
 @pytest.mark.django_db(transaction=True)

@@ -1,1 +1,1 @@
-"""Reminders of to-dos: by the days that the plan sets, and by hand."""
+"""Reminders of to-dos: by the days that their subject sets, and by hand."""

@@ -14,7 +14,6 @@ from evaluation.duty.errors import DayAhead, ReasonNeeded
 from evaluation.duty.models import Decision, DutyRules, Month, Photo, Record
 from evaluation.duty.records import month_of
 from evaluation.duty.states import Origin, Reason, RecordState
-from evaluation.duty.todos import look_tomorrow
 from evaluation.duty.transitions import ADD, CHECK, COUNT_AT_ONCE, OBJECT, REFUSE, REJECT, SET_RULES, VERIFY, WITHDRAW
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.states import Role
@@ -55,7 +54,6 @@ def add_record(
     if made:
         _keep(record, photos)
         todos.refresh(Month, [record.month_id])
-        look_tomorrow(record.month)
     return Logged(record, {"kind": kind} if made else None, record)
 
 

@@ -18,7 +18,6 @@ from evaluation.suggestion.models import Rating, Signer, Suggestion
 from evaluation.suggestion.queries import open_promise, rules_of, signers_of
 from evaluation.suggestion.rules import motion_signers
 from evaluation.suggestion.states import Kind, Satisfaction, State
-from evaluation.suggestion.todos import look_tomorrow
 from evaluation.suggestion.transitions import EDIT, RATE, REOPEN, SIGN, SIGN_AS_DELEGATION, SUBMIT, WITHDRAW, WRITE
 from evaluation.suggestion.wording import TO_AGREE, TO_SIGN
 
@@ -101,7 +100,6 @@ def submit(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion]:
     if suggestion.kind == Kind.MOTION and not is_supported(suggestion):
         raise TooFewSigned(count=motion_signers(suggestion.congress.level))
     keep_findable(suggestion)
-    look_tomorrow(suggestion.congress_id)
     return Logged(suggestion)
 
 

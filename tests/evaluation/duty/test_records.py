@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from evaluation.core.calendar import SHANGHAI
 from evaluation.core.errors import NotAllowed, NotYourself
-from evaluation.core.models import Job, Notice, Todo
+from evaluation.core.models import Notice, Todo
 from evaluation.core.photos import NoPhotograph
 from evaluation.duty.actions import (
     add_record,
@@ -33,6 +33,7 @@ from tests.factories import make_activity
 from tests.people import People, join, make_user
 from workflows.duty.runners import remind_at_the_end_of_the_month
 from workflows.jobs.run import run_due
+from workflows.reminding.runners import remind_every_morning
 
 DAY = date(2026, 5, 6)
 
@@ -150,17 +151,17 @@ def test_a_month_asks_each_checker_once(people: People) -> None:
 
 def test_checkers_are_reminded_around_the_day_until_nothing_waits(people: People) -> None:
     claim(people)
+    remind_every_morning()
     for day, notices in ((2, 0), (4, 1), (5, 2), (8, 2), (9, 3)):  # Thursday, Friday; after the weekend two days later
         with time_machine.travel(datetime(2026, 6, day, 9, 5, tzinfo=SHANGHAI)):
+            remind_every_morning()
             run_due()
             assert Notice.objects.filter(user=people.colleague.user).count() == notices, day
     check_record(record=Record.objects.get(), by=people.colleague)
     verify_record(record=Record.objects.get(), by=people.insider)
     with time_machine.travel(datetime(2026, 6, 12, 9, 5, tzinfo=SHANGHAI)):
         run_due()
-        run_due()
     assert Notice.objects.filter(user=people.colleague.user).count() == 3
-    assert not Job.objects.filter(kind="duty.remind", state=Job.State.WAITING).exists()
 
 
 def test_of_1100_points_claimed_630_are_verified(people: People) -> None:

@@ -227,7 +227,7 @@ def _finish(plan: Plan, assessments: list[Assessment]) -> None:
             poll_code=f"S{plan.year}",
             book_digest="0" * 64,
             grade="优秀",
-            told_at=f"{plan.year}-11-29T01:00:00Z",
+            notified_at=f"{plan.year}-11-29T01:00:00Z",
             **figures,
         )
         for a in assessments

@@ -54,7 +54,7 @@ def announced_on_the_spot(scope: Scope) -> bool:
     return scope.rules.announce == "on_the_spot"
 
 
-def all_told(scope: Scope) -> bool:
+def all_notified(scope: Scope) -> bool:
     graded = Q(result__isnull=True) | Q(result__state=ResultState.GRADED)
     return not scope.deputies().filter(graded).exists()
 

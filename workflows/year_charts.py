@@ -46,9 +46,9 @@ class YearCharts:
         reached = [(_("Reports accepted"), counts["accepted"])]
         if Stage.OPINIONS in self.year.rules.stages and self.year.inside:
             reached.append((_("Opinions gathered"), counts["heard"]))
-        reached += [(_("Evaluated"), counts["graded"]), (_("Notified of result"), counts["told"])]
-        title = _("%(done)s of %(of)s deputies have completed evaluation") % {"done": counts["told"], "of": of}
-        if counts["told"] == of:
+        reached += [(_("Evaluated"), counts["graded"]), (_("Notified of result"), counts["notified"])]
+        title = _("%(done)s of %(of)s deputies have completed evaluation") % {"done": counts["notified"], "of": of}
+        if counts["notified"] == of:
             title = _("All %(of)s deputies have completed evaluation") % {"of": of}
         if not counts["graded"]:
             title = _("%(done)s of %(of)s reports reviewed and accepted") % {"done": counts["accepted"], "of": of}

@@ -56,7 +56,7 @@ class Round(Office):
     audience: Annotated[str, P("评议主体", "who evaluates (县人大常委会组成人员 / 选民代表)")]
     by_committee: Annotated[bool, P("常委会评议", "a committee evaluates; otherwise voters do")]
     announced: Annotated[bool, P("当场宣布", "announced on the spot; otherwise fed back afterwards")]
-    told_by: Annotated[str, P("反馈人", "who gives the deputy the result (代表工作机构 / 代表小组组长)")]
+    notified_by: Annotated[str, P("反馈人", "who gives the deputy the result (代表工作机构 / 代表小组组长)")]
     grades: Annotated[tuple[str, ...], P("测评等次", "grades, best first")]
     word_limit: Annotated[int, P("字数上限", "report length limit in characters; 0 = none")] = 0
     minutes: Annotated[int, P("述职时限", "speaking time in minutes; 0 = none")] = 0

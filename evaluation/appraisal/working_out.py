@@ -68,8 +68,10 @@ def _scores(appraisal: Appraisal, scheme: Scheme, mandates: Collection[int]) -> 
 
 def _results(year: int, mandates: Collection[int]) -> Iterator[tuple[int, Decimal]]:
     """Yield evaluation results as scores. A result only counts once the deputy has been told."""
-    told = Result.objects.filter(assessment__plan__year=year, assessment__mandate__in=mandates, told_at__isnull=False)
-    for result in told.select_related("assessment").prefetch_related("grades"):
+    notified = Result.objects.filter(
+        assessment__plan__year=year, assessment__mandate__in=mandates, notified_at__isnull=False
+    )
+    for result in notified.select_related("assessment").prefetch_related("grades"):
         worth = worth_of([grade.count for grade in result.grades.all()])
         if worth is not None:
             yield result.assessment.mandate_id, worth

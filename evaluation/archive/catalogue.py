@@ -107,7 +107,7 @@ def of_plan(plan: Plan) -> Iterator[Entry]:
     if Stage.OPINIONS in rules.stages:
         for number, forum in enumerate(forum_records(plan), 1):
             yield Entry(f"forum_record-{number}", "forum_record", forum.place, partial(_same, forum))
-    if rules.announce == IN_PUBLIC and Result.objects.filter(assessment__plan=plan, told_at__isnull=False).exists():
+    if rules.announce == IN_PUBLIC and Result.objects.filter(assessment__plan=plan, notified_at__isnull=False).exists():
         yield Entry("bulletin", "result_bulletin", "", lambda: result_bulletin(plan))
     if Stage.RECTIFICATION in rules.stages and items().filter(assessment__plan=plan).exists():
         yield Entry("ledger", "rectify_ledger", "", lambda: rectify_ledger(plan))
@@ -144,7 +144,7 @@ def of_deputy(assessment: Assessment) -> Iterator[Entry]:
 
 def _feedback_papers(assessment: Assessment) -> Iterator[tuple[str, Callable[[], Paper], str]]:
     """What the deputy is told about the result: kind, facts and number."""
-    result = Result.objects.filter(assessment=assessment, told_at__isnull=False).first()
+    result = Result.objects.filter(assessment=assessment, notified_at__isnull=False).first()
     if result is None:
         return
     yield "feedback_letter", partial(feedback_letter, result), ""

@@ -45,10 +45,10 @@ def _year(plan: Plan) -> dict[str, Any]:
 
 def result_bulletin(plan: Plan) -> ResultBulletin:
     """测评结果通报, once the results are announced: dated by the day on which the last one was."""
-    last = Result.objects.filter(assessment__plan=plan).exclude(told_at=None).order_by("told_at").last()
+    last = Result.objects.filter(assessment__plan=plan).exclude(notified_at=None).order_by("notified_at").last()
     return ResultBulletin(
         **_year(plan),
-        made_on=day_of(last.told_at) if last else None,
+        made_on=day_of(last.notified_at) if last else None,
         rule=last.rule_text if last else "",
         use_of_result=rules_of(plan).use_of_result,
     )

@@ -20,9 +20,9 @@ from evaluation.report import todos as report
 from evaluation.result import todos as result
 
 # without these the papers of the year would lack something
-FIRST = (report.DRAFT, report.REVISE, report.REVIEW, result.TELL, result.ANSWER, rectification.PLAN)
+FIRST = (report.DRAFT, report.REVISE, report.REVIEW, result.GIVE_RESULT, result.ANSWER, rectification.PLAN)
 # these may be cut off, if whoever seals says so; a list that is only to be closed loses nothing
-RUNNING = (result.ACKNOWLEDGE, result.TAKE_NOTE, rectification.CARRY_OUT, rectification.SIGN_OFF)
+RUNNING = (result.ACKNOWLEDGE, result.ACKNOWLEDGE_REPLY, rectification.CARRY_OUT, rectification.SIGN_OFF)
 NAMED = 6
 
 

@@ -22,7 +22,7 @@ AT_ONCE = 500  # most rows exported within the request: the roster of a city's c
 def leave_to_worker(request: HttpRequest, title: str, count: int) -> HttpResponse | None:
     """Queue the export and redirect to its progress page. None in the worker, or if it reads few rows."""
     by = getattr(request, "membership", None)
-    if by is None or hasattr(request, "tell_progress") or count <= AT_ONCE:
+    if by is None or hasattr(request, "on_progress") or count <= AT_ONCE:
         return None
     facts = {
         "by": by.pk,

@@ -212,13 +212,13 @@ def render_list(
 
 def _file_of(request: HttpRequest, table: Table) -> HttpResponse:
     table.data.data = _completed(table, table.data.data)
-    tell = getattr(request, "tell_progress", None)  # where a worker makes the file
+    on_progress = getattr(request, "on_progress", None)  # where a worker makes the file
     with translation.override(table.excel_language or translation.get_language()):
         lines = []
         for number, line in enumerate(values_of(table)):
             lines.append(line)
-            if tell:
-                tell(number, len(table.data.data))
+            if on_progress:
+                on_progress(number, len(table.data.data))
         heading, *rows = lines
         return as_excel(str(table.title), heading, rows)
 

@@ -167,8 +167,8 @@ class NamesakesOpen(Refusal):
     now = _("Answer the question on the “Attendees” page.")
 
 
-class NamesakesTold(Refusal):
-    code = "meeting.namesakes_told"
+class NamesakesResolved(Refusal):
+    code = "meeting.namesakes_resolved"
     what = _("Nothing was changed.")
     why = _("This question has already been answered, possibly on another computer.")
     now = _("Check the current list.")

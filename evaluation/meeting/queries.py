@@ -109,7 +109,7 @@ def _counted(person: Attendee, in_time: Mapping[str, bool]) -> Person:
     )
 
 
-def namesakes_to_tell(meeting: Meeting) -> list[tuple[Attendee, Attendee]]:
+def unresolved_namesakes(meeting: Meeting) -> list[tuple[Attendee, Attendee]]:
     """Lines of one name of which nobody has said yet whether they are one person."""
     by_name: dict[str, list[Attendee]] = {}
     for person in meeting.attendees.all():
@@ -123,7 +123,7 @@ def namesakes_to_tell(meeting: Meeting) -> list[tuple[Attendee, Attendee]]:
 
 def namesakes_open(meeting: Meeting) -> NamesakesOpen | None:
     """Why no slips can be printed yet: somebody may stand on the list twice. Practice does not wait for the answer."""
-    pair = None if meeting.practice else next(iter(namesakes_to_tell(meeting)), None)
+    pair = None if meeting.practice else next(iter(unresolved_namesakes(meeting)), None)
     return NamesakesOpen(name=pair[0].plain_name) if pair else None
 
 

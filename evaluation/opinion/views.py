@@ -149,7 +149,7 @@ def my_opinions(request: MemberRequest) -> HttpResponse:
     if wants_excel(request):
         rows = [(assessment.plan.year, words, times) for assessment, lines in by_year for words, times in lines]
         return as_excel(_("What people said"), [_("Year"), _("Opinion text"), _("How often")], rows)
-    return render(request, "opinion/my_opinions.html", {"told": by_year})
+    return render(request, "opinion/my_opinions.html", {"by_year": by_year})
 
 
 def _opinion(request: MemberRequest, number: int) -> Opinion:

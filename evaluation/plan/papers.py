@@ -65,7 +65,7 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None) -> Round:
         audience=f"{office.organiser}组成人员" if committee else "选民代表",
         by_committee=committee,
         announced=rules.announce == "on_the_spot",
-        told_by=reviewer_words(plan, rules, about),
+        notified_by=reviewer_words(plan, rules, about),
         grades=rules.scale,
         word_limit=rules.word_limit,
         minutes=rules.minutes_limit,

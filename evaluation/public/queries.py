@@ -68,7 +68,7 @@ def promises_of(congress: Congress) -> QuerySet[Promise]:
 def results_of(congress: Congress) -> QuerySet[Result]:
     """Announced results of plans that require announcement at the meeting."""
     announced = Q(assessment__plan__parameters__announce__value="on_the_spot") & ~Q(state=ResultState.GRADED)
-    found = Result.objects.filter(announced, assessment__plan__congress=congress, told_at__isnull=False)
+    found = Result.objects.filter(announced, assessment__plan__congress=congress, notified_at__isnull=False)
     found = found.select_related("assessment__plan", "assessment__mandate__deputy").prefetch_related("grades")
     return found.order_by("-assessment__plan__year", "assessment__order", "pk")
 

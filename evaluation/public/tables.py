@@ -87,13 +87,13 @@ class ResultsTable(Table):
     name = Column(_("Name"), accessor="assessment__mandate__deputy__distinct_name")
     year = Column(_("Year"), accessor="assessment__plan__year", order_by="assessment__plan__year")
     grade = Column(_("Grade"))
-    told_at = Column(_("Announced"))
+    notified_at = Column(_("Announced"))
 
     def render_grade(self, record: Result) -> str:
         return record.grade or votes_sentence([record])  # some plans have no grading rule
 
-    def render_told_at(self, record: Result) -> object:
-        return timezone.localdate(record.told_at)
+    def render_notified_at(self, record: Result) -> object:
+        return timezone.localdate(record.notified_at)
 
 
 SHOWN_AS = {  # the navigation menu: section → (URL name, label)

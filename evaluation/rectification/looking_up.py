@@ -71,7 +71,7 @@ def _shown(
             (item, list(history_of(item, outside=True)), public_history(item.taken_up_as)) for item in items_of(opinion)
         ],
         "resolved": resolved or ResolvedForm(initial={"code": code}),
-        "told": answered,
+        "answered": answered,
         "is_open": is_followed(opinion),
         "code": code,
     }

@@ -13,7 +13,7 @@ from evaluation.plan.states import PlanState
 from evaluation.rectification.models import Item, ListClosing
 from evaluation.rectification.states import WITH_THE_DEPUTY, ItemState
 from evaluation.result.models import Result
-from evaluation.result.queries import measures_due, told_on
+from evaluation.result.queries import measures_due, notified_on
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
@@ -60,7 +60,7 @@ def closing_of(assessment: Assessment) -> ListClosing | None:
 def measures_due_on(assessment: Assessment) -> date | None:
     """The deadline for planning measures; None if the plan has no such stage."""
     result = Result.objects.filter(assessment=assessment).first()
-    return measures_due(assessment.plan, told_on(result) if result else None)
+    return measures_due(assessment.plan, notified_on(result) if result else None)
 
 
 def overdue(today: date) -> QuerySet[Item]:

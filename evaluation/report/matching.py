@@ -88,11 +88,11 @@ def match_file(file_name: str, text: str, candidates: Sequence[Candidate]) -> Ma
     )
 
 
-def _tell_apart(people: Collection[int], candidates: Sequence[Candidate], told: str) -> Match:
+def _tell_apart(people: Collection[int], candidates: Sequence[Candidate], hints: str) -> Match:
     """Tell namesakes apart by a unit or group mentioned in the title."""
     namesakes = [one for one in candidates if one.pk in people]
     often = Counter(mark for one in namesakes for mark in set(one.marks))
-    fitting = [one.pk for one in namesakes if any(mark and often[mark] == 1 and mark in told for mark in one.marks)]
+    fitting = [one.pk for one in namesakes if any(mark and often[mark] == 1 and mark in hints for mark in one.marks)]
     if len(fitting) == 1:
         return Match((fitting[0],))
     return Match(tuple(people), Doubt.NAMESAKES)

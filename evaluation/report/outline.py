@@ -32,7 +32,7 @@ class ContentLine:
 
 def spoken_about(text: str, items: Sequence[str]) -> list[bool]:
     """For each item whether a paragraph of the text is about it. A heading with nothing below it does not count."""
-    telling = _telling_pairs(items)
+    telling = _distinctive_pairs(items)
     paragraphs = _written(text, items)
     return [_is_found(pairs, paragraphs) for pairs in telling]
 
@@ -44,7 +44,7 @@ def with_outline(text: str, items: Sequence[str]) -> str:
     return "\n\n".join([text.rstrip(), *fresh]).strip() + "\n" if fresh else text
 
 
-def _telling_pairs(items: Sequence[str]) -> list[set[str]]:
+def _distinctive_pairs(items: Sequence[str]) -> list[set[str]]:
     found = [{*_pairs(item)} - COMMON for item in items]
     often = Counter(pair for pairs in found for pair in pairs)
     return [{pair for pair in pairs if often[pair] == 1} or pairs for pairs in found]

@@ -18,11 +18,11 @@ from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
 from evaluation.plan.wording import rule_words, warnings_words
 from evaluation.result.errors import (
-    AlreadyTold,
+    AlreadyNotified,
     LateObjection,
+    NoResultYet,
     NotCertified,
     NoText,
-    NothingToTell,
     NotOnTheSpot,
     OnTheSpot,
     Practised,
@@ -97,7 +97,7 @@ def make_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
     """Turn the certified tally into results by the plan's rule, in the order of the agenda.
 
     Asked again it changes nothing; after a new round it replaces results that nobody was told.
-    Raises NotCertified, Practised, AlreadyTold, ResultAltered.
+    Raises NotCertified, Practised, AlreadyNotified, ResultAltered.
     """
     if meeting.practice:
         raise Practised
@@ -121,7 +121,7 @@ def _one(assessment: Assessment, tally: CertifiedTally, asked: QuestionTally, ru
     if known is not None and known.poll_code == tally.code:
         return _as_certified(assessment, tally, asked), False
     if known is not None and known.state != ResultState.GRADED:
-        raise AlreadyTold
+        raise AlreadyNotified
     result, _made = Result.objects.update_or_create(
         assessment=assessment, defaults=_figures(tally, asked) | _words(counts, asked, rules)
     )
@@ -179,7 +179,7 @@ def _words(counts: dict[str, int], asked: QuestionTally, rules: Rules) -> dict[s
 
 @action(ANNOUNCE)
 def announce_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
-    """Announce the certified results in the hall and on the wall. Raises NotOnTheSpot, NothingToTell.
+    """Announce the certified results in the hall and on the wall. Raises NotOnTheSpot, NoResultYet.
 
     Results that were not made yet are made now; results announced already stay as they are.
     """
@@ -187,11 +187,11 @@ def announce_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]
         raise NotOnTheSpot
     results = make_results(meeting=meeting, by=by)
     if not results:
-        raise NothingToTell
+        raise NoResultYet
     fresh = [result for result in results if result.state == ResultState.GRADED]
     for result in fresh:
-        result.state, result.told_at, result.told_by = ResultState.ANNOUNCED, timezone.now(), by
-        result.save(update_fields=["state", "told_at", "told_by"])
+        result.state, result.notified_at, result.notified_by = ResultState.ANNOUNCED, timezone.now(), by
+        result.save(update_fields=["state", "notified_at", "notified_by"])
     poll = poll_of(meeting)
     if poll is not None and poll.state in {State.CERTIFIED, State.PRIVATE}:
         announce_result(poll=poll, by=organiser(by))
@@ -203,13 +203,13 @@ def announce_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]
 def keep_results_private(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
     """Keep the certified results for private feedback; the host reads out the sentence that says so.
 
-    Raises OnTheSpot, NothingToTell.
+    Raises OnTheSpot, NoResultYet.
     """
     if rules_of(meeting).announce == "on_the_spot":
         raise OnTheSpot
     results = make_results(meeting=meeting, by=by)
     if not results:
-        raise NothingToTell
+        raise NoResultYet
     poll = poll_of(meeting)
     fresh = poll is not None and poll.state == State.CERTIFIED
     if poll is not None and fresh:
@@ -229,8 +229,8 @@ def _complete(meeting: Meeting, kind: str, by: Membership) -> None:
 @action(FEED_BACK)
 def feed_back(*, result: Result, text: str, by: Membership) -> Logged[Result]:
     """Tell the deputy the result in private, with the evaluation in words (评议意见). Raises NoText."""
-    result.told_at, result.told_by = timezone.now(), by
-    result.save(update_fields=["told_at", "told_by"])
+    result.notified_at, result.notified_by = timezone.now(), by
+    result.save(update_fields=["notified_at", "notified_by"])
     return Logged(_worded(result, text))
 
 

@@ -19,8 +19,8 @@ class Practised(Refusal):
     now = _("End the practice, then hold the meeting.")
 
 
-class AlreadyTold(Refusal):
-    code = "result.already_told"
+class AlreadyNotified(Refusal):
+    code = "result.already_notified"
     what = _("The results were not regenerated.")
     why = _("Deputies have already been given results based on a different round of voting.")
     now = _("Answer any objection in writing. A result cannot be replaced once it is shared.")
@@ -40,8 +40,8 @@ class OnTheSpot(Refusal):
     now = _("Announce them.")
 
 
-class NothingToTell(Refusal):
-    code = "result.nothing_to_tell"
+class NoResultYet(Refusal):
+    code = "result.no_result_yet"
     what = _("There is no result to share yet.")
     why = _("Results have not been generated from the count.")
     now = _("Finish the meeting's vote first.")

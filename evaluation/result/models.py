@@ -51,8 +51,8 @@ class Result(models.Model):
     rule_text = models.TextField(blank=True)  # the rule and its base in words, as applied
     warnings = models.TextField(blank=True)  # what the plan says beside such votes; nothing follows by itself
     made_at = models.DateTimeField(auto_now_add=True)
-    told_at = models.DateTimeField(null=True, blank=True)  # announced or fed back
-    told_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+", db_index=False)
+    notified_at = models.DateTimeField(null=True, blank=True)  # announced or fed back
+    notified_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+", db_index=False)
     acknowledged_at = models.DateTimeField(null=True, blank=True)
     feedback_text = models.TextField(blank=True)  # 评议意见 in the feedback letter
 

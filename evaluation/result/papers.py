@@ -28,7 +28,7 @@ from evaluation.plan.papers import about, round_of, votes_words
 from evaluation.plan.parameters import Rules
 from evaluation.result.models import Objection, RemarkState, Result
 from evaluation.result.presenters.result import base_of
-from evaluation.result.queries import measures_due, meeting_of, objection_due, problems_raised, results_of, told_on
+from evaluation.result.queries import measures_due, meeting_of, notified_on, objection_due, problems_raised, results_of
 from voting.queries.results import certified_tally
 from voting.states import Channel
 
@@ -164,10 +164,10 @@ def feedback_letter(result: Result) -> FeedbackLetter:
     """反馈意见书: the result, what was said, and the problems that voters raised before and at the meeting."""
     assessment = result.assessment
     meeting = meeting_of(assessment)
-    told, written = told_on(result), assessment.voter_remarks
+    notified, written = notified_on(result), assessment.voter_remarks
     return FeedbackLetter(
         round=round_of(assessment.plan, [assessment]),
-        made_on=told,
+        made_on=notified,
         **about(assessment),
         met_on=timezone.localtime(meeting.starts_at).date() if meeting else None,
         counts=_counts(result),
@@ -177,6 +177,6 @@ def feedback_letter(result: Result) -> FeedbackLetter:
         problems=tuple(problems_raised([assessment])[assessment.pk]),
         remarks=tuple(written.filter(state=RemarkState.PASSED_ON).values_list("text", flat=True)),
         withheld=written.exclude(state=RemarkState.PASSED_ON).count(),
-        plan_due=measures_due(assessment.plan, told),
-        objection_due=objection_due(assessment.plan, told) if told else None,
+        plan_due=measures_due(assessment.plan, notified),
+        objection_due=objection_due(assessment.plan, notified) if notified else None,
     )

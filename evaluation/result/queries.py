@@ -51,14 +51,14 @@ def visible_to(member: Membership) -> QuerySet[Result]:
         reading |= Q(assessment__group_id=member.group_id) | Q(assessment__reviewer__user_id=member.user_id)
     # in whichever role: a leader too is told, and does not look it up
     own = Q(assessment__mandate__in=Mandate.objects.filter(deputy__memberships__user=member.user_id))
-    return results().filter(near, (reading & ~own) | (own & inside & Q(told_at__isnull=False)))
+    return results().filter(near, (reading & ~own) | (own & inside & Q(notified_at__isnull=False)))
 
 
 def results_of(meeting: Meeting) -> QuerySet[Result]:
     """The results of a meeting in the order of its agenda."""
     return (
         Result.objects.filter(assessment__meeting_places__meeting=meeting, poll_code=meeting.poll_code)
-        .select_related("assessment__mandate__deputy", "told_by__user")
+        .select_related("assessment__mandate__deputy", "notified_by__user")
         .prefetch_related("grades")
         .order_by("assessment__meeting_places__order")
     )
@@ -88,9 +88,9 @@ def problems_raised(assessments: Iterable[Assessment]) -> dict[int, list[str]]:
     return found
 
 
-def told_on(result: Result) -> date | None:
+def notified_on(result: Result) -> date | None:
     """The day on which the deputy was told; None before."""
-    return timezone.localtime(result.told_at).date() if result.told_at else None
+    return timezone.localtime(result.notified_at).date() if result.notified_at else None
 
 
 def objection_due(plan: Plan, since: date) -> date | None:
@@ -104,19 +104,19 @@ def objection_due(plan: Plan, since: date) -> date | None:
 
 def last_day_to_object(result: Result) -> date | None:
     """Until when the deputy may object; None before being told, and where the plan sets no day."""
-    told = told_on(result)
-    return objection_due(result.assessment.plan, told) if told else None
+    notified = notified_on(result)
+    return objection_due(result.assessment.plan, notified) if notified else None
 
 
-def measures_due(plan: Plan, told: date | None) -> date | None:
+def measures_due(plan: Plan, notified: date | None) -> date | None:
     """Until when the deputy plans the measures: the plan's days from being told, never after the stage's last day.
 
     None in a plan without rectification. A last day on which offices are closed moves as above.
     """
     rules, stage_ends = rules_of(plan), due_on(plan, Stage.RECTIFICATION)
-    if stage_ends is None or told is None or not rules.measures_days:
+    if stage_ends is None or notified is None or not rules.measures_days:
         return stage_ends
-    return min(working_days_from(told + timedelta(days=rules.measures_days), 0), stage_ends)
+    return min(working_days_from(notified + timedelta(days=rules.measures_days), 0), stage_ends)
 
 
 def meeting_of(assessment: Assessment) -> Meeting | None:

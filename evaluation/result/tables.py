@@ -10,7 +10,7 @@ from django_tables2 import A
 
 from evaluation.core.tables import Column, StateColumn, Table, name_of
 from evaluation.result.presenters.result import Row, totals_of
-from evaluation.result.queries import told_on
+from evaluation.result.queries import notified_on
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -26,7 +26,7 @@ class ResultsTable(Table):
     reads = (
         "grade",
         "state",
-        "told_at",
+        "notified_at",
         "assessment__code",
         "assessment__plan__year",
         *name_of("assessment__mandate__deputy"),
@@ -40,10 +40,10 @@ class ResultsTable(Table):
     year = Column(_("Year"), accessor="assessment__plan__year", order_by="assessment__plan__year")
     grade = Column(_("Grade"))
     state = StateColumn(_("Status"), order_by="state", marks={})
-    told_at = Column(_("Date notified"), visible=False)
+    notified_at = Column(_("Date notified"), visible=False)
 
-    def value_told_at(self, record: Result) -> date | None:
-        return told_on(record)
+    def value_notified_at(self, record: Result) -> date | None:
+        return notified_on(record)
 
 
 def figures_of(result: Result) -> list[list[Value]]:

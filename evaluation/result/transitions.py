@@ -16,9 +16,9 @@ from evaluation.result.queries import results
 from evaluation.result.states import ResultState
 
 GRADED, ANNOUNCED, FED_BACK, ACKNOWLEDGED, DISPUTED, ANSWERED = ResultState
-TOLD = {ANNOUNCED, FED_BACK, ACKNOWLEDGED, DISPUTED, ANSWERED}
+NOTIFIED = {ANNOUNCED, FED_BACK, ACKNOWLEDGED, DISPUTED, ANSWERED}
 
-told_in_private = Condition(Q(assessment__plan__parameters__announce__value="private"), OnTheSpot)
+given_in_private = Condition(Q(assessment__plan__parameters__announce__value="private"), OnTheSpot)
 
 reviewing = partial(by_reviewer, rows=results, not_now=WrongState)
 hearing = partial(by_writer, rows=results, not_now=WrongState, who=of(deputy))
@@ -27,8 +27,8 @@ MAKE_RESULTS = leading("result.make_results")
 ANNOUNCE = leading("result.announce_results")
 KEEP_PRIVATE = leading("result.keep_results_private")
 
-FEED_BACK = reviewing("result.feed_back", within={GRADED}, to=FED_BACK, needs=[*YEAR, told_in_private])
-WRITE_LETTER = reviewing("result.write_letter", within=TOLD)
+FEED_BACK = reviewing("result.feed_back", within={GRADED}, to=FED_BACK, needs=[*YEAR, given_in_private])
+WRITE_LETTER = reviewing("result.write_letter", within=NOTIFIED)
 SORT_REMARKS = reviewing("result.sort_remarks")
 ANSWER = reviewing("result.answer_objection", within={DISPUTED}, to=ANSWERED)
 

@@ -84,7 +84,7 @@ RESUME_MANDATE = of_mandate(
     needs=[Condition(Q(term__ended_on=None), TermClosed), Condition(~Q(ended_on=None), NotEnded)],
 )
 EDIT_LISTED_PERSON = of_list("roster.edit_listed_person")
-TELL_SAME_PERSON = of_list("roster.tell_same_person")
+RESOLVE_SAME_PERSON = of_list("roster.resolve_same_person")
 CHOOSE_VOTERS = of_group("roster.choose_voters")
 
 CREATE_USER = of_accounts("roster.create_user")

@@ -39,7 +39,11 @@ urlpatterns = [
     path("lists/<str:listed>/<int:number>/edit/", listed.edit_listed_person, name="edit_listed_person"),
     path("lists/<str:listed>/<int:number>/set/", listed.set_listed_person, name="set_listed_person"),
     path("same-person/", same_person.same_person, name="same_person"),
-    path("same-person/<str:listed>/<int:person>/<int:deputy>/", same_person.tell_same_person, name="tell_same_person"),
+    path(
+        "same-person/<str:listed>/<int:person>/<int:deputy>/",
+        same_person.resolve_same_person,
+        name="resolve_same_person",
+    ),
     path("tables/", tables.import_roster, name="import_roster"),
     path("tables/<int:number>/", tables.preview_table, name="preview_table"),
     path("tables/<int:number>/confirm/", tables.confirm_table, name="confirm_table"),

@@ -120,7 +120,7 @@ _ALL = (
         _("Send comments to lead unit"),
     ),
     Move(
-        "contact", transitions.TELL_CONTACT, actions.tell_contact, forms.ContactForm,
+        "contact", transitions.RECORD_CONTACT, actions.record_contact, forms.ContactForm,
         _("Record contact with deputy"),
         _("Say when and how you spoke, and what was said."), is_aside=True,
     ),

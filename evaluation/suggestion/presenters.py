@@ -24,7 +24,7 @@ from evaluation.suggestion.queries import rules_of, visible_to
 from evaluation.suggestion.rules import motion_signers
 from evaluation.suggestion.states import ACCEPTED, WITH_THE_DEPARTMENT, Kind, State
 from evaluation.suggestion.transitions import EDIT, HAND_OVER
-from evaluation.suggestion.wording import MARKS, STEPS, TOLD_OUTSIDE
+from evaluation.suggestion.wording import MARKS, PUBLIC_STEPS, STEPS
 
 # Progress stages, each with the states in which it is current.
 LINE = (
@@ -49,7 +49,7 @@ def public_history(suggestion: Suggestion | None) -> list[dict[str, object]]:
     """The history shown to the voter who raised the issue, without names or confidential details."""
     if suggestion is None or suggestion.state == State.DRAFT:
         return []
-    steps = suggestion.steps.filter(action__in=TOLD_OUTSIDE)
+    steps = suggestion.steps.filter(action__in=PUBLIC_STEPS)
     answers = iter(suggestion.replies.values_list("text", flat=True))
     events = []
     for step in steps:

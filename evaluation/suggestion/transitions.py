@@ -104,7 +104,7 @@ TAKE_NAME_OFF = of("suggestion.take_name_off", who=co_signer, within={REGISTERED
 # -- handling units
 RECEIVE = of("suggestion.receive", who=leading_department, within={HANDED_OVER}, to=HANDLING)
 GIVE_BACK = of("suggestion.give_back", who=leading_department, within={HANDED_OVER}, to=NUMBERED)
-TELL_CONTACT = of("suggestion.tell_contact", who=department, within={HANDLING})
+RECORD_CONTACT = of("suggestion.record_contact", who=department, within={HANDLING})
 GIVE_OPINION = of("suggestion.give_opinion", who=other_department, within={HANDED_OVER, HANDLING})
 ASK_FOR_TIME = of(
     "suggestion.ask_for_time", who=leading_department, within={HANDLING},

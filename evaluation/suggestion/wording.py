@@ -17,7 +17,7 @@ STEPS = {
     "suggestion.take_back": _("Recalled by the office"),
     "suggestion.receive": _("Acknowledged by unit"),
     "suggestion.give_back": _("Returned by unit"),
-    "suggestion.tell_contact": _("Spoke to deputy"),
+    "suggestion.record_contact": _("Spoke to deputy"),
     "suggestion.give_opinion": _("Comments for lead unit"),
     "suggestion.ask_for_time": _("Unit requested an extension"),
     "suggestion.extend": _("Extension granted"),
@@ -40,7 +40,7 @@ STEPS = {
     "suggestion.take_name_off": _("Signature withdrawn"),
 }
 # Steps shown to the voter who raised the issue.
-TOLD_OUTSIDE = tuple(
+PUBLIC_STEPS = tuple(
     f"suggestion.{name}"
     for name in (
         "submit", "withdraw", "treat_as_letter", "accept", "merge", "hand_over", "receive", "extend", "answer",

@@ -105,7 +105,7 @@ def given(people: People) -> dict[str, Any]:
     held = Meeting.objects.create(plan=plan, title="述职评议会", starts_at=timezone.now(), state="closed")
     minutes = AgendaItem.objects.create(meeting=held, assessment=other, order=1)
     attendee = Attendee.objects.create(meeting=meeting, name="卢采风", votes=True, order=1)
-    result = make_result(about, ("优秀", 28), state="fed_back", told_at=timezone.now())
+    result = make_result(about, ("优秀", 28), state="fed_back", notified_at=timezone.now())
     item = Item.objects.create(assessment=about, problem="走访偏少", source="opinion", state="under_way")
     key, day = OfficerPin(1, "271828"), date(2026, 11, 8)
     return {

@@ -56,10 +56,10 @@ def result_graded(people: People) -> Result:
     return make_result(assessment, *BALLOTS, due=30, abstained=1, grade="优秀")
 
 
-def result_told(people: People) -> Assessment:
+def result_notified(people: People) -> Assessment:
     """唐小溪 has been told the result."""
     result = result_graded(people)
-    result.state, result.told_at = ResultState.FED_BACK, timezone.now()
+    result.state, result.notified_at = ResultState.FED_BACK, timezone.now()
     result.feedback_text = "履职扎实，群众认可；希望多走访外出务工的家庭。"
     result.save()
     return result.assessment

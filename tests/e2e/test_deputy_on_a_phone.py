@@ -11,7 +11,7 @@ from evaluation.rectification.actions import return_item
 from evaluation.rectification.models import Item
 from evaluation.report.models import DutyReport
 from tests.e2e.conftest import Opens
-from tests.e2e.givens import PARAGRAPH, REPORT, report_being_written, result_told
+from tests.e2e.givens import PARAGRAPH, REPORT, report_being_written, result_notified
 from tests.people import People
 
 
@@ -68,7 +68,7 @@ def test_a_deputy_writes_without_javascript(people: People, phone: Opens) -> Non
 
 def test_a_deputy_reads_the_result_and_works_off_a_problem(people: People, phone: Opens) -> None:
     # given a result that was told, and a problem on the list
-    assessment = result_told(people)
+    assessment = result_notified(people)
     item = Item.objects.create(assessment=assessment, source="opinion", problem="走访外出务工的家庭偏少")
 
     # when the deputy reads the result and takes note

@@ -3,14 +3,14 @@
 import pytest
 
 from tests.e2e.conftest import Opens
-from tests.e2e.givens import result_told
+from tests.e2e.givens import result_notified
 from tests.people import People
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_the_presidium_reads_the_year(people: People, desk: Opens) -> None:
-    assessment = result_told(people)
+    assessment = result_notified(people)
     reader = desk(people.presidium).opens("/").sees("1名代表全部完成述职评议")
     for way, words in (
         ("述职评议", "唐小溪"),

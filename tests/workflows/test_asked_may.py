@@ -58,7 +58,7 @@ DEEDS = {
     "outcome.feed_back": Deed("accepted", "graded", "", "feed_back", words),
     "outcome.acknowledge": Deed("accepted", "fed_back", "", "acknowledge_result", words),
     "outcome.answer": Deed("accepted", "disputed", "", "answer_objection", words),
-    "outcome.take_note": Deed("accepted", "answered", "", "acknowledge_result", words),
+    "outcome.acknowledge_reply": Deed("accepted", "answered", "", "acknowledge_result", words),
     "rectification.plan_items": Deed("accepted", "acknowledged", "open", "plan_item", measure),
     "rectification.carry_out": Deed("accepted", "acknowledged", "under_way", "hand_in_item", words),
     "rectification.sign_off": Deed("accepted", "acknowledged", "handed_in", "sign_off_item", words),
@@ -75,7 +75,7 @@ def bring_to(about: Assessment, deed: Deed, by: Membership) -> Item | None:
     freeze_version(report, by, submitted=True)
     if deed.result:
         told = timezone.now() if deed.result != "graded" else None
-        result = make_result(about, ("优秀", 28), state=deed.result, told_at=told)
+        result = make_result(about, ("优秀", 28), state=deed.result, notified_at=told)
         if deed.result == "disputed":
             result.objections.create(text="请复核。", raised_by=by)
     return (

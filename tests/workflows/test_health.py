@@ -100,18 +100,18 @@ def test_the_administrator_is_told_of_each_problem_once_a_day(
     monkeypatch.setattr(sweeper, "_functions", [health.swept, check_health_every_hour])
     monkeypatch.setattr(health, "STARTED", (morning + timedelta(hours=1)).timestamp())
 
-    def told_after(hours: int) -> list[str]:
+    def notified_after(hours: int) -> list[str]:
         with time_machine.travel(morning + timedelta(hours=hours)):
             sweep(lambda _jobs: None)
             run_due()
         return [notice.about.split(":")[1] for notice in Notice.objects.filter(user=people.administrator.user)]
 
-    assert told_after(0) == told_after(1) == [], "only just started"
-    assert told_after(2) == told_after(3) == ["backup"]
+    assert notified_after(0) == notified_after(1) == [], "only just started"
+    assert notified_after(2) == notified_after(3) == ["backup"]
     assert "尚未备份" in mail.outbox[0].body
     Job.objects.create(kind="papers.make", key="one", state=Job.State.FAILED, finished_at=morning)
-    assert told_after(4) == ["failures", "backup"]
-    assert told_after(25) == ["backup", "failures", "backup"]
+    assert notified_after(4) == ["failures", "backup"]
+    assert notified_after(25) == ["backup", "failures", "backup"]
     assert not Notice.objects.exclude(user__memberships__role=people.administrator.role)
 
 

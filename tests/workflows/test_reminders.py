@@ -34,7 +34,7 @@ def at(day: int, hour: int = 10, month: int = 11) -> time_machine.travel:
     return time_machine.travel(datetime(2019, month, day, hour, tzinfo=SHANGHAI), tick=False)
 
 
-def tell(people: People) -> list[Notice]:
+def notify(people: People) -> list[Notice]:
     return announce(
         congress_id=people.town.pk, key="hello", text="Meeting on %(day)s", facts={"day": DUE},
         to=[people.deputy.user_id, people.other_deputy.user_id], link="/meeting/1/", in_group=True,
@@ -46,7 +46,7 @@ def test_goes_by_mail_or_onto_the_list_of_calls(people: People) -> None:
     people.deputy.user.save()
     people.other_deputy.user.phone = "13900000001"
     people.other_deputy.user.save()
-    assert (len(tell(people)), len(tell(people))) == (2, 0)
+    assert (len(notify(people)), len(notify(people))) == (2, 0)
     run_due()
 
     assert [message.to for message in mail.outbox] == [["miao@example.org"]]
@@ -64,7 +64,7 @@ def test_a_mail_loads_nothing_from_anywhere(people: People) -> None:
     """Mail programs hide what a letter loads, and ask before they show it."""
     people.deputy.user.email = "miao@example.org"
     people.deputy.user.save()
-    tell(people)
+    notify(people)
     run_due()
     [sent] = mail.outbox
     assert isinstance(sent, EmailMultiAlternatives)
@@ -79,7 +79,7 @@ def test_without_a_mail_server_everybody_is_called(people: People, settings: Set
     settings.MAIL_LEAVES = False
     people.deputy.user.email = "miao@example.org"
     people.deputy.user.save()
-    tell(people)
+    notify(people)
     run_due()
     assert (len(mail.outbox), Call.objects.count()) == (0, 2)
 
@@ -96,7 +96,7 @@ def test_a_mail_server_that_does_not_answer_is_tried_again(people: People, setti
     settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", 9
     people.deputy.user.email = "miao@example.org"
     people.deputy.user.save()
-    tell(people)
+    notify(people)
     run_due()
     job = Job.objects.get(kind="notice.mail")
     assert (job.state, job.attempts) == (Job.State.WAITING, 1)
@@ -104,7 +104,7 @@ def test_a_mail_server_that_does_not_answer_is_tried_again(people: People, setti
 
 
 def test_reading_is_noted_once(people: People) -> None:
-    notice = tell(people)[0]
+    notice = notify(people)[0]
     with at(20):
         mark_read(notice)
     with at(21):
@@ -139,8 +139,8 @@ def robot(monkeypatch: pytest.MonkeyPatch) -> Iterator[HTTPServer]:
 def test_a_group_chat_hears_it_once(people: People, robot: HTTPServer) -> None:
     GroupChat.objects.create(congress=people.town, name="代表工作群", address=f"json://127.0.0.1:{robot.server_port}/")
     GroupChat.objects.create(congress=people.neighbour, name="别处", address=f"json://127.0.0.1:{robot.server_port}/")
-    tell(people)
-    tell(people)
+    notify(people)
+    notify(people)
     run_due()
     assert len(Robot.heard) == 1
     assert "/meeting/1/" in Robot.heard[0]
@@ -152,14 +152,14 @@ def test_a_robot_that_does_not_confirm_is_uncertain(
 ) -> None:
     monkeypatch.setattr(Robot, "answer", 500)
     GroupChat.objects.create(congress=people.town, name="代表工作群", address=f"json://127.0.0.1:{robot.server_port}/")
-    tell(people)
+    notify(people)
     run_due()
     assert Job.objects.get(kind="notice.group").state == Job.State.UNCERTAIN
 
 
 def test_a_robot_that_is_not_there_is_tried_again(people: People) -> None:
     GroupChat.objects.create(congress=people.town, name="代表工作群", address="json://127.0.0.1:9/")
-    tell(people)
+    notify(people)
     run_due()
     assert Job.objects.get(kind="notice.group").state == Job.State.WAITING
 

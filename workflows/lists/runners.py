@@ -53,7 +53,7 @@ def _ask(by: Membership, work: Work) -> bytes:
     address, request = urlsplit(work.facts["address"]), HttpRequest()
     request.method, request.path, request.GET = "GET", address.path, QueryDict(address.query)
     request.META = {"SERVER_NAME": urlsplit(settings.PUBLIC_URL).hostname or "localhost", "SERVER_PORT": "443"}
-    facts = {"user": by.user, "membership": by, "memberships": [by], "session": {}, "tell_progress": work.progress}
+    facts = {"user": by.user, "membership": by, "memberships": [by], "session": {}, "on_progress": work.progress}
     vars(request).update(facts, htmx=HtmxDetails(request))
     request.resolver_match = found = resolve(request.path)
     with translation.override(work.facts["language"]):

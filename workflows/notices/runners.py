@@ -100,11 +100,11 @@ def report_health(_work: Work) -> Ending:
         with translation.override(reader.user.language):
             found += [(reader, sign.name, str(sign.words), str(sign.now)) for sign in worth_a_notice()]
 
-    def tell() -> None:
+    def notify_administrators() -> None:
         for reader, name, problem, remedy in found:
             announce(
                 congress_id=reader.congress_id, to=[reader.user_id], key=f"health:{name}:{timezone.localdate()}",
                 text=UNWELL, facts={"problem": problem, "remedy": remedy}, link=reverse("health"),
             )  # fmt: skip
 
-    return tell
+    return notify_administrators

@@ -4,8 +4,8 @@ from evaluation.meeting.actions.attendees import (
     drop_attendee,
     fill_attendees,
     invite_attendees,
+    resolve_namesakes,
     set_entitled,
-    tell_namesakes,
 )
 from evaluation.meeting.actions.clock import pause_clock, start_clock, stop_clock
 from evaluation.meeting.actions.desk import SheetRow, record_leave, sign_in, take_back_sign_in, type_in_sheet
@@ -66,6 +66,7 @@ __all__ = [
     "record_leave",
     "recount_paper",
     "reopen_meeting",
+    "resolve_namesakes",
     "set_agenda",
     "set_entitled",
     "set_hall_address",
@@ -75,7 +76,6 @@ __all__ = [
     "stop_clock",
     "take_back_sign_in",
     "take_back_slip",
-    "tell_namesakes",
     "turn_wall",
     "type_in_sheet",
     "undo_step",

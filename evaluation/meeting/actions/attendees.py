@@ -5,23 +5,23 @@ from collections.abc import Iterable
 from documents.names import distinct_names
 from evaluation.core.transitions import Logged, action
 from evaluation.meeting.actions.vote import renew_vote
-from evaluation.meeting.errors import NamesakesTold, OnTheAgenda
+from evaluation.meeting.errors import NamesakesResolved, OnTheAgenda
 from evaluation.meeting.invitees import LISTS, Invitee, named_by_plan, reporting
 from evaluation.meeting.models import Attendee, Meeting, on_agenda
-from evaluation.meeting.queries import namesakes_to_tell
+from evaluation.meeting.queries import unresolved_namesakes
 from evaluation.meeting.states import Presence
 from evaluation.meeting.transitions import (
     DROP_ATTENDEE,
     FILL_ATTENDEES,
     INVITE_ATTENDEES,
+    RESOLVE_NAMESAKES,
     SET_ENTITLED,
-    TELL_NAMESAKES,
 )
-from evaluation.roster.actions import tell_same_person
+from evaluation.roster.actions import resolve_same_person
 from evaluation.roster.models import Membership
 from evaluation.roster.parsing.cells import LONGEST_NAME
 from evaluation.roster.pinyin import initials_of, pinyin_of
-from evaluation.roster.transitions import TELL_SAME_PERSON
+from evaluation.roster.transitions import RESOLVE_SAME_PERSON
 
 
 @action(INVITE_ATTENDEES)
@@ -62,19 +62,19 @@ def set_entitled(*, attendee: Attendee, votes: bool, by: Membership) -> Logged[A
     return Logged(attendee, {"votes": votes})
 
 
-@action(TELL_NAMESAKES)
-def tell_namesakes(*, attendee: Attendee, other: Attendee, same: bool, by: Membership) -> Logged[None]:
+@action(RESOLVE_NAMESAKES)
+def resolve_namesakes(*, attendee: Attendee, other: Attendee, same: bool, by: Membership) -> Logged[None]:
     """Record whether two lines of one name are one person; if so, one line stays, with all that both are.
 
-    Raises NamesakesTold when nobody asks that, SlipsPrinted when who votes would change after the printing.
+    Raises NamesakesResolved when nobody asks that, SlipsPrinted when who votes would change after the printing.
     """
     meeting = attendee.meeting
-    pair = next((pair for pair in namesakes_to_tell(meeting) if {*pair} == {attendee, other}), None)
+    pair = next((pair for pair in unresolved_namesakes(meeting) if {*pair} == {attendee, other}), None)
     if pair is None:
-        raise NamesakesTold
+        raise NamesakesResolved
     first, second = pair
     name = first.plain_name
-    _tell_roster(first, second, same=same, by=by)
+    _record_in_roster(first, second, same=same, by=by)
     if same:
         voted = first.votes
         second.delete()
@@ -118,11 +118,11 @@ def _list_changed(meeting: Meeting, by: Membership, *, voters_change: bool) -> N
     renew_vote(meeting, by=by, voters_change=voters_change)
 
 
-def _tell_roster(one: Attendee, other: Attendee, *, same: bool, by: Membership) -> None:
+def _record_in_roster(one: Attendee, other: Attendee, *, same: bool, by: Membership) -> None:
     """What is said of a member or voter and a deputy holds for every later meeting, too."""
     for listed, deputy in ((one.member or one.voter, other.deputy), (other.member or other.voter, one.deputy)):
-        if listed and deputy and TELL_SAME_PERSON.role_may(by):
-            tell_same_person(person=listed, deputy=deputy, same=same, by=by)
+        if listed and deputy and RESOLVE_SAME_PERSON.role_may(by):
+            resolve_same_person(person=listed, deputy=deputy, same=same, by=by)
 
 
 def _attendee(meeting: Meeting, invitee: Invitee, order: int) -> Attendee:

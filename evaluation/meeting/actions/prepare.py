@@ -15,9 +15,9 @@ from evaluation.meeting.models import AgendaItem, Meeting, Remark
 from evaluation.meeting.queries import (
     attendance_of,
     deputies_without_meeting,
-    namesakes_to_tell,
     poll_of,
     rules_of,
+    unresolved_namesakes,
 )
 from evaluation.meeting.transitions import (
     CANCEL,
@@ -111,7 +111,7 @@ def missing_for(meeting: Meeting) -> list[str]:
         missing.append(_("enough voters (%(voters)s can vote, and a secret vote needs %(smallest)s)") % figures)
     missing += [
         _("whether the two entries for %(name)s are the same person") % {"name": one.plain_name}
-        for one, _other in namesakes_to_tell(meeting)
+        for one, _other in unresolved_namesakes(meeting)
     ]
     return missing
 

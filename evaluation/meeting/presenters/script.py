@@ -58,7 +58,7 @@ def _default(meeting: Meeting, step: Step, facts: Facts) -> str:
         return _("%(names)s are proposed as scrutineers. All those in favour, raise your hands. – Carried.")
     if step.kind == steps.REPORT and not facts["minutes"]:
         return _("I invite Deputy %(name)s to give their duty report.")
-    if step.kind == steps.PRIVATE and _leaders_tell(meeting):
+    if step.kind == steps.PRIVATE and _leaders_give_results(meeting):
         return _(
             "The vote is valid. Under the plan, the results will not be announced here. The group leader will tell "
             "each deputy after the meeting."
@@ -66,7 +66,7 @@ def _default(meeting: Meeting, step: Step, facts: Facts) -> str:
     return str(WORDING[step.kind].host)
 
 
-def _leaders_tell(meeting: Meeting) -> bool:
+def _leaders_give_results(meeting: Meeting) -> bool:
     """Whether leaders tell everybody who reports here; the office does where a leader is evaluated as well."""
     return not agenda_of(meeting).exclude(assessment__reviewer__role=Role.GROUP_LEADER).exists()
 

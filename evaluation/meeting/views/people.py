@@ -15,15 +15,15 @@ from evaluation.meeting import actions
 from evaluation.meeting.forms import GuestForm
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.meeting.presenters.people import lines_of, missing_words, people_words
-from evaluation.meeting.queries import attendance_of, namesakes_to_tell, slips_printed
+from evaluation.meeting.queries import attendance_of, slips_printed, unresolved_namesakes
 from evaluation.meeting.states import BEFORE, NOT_OVER
 from evaluation.meeting.tables import PeopleTable
 from evaluation.meeting.transitions import (
     DROP_ATTENDEE,
     FILL_ATTENDEES,
     INVITE_ATTENDEES,
+    RESOLVE_NAMESAKES,
     SET_ENTITLED,
-    TELL_NAMESAKES,
 )
 from evaluation.meeting.views.common import Page, meeting_of, person_of
 from evaluation.roster.models import Membership
@@ -48,7 +48,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "voting": voting,
         "others": others,
         "missing": missing_words(meeting),
-        "namesakes": namesakes_to_tell(meeting),
+        "namesakes": unresolved_namesakes(meeting),
     }
 
 
@@ -97,9 +97,9 @@ def set_entitled(request: MemberRequest, code: str, person: str) -> HttpResponse
 
 
 @require_POST
-def tell_namesakes(request: MemberRequest, code: str) -> HttpResponse:
+def resolve_namesakes(request: MemberRequest, code: str) -> HttpResponse:
     """The answer to whether two lines of one name are one person."""
-    meeting = meeting_of(request, code, TELL_NAMESAKES)
+    meeting = meeting_of(request, code, RESOLVE_NAMESAKES)
     one, other = (person_of(request, meeting, name) for name in ("one", "other"))
     same = "same" in request.POST
-    return PEOPLE.press(request, code, partial(actions.tell_namesakes, attendee=one, other=other, same=same))
+    return PEOPLE.press(request, code, partial(actions.resolve_namesakes, attendee=one, other=other, same=same))

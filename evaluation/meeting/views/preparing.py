@@ -20,7 +20,7 @@ from evaluation.meeting.queries import (
     agenda_of,
     deputies_without_meeting,
     host_words,
-    namesakes_to_tell,
+    unresolved_namesakes,
     visible_to,
 )
 from evaluation.meeting.states import BEFORE
@@ -104,7 +104,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "headline": headline(meeting, checklist.left) if checklist else "",
         "facts": facts_of(meeting),
         "agenda": agenda_of(meeting),
-        "namesakes": namesakes_to_tell(meeting) if leads else [],
+        "namesakes": unresolved_namesakes(meeting) if leads else [],
         "print_url": link("print_slips", meeting.poll_code) if prints else "",
         "results_url": link("results", meeting.code),
         "reports_url": link("list_reports"),

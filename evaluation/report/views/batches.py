@@ -65,7 +65,7 @@ def report_batch(request: MemberRequest, code: str, number: int) -> HttpResponse
         return render(request, "report/report_batch.html", facts, status=422 if form.is_bound else 200)
     hand_in = request.POST.get("then") == "hand_in"
     taken = actions.take_batch(batch=batch, by=request.membership, hand_in=hand_in, **form.cleaned_data)
-    _tell(request, taken)
+    _show_summary(request, taken)
     return redirect("list_reports")
 
 
@@ -76,7 +76,7 @@ def batch_progress(request: MemberRequest, code: str, number: int) -> HttpRespon
     return render(request, "report/batch_job.html", {"page": BatchPage(batch)})
 
 
-def _tell(request: MemberRequest, taken: list[TakenFile]) -> None:
+def _show_summary(request: MemberRequest, taken: list[TakenFile]) -> None:
     saved, handed_in = sum(one.saved for one in taken), sum(one.handed_in for one in taken)
     message = ngettext("%(count)s report saved.", "%(count)s reports saved.", saved) % {"count": saved}
     if handed_in:

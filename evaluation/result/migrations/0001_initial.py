@@ -36,11 +36,11 @@ class Migration(migrations.Migration):
                 ('rule_text', models.TextField(blank=True)),
                 ('warnings', models.TextField(blank=True)),
                 ('made_at', models.DateTimeField(auto_now_add=True)),
-                ('told_at', models.DateTimeField(blank=True, null=True)),
+                ('notified_at', models.DateTimeField(blank=True, null=True)),
                 ('acknowledged_at', models.DateTimeField(blank=True, null=True)),
                 ('feedback_text', models.TextField(blank=True)),
                 ('assessment', models.OneToOneField(on_delete=django.db.models.deletion.PROTECT, related_name='result', to='plan.assessment')),
-                ('told_by', models.ForeignKey(blank=True, db_index=False, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
+                ('notified_by', models.ForeignKey(blank=True, db_index=False, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
             ],
             options={
                 'ordering': ['pk'],

@@ -166,8 +166,8 @@ class ResultPage:
         written = self.result.assessment.voter_remarks.all()
         if self.sorts_remarks:
             return list(written)
-        told = self.reads_words and self.result.told_at is not None
-        return list(written.filter(state=RemarkState.PASSED_ON)) if told else []
+        notified = self.reads_words and self.result.notified_at is not None
+        return list(written.filter(state=RemarkState.PASSED_ON)) if notified else []
 
     @cached_property
     def sorts_remarks(self) -> bool:
@@ -209,13 +209,13 @@ class ResultPage:
     def history(self) -> list[dict[str, Any]]:
         """What happened, for the timeline."""
         steps: list[dict[str, Any]] = [{"at": self.result.made_at, "what": _("Counted and graded")}]
-        if self.result.told_at:
-            told = _("Announced at the meeting") if self.rules.announce == "on_the_spot" else _("Shared privately")
+        if self.result.notified_at:
+            notified = _("Announced at the meeting") if self.rules.announce == "on_the_spot" else _("Shared privately")
             steps.append(
                 {
-                    "at": self.result.told_at,
-                    "what": told,
-                    "who": str(self.result.told_by.user) if self.result.told_by else "",
+                    "at": self.result.notified_at,
+                    "what": notified,
+                    "who": str(self.result.notified_by.user) if self.result.notified_by else "",
                 }
             )
         for objection in self.objections if self.reads_words else ():

@@ -71,21 +71,23 @@ def results(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def announce_results(request: MemberRequest, code: str) -> HttpResponse:
-    return _tell(request, code, ANNOUNCE, actions.announce_results)
+    return _announce_or_keep_private(request, code, ANNOUNCE, actions.announce_results)
 
 
 @require_POST
 def keep_results_private(request: MemberRequest, code: str) -> HttpResponse:
-    return _tell(request, code, KEEP_PRIVATE, actions.keep_results_private)
+    return _announce_or_keep_private(request, code, KEEP_PRIVATE, actions.keep_results_private)
 
 
-def _tell(request: MemberRequest, code: str, transition: AtMeeting, do: Callable[..., object]) -> HttpResponse:
+def _announce_or_keep_private(
+    request: MemberRequest, code: str, transition: AtMeeting, do: Callable[..., object]
+) -> HttpResponse:
     """The button stands on the run sheet and on the page of the results."""
     page = SHEET if pressed_there(request) else RESULTS
     return page.press(request, code, partial(do, meeting=meeting_for(request, code, transition)))
 
 
-def _found(request: MemberRequest, code: str) -> Result:
+def _get_result(request: MemberRequest, code: str) -> Result:
     return get_object_or_404(visible_to(request.membership).prefetch_related("grades"), assessment__code=code)
 
 
@@ -96,7 +98,7 @@ def _page(request: MemberRequest, found: Result, **given: object) -> dict[str, o
 
 @require_safe
 def result(request: MemberRequest, code: str) -> HttpResponse:
-    found = _found(request, code)
+    found = _get_result(request, code)
     if wants_excel(request):
         name = found.assessment.mandate.deputy.distinct_name
         heading = [_("Grade"), _("Ballots"), _("Share (%)")]
@@ -106,7 +108,7 @@ def result(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_POST
 def sort_remarks(request: MemberRequest, code: str) -> HttpResponse:
-    found = _found(request, code)
+    found = _get_result(request, code)
     passed_on, problems = (
         {int(pk) for pk in request.POST.getlist(name) if pk.isdecimal()} for name in ("passed_on", "problems")
     )
@@ -140,29 +142,31 @@ def _done(
 @require_POST
 def feed_back(request: MemberRequest, code: str) -> HttpResponse:
     form = FeedbackForm(request.POST)
-    return _done(request, _found(request, code), FEED_BACK, actions.feed_back, form, _("Feedback given to the deputy."))
+    return _done(
+        request, _get_result(request, code), FEED_BACK, actions.feed_back, form, _("Feedback given to the deputy.")
+    )
 
 
 @require_POST
 def write_letter(request: MemberRequest, code: str) -> HttpResponse:
     form, message = FeedbackForm(request.POST), _("Evaluation added to the feedback letter.")
-    return _done(request, _found(request, code), WRITE_LETTER, actions.write_letter, form, message)
+    return _done(request, _get_result(request, code), WRITE_LETTER, actions.write_letter, form, message)
 
 
 @require_POST
 def raise_objection(request: MemberRequest, code: str) -> HttpResponse:
     form, message = ObjectionForm(request.POST), _("Objection submitted.")
-    return _done(request, _found(request, code), OBJECT, actions.raise_objection, form, message)
+    return _done(request, _get_result(request, code), OBJECT, actions.raise_objection, form, message)
 
 
 @require_POST
 def answer_objection(request: MemberRequest, code: str) -> HttpResponse:
     form, message = AnswerForm(request.POST), _("Answer submitted.")
-    return _done(request, _found(request, code), ANSWER, actions.answer_objection, form, message)
+    return _done(request, _get_result(request, code), ANSWER, actions.answer_objection, form, message)
 
 
 @require_POST
 def acknowledge_result(request: MemberRequest, code: str) -> HttpResponse:
-    actions.acknowledge_result(result=_found(request, code), by=request.membership)
+    actions.acknowledge_result(result=_get_result(request, code), by=request.membership)
     messages.success(request, _("You have acknowledged the result."))
     return redirect("result", code)

@@ -21,7 +21,7 @@ from evaluation.roster.actions.mandates import (
     resume_mandate,
 )
 from evaluation.roster.actions.roles import end_role, grant_role
-from evaluation.roster.actions.same_person import tell_same_person
+from evaluation.roster.actions.same_person import resolve_same_person
 from evaluation.roster.actions.tables import answer_table, discard_table, keep_table, match_column
 from evaluation.roster.actions.undo_import import undo_import
 from evaluation.roster.actions.voters import choose_voters
@@ -57,10 +57,10 @@ __all__ = [
     "open_term",
     "open_to_phones",
     "reset_password",
+    "resolve_same_person",
     "resume_mandate",
     "revoke_personal_link",
     "set_office",
     "set_user_active",
-    "tell_same_person",
     "undo_import",
 ]

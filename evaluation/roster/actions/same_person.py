@@ -3,11 +3,11 @@ from django.db.models import QuerySet
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.errors import LinkedElsewhere, NotAllowed
 from evaluation.roster.models import Deputy, ListedPerson, Membership
-from evaluation.roster.transitions import TELL_SAME_PERSON
+from evaluation.roster.transitions import RESOLVE_SAME_PERSON
 
 
-@action(TELL_SAME_PERSON)
-def tell_same_person(*, person: ListedPerson, deputy: Deputy, same: bool, by: Membership) -> Logged[None]:
+@action(RESOLVE_SAME_PERSON)
+def resolve_same_person(*, person: ListedPerson, deputy: Deputy, same: bool, by: Membership) -> Logged[None]:
     """Say whether somebody of another list and a deputy are one person. The answer can be changed.
 
     Raises LinkedElsewhere when the deputy is already somebody else on that list.

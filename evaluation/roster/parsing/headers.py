@@ -61,7 +61,7 @@ _JOINERS = re.compile(r"[及和与]")  # 单位及职务, 单位和职务 and �
 FIELDS = {_JOINERS.sub("", word): name for name, words in WORDS.items() for word in words}
 Names = Mapping[str, str]
 # columns that only one kind of table has
-TELLING: dict[str, Kind] = {
+DISTINCTIVE: dict[str, Kind] = {
     "level": "deputies",
     "party": "deputies",
     "re_elected": "deputies",
@@ -207,7 +207,7 @@ def unread_columns(kind: Kind, cells: Cells, header: Header, findings: Findings,
 
 def kind_of(header: Header) -> Kind | None:
     """The kind of table as its header and title say; None when they say too little."""
-    votes = {kind: sum(TELLING.get(name) == kind for name in header.fields) for kind in KINDS}
+    votes = {kind: sum(DISTINCTIVE.get(name) == kind for name in header.fields) for kind in KINDS}
     if any(names_voting(word) for word in header.words):
         votes["attendance"] += 2
     if "选民代表" in header.title:

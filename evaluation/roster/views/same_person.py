@@ -10,18 +10,18 @@ from evaluation.roster.views.guard import only_who_may
 
 
 @require_safe
-@only_who_may(transitions.TELL_SAME_PERSON)
+@only_who_may(transitions.RESOLVE_SAME_PERSON)
 def same_person(request: MemberRequest) -> HttpResponse:
     return render(request, "roster/same_person.html", {"pairs": queries.pairs_of(request.membership.congress)})
 
 
 @require_POST
-@only_who_may(transitions.TELL_SAME_PERSON)
-def tell_same_person(request: MemberRequest, listed: str, person: int, deputy: int) -> HttpResponse:
+@only_who_may(transitions.RESOLVE_SAME_PERSON)
+def resolve_same_person(request: MemberRequest, listed: str, person: int, deputy: int) -> HttpResponse:
     by = request.membership
     if listed not in queries.LISTS:
         raise Http404
-    actions.tell_same_person(
+    actions.resolve_same_person(
         person=get_object_or_404(queries.LISTS[listed], pk=person, congress=by.congress),
         deputy=get_object_or_404(queries.deputies_visible_to(by), pk=deputy),
         same=request.POST.get("same") == "yes",

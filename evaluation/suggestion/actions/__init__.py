@@ -8,7 +8,7 @@ from evaluation.suggestion.actions.departments import (
     keep_promise,
     move_promise,
     receive,
-    tell_contact,
+    record_contact,
 )
 from evaluation.suggestion.actions.marks import confine, merge, name_key, publish
 from evaluation.suggestion.actions.motions import advise, conclude, decide, register, take_name_off
@@ -58,6 +58,7 @@ __all__ = [
     "publish",
     "rate",
     "receive",
+    "record_contact",
     "register",
     "reopen",
     "return_to_change",
@@ -67,7 +68,6 @@ __all__ = [
     "submit",
     "take_back",
     "take_name_off",
-    "tell_contact",
     "treat_as_letter",
     "withdraw",
     "write",

@@ -12,9 +12,9 @@ from evaluation.cases.states import Outcome
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.models import Membership
+from evaluation.suggestion.actions.notifications import notify, office, signers
 from evaluation.suggestion.actions.numbering import given
 from evaluation.suggestion.actions.searching import keep_findable
-from evaluation.suggestion.actions.telling import office, signers, tell
 from evaluation.suggestion.deadlines import reply_due, return_due
 from evaluation.suggestion.errors import DayNeeded, DayPast, TooLateToReturn
 from evaluation.suggestion.models import Reply, Suggestion
@@ -27,7 +27,7 @@ from evaluation.suggestion.transitions import (
     KEEP_PROMISE,
     MOVE_PROMISE,
     RECEIVE,
-    TELL_CONTACT,
+    RECORD_CONTACT,
 )
 from evaluation.suggestion.wording import ANSWERED, ASKS_LONGER, GIVEN_BACK, KEPT, MOVED
 
@@ -49,13 +49,13 @@ def give_back(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[
     if last and timezone.localdate() > last:
         raise TooLateToReturn(day=date_format(last, "DATE_FORMAT"))
     occasion = f"given_back:{suggestion.steps.count()}"
-    tell(suggestion, office(suggestion), GIVEN_BACK, once=occasion, department=_name(by))
+    notify(suggestion, office(suggestion), GIVEN_BACK, once=occasion, department=_name(by))
     suggestion.handlings.all().delete()
     return Logged(suggestion, {"words": f"{_name(by)}：{given(reason)}"})
 
 
-@action(TELL_CONTACT)
-def tell_contact(*, suggestion: Suggestion, by: Membership, text: str, in_person: bool = False) -> Logged[Suggestion]:
+@action(RECORD_CONTACT)
+def record_contact(*, suggestion: Suggestion, by: Membership, text: str, in_person: bool = False) -> Logged[Suggestion]:
     """When and how the department talked with the deputies, and what was said (沟通记录)."""
     if in_person:
         suggestion.met_on = timezone.localdate()
@@ -76,7 +76,7 @@ def ask_for_time(*, suggestion: Suggestion, by: Membership, until: date, reason:
     _check(until)
     suggestion.longer_until = until
     suggestion.save(update_fields=["longer_until"])
-    tell(suggestion, office(suggestion), ASKS_LONGER, once=f"asks:{until}", department=_name(by))
+    notify(suggestion, office(suggestion), ASKS_LONGER, once=f"asks:{until}", department=_name(by))
     return Logged(suggestion, {"words": f"{date_format(until, 'DATE_FORMAT')}：{given(reason)}"})
 
 
@@ -108,7 +108,7 @@ def answer(
     if due_on:
         _check(due_on)
         Promise.objects.create(case=suggestion, text=clean_text(promise, 200), due_on=due_on)
-    tell(suggestion, signers(suggestion), ANSWERED, once=f"answered:{suggestion.turn}")
+    notify(suggestion, signers(suggestion), ANSWERED, once=f"answered:{suggestion.turn}")
     return Logged(suggestion, {"class": answer_class})
 
 
@@ -123,7 +123,7 @@ def keep_promise(
     promise.save(update_fields=["outcome", "note"])
     keep_photos(suggestion, photos, promise)
     _next_turn(suggestion)
-    tell(suggestion, signers(suggestion), KEPT, once=f"kept:{suggestion.turn}")
+    notify(suggestion, signers(suggestion), KEPT, once=f"kept:{suggestion.turn}")
     return Logged(suggestion, {"words": done})
 
 
@@ -136,7 +136,7 @@ def move_promise(*, suggestion: Suggestion, by: Membership, reason: str, due_on:
     missed.save(update_fields=["outcome", "note"])
     Promise.objects.create(case=suggestion, text=missed.text, due_on=due_on)
     people = {*signers(suggestion), *office(suggestion)}
-    tell(suggestion, people, MOVED, once=f"moved:{missed.pk}", date=due_on)
+    notify(suggestion, people, MOVED, once=f"moved:{missed.pk}", date=due_on)
     return Logged(suggestion, {"words": missed.note})
 
 

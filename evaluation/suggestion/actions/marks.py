@@ -7,9 +7,9 @@ from evaluation.core.transitions import Logged, action
 from evaluation.duty import records
 from evaluation.duty.kinds import Kind, Part
 from evaluation.roster.models import Membership
+from evaluation.suggestion.actions.notifications import departments, notify, signers
 from evaluation.suggestion.actions.raisers import source
 from evaluation.suggestion.actions.searching import keep_findable
-from evaluation.suggestion.actions.telling import departments, signers, tell
 from evaluation.suggestion.errors import NotTogether
 from evaluation.suggestion.models import Signer, Suggestion
 from evaluation.suggestion.queries import signers_of
@@ -41,7 +41,7 @@ def merge(*, suggestion: Suggestion, by: Membership, into: int) -> Logged[Sugges
     suggestion.merged_into = main
     suggestion.save(update_fields=["merged_into"])
     suggestion.merged.update(merged_into=main)
-    tell(suggestion, signers(suggestion), TOGETHER, once="merged", other=main.title)
+    notify(suggestion, signers(suggestion), TOGETHER, once="merged", other=main.title)
     return Logged(suggestion, {"words": f"{main.number}　{main.title}"})
 
 
@@ -56,7 +56,7 @@ def name_key(*, suggestion: Suggestion, by: Membership, supervision: str, superv
             source=f"{source(signer)}:key", part=Part.LEAD if signer.leads else Part.CO_SIGNER,
         )  # fmt: skip
     people = {*signers(suggestion), *departments(suggestion)}
-    tell(suggestion, people, KEY, once=f"key:{suggestion.supervisor}", name=suggestion.supervisor)
+    notify(suggestion, people, KEY, once=f"key:{suggestion.supervisor}", name=suggestion.supervisor)
     return Logged(suggestion, {"words": suggestion.supervisor})
 
 
@@ -66,7 +66,7 @@ def confine(*, suggestion: Suggestion, by: Membership, is_confidential: bool) ->
     if suggestion.is_confidential != is_confidential:
         people = {*signers(suggestion), *departments(suggestion)}
         text = CONFINED if is_confidential else OPENED
-        tell(suggestion, people, text, once=f"confined:{suggestion.steps.count()}")
+        notify(suggestion, people, text, once=f"confined:{suggestion.steps.count()}")
     suggestion.is_confidential = is_confidential
     suggestion.save(update_fields=["is_confidential"])
     return Logged(suggestion, {"confidential": is_confidential})

@@ -9,9 +9,9 @@ from evaluation.core.transitions import Logged, action
 from evaluation.duty import records
 from evaluation.duty.kinds import Kind as DutyKind
 from evaluation.roster.models import Department, Membership
+from evaluation.suggestion.actions.notifications import departments, notify, signers
 from evaluation.suggestion.actions.numbering import given, on_record, take_number
 from evaluation.suggestion.actions.raisers import is_supported, source
-from evaluation.suggestion.actions.telling import departments, signers, tell
 from evaluation.suggestion.models import Handling, Suggestion
 from evaluation.suggestion.states import Decision, Kind, State
 from evaluation.suggestion.transitions import ADVISE, CONCLUDE, DECIDE, REGISTER, TAKE_NAME_OFF
@@ -27,7 +27,7 @@ def register(
     on_record(suggestion, DutyKind.MOTION)
     if committee:
         Handling.objects.create(suggestion=suggestion, department=committee, leads=True)
-        tell(suggestion, departments(suggestion), FOR_YOU, once="registered")
+        notify(suggestion, departments(suggestion), FOR_YOU, once="registered")
     return Logged(suggestion, {"number": number, "words": committee.name if committee else ""})
 
 
@@ -57,7 +57,7 @@ def decide(
     suggestion.clock_from = session_ends or timezone.localdate()
     suggestion.save(update_fields=["kind", "state", "was_motion", "series", "number", "accepted_on", "clock_from"])
     notice = A_SUGGESTION if decision == Decision.SUGGESTION else DECIDED
-    tell(suggestion, signers(suggestion), notice, once=f"decided:{decision}")
+    notify(suggestion, signers(suggestion), notice, once=f"decided:{decision}")
     words = "：".join(filter(None, [str(Decision(decision).label), clean_text(reason, 1000)]))
     return Logged(suggestion, {"decision": decision, "words": words})
 
@@ -65,7 +65,7 @@ def decide(
 @action(CONCLUDE)
 def conclude(*, suggestion: Suggestion, by: Membership, text: str) -> Logged[Suggestion]:
     """Record the resolution of the congress or its standing committee on the motion."""
-    tell(suggestion, signers(suggestion), DECIDED, once="concluded")
+    notify(suggestion, signers(suggestion), DECIDED, once="concluded")
     return Logged(suggestion, {"words": given(text)})
 
 

@@ -11,10 +11,10 @@ from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
 from evaluation.duty.kinds import Kind
 from evaluation.roster.models import Department, Membership
+from evaluation.suggestion.actions.notifications import departments, notify, signers
 from evaluation.suggestion.actions.numbering import given, on_record, take_number
 from evaluation.suggestion.actions.raisers import go_on
 from evaluation.suggestion.actions.searching import keep_findable
-from evaluation.suggestion.actions.telling import departments, signers, tell
 from evaluation.suggestion.deadlines import longest
 from evaluation.suggestion.errors import DayPast, LongerThanAllowed, NobodyRated, NoMoreTime
 from evaluation.suggestion.models import Handling, Rating, Suggestion
@@ -37,14 +37,14 @@ from evaluation.suggestion.wording import A_LETTER, AGAIN, EXPLAINED, FOR_YOU, H
 @action(RETURN)
 def return_to_change(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
     """Return the suggestion for clarification. Signatures stay valid until the text changes."""
-    tell(suggestion, signers(suggestion), RETURNED, once=f"returned:{suggestion.lock_version}")
+    notify(suggestion, signers(suggestion), RETURNED, once=f"returned:{suggestion.lock_version}")
     return Logged(suggestion, {"words": given(reason)})
 
 
 @action(TREAT_AS_LETTER)
 def treat_as_letter(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
     """Treat an out-of-scope suggestion as a letter, giving the reason (上海 art. 8, 北京 art. 12)."""
-    tell(suggestion, signers(suggestion), A_LETTER, once="letter")
+    notify(suggestion, signers(suggestion), A_LETTER, once="letter")
     return Logged(suggestion, {"words": given(reason)})
 
 
@@ -74,15 +74,15 @@ def hand_over(
     suggestion.clock_from = timezone.localdate()
     suggestion.save(update_fields=["clock_from"])
     occasion = f"handed_over:{suggestion.steps.count()}"
-    tell(suggestion, signers(suggestion), HANDED_OVER, once=f"{occasion}:told", department=lead.name)
-    tell(suggestion, departments(suggestion), FOR_YOU, once=occasion)
+    notify(suggestion, signers(suggestion), HANDED_OVER, once=f"{occasion}:signers", department=lead.name)
+    notify(suggestion, departments(suggestion), FOR_YOU, once=occasion)
     return Logged(suggestion, {"words": join_words([lead, *beside])})
 
 
 @action(TAKE_BACK)
 def take_back(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
     """Cancel an assignment to a wrong or dissolved unit, so that the suggestion can be reassigned."""
-    tell(suggestion, departments(suggestion), TAKEN_BACK, once=f"taken_back:{suggestion.steps.count()}")
+    notify(suggestion, departments(suggestion), TAKEN_BACK, once=f"taken_back:{suggestion.steps.count()}")
     suggestion.handlings.all().delete()
     suggestion.extended_to = suggestion.longer_until = None
     suggestion.save(update_fields=["extended_to", "longer_until"])
@@ -102,7 +102,7 @@ def extend(*, suggestion: Suggestion, by: Membership, until: date) -> Logged[Sug
     suggestion.extended_to, suggestion.longer_until = until, None
     suggestion.save(update_fields=["extended_to", "longer_until"])
     people = {*signers(suggestion), *departments(suggestion)}
-    tell(suggestion, people, LONGER, once=f"longer:{until}", date=until)
+    notify(suggestion, people, LONGER, once=f"longer:{until}", date=until)
     return Logged(suggestion, {"words": date_format(until, "DATE_FORMAT")})
 
 
@@ -127,12 +127,12 @@ def handle_again(*, suggestion: Suggestion, by: Membership, reason: str) -> Logg
     """Send it back to the unit, saying what is missing, and restart the reply period (上海 art. 21, 北京 art. 27)."""
     suggestion.clock_from, suggestion.extended_to, suggestion.longer_until = timezone.localdate(), None, None
     suggestion.save(update_fields=["clock_from", "extended_to", "longer_until"])
-    tell(suggestion, departments(suggestion), AGAIN, once=f"again:{suggestion.turn}")
+    notify(suggestion, departments(suggestion), AGAIN, once=f"again:{suggestion.turn}")
     return Logged(suggestion, {"words": given(reason)})
 
 
 @action(EXPLAIN)
 def explain(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
     """Close the suggestion unresolved and explain the office's findings to the signers (上海 art. 21)."""
-    tell(suggestion, signers(suggestion), EXPLAINED, once="explained")
+    notify(suggestion, signers(suggestion), EXPLAINED, once="explained")
     return Logged(suggestion, {"words": given(reason)})

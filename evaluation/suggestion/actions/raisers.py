@@ -11,8 +11,8 @@ from evaluation.core.transitions import Logged, action
 from evaluation.duty import records
 from evaluation.roster.models import DeputyGroup, Mandate, Membership
 from evaluation.roster.states import Role
+from evaluation.suggestion.actions.notifications import delegation_leaders, notify, signers
 from evaluation.suggestion.actions.searching import keep_findable
-from evaluation.suggestion.actions.telling import delegation_leaders, signers, tell
 from evaluation.suggestion.errors import EditedElsewhere, OthersSigned, ReasonNeeded, TooFewSigned
 from evaluation.suggestion.models import Rating, Signer, Suggestion
 from evaluation.suggestion.queries import open_promise, rules_of, signers_of
@@ -180,5 +180,5 @@ def _ask(suggestion: Suggestion, others: Sequence[Mandate], first: Mandate) -> N
     Signer.objects.bulk_create(new)
     to = signers(suggestion, signed=False)
     leaders = delegation_leaders(suggestion)
-    tell(suggestion, leaders, TO_AGREE, once=f"agree:{suggestion.lock_version}", name=first.deputy.distinct_name)
-    tell(suggestion, to, TO_SIGN, once=f"sign:{suggestion.lock_version}", name=first.deputy.distinct_name)
+    notify(suggestion, leaders, TO_AGREE, once=f"agree:{suggestion.lock_version}", name=first.deputy.distinct_name)
+    notify(suggestion, to, TO_SIGN, once=f"sign:{suggestion.lock_version}", name=first.deputy.distinct_name)

@@ -56,7 +56,7 @@ add_remark         POST   422     422     404    403    404    404    422    403
 change_remark      POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 drop_attendee      POST   set     set     404    403    404    404    403    403    403    | 404    404    404    | in
 set_entitled       POST   set     set     404    403    404    404    403    403    403    | 404    404    404    | in
-tell_namesakes     POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
+resolve_namesakes  POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
 arrive             GET    200
 word_host          GET    200     403     403    403    403    403    403    403    403    | 200    403    200    | in
 word_host          POST   set     403     403    403    403    403    403    403    403    | set    403    set    | in
@@ -70,7 +70,7 @@ NAMES = [
     "set_agenda",
     "attendees",
     "fill_attendees",
-    "tell_namesakes",
+    "resolve_namesakes",
     "make_ready",
     "reopen_meeting",
     "cancel_meeting",
@@ -136,5 +136,5 @@ def posted(people: People) -> dict[str, dict[str, Any]]:
         "record_leave": {**person, "reason": "出差"},
         "take_back_sign_in": person,
         "take_back_slip": person,
-        "tell_namesakes": {"one": person["person"], "other": person["person"]},
+        "resolve_namesakes": {"one": person["person"], "other": person["person"]},
     }

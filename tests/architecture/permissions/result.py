@@ -41,7 +41,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         poll_code="S",
         book_digest="0" * 64,
         grade="优秀",
-        told_at=timezone.now(),
+        notified_at=timezone.now(),
         **FIGURES,
     )
     GradeCount.objects.create(result=result, order=1, grade="优秀", count=29)

@@ -13,10 +13,10 @@ from tests.tables import TOWN_ROSTER, workbook
 
 TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody
-components               GET    200
-guides                   GET    200
-find             GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
-guide                    GET    200
+components         GET    200
+guides             GET    200
+find               GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
+guide              GET    200
 security_txt       GET    404
 set_language       POST   set
 set_text_size      POST   set
@@ -39,8 +39,8 @@ edit_deputy        GET    200     404    404    404    404   404     404    404 
 edit_deputy        POST   200     404    404    404    404   404     404    404    200   | 404    404   404    | in
 add_deputy         GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
 add_deputy         POST   200     404    404    404    404   404     404    404    200   | 200    404   200    | in
-grant_leave         GET    200     200    404    404    404   404     404    404    200   | 404    404   404    | in
-grant_leave         POST   set     set    404    404    404   404     404    404    set   | 404    404   404    | in
+grant_leave        GET    200     200    404    404    404   404     404    404    200   | 404    404   404    | in
+grant_leave        POST   set     set    404    404    404   404     404    404    set   | 404    404   404    | in
 move_mandate       GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
 move_mandate       POST   200     404    404    404    404   404     404    404    200   | 404    404   404    | in
 resume_mandate     POST   409     404    404    404    404   404     404    404    409   | 404    404   404    | in
@@ -52,7 +52,7 @@ choose_voters      GET    200     200    404    404    404   404     404    404 
 choose_voters      POST   set     set    404    404    404   404     404    404    set   | 404    404   404    | in
 standing_members   GET    200     404    404    404    404   404     404    200    200   | 200    404   200    | in
 same_person        GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
-tell_same_person   POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
+resolve_same_person POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
 import_roster      GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
 import_roster      POST   422     404    404    404    404   404     404    404    422   | 422    404   422    | in
 preview_table      GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
@@ -126,7 +126,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         "undo_import": {"number": done.pk},
         "discard_table": waiting,
         "choose_voters": {"number": people.first_group.pk},
-        "tell_same_person": {
+        "resolve_same_person": {
             "listed": "voters",
             "person": people.voter_rep.pk,
             "deputy": people.deputy_mandate.deputy_id,

@@ -85,7 +85,7 @@ def test_56_deputies_come_out_as_47_8_and_1_with_one_flag(people: People) -> Non
 def test_three_sources_weigh_70_20_and_10(people: People) -> None:
     plan = make_plan(people.town)
     result = make_result(make_assessment(plan, people.deputy_mandate), ("优秀", 14), ("称职", 14), ("不称职", 0))
-    result.told_at = result.made_at
+    result.notified_at = result.made_at
     result.save()
     appraisal = begin_appraisal(congress=people.town, year=2026, scheme="tianhuangping", by=people.insider)
     ratings = table(("姓名", "主席团评分", "代表互评"), ("唐小溪", 90, 70), ("苏映荷", 60, ""))

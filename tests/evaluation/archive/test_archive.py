@@ -128,7 +128,7 @@ def test_whose_problem_has_no_measure_is_named(finished: Assessment, people: Peo
 def test_sealing_asks_before_it_cuts_off_a_running_objection_period(
     finished: Assessment, people: People, signed_in: SignIn
 ) -> None:
-    Result.objects.update(state="announced", told_at=timezone.now())
+    Result.objects.update(state="announced", notified_at=timezone.now())
     browser, page = signed_in(people.insider), reverse("seal_bundle", args=[finished.plan.code])
     asked = browser.get(page).content.decode()
     assert "确认结果或提出异议" in asked

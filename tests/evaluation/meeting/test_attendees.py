@@ -12,15 +12,15 @@ from evaluation.meeting.actions import (
     drop_attendee,
     fill_attendees,
     invite_attendees,
+    resolve_namesakes,
     set_agenda,
     set_entitled,
     start_practice,
-    tell_namesakes,
 )
 from evaluation.meeting.errors import NamesakesOpen, NotReady, OnTheAgenda, SlipsPrinted
 from evaluation.meeting.models import Attendee
-from evaluation.meeting.queries import attendance_of, namesakes_to_tell
-from evaluation.roster.actions import tell_same_person
+from evaluation.meeting.queries import attendance_of, unresolved_namesakes
+from evaluation.roster.actions import resolve_same_person
 from evaluation.roster.models import StandingMember, VoterRep
 from tests.evaluation.meeting.hall import Hall
 from tests.evaluation.meeting.views import SignedIn, address
@@ -44,7 +44,7 @@ def both(here: Hall) -> list[Attendee]:
 
 def test_a_member_who_reports_keeps_the_vote(doubled: Hall) -> None:
     one, other = both(doubled)
-    tell_namesakes(attendee=one, other=other, same=True, by=doubled.by)
+    resolve_namesakes(attendee=one, other=other, same=True, by=doubled.by)
     (person,) = both(doubled)
     assert (person.votes, person.reports, person.capacity) == (True, True, "组成人员、述职代表")
     figures = attendance_of(doubled.meeting)
@@ -53,26 +53,26 @@ def test_a_member_who_reports_keeps_the_vote(doubled: Hall) -> None:
 
 def test_a_namesake_of_a_reporting_deputy_keeps_the_vote(doubled: Hall) -> None:
     one, other = both(doubled)
-    tell_namesakes(attendee=other, other=one, same=False, by=doubled.by)
+    resolve_namesakes(attendee=other, other=one, same=False, by=doubled.by)
     assert [(person.votes, person.reports) for person in both(doubled)] == [(True, False), (False, True)]
-    assert not namesakes_to_tell(doubled.meeting)
+    assert not unresolved_namesakes(doubled.meeting)
     figures = attendance_of(doubled.meeting)
     assert (figures.due, figures.reporting, figures.reporting_due) == (7, 2, 0)
 
 
 def test_what_is_said_of_two_lists_holds_for_every_later_meeting(doubled: Hall) -> None:
     one, other = both(doubled)
-    tell_namesakes(attendee=one, other=other, same=True, by=doubled.by)
+    resolve_namesakes(attendee=one, other=other, same=True, by=doubled.by)
     member = StandingMember.objects.get(name="苏映荷")
     assert member.deputy == doubled.people.leader_mandate.deputy
     doubled.meeting.attendees.all().delete()
     fill_attendees(meeting=doubled.meeting, by=doubled.by)
     (person,) = both(doubled)
     assert (person.votes, person.reports) == (True, True)
-    tell_same_person(person=member, deputy=doubled.people.leader_mandate.deputy, same=False, by=doubled.by)
+    resolve_same_person(person=member, deputy=doubled.people.leader_mandate.deputy, same=False, by=doubled.by)
     doubled.meeting.attendees.all().delete()
     fill_attendees(meeting=doubled.meeting, by=doubled.by)
-    assert (len(both(doubled)), namesakes_to_tell(doubled.meeting)) == (2, [])
+    assert (len(both(doubled)), unresolved_namesakes(doubled.meeting)) == (2, [])
 
 
 def test_nothing_is_prepared_or_printed_before_namesakes_are_told_apart(doubled: Hall, signed_in: SignedIn) -> None:
@@ -82,7 +82,7 @@ def test_nothing_is_prepared_or_printed_before_namesakes_are_told_apart(doubled:
     page = browser.get(address("meeting", doubled)).content.decode()
     assert "苏映荷在名单中出现了两次，是同一人吗？" in page
     one, other = both(doubled)
-    browser.post(address("tell_namesakes", doubled), {"one": one.code, "other": other.code, "same": ""})
+    browser.post(address("resolve_namesakes", doubled), {"one": one.code, "other": other.code, "same": ""})
     doubled.prepare()
     invite_attendees(meeting=doubled.meeting, people=[Invitee("苏映荷", "某局局长")], by=doubled.by)
     with pytest.raises(NamesakesOpen):
@@ -104,8 +104,8 @@ def test_no_slip_is_printed_while_somebody_may_be_on_the_list_twice(hall: Make, 
         409,
         "prepared",
     )
-    ((one, other),) = namesakes_to_tell(here.meeting)
-    browser.post(address("tell_namesakes", here), {"one": one.code, "other": other.code, "same": ""})
+    ((one, other),) = unresolved_namesakes(here.meeting)
+    browser.post(address("resolve_namesakes", here), {"one": one.code, "other": other.code, "same": ""})
     assert browser.post(printing, {"count": 0, "paper": 9, "reached": "on"}).status_code == 302
 
 
@@ -114,7 +114,7 @@ def test_a_name_typed_by_hand_that_is_there_already_is_asked_about(hall: Make, s
     here = hall("county").prepare()
     browser = signed_in(here.by)
     browser.post(address("attendees", here), {"names": f"{name} 镇党委副书记", "kind": "votes"})
-    assert [one.plain_name for one, _other in namesakes_to_tell(here.meeting)] == [name]
+    assert [one.plain_name for one, _other in unresolved_namesakes(here.meeting)] == [name]
     assert f"{name}在名单中出现了两次" in browser.get(address("attendees", here)).content.decode()
 
 

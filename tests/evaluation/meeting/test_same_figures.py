@@ -19,12 +19,12 @@ from evaluation.meeting.actions import (
     invite_attendees,
     make_ready,
     record_leave,
+    resolve_namesakes,
     set_agenda,
     sign_in,
-    tell_namesakes,
 )
 from evaluation.meeting.models import Meeting
-from evaluation.meeting.queries import namesakes_to_tell
+from evaluation.meeting.queries import unresolved_namesakes
 from evaluation.plan.papers import implementation_plan
 from evaluation.result.actions import announce_results
 from evaluation.result.papers import result_sheet
@@ -49,8 +49,8 @@ def awkward(hall: Make) -> Hall:
     fill_attendees(meeting=here.meeting, by=here.by)
     guests = [Invitee("钱列席", "镇长"), Invitee("孙列席", "镇长"), Invitee("李会务", staff=True)]
     invite_attendees(meeting=here.meeting, people=guests, by=here.by)
-    for one, other in namesakes_to_tell(here.meeting):
-        tell_namesakes(attendee=one, other=other, same=one.plain_name == "苏映荷", by=here.by)
+    for one, other in unresolved_namesakes(here.meeting):
+        resolve_namesakes(attendee=one, other=other, same=one.plain_name == "苏映荷", by=here.by)
     here.meeting = make_ready(meeting=here.meeting, by=here.by)
     return here
 

@@ -41,7 +41,7 @@ def test_a_town_meeting_ends_without_one(hall: Callable[..., Hall]) -> None:
     results = keep_results_private(meeting=here.meeting, by=here.by)
 
     assert [(r.grade, r.state) for r in results] == [("称职", ResultState.GRADED), ("称职", ResultState.GRADED)]
-    assert results[0].told_at is None
+    assert results[0].notified_at is None
     assert here.poll.state == State.PRIVATE
     do_step(meeting=here.meeting, step="close", by=here.by)
     assert here.fresh().state == MeetingState.CLOSED

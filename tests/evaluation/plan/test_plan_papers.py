@@ -63,8 +63,8 @@ def test_both_schemes_say_who_evaluates(people: People) -> None:
         "云岚区人大常委会组成人员",
         True,
     )
-    assert county.told_by == "云岚区人大常委会办公室", "the host announces, and follows nothing up"
-    assert (town.organiser, town.audience, town.told_by) == ("青禾镇人大主席团", "选民代表", "代表小组组长")
+    assert county.notified_by == "云岚区人大常委会办公室", "the host announces, and follows nothing up"
+    assert (town.organiser, town.audience, town.notified_by) == ("青禾镇人大主席团", "选民代表", "代表小组组长")
     assert (county.deputies, town.deputies) == ("市人大代表", "区、镇人大代表")
 
 
@@ -82,7 +82,7 @@ def test_papers_name_the_office_where_a_leader_is_evaluated(people: People) -> N
     deputy, leader = make_assessment(plan, people.deputy_mandate), make_assessment(plan, people.leader_mandate)
     Assessment.objects.filter(pk=deputy.pk).update(reviewer=people.colleague)
     Assessment.objects.filter(pk=leader.pk).update(reviewer=None)
-    told = [round_of(plan, about).told_by for about in ([deputy], [leader], None)]
+    told = [round_of(plan, about).notified_by for about in ([deputy], [leader], None)]
     assert told == ["代表小组组长", "青禾镇人大", "代表小组组长、青禾镇人大"]
 
 

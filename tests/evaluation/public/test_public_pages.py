@@ -118,7 +118,7 @@ def test_results_without_a_grade_say_how_the_ballots_stand(people: People) -> No
     switch(people, Part.RESULTS)
     plan = make_plan(people.town, announce="on_the_spot", grading={})
     about = make_assessment(plan, people.deputy_mandate)
-    make_result(about, ("优秀", 21), ("称职", 7), state="announced", told_at=timezone.now())
+    make_result(about, ("优秀", 21), ("称职", 7), state="announced", notified_at=timezone.now())
     page = Client().get(reverse("public_results", args=[people.town.code])).content.decode()
     assert "28票中21票优秀" in page
 

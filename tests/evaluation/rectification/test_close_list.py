@@ -137,7 +137,7 @@ def test_lists_without_work_are_closed_in_one_step(people: People, signed_in: Si
     done, waiting = (make_assessment(plan, mandate) for mandate in (people.deputy_mandate, people.other_mandate))
     for one in (done, waiting):
         told = make_result(one, *BALLOTS, due=5, grade="满意")
-        Result.objects.filter(pk=told.pk).update(state=ResultState.ACKNOWLEDGED, told_at=localtime())
+        Result.objects.filter(pk=told.pk).update(state=ResultState.ACKNOWLEDGED, notified_at=localtime())
     add_item(assessment=waiting, source="question", problem="走访偏少", by=people.insider)
     refresh(Assessment, [done.pk, waiting.pk])
     signed_in(people.insider).post(reverse("close_lists"))

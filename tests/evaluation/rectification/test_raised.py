@@ -27,7 +27,7 @@ CODE = "AAAA-BBBB-CCCC-DDDD"
 @pytest.fixture
 def assessment(people: People) -> Assessment:
     about = make_assessment(make_plan(people.town), people.deputy_mandate)
-    make_result(about, ("优秀", 20), due=30, grade="优秀", state="acknowledged", told_at="2026-11-28T00:00:00Z")
+    make_result(about, ("优秀", 20), due=30, grade="优秀", state="acknowledged", notified_at="2026-11-28T00:00:00Z")
     return about
 
 

@@ -22,11 +22,11 @@ from evaluation.result.actions import (
     write_letter,
 )
 from evaluation.result.errors import (
-    AlreadyTold,
+    AlreadyNotified,
     LateObjection,
+    NoResultYet,
     NotCertified,
     NoText,
-    NothingToTell,
     NotOnTheSpot,
     OnTheSpot,
     WrongState,
@@ -139,7 +139,7 @@ def test_public_results_are_not_kept_back(county: Hall) -> None:
 
 def test_the_leader_tells_the_deputy_and_the_deputy_takes_note(town: Hall) -> None:
     told = feed_back(result=of_deputy(town), text="履职认真，希望多到联络站接待群众。", by=town.people.colleague)
-    assert (told.state, told.told_by) == (ResultState.FED_BACK, town.people.colleague)
+    assert (told.state, told.notified_by) == (ResultState.FED_BACK, town.people.colleague)
     done = acknowledge_result(result=told, by=town.people.deputy)
     assert done.state == ResultState.ACKNOWLEDGED
     assert done.acknowledged_at is not None
@@ -269,12 +269,12 @@ def test_told_results_are_not_exchanged_for_another_round(county: Hall) -> None:
     void_poll(poll=poll, by=chief, second=Second(renewed.officer_id, renewed.pin), reason="复核发现多出一票")
     call_vote(meeting=county.meeting, by=county.by)
     county.print().enrol().do("scrutineers", "box").hand_out().do("slips").vote(*GOOD).certify()
-    with pytest.raises(AlreadyTold):
+    with pytest.raises(AlreadyNotified):
         announce_results(meeting=county.meeting, by=county.by)
 
 
 def test_a_meeting_without_deputies_has_nothing_to_tell(hall: Make) -> None:
     here = hall("county").to_certified(*GOOD)
     here.meeting.deputies.all().delete()
-    with pytest.raises(NothingToTell):
+    with pytest.raises(NoResultYet):
         announce_results(meeting=here.meeting, by=here.by)

@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 from django.test import Client
 
-from evaluation.roster.actions import tell_same_person
+from evaluation.roster.actions import resolve_same_person
 from evaluation.roster.errors import LinkedElsewhere, NotAllowed
 from evaluation.roster.models import StandingMember, VoterRep
 from evaluation.roster.queries import open_pairs, pairs_of
@@ -43,11 +43,11 @@ def test_one_click_says_that_a_member_is_a_deputy(people: People, signed_in: Sig
 
 def test_an_answer_is_remembered_and_can_be_changed(people: People, member: StandingMember) -> None:
     deputy = people.deputy_mandate.deputy
-    tell_same_person(person=member, deputy=deputy, same=False, by=people.insider)
+    resolve_same_person(person=member, deputy=deputy, same=False, by=people.insider)
     assert open_pairs(people.town) == 0
-    tell_same_person(person=member, deputy=deputy, same=True, by=people.insider)
+    resolve_same_person(person=member, deputy=deputy, same=True, by=people.insider)
     assert [pair.same for pair in pairs_of(people.town)] == [True]
-    tell_same_person(person=member, deputy=deputy, same=False, by=people.insider)
+    resolve_same_person(person=member, deputy=deputy, same=False, by=people.insider)
     assert [pair.same for pair in pairs_of(people.town)] == [False]
 
 
@@ -60,9 +60,9 @@ def test_the_same_telephone_is_asked_about_too(people: People) -> None:
 def test_a_deputy_is_one_person_on_a_list(people: People, member: StandingMember) -> None:
     deputy = people.deputy_mandate.deputy
     namesake = StandingMember.objects.create(congress=people.town, name="唐小溪", title="县医院", votes=False)
-    tell_same_person(person=member, deputy=deputy, same=True, by=people.insider)
+    resolve_same_person(person=member, deputy=deputy, same=True, by=people.insider)
     with pytest.raises(LinkedElsewhere):
-        tell_same_person(person=namesake, deputy=deputy, same=True, by=people.insider)
+        resolve_same_person(person=namesake, deputy=deputy, same=True, by=people.insider)
     assert open_pairs(people.town) == 0
 
 
@@ -70,6 +70,6 @@ def test_nobody_links_people_of_another_congress(people: People, member: Standin
     strange = people.strange_deputy.deputy
     assert strange is not None
     with pytest.raises(NotAllowed):
-        tell_same_person(person=member, deputy=strange, same=True, by=people.insider)
+        resolve_same_person(person=member, deputy=strange, same=True, by=people.insider)
     with pytest.raises(NotAllowed):
-        tell_same_person(person=member, deputy=people.deputy_mandate.deputy, same=True, by=people.stranger)
+        resolve_same_person(person=member, deputy=people.deputy_mandate.deputy, same=True, by=people.stranger)

@@ -13,7 +13,7 @@ from evaluation.suggestion.models import Suggestion
 A_TITLE = 60
 
 
-def tell(suggestion: Suggestion, to: Iterable[int], text: str, *, once: str, **facts: Fact) -> None:
+def notify(suggestion: Suggestion, to: Iterable[int], text: str, *, once: str, **facts: Fact) -> None:
     """Notify these users about the suggestion. `once` is the deduplication key for the event."""
     announce(
         congress_id=suggestion.congress_id, to=to, key=f"suggestion:{suggestion.pk}:{once}", text=text,

@@ -4,6 +4,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.cases.models import Case
 from evaluation.core.codes import CodeField
+from evaluation.core.rule_books import RulesVersion
 from evaluation.duty.models import Activity
 from evaluation.roster.models import Congress, Department, Mandate, Membership
 from evaluation.station.states import WAITING, State, Way
@@ -109,19 +110,8 @@ class StationYear(models.Model):
         return f"{self.station_id} {self.year}"
 
 
-class LocalRules(models.Model):
-    """An office's rules, effective from `since`. Earlier concerns keep the earlier rules."""
-
-    congress = models.ForeignKey(Congress, models.PROTECT, related_name="station_rules")
-    since = models.DateField()
-    data = models.JSONField()  # keyword arguments for `rules.Rules`
-    by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
-
-    class Meta:
-        ordering = ["since", "pk"]
-
-    def __str__(self) -> str:
-        return f"{self.congress_id} {self.since}"
+class LocalRules(RulesVersion):
+    """An office's rules for stations and concerns."""
 
 
 class Equipment(models.Model):

@@ -6,9 +6,9 @@ from typing import Any
 from django.db.models import Count, OuterRef, Prefetch, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 from django.utils import timezone
-from django.utils.functional import cached_property
 
 from evaluation.core.calendar import working_days_from
+from evaluation.core.rule_books import BaseRuleBook
 from evaluation.duty.models import Attendance
 from evaluation.duty.states import ActivityState
 from evaluation.opinion.actions.post_opinion import digest_of
@@ -23,21 +23,11 @@ from evaluation.station.states import WAITING, State
 LEADING = frozenset({Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER, Role.SYSTEM})
 
 
-class RuleBook:
-    """All versions of one congress's rules."""
+class RuleBook(BaseRuleBook[Rules]):
+    model = LocalRules
 
-    def __init__(self, congress_id: int) -> None:
-        self.congress_id = congress_id
-
-    @cached_property
-    def versions(self) -> list[tuple[date, Rules]]:
-        """The latest first."""
-        found = LocalRules.objects.filter(congress=self.congress_id).order_by("-since", "-pk")
-        return [(one.since, Rules(**one.data)) for one in found]
-
-    def on(self, day: date | None = None) -> Rules:
-        wanted = day or timezone.localdate()
-        return next((rules for since, rules in self.versions if since <= wanted), Rules())
+    def parse(self, data: dict[str, Any] | None) -> Rules:
+        return Rules(**(data or {}))
 
 
 def due_on(concern: Concern, rules: Rules) -> date | None:

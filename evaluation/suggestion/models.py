@@ -3,7 +3,8 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.cases.models import Case
-from evaluation.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
+from evaluation.core.rule_books import RulesVersion
+from evaluation.roster.models import Department, DeputyGroup, Mandate, Membership, Term
 from evaluation.suggestion.states import Kind, Satisfaction, State, Supervision
 
 
@@ -171,17 +172,5 @@ class Rating(models.Model):
         return f"{self.signer_id} {self.turn}"
 
 
-class LocalRules(models.Model):
-    """An office's rules, effective from `since`. Suggestions assigned before then keep the earlier rules."""
-
-    congress = models.ForeignKey(Congress, models.PROTECT, related_name="suggestion_rules")
-    since = models.DateField()
-    data = models.JSONField()  # parsed by `schemes.rules_from`
-    by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
-    made_at = models.DateTimeField(auto_now_add=True)
-
-    class Meta:
-        ordering = ["since", "pk"]
-
-    def __str__(self) -> str:
-        return f"{self.congress_id} {self.since}"
+class LocalRules(RulesVersion):
+    """An office's rules for handling suggestions."""

@@ -1,14 +1,13 @@
 """Queries for suggestion visibility and handling rules."""
 
 from collections.abc import Sequence
-from datetime import date
+from typing import Any
 
 from django.db.models import Max, OuterRef, Q, QuerySet, Subquery
-from django.utils import timezone
-from django.utils.functional import cached_property
 
 from evaluation.cases.models import Promise
 from evaluation.cases.states import Outcome
+from evaluation.core.rule_books import BaseRuleBook
 from evaluation.roster.models import Congress, Membership, Term
 from evaluation.roster.states import Role
 from evaluation.suggestion.models import Handling, LocalRules, Signer, Suggestion
@@ -23,22 +22,11 @@ PUBLIC = Q(state__in=ACCEPTED, is_confidential=False)
 READERS = {Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER, Role.DEPUTY}
 
 
-class RuleBook:
-    """All versions of one congress's rules."""
+class RuleBook(BaseRuleBook[Rules]):
+    model = LocalRules
 
-    def __init__(self, congress_id: int) -> None:
-        self.congress_id = congress_id
-
-    @cached_property
-    def versions(self) -> list[tuple[date, Rules]]:
-        """The latest first."""
-        found = LocalRules.objects.filter(congress=self.congress_id).order_by("-since", "-pk")
-        return [(one.since, rules_from(one.data)) for one in found]
-
-    def on(self, day: date | None = None) -> Rules:
-        """The rules in force on `day` (default today). Falls back to the statutory rules if the office has none."""
-        wanted = day or timezone.localdate()
-        return next((rules for since, rules in self.versions if since <= wanted), presets()[USUAL])
+    def parse(self, data: dict[str, Any] | None) -> Rules:
+        return rules_from(data) if data else presets()[USUAL]
 
 
 def rules_of(suggestion: Suggestion) -> Rules:

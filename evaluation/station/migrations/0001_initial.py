@@ -24,10 +24,11 @@ class Migration(migrations.Migration):
                 ('since', models.DateField()),
                 ('data', models.JSONField()),
                 ('by', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
-                ('congress', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='station_rules', to='roster.congress')),
+                ('congress', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='%(app_label)s_rules', to='roster.congress')),
             ],
             options={
                 'ordering': ['since', 'pk'],
+                'abstract': False,
             },
         ),
         migrations.CreateModel(

@@ -20,12 +20,12 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('since', models.DateField()),
                 ('data', models.JSONField()),
-                ('made_at', models.DateTimeField(auto_now_add=True)),
                 ('by', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
-                ('congress', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='suggestion_rules', to='roster.congress')),
+                ('congress', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='%(app_label)s_rules', to='roster.congress')),
             ],
             options={
                 'ordering': ['since', 'pk'],
+                'abstract': False,
             },
         ),
         migrations.CreateModel(

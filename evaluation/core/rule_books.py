@@ -1,0 +1,51 @@
+"""Rules that an office changes over time. A case keeps the version that was in force when its deadline began."""
+
+from abc import ABC, abstractmethod
+from datetime import date
+from typing import Any, Generic, TypeVar
+
+from django.db import models
+from django.utils import timezone
+from django.utils.functional import cached_property
+
+R = TypeVar("R")
+
+
+class RulesVersion(models.Model):
+    """An office's rules, in force from `since` until the next version."""
+
+    congress = models.ForeignKey("roster.Congress", models.PROTECT, related_name="%(app_label)s_rules")
+    since = models.DateField()
+    data = models.JSONField()  # read by `BaseRuleBook.parse`
+    by = models.ForeignKey("roster.Membership", models.PROTECT, related_name="+")
+
+    class Meta:
+        abstract = True
+        ordering = ["since", "pk"]
+
+    def __str__(self) -> str:
+        return f"{self.congress_id} {self.since}"
+
+
+class BaseRuleBook(ABC, Generic[R]):
+    """All versions of one congress's rules, read with one query."""
+
+    model: type[RulesVersion]
+
+    def __init__(self, congress_id: int) -> None:
+        self.congress_id = congress_id
+
+    @abstractmethod
+    def parse(self, data: dict[str, Any] | None) -> R:
+        """The rules of a version; for None, those that apply until the office sets its own."""
+
+    @cached_property
+    def versions(self) -> list[tuple[date, R]]:
+        """The latest first."""
+        found = self.model._default_manager.filter(congress=self.congress_id).reverse()  # noqa: SLF001
+        return [(one.since, self.parse(one.data)) for one in found]
+
+    def on(self, day: date | None = None) -> R:
+        """The rules in force on `day` (default today)."""
+        wanted = day or timezone.localdate()
+        return next((rules for since, rules in self.versions if since <= wanted), None) or self.parse(None)

@@ -43,7 +43,7 @@ def database(env: environ.Env, data: Path) -> dict[str, Any]:
     return chosen
 
 
-def keep_more_statements(connection: Any, **_signal: object) -> None:
+def enlarge_statement_cache(connection: Any, **_signal: object) -> None:
     """For every new connection. PostgreSQL takes longer to plan most queries of a page than to run them."""
     if connection.vendor == "postgresql":
         connection.connection.prepared_max = PREPARED

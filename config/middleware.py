@@ -49,7 +49,7 @@ SECRETS = ("password", "pin", "code", "token", "secret")
 WORTH_KEEPING = 20  # signs: what is shorter is typed again faster than copied
 
 
-class Unkept(Refusal):
+class ValueRejected(Refusal):
     """A form limits what it takes; what got past it meets the columns of the database (PostgreSQL's alone refuse).
 
     A number that no column holds raises OverflowError on SQLite.
@@ -92,7 +92,7 @@ class Refusals:
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
         if isinstance(exception, DataError | OverflowError):
-            return refused(request, Unkept())
+            return refused(request, ValueRejected())
         if isinstance(exception, IntegrityError) and _is_duplicate(exception):
             logger.warning(
                 "a unique constraint refused a request to %s", getattr(request.resolver_match, "view_name", "")

@@ -26,11 +26,11 @@ def _secret_key() -> str:
     """The key of this installation: from the environment, or made once and kept beside the data."""
     if given := env("SECRET_KEY", default=""):
         return str(given)
-    kept = DATA_DIR / "secret.key"
-    if not kept.exists():
-        kept.touch(mode=0o600)
-        kept.write_text(get_random_secret_key())
-    return kept.read_text()
+    file = DATA_DIR / "secret.key"
+    if not file.exists():
+        file.touch(mode=0o600)
+        file.write_text(get_random_secret_key())
+    return file.read_text()
 
 
 SECRET_KEY = _secret_key()

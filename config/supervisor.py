@@ -63,7 +63,7 @@ class Supervisor:
     def _asked_to_stop(self, _number: int, _frame: FrameType | None) -> None:
         self.stopping = True
 
-    def keep(self, until: Callable[[], bool] = lambda: False) -> bool:
+    def watch(self, until: Callable[[], bool] = lambda: False) -> bool:
         """Watch until asked to stop, or until `until` holds, which is the answer.
 
         Raises CannotKeepAlive; the caller stops the others in any case.

@@ -190,7 +190,7 @@ def _year(congress: Congress, mandates: list[Mandate], year: int, by: Membership
         )
         for a in assessments
     )
-    facts: dict[str, Any] = {"number": 1, "words_low": 320, "words_high": 320, "kept_by": by, "submitted": True}
+    facts: dict[str, Any] = {"number": 1, "words_low": 320, "words_high": 320, "saved_by": by, "submitted": True}
     ReportVersion.objects.bulk_create(
         ReportVersion(report=r, text_in_row=r.text, **facts) for r in reports if r.state != "drafting"
     )

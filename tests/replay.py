@@ -44,7 +44,7 @@ class Recording:
             for sql, values, many in self.writes:
                 (cursor.executemany if many else cursor.execute)(sql, values)
         for name, content in self.keys.items():
-            key_folder.keep(name, content)
+            key_folder.store(name, content)
         assert _all_rows() == self.rows, "this fixture cannot be replayed"
         # an earlier test went on from here in its own way, under the same codes
         wall._written.cache_clear()

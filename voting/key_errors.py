@@ -33,8 +33,8 @@ class WrongKeyCards(Refusal):
     now = _("Check them against the cards. If one is lost, open the envelope containing the third card.")
 
 
-class KeyNotKept(Refusal):
-    code = "voting.key_not_kept"
+class KeyNotStored(Refusal):
+    code = "voting.key_not_stored"
     status = 503
     what = _("The vote was not opened.")
     why = _(

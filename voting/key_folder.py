@@ -8,7 +8,7 @@ from pathlib import Path
 from django.conf import settings
 
 from documents.portable import sync_folder
-from voting.key_errors import KeyMissing, KeyNotKept
+from voting.key_errors import KeyMissing, KeyNotStored
 
 
 def folder() -> Path:
@@ -22,8 +22,8 @@ def path(name: str) -> Path:
     return folder() / f"{name}.json"
 
 
-def keep(name: str, content: bytes) -> None:
-    """Raises KeyNotKept, as on a full disk."""
+def store(name: str, content: bytes) -> None:
+    """Raises KeyNotStored, as on a full disk."""
     part = path(name).with_suffix(".part")
     try:
         with os.fdopen(os.open(part, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as stream:
@@ -34,7 +34,7 @@ def keep(name: str, content: bytes) -> None:
         sync_folder(folder())
     except OSError as error:
         part.unlink(missing_ok=True)
-        raise KeyNotKept from error
+        raise KeyNotStored from error
 
 
 def read(name: str, public: str = "") -> bytes:

@@ -19,7 +19,7 @@ from django.db import Error, connection
 
 from voting import key_network
 from voting.key_errors import KeyMissing, KeysUnreachable
-from voting.key_network import DESTROY, DONE, KEEP, MISSING, PATIENCE, READ, context, receive, send
+from voting.key_network import DESTROY, DONE, MISSING, PATIENCE, READ, STORE, context, receive, send
 from voting.keys import names_in_use
 
 if TYPE_CHECKING:
@@ -39,7 +39,7 @@ class Memory:
     destroyed: set[str] = field(default_factory=set)
     lock: Lock = field(default_factory=Lock)
 
-    def keep(self, name: str, content: bytearray, *, copied: bool = False) -> None:
+    def store(self, name: str, content: bytearray, *, copied: bool = False) -> None:
         """`copied`: from another holder, unless the vote was closed while it was on its way."""
         with self.lock:
             if copied and name in self.destroyed:
@@ -106,7 +106,7 @@ class Holder(socketserver.ThreadingTCPServer):
             self.memory.destroy(name)
         for name in self.memory.lacking(names):
             with suppress(KeyMissing, KeysUnreachable):
-                self.memory.keep(name, key_network.read(name, names[name]), copied=True)
+                self.memory.store(name, key_network.read(name, names[name]), copied=True)
         return not self.memory.lacking(names)
 
     def handle_error(self, *_facts: object) -> None:
@@ -122,8 +122,8 @@ class _Conversation(socketserver.BaseRequestHandler):
         memory = self.server.memory
         with self.server.context.wrap_socket(self.request, server_side=True) as line:
             command, name, content = receive(line)
-            if command == KEEP:
-                memory.keep(name, content)
+            if command == STORE:
+                memory.store(name, content)
             elif command == DESTROY:
                 memory.destroy(name)
             elif command == READ and (found := memory.keys.get(name)):

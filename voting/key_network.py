@@ -12,7 +12,7 @@ from time import monotonic
 
 from django.conf import settings
 
-from voting.key_errors import KeyMissing, KeyNotKept, KeysUnreachable
+from voting.key_errors import KeyMissing, KeyNotStored, KeysUnreachable
 
 HEADER = 128  # bytes: command or answer, name, length of what follows
 LONGEST = 16 * 1024 * 1024  # bytes; the public keys of 100,000 slips need half of it
@@ -21,16 +21,16 @@ REST = 5.0  # seconds for which a machine that let us wait is not asked again: a
 CONFIRMATIONS = 2
 _CLEANSE_PLAINTEXT = 0x2  # SSL_OP_CLEANSE_PLAINTEXT of OpenSSL 3, which Python does not name
 NO_CHECK_TIME = 0x200000  # X509_V_FLAG_NO_CHECK_TIME, likewise
-KEEP, READ, DESTROY, DONE, MISSING = "keep", "read", "destroy", "done", "missing"
+STORE, READ, DESTROY, DONE, MISSING = "store", "read", "destroy", "done", "missing"
 _silent: dict[str, float] = {}  # holder → when it let us wait
 
 
-def keep(name: str, content: bytes) -> None:
-    """Two holders have it when this returns, unless there is one only. Raises KeyNotKept."""
-    kept = [holder for holder in settings.KEY_HOLDERS if _ask(holder, KEEP, name, content) is not None]
-    if len(kept) < min(CONFIRMATIONS, len(settings.KEY_HOLDERS)):
+def store(name: str, content: bytes) -> None:
+    """Two holders have it when this returns, unless there is one only. Raises KeyNotStored."""
+    stored_at = [holder for holder in settings.KEY_HOLDERS if _ask(holder, STORE, name, content) is not None]
+    if len(stored_at) < min(CONFIRMATIONS, len(settings.KEY_HOLDERS)):
         destroy(name)  # also where it was kept and the answer got lost
-        raise KeyNotKept
+        raise KeyNotStored
 
 
 def read(name: str, public: str = "") -> bytearray:

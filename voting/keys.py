@@ -60,7 +60,7 @@ def names_in_use() -> dict[str, str]:
 
 
 def create(code: str, slips: Iterable[str], *, trial: bool = False, cards: Sequence[str] = ()) -> str:
-    """Make the keys of a new box; returns its public key in hex. Raises KeyNotKept.
+    """Make the keys of a new box; returns its public key in hex. Raises KeyNotStored.
 
     The caller has locked the poll: keys of this name are left from an opening that was never committed.
     `cards`: public keys of the key cards.
@@ -74,8 +74,8 @@ def create(code: str, slips: Iterable[str], *, trial: bool = False, cards: Seque
         public, keys["box"] = bytes(box.public_key).hex(), _encode(bytes(box))
     keys["public"] = public
     if not trial:
-        _store().keep(_seed_name(code), utils.random(SEED) + public.encode())
-    _store().keep(_name(code, trial=trial), json.dumps(keys).encode())
+        _store().store(_seed_name(code), utils.random(SEED) + public.encode())
+    _store().store(_name(code, trial=trial), json.dumps(keys).encode())
     return public
 
 

@@ -218,8 +218,12 @@ def search_box(
     table = context.get("table")
     if isinstance(table, Table) and not always and parameter not in asked and table.page.paginator.count <= FEW_ROWS:
         return {}
-    kept = [(name, value) for name, value in asked.items() if name not in (parameter, "page")]
-    facts = {"given": asked.get(parameter, ""), "kept": kept, "without": f"?{urlencode(kept)}"}
+    other_parameters = [(name, value) for name, value in asked.items() if name not in (parameter, "page")]
+    facts = {
+        "given": asked.get(parameter, ""),
+        "other_parameters": other_parameters,
+        "without": f"?{urlencode(other_parameters)}",
+    }
     return {"label": label, "help": help_text, "parameter": parameter, **facts}
 
 

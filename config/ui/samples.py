@@ -23,7 +23,7 @@ class SampleForm(forms.Form):
         required=False,
         widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
     )
-    way = forms.ChoiceField(
+    channel = forms.ChoiceField(
         label=pgettext_lazy("sample", "How to reply"),
         choices=[("paper", pgettext_lazy("sample", "in writing")), ("talk", pgettext_lazy("sample", "in person"))],
         widget=forms.RadioSelect,
@@ -45,7 +45,7 @@ class SampleRefusal(Refusal):
 def everything() -> dict[str, Any]:
     return {
         "form": SampleForm(),
-        "wrong_form": SampleForm({"subject": "", "way": "fax"}, auto_id="wrong_%s"),
+        "wrong_form": SampleForm({"subject": "", "channel": "fax"}, auto_id="wrong_%s"),
         "sample_refusal": SampleRefusal(),
         "page": Paginator(range(240), 20).page(2),
         "grade_options": _grades(),

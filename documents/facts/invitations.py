@@ -20,7 +20,7 @@ class Invitation(OfInvitation):
 
     invited: Annotated[tuple[str, ...], P("受邀人员", "names, one letter each")]
     deputy_count: Annotated[int, P("代表人数", "number of reporting deputies")]
-    kept_years: Annotated[int, P("保存年限", "years the list of people is kept; 0 = permanently")]
+    retention_years: Annotated[int, P("保存年限", "years the list of people is kept; 0 = permanently")]
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -21,7 +21,7 @@ _BETWEEN = '<w:p><w:pPr><w:spacing w:line="20" w:lineRule="exact"/></w:pPr></w:p
 _NO_INDENT = '<w:ind w:firstLineChars="0" w:firstLine="0"'
 
 
-def put_frame(document: str, letter: Letter) -> str:
+def add_frame(document: str, letter: Letter) -> str:
     """The XML of a paper with its frame."""
     begin = document.index("<w:body>") + len("<w:body>")
     end = document.rindex("<w:sectPr")

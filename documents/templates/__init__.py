@@ -12,7 +12,7 @@ from functools import cache
 from documents import zipping
 from documents.facts import KINDS, PAPERS, Paper
 from documents.facts.base import ByDeputy
-from documents.layout.letter_frame import put_frame
+from documents.layout.letter_frame import add_frame
 from documents.layout.properties import CORE, core_properties, title_in
 from documents.layout.word_file import build_word_file
 from documents.templates.compiler import Compiler
@@ -57,7 +57,7 @@ class Template:
             raise TypeError(message)
         written = {part[0]: _render(part[1], paper) for part in self.parts if not isinstance(part, zipping.Part)}
         if paper.letter.number and NUMBER not in self.used:
-            written[MAIN] = put_frame(written[MAIN], paper.letter)
+            written[MAIN] = add_frame(written[MAIN], paper.letter)
         if CORE in written:
             issuer = "" if isinstance(paper, ByDeputy) else paper.round.issuer
             written[CORE] = core_properties(title_in(written[MAIN]) or KINDS[self.kind].name, issuer)

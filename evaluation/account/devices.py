@@ -7,7 +7,7 @@ from django.http import HttpRequest, HttpResponse
 from django.utils.crypto import salted_hmac
 
 COOKIE, SALT = "known_device", "known device"
-KEPT = 180 * 86400  # seconds
+MAX_AGE = 180 * 86400  # seconds
 MOST_ACCOUNTS = 8  # of one device: an office's shared computer
 SYSTEMS = {name: name for name in ("Android", "iPhone", "iPad", "Windows", "Mac", "Linux")}
 BROWSERS = {
@@ -40,12 +40,12 @@ def remember(request: HttpRequest, response: HttpResponse, username: str) -> Non
     number, accounts = _read(request)
     accounts = [_digest(username), *(one for one in accounts if one != _digest(username))][:MOST_ACCOUNTS]
     value = signing.dumps([number or token_urlsafe(9), accounts], salt=SALT)
-    response.set_cookie(COOKIE, value, max_age=KEPT, httponly=True, samesite="Lax", secure=request.is_secure())
+    response.set_cookie(COOKIE, value, max_age=MAX_AGE, httponly=True, samesite="Lax", secure=request.is_secure())
 
 
 def _read(request: HttpRequest) -> tuple[str, list[str]]:
     try:
-        number, accounts = signing.loads(request.COOKIES.get(COOKIE, ""), salt=SALT, max_age=KEPT)
+        number, accounts = signing.loads(request.COOKIES.get(COOKIE, ""), salt=SALT, max_age=MAX_AGE)
     except signing.BadSignature:
         return "", []
     return number, accounts

@@ -120,7 +120,11 @@ def _asked_again(request: MemberRequest) -> HttpResponse | None:
     typed = request.POST.get(FIELD)
     if typed and confirm(request, typed):
         return redirect(request.get_full_path()) if "looked" in request.POST else None
-    kept = [(name, value) for name, values in request.POST.lists() for value in values if name not in SENT_ANEW]
-    facts = {"kept": kept, "wrong": typed is not None, "looked": request.method == "GET" or "looked" in request.POST}
+    fields = [(name, value) for name, values in request.POST.lists() for value in values if name not in SENT_ANEW]
+    facts = {
+        "fields": fields,
+        "wrong": typed is not None,
+        "looked": request.method == "GET" or "looked" in request.POST,
+    }
     cancel_to = safe_path(request, request.POST.get("cancel_to") or page_before(request))
     return render(request, "account/ask_password.html", facts | {"cancel_to": cancel_to})

@@ -10,9 +10,9 @@ from documents.bundle.pdf import normalised, pages_of
 from documents.facts import KINDS, ArchiveIndex, ArchiveRow
 from documents.papers import title_of
 from evaluation.archive.catalogue import meeting_name
-from evaluation.archive.keeping import classes_of
 from evaluation.archive.models import Paper
-from evaluation.archive.register import kept_papers
+from evaluation.archive.register import filed_papers
+from evaluation.archive.retention import classes_of
 from evaluation.archive.templating import render_own
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.meeting.states import MeetingState, Presence
@@ -38,7 +38,7 @@ PRESENCE_WORDS = {
 
 def papers(plan: Plan) -> list[Paper]:
     """Kept papers in the order of the year; of several makings of one paper the last counts."""
-    last = {(paper.kind, paper.file_name): paper for paper in kept_papers(plan)}
+    last = {(paper.kind, paper.file_name): paper for paper in filed_papers(plan)}
     kinds, meetings = list(KINDS), ["", *plan.meetings.order_by("starts_at", "pk").values_list("code", flat=True)]
 
     def place(paper: Paper) -> tuple[int, int, int, str]:

@@ -3,8 +3,8 @@
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.archive.keeping import classes_of
 from evaluation.archive.models import Letter, UpwardReport
+from evaluation.archive.retention import classes_of
 from evaluation.plan.models import Plan
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role

@@ -1,7 +1,7 @@
 """Which papers of a year are kept. A city adds 130,000 about its deputies every year.
 
 Months after the year has ended, those rows move into one file. Whoever needs them again, to correct, list or destroy
-papers, gets them back from `kept_papers`; pages only count them.
+papers, gets them back from `filed_papers`; pages only count them.
 """
 
 import gzip
@@ -19,7 +19,7 @@ from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
 
 
-def kept_papers(plan: Plan, **which: object) -> list[Paper]:
+def filed_papers(plan: Plan, **which: object) -> list[Paper]:
     """Of several makings of one paper, the latest comes last."""
     papers = Paper.objects.filter(plan=plan, **which)
     papers = papers.select_related("assessment__mandate__deputy", "letter__number", "made_by__user")

@@ -21,7 +21,7 @@ from evaluation.roster.states import Role
 of_year = partial(Transition, rows=plans, who=staff(Role.ORGANISER))
 of_congress = partial(Transition, rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 
-KEEP = of_year("archive.keep_paper")
+FILE_PAPER = of_year("archive.file_paper")
 ASK_TO_SEAL = of_year("archive.ask_for_sealing", within={PlanState.RUNNING}, not_now=Sealed)
 SEAL = of_year("archive.seal_bundle", within={PlanState.RUNNING}, not_now=Sealed, to=PlanState.SEALED)
 REPORT = of_year(

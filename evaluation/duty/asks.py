@@ -12,7 +12,7 @@ from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Attendance
 from evaluation.duty.queries import invitations_of
 from evaluation.duty.states import ActivityState, Answer
-from evaluation.duty.transitions import DECIDE_LEAVE, PUT_DOWN, RESOLVE_OBJECTION
+from evaluation.duty.transitions import DECIDE_LEAVE, RECORD_ATTENDANCE, RESOLVE_OBJECTION
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
@@ -22,7 +22,7 @@ def about_activities(who: Membership) -> Iterator[Ask]:
     """Prompt deputies to reply to invitations, and organisers to decide leave and record attendance."""
     if who.role == Role.DEPUTY:
         yield from _invited(who)
-    if PUT_DOWN.role_may(who):
+    if RECORD_ATTENDANCE.role_may(who):
         yield from _held_by(who)
 
 
@@ -47,7 +47,9 @@ def _held_by(who: Membership) -> Iterator[Ask]:
         Attendance.objects.filter(~one.never(who), *(need.holds for need in one.needs), activity=OuterRef("pk"))
         for one in (DECIDE_LEAVE, RESOLVE_OBJECTION)  # the organiser's permission is checked once, below
     )
-    planned_here = PUT_DOWN.open_to(who).exclude(by_name=True, kind=Kind.STATION_DUTY)  # handled by the station app
+    planned_here = RECORD_ATTENDANCE.open_to(who).exclude(
+        by_name=True, kind=Kind.STATION_DUTY
+    )  # handled by the station app
     planned = Q(state=ActivityState.PLANNED) & (Exists(asking) | Q(ends_at__lt=timezone.now()))
     shown = planned_here.select_related(None).only("code", "title", "state", "begins_at", "ends_at")
     for activity in shown.filter(planned | Exists(objecting)):

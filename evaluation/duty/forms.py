@@ -11,9 +11,9 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.photos import PhotosField
+from evaluation.duty.attendance_text import ABSENT, PARTLY, PRESENT, Mark
 from evaluation.duty.kinds import ACTIVITIES, CLAIMS, Kind
 from evaluation.duty.models import Activity
-from evaluation.duty.saying import ABSENT, PARTLY, PRESENT, Mark
 from evaluation.duty.states import Presence, Reason
 from evaluation.roster.models import DeputyGroup, Mandate, Membership
 from evaluation.roster.states import Role

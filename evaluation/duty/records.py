@@ -17,7 +17,7 @@ def record(
     *, mandate: Mandate, kind: str, day: date, title: str, source: str, quantity: int = 1, part: str = ""
 ) -> Record:
     """Create or update an automatic record, which counts at once. `source` is a unique key like "suggestion:12"."""
-    kept, _made = Record.objects.update_or_create(
+    saved, _made = Record.objects.update_or_create(
         source=source,
         defaults={
             "mandate": mandate, "congress_id": mandate.deputy.congress_id, "day": day, "kind": kind,
@@ -26,7 +26,7 @@ def record(
             "state": RecordState.VERIFIED,
         },
     )  # fmt: skip
-    return kept
+    return saved
 
 
 def take_back(sources: Iterable[str]) -> None:

@@ -52,8 +52,8 @@ PUBLISH = Transition("duty.publish_work_plan", rows=Congress.objects.all, who=st
 EDIT = of_held("duty.edit_activity", within={PLANNED})
 REMIND = of_held("duty.remind_invited", within={PLANNED})
 CANCEL = of_held("duty.cancel_activity", within={PLANNED}, to=CANCELLED)
-PUT_DOWN = of_held("duty.put_down_attendance", within={PLANNED, HELD})
-HOLD = of_held("duty.hold_activity", within={PLANNED}, to=HELD)  # once everyone's attendance is recorded
+RECORD_ATTENDANCE = of_held("duty.record_attendance", within={PLANNED, HELD})
+MARK_HELD = of_held("duty.mark_held", within={PLANNED}, to=HELD)  # once everyone's attendance is recorded
 SIGN_IN = of_held("duty.sign_in", within={PLANNED}, who=staff(Role.DEPUTY))
 
 # Attendance changes log no audit events, because there are millions of rows.

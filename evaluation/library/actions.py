@@ -14,7 +14,7 @@ from evaluation.core.transitions import Logged, action
 from evaluation.duty import records
 from evaluation.duty.kinds import Kind
 from evaluation.library.articles import parse
-from evaluation.library.errors import HasReaders, NothingToKeep
+from evaluation.library.errors import HasReaders, NothingToAdd
 from evaluation.library.models import Article, Reading, Text, TextWords
 from evaluation.library.transitions import ADD, READ, REMOVE
 from evaluation.roster.models import Congress, Mandate, Membership
@@ -37,30 +37,30 @@ def add_text(
 ) -> Logged[Text]:
     """Split a text into articles and save it, superseding any text with the same title.
 
-    Templates are stored as files. Raises NothingToKeep.
+    Templates are stored as files. Raises NothingToAdd.
     """
     parsed = parse(text)
     name = clean_text(title or parsed.title or (file.name or "" if file else ""), 150)
     if not name or not (parsed.articles or file):
-        raise NothingToKeep
+        raise NothingToAdd
     former = Text.objects.filter(congress=congress, title=name, is_current=True)
     replaced = list(former.values_list("pk", flat=True))
     former.update(is_current=False)
     todos.refresh(Text, replaced)
-    kept = Text(
+    added = Text(
         congress=congress, shelf=shelf, title=name, history=parsed.history, dated_on=parsed.dated_on,
         is_shared=is_shared, read_by=read_by,
     )  # fmt: skip
     if file:
-        kept.file_name = (file.name or "")[-120:]
-        kept.file.save(f"{kept.code}.bin", file, save=False)
-    kept.save()
+        added.file_name = (file.name or "")[-120:]
+        added.file.save(f"{added.code}.bin", file, save=False)
+    added.save()
     Article.objects.bulk_create(
-        Article(text=kept, order=order, number=one.number, chapter=one.chapter[:80], words=one.text)
+        Article(text=added, order=order, number=one.number, chapter=one.chapter[:80], words=one.text)
         for order, one in enumerate(parsed.articles, 1)
     )
-    TextWords.objects.create(text=kept, pairs=pairs_of(name, *(one.text for one in parsed.articles)))
-    return Logged(kept, {"articles": len(parsed.articles)}, kept)
+    TextWords.objects.create(text=added, pairs=pairs_of(name, *(one.text for one in parsed.articles)))
+    return Logged(added, {"articles": len(parsed.articles)}, added)
 
 
 @action(REMOVE)

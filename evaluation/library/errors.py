@@ -5,8 +5,8 @@ from django.utils.translation import gettext_lazy as _
 from documents.errors import Refusal
 
 
-class NothingToKeep(Refusal):
-    code = "library.nothing_to_keep"
+class NothingToAdd(Refusal):
+    code = "library.nothing_to_add"
     status = 422
     what = _("Nothing was added to the library.")
     why = _("No text or file was provided.")

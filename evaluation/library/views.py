@@ -67,7 +67,7 @@ def add_text(request: MemberRequest) -> HttpResponse:
         TextForm(posted(request), request.FILES or None),
         template="library/add_text.html",
         facts={},
-        then=lambda kept: redirect("text", kept.code),
+        then=lambda added: redirect("text", added.code),
     )
 
 

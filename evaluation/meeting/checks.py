@@ -29,7 +29,7 @@ class Check:
     """One condition in words, with its figures. `blocks`: the step waits for it; otherwise it is a hint.
 
     `by_button`: the step's own button brings it about, so before it is pressed nothing is amiss.
-    `page` is the address where it is put right, `way` the words that lead there.
+    `page` is the address where it is put right, `link_text` the words that lead there.
     """
 
     text: str
@@ -37,7 +37,7 @@ class Check:
     blocks: bool = True
     by_button: bool = False
     page: str = ""
-    way: str = ""
+    link_text: str = ""
 
     @property
     def missing(self) -> bool:
@@ -108,7 +108,9 @@ def _box(meeting: Meeting, _step: Step) -> Iterator[Check]:
         yield Check(_("The trial has ended and its ballots are deleted"), met=False)
     if poll is not None and poll.vote_rules.key_cards and not meeting.practice:
         page = reverse("key_cards", args=[poll.code])
-        yield Check(_("Key cards have been created"), met=bool(poll.key_cards), page=page, way=_("Create them now"))
+        yield Check(
+            _("Key cards have been created"), met=bool(poll.key_cards), page=page, link_text=_("Create them now")
+        )
     cast = turnout(poll).cast if poll else 0
     yield Check(_("The ballot box is empty (ballots: %(count)s)") % {"count": cast}, met=cast == 0)
 
@@ -193,7 +195,10 @@ def _count(meeting: Meeting, step: Step) -> Iterator[Check]:
         page = reverse("enter_paper", args=[poll.code])
         typed = twice >= (1 if TOTALS in entered else returned)
         yield Check(
-            text % {"returned": returned, "twice": twice}, met=typed, page="" if typed else page, way=_("Enter now")
+            text % {"returned": returned, "twice": twice},
+            met=typed,
+            page="" if typed else page,
+            link_text=_("Enter now"),
         )
         if tellers_missing(poll):
             yield _tellers(poll)
@@ -212,7 +217,7 @@ def _printed(poll: Poll) -> Check:
         return Check(text + _("; %(left)s missing, reason recorded: %(reason)s") % figures, met=True)
     text += _("; %(left)s unaccounted for. Destroy them in public or record why they are missing") % figures
     page = reverse("print_slips", args=[poll.code])
-    return Check(text, met=False, page=f"{page}#surplus", way=_("Record now"))
+    return Check(text, met=False, page=f"{page}#surplus", link_text=_("Record now"))
 
 
 def _undecided(poll: Poll) -> Iterator[Check]:
@@ -225,10 +230,10 @@ def _undecided(poll: Poll) -> Iterator[Check]:
         return
     if ballots.differing:
         text = _("The tellers' entries differ for %(ballots)s. The chief scrutineer must check the original and decide")
-        yield Check(text % {"ballots": ballots.differing}, met=False, page=page, way=_("Settle now"))
+        yield Check(text % {"ballots": ballots.differing}, met=False, page=page, link_text=_("Settle now"))
     if ballots.once:
         text = _("Only one teller has entered %(ballots)s")
-        yield Check(text % {"ballots": ballots.once}, met=False, page=page, way=_("Enter now"))
+        yield Check(text % {"ballots": ballots.once}, met=False, page=page, link_text=_("Enter now"))
 
 
 def _close(meeting: Meeting, _step: Step) -> Iterator[Check]:

@@ -22,7 +22,7 @@ def invitation(meeting: Meeting) -> Invitation:
         **_invitation(meeting),
         invited=tuple(people.order_by("order", "pk").values_list("name", flat=True)),
         deputy_count=agenda_of(meeting).count(),
-        kept_years=rules.retention["notice"],
+        retention_years=rules.retention["notice"],
     )
 
 

@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import override
 
 from evaluation.core.codes import CodeField
-from evaluation.meeting.states import Capacity, ClockState, MeetingState, Presence, RemarkKind, SignInWay
+from evaluation.meeting.states import Capacity, ClockState, MeetingState, Presence, RemarkKind, SignInMethod
 from evaluation.plan.models import Assessment, Plan
 from evaluation.roster.models import Congress, Deputy, DeputyGroup, Membership, StandingMember, VoterRep
 from evaluation.roster.queries import plain
@@ -114,7 +114,7 @@ class Attendee(models.Model):
     presence = models.CharField(max_length=8, choices=Presence, default=Presence.EXPECTED)
     leave_reason = models.CharField(max_length=200, blank=True)
     signed_in_at = models.DateTimeField(null=True, blank=True)
-    signed_in_way = models.CharField(max_length=5, choices=SignInWay, blank=True)
+    sign_in_method = models.CharField(max_length=5, choices=SignInMethod, blank=True)
     late = models.BooleanField(default=False)
     order = models.PositiveSmallIntegerField(default=0)
     initials = models.CharField(max_length=30, blank=True, editable=False)

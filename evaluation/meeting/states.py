@@ -47,7 +47,7 @@ class RemarkKind(TextChoices):
     LEADERSHIP = "leadership", _("Leaders' remarks")
 
 
-class SignInWay(TextChoices):
+class SignInMethod(TextChoices):
     LIST = "list", _("From the list")
     CODE = "code", _("By invitation code")
     PAPER = "paper", _("Entered from paper")

@@ -86,8 +86,8 @@ def add_opinion(request: MemberRequest) -> HttpResponse:
             refusal = refused
         else:
             messages.success(request, _("Opinion recorded. Add another?"))
-            kept = f"?assessment={opinion.assessment_id}&channel={opinion.channel}&heard_on={opinion.heard_on}"
-            return redirect(f"{request.path}{kept}&place={opinion.place}")
+            query = f"?assessment={opinion.assessment_id}&channel={opinion.channel}&heard_on={opinion.heard_on}"
+            return redirect(f"{request.path}{query}&place={opinion.place}")
     is_open = request.method == "POST" or collectable(request.membership).exists()
     facts = {"form": form, "refusal": refusal, "is_open": is_open}
     return render(request, "opinion/add_opinion.html", facts, status=refusal.status if refusal else 200)
@@ -276,7 +276,7 @@ def post_opinion(request: HttpRequest, code: str) -> HttpResponse:
     poster = open_poster(code)
     about = open_about(poster) if poster else []
     if poster is None or not about:  # the words of somebody who was still writing are shown once more, to be copied
-        return render(request, "opinion/poster_closed.html", {"said": request.POST.get("text", "")}, status=410)
+        return render(request, "opinion/poster_closed.html", {"text": request.POST.get("text", "")}, status=410)
     name_office(request, poster.plan.congress)
     form = PostForm(request.POST or None, about=about)
     refusal = None

@@ -128,7 +128,7 @@ READ: dict[Kind, Callable[[Any], Any]] = {
     Kind.WORKING_DAYS: lambda days: tuple(map(int, days)),
 }
 
-KEPT_YEARS = {
+RETENTION_YEARS = {
     "index": 0, "plan": 0, "notice": 10, "report": 30, "opinion": 10, "result": 0,
     "ballot": 10, "ballot_book": 0, "feedback": 30, "rectification": 30, "upward": 0,
 }  # fmt: skip

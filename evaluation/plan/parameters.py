@@ -10,7 +10,7 @@ from typing import Any, Literal
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from evaluation.plan.kinds import KEPT_YEARS, READ, Coverage, Kind, Parameter, ResultWarning, Section, rule
+from evaluation.plan.kinds import READ, RETENTION_YEARS, Coverage, Kind, Parameter, ResultWarning, Section, rule
 from evaluation.plan.states import OPTIONAL, Stage
 from evaluation.roster.states import Level
 from voting.rules import GradingRule, Threshold
@@ -287,7 +287,7 @@ class Rules:
         Section.OFFICE,
         _("Retention period"),
         _("In years, starting the following year. 0 means permanently."),
-        default=KEPT_YEARS,
+        default=RETENTION_YEARS,
     )
 
     @classmethod

@@ -40,8 +40,8 @@ def days_with_source(plan: Plan) -> list[StageDays]:
         if (days := dated.get(stage)) is None:
             continue
         stated = known.get(stage)
-        kept = stated is not None and stated.in_year(plan.year) == days
-        source, basis = (Source(stated.source), stated.basis) if stated and kept else (Source.LOCAL, "")
+        unchanged = stated is not None and stated.in_year(plan.year) == days
+        source, basis = (Source(stated.source), stated.basis) if stated and unchanged else (Source.LOCAL, "")
         found.append(StageDays(stage, *days, source, basis))
     return found
 

@@ -187,8 +187,8 @@ def _step(
 
 @require_POST
 def plan_item(request: MemberRequest, code: str) -> HttpResponse:
-    kept = visible_to(request.membership).filter(code=code).values_list("due_on", flat=True).first()
-    form = MeasureForm(request.POST, prefix="measure", initial={"due_on": kept})
+    stored_day = visible_to(request.membership).filter(code=code).values_list("due_on", flat=True).first()
+    form = MeasureForm(request.POST, prefix="measure", initial={"due_on": stored_day})
     return _step(request, code, PLAN, actions.plan_item, "measure", form, _("Measure recorded."))
 
 

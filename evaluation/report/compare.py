@@ -66,8 +66,8 @@ class Passage:
         return "theirs" if self.complete == "mine" else "mine"
 
     def chosen(self, choice: Choice) -> list[str]:
-        kept = {"mine": [self.mine], "theirs": [self.theirs], "both": [self.theirs, self.mine]}[choice]
-        return [text for text in kept if text is not None]
+        texts = {"mine": [self.mine], "theirs": [self.theirs], "both": [self.theirs, self.mine]}[choice]
+        return [text for text in texts if text is not None]
 
 
 def passages(mine: str, theirs: str) -> list[Passage]:

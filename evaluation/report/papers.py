@@ -14,7 +14,7 @@ def duty_report(report: DutyReport) -> DutyReportPaper:
     version = report.accepted
     return DutyReportPaper(
         round=round_of(assessment.plan),
-        made_on=day_of(version.kept_at) if version else None,
+        made_on=day_of(version.saved_at) if version else None,
         **about(assessment),
         period=period_words(rules, assessment.plan.year),
         text=version.text if version else report.text,

@@ -43,9 +43,9 @@ def age_band(birth_month: str, year: int) -> str:
 
 def choose(voters: Sequence[Voter], count: int, *, already: Iterable[int] = ()) -> tuple[int, ...]:
     """Keys of at most `count` voters, those in `already` among them and first."""
-    kept = set(already)
-    chosen = [voter for voter in voters if voter.key in kept][:count]
-    left = [voter for voter in voters if voter.key not in kept]
+    taken = set(already)
+    chosen = [voter for voter in voters if voter.key in taken][:count]
+    left = [voter for voter in voters if voter.key not in taken]
     seen = {dimension: Counter(getattr(v, dimension) for v in chosen) for dimension in DIMENSIONS}
     while left and len(chosen) < count:
         best = min(left, key=lambda voter: _crowding(voter, seen))  # the first wins a tie

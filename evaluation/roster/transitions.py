@@ -60,7 +60,7 @@ OPEN_TERM = of_congress("roster.open_term")
 CORRECT_TERM = of_term("roster.correct_term")
 CLOSE_TERM = of_term("roster.close_term")
 
-KEEP_TABLE = of_congress("roster.keep_table")
+STORE_TABLE = of_congress("roster.store_table")
 ANSWER_TABLE = of_table("roster.answer_table")
 MATCH_COLUMN = of_congress("roster.match_column")
 DISCARD_TABLE = of_table("roster.discard_table")

@@ -7,7 +7,7 @@ from evaluation.core.codes import CodeField
 from evaluation.core.rule_books import RulesVersion
 from evaluation.duty.models import Activity
 from evaluation.roster.models import Congress, Department, Mandate, Membership
-from evaluation.station.states import WAITING, State, Way
+from evaluation.station.states import WAITING, Channel, State
 from evaluation.suggestion.models import Suggestion
 
 
@@ -60,7 +60,7 @@ class Concern(Case):
         Station, models.PROTECT, related_name="concerns", db_index=False
     )  # covered by the composite indexes
     number = models.PositiveIntegerField(_("Receipt number"))  # sequential per station; printed on the receipt
-    way = models.CharField(max_length=10, choices=Way)
+    channel = models.CharField(max_length=10, choices=Channel)
     state = models.CharField(max_length=10, choices=State, default=State.HEARD)
     made_on = models.DateField(auto_now_add=True)  # the date of `made_at`, for yearly totals
     clock_from = models.DateField()  # start of the current deadline

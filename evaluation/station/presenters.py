@@ -138,7 +138,7 @@ class ConcernPage:
         one = self.concern
         yield _("Station"), one.station
         yield _("Receipt number"), one.number
-        yield _("How it was raised"), one.get_way_display()
+        yield _("How it was raised"), one.get_channel_display()
         if one.addressed_to:
             yield _("For a particular deputy"), one.addressed_to.deputy.distinct_name
         if one.passed_to:

@@ -19,7 +19,7 @@ WAITING = (State.HEARD, State.PASSED_ON)  # states with a deadline
 OVER = (State.REFERRED, State.ANSWERED, State.SOLVED)
 
 
-class Way(TextChoices):
+class Channel(TextChoices):
     """How a concern reached the station."""
 
     DESK = "desk", _("At the desk")

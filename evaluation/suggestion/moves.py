@@ -129,7 +129,7 @@ _ALL = (
         _("Request extension"), is_aside=True,
     ),
     Move(
-        "keep", transitions.KEEP_PROMISE, actions.keep_promise, forms.KeepForm, _("Mark promise as kept"),
+        "keep", transitions.KEEP_PROMISE, actions.keep_promise, forms.KeepPromiseForm, _("Mark promise as kept"),
         _("Say what was done, so deputies can see it for themselves."),
     ),
     Move(

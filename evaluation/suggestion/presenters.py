@@ -115,7 +115,7 @@ class SuggestionPage:
         return self.photos.get(None, [])
 
     @property
-    def kept_promises(self) -> list[tuple[Promise, list[Photo]]]:
+    def promises_with_photos(self) -> list[tuple[Promise, list[Photo]]]:
         """All promises, each with its photo evidence."""
         return [(one, self.photos.get(one.pk, [])) for one in self.promises]
 

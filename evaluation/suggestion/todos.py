@@ -37,7 +37,7 @@ STUDY = Kind(
     "suggestion",
     ("suggestion.handle_again", "suggestion.explain"),
 )
-KEEP = Kind(
+DELIVER_PROMISE = Kind(
     "suggestion.keep",
     _("Deliver a promise and notify deputies"),
     "suggestion",
@@ -75,7 +75,7 @@ def suggestion_todos(suggestions: Sequence[Suggestion]) -> Iterator[Todo]:
         days = {
             RECEIVE: return_due(one, rules),
             OPINION: after_months(one.clock_from, rules.co_opinion_months),
-            KEEP: promises[one.pk].due_on if one.pk in promises else None,
+            DELIVER_PROMISE: promises[one.pk].due_on if one.pk in promises else None,
             GRANT: None,
         }
         usual = due_on(one, rules)
@@ -107,7 +107,7 @@ def _of_deputies(one: Suggestion) -> Iterator[Asked]:
 
 
 def _of_departments(one: Suggestion) -> Iterator[Asked]:
-    leading = {State.HANDED_OVER: RECEIVE, State.HANDLING: ANSWER, State.PROMISED: KEEP}
+    leading = {State.HANDED_OVER: RECEIVE, State.HANDLING: ANSWER, State.PROMISED: DELIVER_PROMISE}
     for handling in one.handlings.all():
         who = Who(Role.DEPARTMENT, department_id=handling.department_id)
         if handling.leads and one.state == State.REGISTERED and not handling.opinion:

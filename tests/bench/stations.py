@@ -30,7 +30,7 @@ made AS (SELECT i, day, id < {days} - 20 AS old FROM n JOIN days ON id = i * {da
 CASES = """INSERT INTO cases_case (id, code, congress_id, title, made_at) {made}
 SELECT i, 'c' || i, {congress}, (i % 900) || '号院' || (SELECT words FROM matters WHERE id = i % 8), day FROM made"""
 HEARD = """INSERT INTO station_concern
-(case_ptr_id, station_id, number, way, state, made_on, clock_from, takes_longer, was_late, passed_to, phone, doubt,
+(case_ptr_id, station_id, number, channel, state, made_on, clock_from, takes_longer, was_late, passed_to, phone, doubt,
  code_digest, sender, text) {made}
 SELECT i, {first} + i % {stations}, i / {stations} + 1, 'desk',
 CASE WHEN old THEN CASE i % 10 WHEN 0 THEN 'referred' WHEN 1 THEN 'answered' ELSE 'solved' END

@@ -42,7 +42,7 @@ def test_a_fixture_is_replayed_on_the_same_rows_in_the_same_minute_only(settings
 
     @replayed
     def town() -> Congress:
-        key_folder.keep("box", b"a key")
+        key_folder.store("box", b"a key")
         return Congress.objects.create(code="qinghe", name=next(names), level="town")
 
     Congress.objects.create(code="baishi", name="白石镇人大", level="town")

@@ -65,7 +65,7 @@ def test_after_one_review_comes_the_next(people: People, desk: Opens) -> None:
     DutyReport.objects.update(draft="一年来走访选民。", state="submitted")
     for report in DutyReport.objects.all():
         report.versions.create(
-            number=1, text_in_row=report.text, words_low=8, words_high=8, kept_by=people.deputy, submitted=True
+            number=1, text_in_row=report.text, words_low=8, words_high=8, saved_by=people.deputy, submitted=True
         )
     first, second = Assessment.objects.order_by("order")
     clerk = desk(people.insider).opens(f"/reports/{first.code}/review/").presses("通过报告")

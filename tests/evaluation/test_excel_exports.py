@@ -170,6 +170,6 @@ def test_the_tables_of_the_archive(people: People, signed_in: Callable[[Membersh
     browser = signed_in(people.insider)
     (year,) = rows(browser, "list_archives")
     assert year[:3] == (2026, plan.title, None)
-    (kept,) = rows(browser, "export_kept_papers", plan.code)
+    (kept,) = rows(browser, "export_filed_papers", plan.code)
     assert kept[:4] == ("会议议程", None, "会议议程.docx", datetime(2026, 11, 28))  # noqa: DTZ001 - a day
     assert kept[6:] == (9, "a" * 64)

@@ -14,7 +14,7 @@ from voting.actions.close_poll import close_poll, finish_closing
 from voting.actions.make_key_cards import make_key_cards
 from voting.actions.void_poll import void_poll
 from voting.codes import grouped
-from voting.key_errors import KeyMissing, KeyNotKept, NoKeyCards, WrongKeyCards
+from voting.key_errors import KeyMissing, KeyNotStored, NoKeyCards, WrongKeyCards
 from voting.models.ballot import Ballot, Envelope
 from voting.queries.results import (
     tally,
@@ -117,7 +117,7 @@ def test_an_opening_that_was_cut_off_can_be_repeated(
     room = hall().print().hand_out(30)
     with monkeypatch.context() as full:
         full.setattr(os, "fsync", Mock(side_effect=OSError(errno.ENOSPC, "No space left on device")))
-        with pytest.raises(KeyNotKept):
+        with pytest.raises(KeyNotStored):
             room.open()
     assert list(key_folder.folder().iterdir()) == []
     keys.create(room.poll.code, [])

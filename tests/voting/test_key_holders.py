@@ -18,7 +18,7 @@ from tests.attack.test_memory import found_in_memory
 from tests.throwaway import free_port, guard
 from tests.voting.hall import Hall, voted
 from voting import key_network, keys
-from voting.key_errors import KeyMissing, KeyNotKept, KeysUnreachable
+from voting.key_errors import KeyMissing, KeyNotStored, KeysUnreachable
 from voting.key_holder import COMMITTED, Memory
 from voting.key_network import NO_CHECK_TIME, context
 from voting.states import State
@@ -109,7 +109,7 @@ def test_nothing_is_half_open_when_a_key_has_no_two_places(hall: Callable[..., H
     room = hall().print().hand_out(30)
     for machine in machines:
         machine.kill()
-        with pytest.raises(KeyNotKept):
+        with pytest.raises(KeyNotStored):
             room.open()
         room.poll.refresh_from_db()
         assert (room.poll.state, room.poll.public_key) == (State.PRINTED, "")
@@ -141,7 +141,7 @@ def test_a_silent_machine_is_waited_for_once(
     """A new holder copies two keys for each hall of a city, and systemd waits for a minute and a half."""
     names, working = [f"VOTE{number}" for number in range(9)], settings.KEY_HOLDERS
     for name in names:
-        key_network.keep(name, b"key")
+        key_network.store(name, b"key")
     monkeypatch.setattr(key_network, "PATIENCE", 0.5)
     with socket.create_server(("127.0.0.1", 0)) as silent:  # connects, and says nothing
         settings.KEY_HOLDERS = [f"127.0.0.1:{silent.getsockname()[1]}", *working]
@@ -176,7 +176,7 @@ def test_a_stranger_gets_no_key(hall: Callable[..., Hall], machines: list[Machin
 
 def test_a_holder_forgets_what_it_missed_and_copies_nothing_that_was_destroyed(monkeypatch: pytest.MonkeyPatch) -> None:
     memory, content = Memory(), bytearray(b"key")
-    memory.keep("OVER", content)
+    memory.store("OVER", content)
     assert memory.lacking({"OVER": "other box"}) == ["OVER"]
     assert memory.lacking({"OVER": "key"}) == memory.lacking({"OVER": ""}) == []
     assert memory.left_over({"OPEN"}) == set(), "its vote may be open in a moment"
@@ -187,5 +187,5 @@ def test_a_holder_forgets_what_it_missed_and_copies_nothing_that_was_destroyed(m
     memory.destroy("OVER")
     assert content == b"\0\0\0"
     assert memory.lacking({"OVER": "", "OPEN": ""}) == ["OPEN"], "another holder may not have heard of it yet"
-    memory.keep("OVER", bytearray(b"key"), copied=True)
+    memory.store("OVER", bytearray(b"key"), copied=True)
     assert not memory.keys, "closed while a copy was on its way"

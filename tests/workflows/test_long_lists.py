@@ -63,7 +63,7 @@ def test_a_worker_sums_up_a_large_year(
 ) -> None:
     browser, code = signed_in(people.insider), make_plan(people.town).code
     addresses = [reverse(name, query={"format": "xlsx"}) for name in ("figures", "handling_report")]
-    addresses += [reverse(name, args=[code]) for name in ("export_archive_index", "export_kept_papers")]
+    addresses += [reverse(name, args=[code]) for name in ("export_archive_index", "export_filed_papers")]
     at_once = [browser.get(address).content for address in addresses]
     monkeypatch.setattr(long_lists, "AT_ONCE", -1)
     pages = [browser.get(address).headers["Location"] for address in addresses]

@@ -25,7 +25,7 @@ from documents.papers import render
 from evaluation.archive.catalogue import entries
 from evaluation.archive.contents import bundle_entries
 from evaluation.archive.models import Bundle, Paper, PrunedPapers
-from evaluation.archive.register import count_papers, kept_papers
+from evaluation.archive.register import count_papers, filed_papers
 from evaluation.core import todos
 from evaluation.core.models import Todo
 from evaluation.plan.models import Assessment, Plan
@@ -197,12 +197,12 @@ def test_pruning_changes_no_figure_no_paper_and_no_byte_of_the_archive(months_la
 
 def test_pruned_papers_come_back_although_their_numbers_are_taken(months_later: Plan) -> None:
     """After a move to another database, numbering goes on from the highest row that is left."""
-    papers = kept_papers(months_later)
+    papers = filed_papers(months_later)
     delete_what_is_over()
     other = next(paper for paper in papers if paper.kind == "duty_report")
     other.plan = other.assessment = None
     other.save(force_insert=True)
-    assert sorted(paper.sha256 for paper in kept_papers(months_later)) == sorted(paper.sha256 for paper in papers)
+    assert sorted(paper.sha256 for paper in filed_papers(months_later)) == sorted(paper.sha256 for paper in papers)
     obsolete = PrunedPapers.objects.get().file.path
     with TestCase.captureOnCommitCallbacks(execute=True):
         delete_what_is_over()

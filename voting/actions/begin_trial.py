@@ -25,7 +25,7 @@ MAX_SLIPS = 20
 def begin_trial(*, poll: Poll, by: Actor, count: int = 3) -> PrintedSlips:
     """Make `count` trial slips and a key for the trial box. Real slips are refused until opening.
 
-    Raises BadCount, FrozenDataChanged, KeyNotKept.
+    Raises BadCount, FrozenDataChanged, KeyNotStored.
     """
     if not 1 <= count <= MAX_SLIPS:
         raise BadCount(count=count)

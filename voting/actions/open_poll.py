@@ -17,7 +17,7 @@ def open_poll(*, poll: Poll, by: Actor, second: Second) -> ZeroReport:
     """Make the key of the box and the slips usable. Returns the zero report.
 
     Raises BatchUnconfirmed, NothingPrinted, NoKeyCards, FrozenDataChanged, TooFewEntitled, GroupTooSmall, BoxNotEmpty,
-    KeyNotKept.
+    KeyNotStored.
     """
     if poll.batches.filter(confirmed=False, voided=False).exists():
         raise BatchUnconfirmed

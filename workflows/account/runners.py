@@ -13,14 +13,14 @@ from workflows.jobs.registry import Style, runner
 from workflows.jobs.sweeper import on_sweep
 from workflows.jobs.work import Work, for_each
 
-KEPT = timedelta(days=183)  # 网络安全法: logs are kept for at least six months
+RETENTION = timedelta(days=183)  # 网络安全法: logs are kept for at least six months
 
 
 @on_sweep
 def forget_sign_ins() -> None:
     SessionStore.clear_expired()
     for log in (AccessFailureLog, AccessLog):
-        log.objects.filter(attempt_time__lt=timezone.now() - KEPT).delete()
+        log.objects.filter(attempt_time__lt=timezone.now() - RETENTION).delete()
 
 
 @on_sweep

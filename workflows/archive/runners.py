@@ -1,6 +1,6 @@
 """Long work of the archive: papers are made and the year is sealed in the background."""
 
-from evaluation.archive.actions import keep_kit, keep_papers, seal_bundle
+from evaluation.archive.actions import file_papers, seal_bundle, store_kit
 from evaluation.archive.kit import make_kit
 from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Plan
@@ -14,11 +14,11 @@ def _asked(work: Work) -> tuple[Plan, Membership]:
     return plan, Membership.objects.select_related("user").get(pk=work.facts["by"])
 
 
-@runner("archive.keep_papers", style=Style.LONG)
+@runner("archive.file_papers", style=Style.LONG)
 def make_papers(work: Work) -> Ending | None:
     """Every paper of the year that can be made now."""
     plan, by = _asked(work)
-    keep_papers(plan=plan, by=by, progress=work.progress)
+    file_papers(plan=plan, by=by, progress=work.progress)
     return None
 
 
@@ -28,12 +28,12 @@ def kit(work: Work) -> Ending | None:
     meeting = Meeting.objects.select_related("plan__congress", "group").get(pk=work.facts["meeting"])
     by = Membership.objects.select_related("user").get(pk=work.facts["by"])
     data = make_kit(meeting, progress=work.progress)
-    return lambda: keep_kit(meeting=meeting, data=data, by=by)
+    return lambda: store_kit(meeting=meeting, data=data, by=by)
 
 
 @runner("archive.seal_bundle", style=Style.LONG)
 def seal(work: Work) -> Ending | None:
     """Keep what is not kept yet, then seal. The bundle and "done" stand in one transaction."""
     plan, by = _asked(work)
-    keep_papers(plan=plan, by=by, progress=work.progress)
+    file_papers(plan=plan, by=by, progress=work.progress)
     return lambda: seal_bundle(plan=plan, by=by, cut_off=bool(work.facts.get("cut_off")))

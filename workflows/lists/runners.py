@@ -20,7 +20,7 @@ from evaluation.roster.models import Membership
 from workflows.jobs.registry import Ending, Style, runner
 from workflows.jobs.work import Work
 
-KEPT = timedelta(days=7)
+RETENTION = timedelta(days=7)
 READY = gettext_noop("The Excel file “%(list)s” is ready.")
 
 
@@ -29,7 +29,7 @@ def make_list(work: Work) -> Ending | None:
     """Ask the list's own page, so that the file holds what its reader may see, and nothing else."""
     by = Membership.objects.select_related("user", "congress").get(pk=work.facts["by"], ended_at=None)
     content = _ask(by, work)
-    name = _place(work.job)
+    name = _file_path(work.job)
     default_storage.delete(name)  # of an attempt that was cut off
     default_storage.save(name, ContentFile(content))
 
@@ -45,7 +45,7 @@ def make_list(work: Work) -> Ending | None:
     return bring
 
 
-def _place(job: Job) -> str:
+def _file_path(job: Job) -> str:
     return f"lists/{job.key.partition(':')[2]}.xlsx"
 
 
@@ -62,6 +62,6 @@ def _ask(by: Membership, work: Work) -> bytes:
 
 
 def delete_old_lists() -> None:
-    for job in Job.objects.filter(kind=MAKE_LIST, finished_at__lt=timezone.now() - KEPT):
-        default_storage.delete(_place(job))  # there may be one although the work failed
+    for job in Job.objects.filter(kind=MAKE_LIST, finished_at__lt=timezone.now() - RETENTION):
+        default_storage.delete(_file_path(job))  # there may be one although the work failed
         job.delete()

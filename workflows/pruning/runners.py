@@ -14,7 +14,7 @@ from evaluation.report.models import ReportVersion
 from evaluation.roster.models import Congress
 from voting.database import scrub
 from voting.pruning import prune_polls
-from workflows.account.runners import KEPT
+from workflows.account.runners import RETENTION
 from workflows.jobs.registry import Style, runner
 from workflows.jobs.sweeper import on_sweep
 from workflows.jobs.work import Work, for_each
@@ -42,13 +42,13 @@ def delete_what_is_over() -> None:
     now = timezone.now()
     delete_old_lists()  # before the rows that know where the files are
     Job.objects.filter(state=Job.State.DONE, due_at__lt=now - JOBS_DONE).delete()
-    Notice.objects.filter(made_at__lt=now - KEPT).delete()
-    thin_out_cycles(now - KEPT)
+    Notice.objects.filter(made_at__lt=now - RETENTION).delete()
+    thin_out_cycles(now - RETENTION)
     for_each(list(Congress.objects.order_by("pk")), _move_to_files)
 
 
 def _move_to_files(congress: Congress) -> None:
-    before = timezone.now() - KEPT
+    before = timezone.now() - RETENTION
     _move_log(congress, before)
     for plan in congress.plans.filter(state=PlanState.FINISHED, upward_report__at__lt=before):
         _move_year(plan)

@@ -11,13 +11,13 @@ from evaluation.duty.actions import (
     check_record,
     plan_activity,
     publish_work_plan,
-    put_down_attendance,
+    record_attendance,
     refuse_record,
     verify_record,
 )
+from evaluation.duty.attendance_text import ABSENT, PARTLY, PRESENT, Mark
 from evaluation.duty.kinds import Kind
 from evaluation.duty.queries import invitations_of, people_of
-from evaluation.duty.saying import ABSENT, PARTLY, PRESENT, Mark
 from evaluation.duty.states import Reason
 from evaluation.points.actions import adopt_table, draw_up_table
 from evaluation.points.ledger import count_year
@@ -85,7 +85,7 @@ def live_a_year(world: "World") -> None:
         activity = _plan(world, one, first)
         if activity.ends_at < world.clock.now:
             marks = {person.mandate_id: _mark(chance) for person in people_of(activity)}
-            put_down_attendance(activity=activity, by=world.organiser, marks=marks)
+            record_attendance(activity=activity, by=world.organiser, marks=marks)
     publish_work_plan(congress=world.congress, year=first.year, by=world.organiser)
     for number, deputy in enumerate(world.deputies):
         for invitation in invitations_of(deputy).filter(activity__begins_at__gt=world.clock.now)[:1]:

@@ -58,8 +58,8 @@ def raise_suggestions(world: "World") -> None:
         deputy = world.deputies[number % len(world.deputies)]
         with _days_ago(world, one.ago):
             suggestion = _submit(one, deputy)
-        way = _moves(world.organiser, contacts[one.department], deputy, number + 1)
-        for step, do in enumerate(way[: one.steps], 1):
+        moves = _moves(world.organiser, contacts[one.department], deputy, number + 1)
+        for step, do in enumerate(moves[: one.steps], 1):
             with _days_ago(world, max(one.ago - 10 * step, 0)):
                 suggestion = do(suggestion)
 

@@ -40,8 +40,8 @@ def write_out(world: World) -> None:
     papers = world.out / "papers"
     papers.mkdir(exist_ok=True)
     for number, paper in enumerate(world.plan.papers.order_by("pk"), 1):
-        with paper.file.open() as kept:
-            (papers / f"{number:03} {paper.file_name}").write_bytes(kept.read())
+        with paper.file.open() as file:
+            (papers / f"{number:03} {paper.file_name}").write_bytes(file.read())
     for bundle in world.plan.bundles.all():
         with bundle.file.open() as sealed:
             (world.out / f"archive-{world.plan.year}.zip").write_bytes(sealed.read())

@@ -62,6 +62,6 @@ class Command(BaseCommand):
 def _rotate(folder: Path, keep: int) -> None:
     """Delete what is older than the newest `keep` complete backups."""
     backups = sorted(folder.glob("duty-*.tar.gz.age"))
-    kept = [file for file in backups if "incomplete" not in file.name][-keep:]
-    for old in backups[: backups.index(kept[0])]:
+    newest = [file for file in backups if "incomplete" not in file.name][-keep:]
+    for old in backups[: backups.index(newest[0])]:
         old.unlink()

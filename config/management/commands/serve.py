@@ -92,7 +92,7 @@ class Command(BaseCommand):
                 if browser:
                     webbrowser.open(page)
             # an organiser opens the site to the phones of a hall, and closes it again, by a button
-            while supervisor.keep(until=partial(was_switched, opened)):
+            while supervisor.watch(until=partial(was_switched, opened)):
                 time.sleep(2)  # the page with the button's answer loads its styles and scripts
                 opened = not opened
                 web = listening(asked, opened)

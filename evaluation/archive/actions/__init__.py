@@ -1,6 +1,6 @@
+from evaluation.archive.actions.filing import destroy_material, file_paper, file_papers, store_kit
 from evaluation.archive.actions.issue_letter import issue_letter, prepare_letter, withdraw_letter
 from evaluation.archive.actions.jobs import ask_for_kit, ask_for_papers, ask_for_sealing
-from evaluation.archive.actions.keep_papers import destroy_material, keep_kit, keep_paper, keep_papers
 from evaluation.archive.actions.seal_bundle import correct_bundle, report_upward, seal_bundle
 from evaluation.archive.actions.take_template import give_up_template, take_template
 
@@ -10,14 +10,14 @@ __all__ = [
     "ask_for_sealing",
     "correct_bundle",
     "destroy_material",
+    "file_paper",
+    "file_papers",
     "give_up_template",
     "issue_letter",
-    "keep_kit",
-    "keep_paper",
-    "keep_papers",
     "prepare_letter",
     "report_upward",
     "seal_bundle",
+    "store_kit",
     "take_template",
     "withdraw_letter",
 ]

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.db import IntegrityError, transaction
 
-from evaluation.archive.actions.keep_papers import keep_paper, store_paper
+from evaluation.archive.actions.filing import file_paper, store_paper
 from evaluation.archive.errors import GapUnexplained, LetterIssued, NotALetter, NumberTaken
 from evaluation.archive.letters import dispatch_sheet, framed, last_number, letter_of, sheet_name
 from evaluation.archive.models import Letter, LetterNumber
@@ -59,9 +59,9 @@ def issue_letter(
     about: dict[str, Any] = (
         {"plan": plan, "assessment": entry.assessment, "meeting_code": entry.meeting_code} if plan else {}
     )
-    keep = partial(keep_paper if plan else store_paper, written_on=letter.signed_on, by=by, **about)
-    letter.paper = keep(kind=entry.kind, file_name=entry.file_name(facts), data=render_own(congress, paper))
-    keep(kind="dispatch_sheet", file_name=sheet_name(letter.number), data=render_own(congress, slip))
+    store = partial(file_paper if plan else store_paper, written_on=letter.signed_on, by=by, **about)
+    letter.paper = store(kind=entry.kind, file_name=entry.file_name(facts), data=render_own(congress, paper))
+    store(kind="dispatch_sheet", file_name=sheet_name(letter.number), data=render_own(congress, slip))
     letter.save()
     return Logged(letter, {"number": str(letter.number)}, about=letter)
 

@@ -4,21 +4,21 @@ from uuid import uuid4
 
 from evaluation.archive.actions.seal_bundle import check_finished, check_idle
 from evaluation.archive.queries import is_running, last_job
-from evaluation.archive.transitions import ASK_TO_SEAL, KEEP, MAKE_KIT, SEAL
+from evaluation.archive.transitions import ASK_TO_SEAL, FILE_PAPER, MAKE_KIT, SEAL
 from evaluation.core import jobs
 from evaluation.core.transitions import Logged, action
 from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Plan
 from evaluation.roster.models import Membership
 
-KEEP_PAPERS = "archive.keep_papers"
+FILE_PAPERS = "archive.file_papers"
 
 
-@action(KEEP)
+@action(FILE_PAPER)
 def ask_for_papers(*, plan: Plan, by: Membership) -> Logged[None]:
     """Have all papers made and kept. Asked twice it is done once; raises AtWork while the year is being sealed."""
-    check_idle(plan, except_for=KEEP_PAPERS)
-    return _enqueue(KEEP_PAPERS, plan, plan.congress_id, plan=plan.pk, by=by.pk)
+    check_idle(plan, except_for=FILE_PAPERS)
+    return _enqueue(FILE_PAPERS, plan, plan.congress_id, plan=plan.pk, by=by.pk)
 
 
 @action(ASK_TO_SEAL)

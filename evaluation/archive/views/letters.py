@@ -109,8 +109,8 @@ def letter_sheet(request: MemberRequest, code: str, key: str) -> HttpResponse:
     draft = _draft(request, code, key, PREPARE)
     congress = request.membership.congress
     if draft.letter.number:
-        kept = Paper.objects.filter(kind="dispatch_sheet", made_by__congress=congress)
-        sheet = kept.filter(file_name=sheet_name(draft.letter.number)).last()
+        sheets = Paper.objects.filter(kind="dispatch_sheet", made_by__congress=congress)
+        sheet = sheets.filter(file_name=sheet_name(draft.letter.number)).last()
         if sheet:
             return send_word(content_of(sheet), sheet.file_name)
     made = dispatch_sheet(congress, draft.entry.facts(), draft.letter)

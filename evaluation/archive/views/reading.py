@@ -13,7 +13,6 @@ from documents.bundle.index import HEADINGS
 from documents.papers import NAMES
 from evaluation.archive.contents import index_rows
 from evaluation.archive.forms import CorrectionForm, DestructionForm
-from evaluation.archive.keeping import keepings
 from evaluation.archive.models import UpwardReport
 from evaluation.archive.queries import (
     READERS,
@@ -24,9 +23,10 @@ from evaluation.archive.queries import (
     last_job,
     plans_visible_to,
 )
-from evaluation.archive.register import count_papers, kept_papers
+from evaluation.archive.register import count_papers, filed_papers
+from evaluation.archive.retention import retained_material
 from evaluation.archive.tables import ArchivesTable, RetentionTable
-from evaluation.archive.transitions import KEEP, REPORT
+from evaluation.archive.transitions import FILE_PAPER, REPORT
 from evaluation.archive.unfinished import unfinished
 from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.tables import as_excel, render_list
@@ -67,11 +67,11 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
         "job": job,
         "work": job_label(job) if job else "",
         "is_running": is_running(job),
-        "kept": count_papers([plan]).total(),
+        "filed": count_papers([plan]).total(),
         "correction": CorrectionForm(auto_id="correct_%s"),
         "destruction": DestructionForm(plan=plan, by=request.membership, auto_id="destroy_%s"),
         "destroyed": _destroyed(plan),
-        "organises": allowed(request.membership, KEEP, plan),
+        "organises": allowed(request.membership, FILE_PAPER, plan),
         "reports": allowed(request.membership, REPORT, plan),
         **sent,
     }
@@ -138,7 +138,7 @@ def export_archive_index(request: MemberRequest, code: str) -> HttpResponse:
 
 
 @require_safe
-def export_kept_papers(request: MemberRequest, code: str) -> HttpResponse:
+def export_filed_papers(request: MemberRequest, code: str) -> HttpResponse:
     """The papers of one year that are kept: what, about whom, of which day, how long, with their digests."""
     plan = plan_of(request, code)
     title = _("Documents filed for %(year)s") % {"year": plan.year}
@@ -156,7 +156,7 @@ def export_kept_papers(request: MemberRequest, code: str) -> HttpResponse:
             paper.size,
             paper.sha256,
         ]
-        for paper in sorted(kept_papers(plan), key=lambda paper: paper.made_at)
+        for paper in sorted(filed_papers(plan), key=lambda paper: paper.made_at)
     ]
     return as_excel(title, heading, rows)
 
@@ -166,6 +166,8 @@ def retention(request: MemberRequest) -> HttpResponse:
     """Every class of every year; what may be destroyed now comes first, then the oldest year."""
     if request.membership.role not in READERS:
         raise Http404
-    rows = sorted(keepings(request.membership), key=lambda row: (not row.due, row.plan.year, row.first or 9999))
+    rows = sorted(
+        retained_material(request.membership), key=lambda row: (not row.due, row.plan.year, row.first or 9999)
+    )
     due = sum(row.due for row in rows)
     return render_list(request, RetentionTable(rows), "archive/retention.html", {"due": due})

@@ -20,7 +20,7 @@ from evaluation.roster.requests import MemberRequest
 
 
 @require_POST
-def keep_papers(request: MemberRequest, code: str) -> HttpResponse:
+def file_papers(request: MemberRequest, code: str) -> HttpResponse:
     actions.ask_for_papers(plan=plan_of(request, code), by=request.membership)
     return redirect("archive", code)
 

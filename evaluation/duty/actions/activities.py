@@ -108,13 +108,13 @@ def _write(activity: Activity, what: What) -> None:
     activity.half_days = half_days(activity.begins_at, activity.ends_at)
     activity.save()
     activity.groups.set(groups)
-    kept = set(activity.attendances.values_list("mandate_id", flat=True))
-    invited = (named or [*kept]) if activity.by_name else _mandates(activity.congress, groups)
+    already_invited = set(activity.attendances.values_list("mandate_id", flat=True))
+    invited = (named or [*already_invited]) if activity.by_name else _mandates(activity.congress, groups)
     if not invited:
         raise NobodyInvited
     activity.attendances.filter(answer=Answer.OPEN, presence=Presence.UNKNOWN).exclude(mandate__in=invited).delete()
     Attendance.objects.bulk_create(
-        (Attendance(activity=activity, mandate_id=pk) for pk in invited if pk not in kept), batch_size=1000
+        (Attendance(activity=activity, mandate_id=pk) for pk in invited if pk not in already_invited), batch_size=1000
     )
     activity.invited = activity.attendances.count()
     activity.save(update_fields=["invited"])

@@ -13,13 +13,13 @@ from evaluation.core.notices import announce
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_clauses, join_words
+from evaluation.duty.attendance_sheet import Listed, read_table
+from evaluation.duty.attendance_text import Mark, read_line
 from evaluation.duty.errors import NotBegun, NotUnderstood, ReasonNeeded
-from evaluation.duty.listed import Listed, read_table
 from evaluation.duty.models import Activity, Attendance
-from evaluation.duty.saying import Mark, read_line
 from evaluation.duty.states import THERE, ActivityState, Answer, Presence
 from evaluation.duty.sums import sum_up
-from evaluation.duty.transitions import HOLD, OBJECT_TO_LIST, PUT_DOWN, RESOLVE_OBJECTION, SIGN_IN
+from evaluation.duty.transitions import MARK_HELD, OBJECT_TO_LIST, RECORD_ATTENDANCE, RESOLVE_OBJECTION, SIGN_IN
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.parsing.sheets import UnreadableFile
 from evaluation.roster.queries import system_membership
@@ -27,11 +27,11 @@ from evaluation.roster.states import Role
 
 MOST_FAULTS = 10  # errors listed in one message
 CORRECTED = gettext_noop("Following your objection, you are now marked present at “%(title)s”")
-KEPT = gettext_noop("The office has checked your objection. Attendance for “%(title)s” is unchanged")
+ATTENDANCE_UNCHANGED = gettext_noop("The office has checked your objection. Attendance for “%(title)s” is unchanged")
 
 
-@action(PUT_DOWN)
-def put_down_attendance(
+@action(RECORD_ATTENDANCE)
+def record_attendance(
     *, activity: Activity, by: Membership, marks: Mapping[int, Mark], rest: str = Presence.UNKNOWN
 ) -> Logged[Activity]:
     """Record attendance from `marks` (mandate ID → mark). `rest` applies to invitees not yet recorded.
@@ -41,31 +41,31 @@ def put_down_attendance(
     _check_day(activity)
     complete = _write(activity, marks, rest)
     if complete and activity.state == ActivityState.PLANNED:
-        activity = hold_activity(activity=activity, by=by)
+        activity = mark_held(activity=activity, by=by)
     sum_up(activity)
     return Logged(activity, {"people": len(marks)})
 
 
-@action(HOLD)
-def hold_activity(*, activity: Activity, by: Membership) -> Logged[Activity]:
+@action(MARK_HELD)
+def mark_held(*, activity: Activity, by: Membership) -> Logged[Activity]:
     """Mark the activity as held, so that its attendance counts."""
     return Logged(activity)
 
 
-def put_down_line(*, activity: Activity, by: Membership, line: str) -> Activity:
+def record_sentence(*, activity: Activity, by: Membership, line: str) -> Activity:
     """Record attendance from a sentence such as “除张三请假外全部到会；李四发言”. Raises NotUnderstood."""
-    PUT_DOWN.check(by, activity)
+    RECORD_ATTENDANCE.check(by, activity)
     people = _people(activity)
     parsed = read_line(line, list(people))
     if faults := parsed.unknown + [name for name in parsed.marks if len(people[name]) > 1]:
         raise NotUnderstood(faults=join_words(_("“%(name)s”") % {"name": name} for name in faults))
     marks = {people[name][0]: mark for name, mark in parsed.marks.items()}
-    return put_down_attendance(activity=activity, by=by, marks=marks, rest=parsed.rest)
+    return record_attendance(activity=activity, by=by, marks=marks, rest=parsed.rest)
 
 
-def put_down_table(*, activity: Activity, by: Membership, data: bytes) -> Activity:
+def import_attendance(*, activity: Activity, by: Membership, data: bytes) -> Activity:
     """Import an attendance spreadsheet. Unlisted deputies are unchanged. Raises NotUnderstood with rows and names."""
-    PUT_DOWN.check(by, activity)
+    RECORD_ATTENDANCE.check(by, activity)
     try:
         listed = read_table(data, _people(activity))
     except UnreadableFile:
@@ -76,7 +76,7 @@ def put_down_table(*, activity: Activity, by: Membership, data: bytes) -> Activi
         more = len(faults) - MOST_FAULTS
         also = [_("More rows: %(count)s") % {"count": more}] if more > 0 else []
         raise NotUnderstood(faults=join_clauses([*faults[:MOST_FAULTS], *also]))
-    return put_down_attendance(activity=activity, by=by, marks=listed.marks)
+    return record_attendance(activity=activity, by=by, marks=listed.marks)
 
 
 def _faults(listed: Listed) -> list[str]:
@@ -86,7 +86,7 @@ def _faults(listed: Listed) -> list[str]:
     return [words % {"row": row, "name": name} for row, name, words in sorted(found)]
 
 
-@action(PUT_DOWN)
+@action(RECORD_ATTENDANCE)
 def sign_in_at_desk(*, activity: Activity, by: Membership, mandate: int) -> Logged[Activity]:
     """Check a deputy in at the reception desk, whether or not they were invited."""
     _check_day(activity)
@@ -118,7 +118,7 @@ def _close_when_all_came(activity: Activity) -> None:
     expected = activity.attendances.filter(presence="", invited=True).exclude(answer=Answer.EXCUSED)
     if activity.by_name and activity.state == ActivityState.PLANNED and not expected.exists():
         product = system_membership(activity.congress)
-        put_down_attendance(activity=activity, by=product, marks={}, rest=Presence.ABSENT)
+        record_attendance(activity=activity, by=product, marks={}, rest=Presence.ABSENT)
 
 
 @action(OBJECT_TO_LIST)
@@ -143,7 +143,7 @@ def resolve_objection(*, attendance: Attendance, by: Membership, there: bool) ->
     people = Membership.objects.filter(congress=by.congress_id, role=Role.DEPUTY, deputy=deputy, ended_at=None)
     announce(
         congress_id=by.congress_id, to=people.values_list("user", flat=True),
-        key=f"objection:{attendance.pk}:{timezone.now():%Y%m%d%H%M}", text=CORRECTED if there else KEPT,
+        key=f"objection:{attendance.pk}:{timezone.now():%Y%m%d%H%M}", text=CORRECTED if there else ATTENDANCE_UNCHANGED,
         facts={"title": attendance.activity.title}, link=reverse("activity", args=[attendance.activity.code]),
     )  # fmt: skip
     return Logged(attendance, None)

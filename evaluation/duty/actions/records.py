@@ -52,7 +52,7 @@ def add_record(
         },
     )  # fmt: skip
     if made:
-        _keep(record, photos)
+        _save_photos(record, photos)
         todos.refresh(Month, [record.month_id])
     return Logged(record, {"kind": kind} if made else None, record)
 
@@ -129,6 +129,6 @@ def _decided(
     return Logged(record)
 
 
-def _keep(record: Record, photos: "Sequence[File[bytes]]") -> None:
+def _save_photos(record: Record, photos: "Sequence[File[bytes]]") -> None:
     for small, taken_on in shrunk(photos):
         Photo(record=record, taken_on=taken_on).image.save(f"{record.code}.jpg", small)

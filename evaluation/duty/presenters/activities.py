@@ -10,7 +10,7 @@ from evaluation.core.wording import join_words
 from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.queries import sums_of
 from evaluation.duty.states import ActivityState, Answer
-from evaluation.duty.transitions import CANCEL, DECIDE_LEAVE, EDIT, PUT_DOWN, REMIND, RESOLVE_OBJECTION
+from evaluation.duty.transitions import CANCEL, DECIDE_LEAVE, EDIT, RECORD_ATTENDANCE, REMIND, RESOLVE_OBJECTION
 from evaluation.roster.models import Membership
 
 
@@ -79,7 +79,7 @@ class ActivityPage:
     @cached_property
     def writable(self) -> bool:
         """Whether this user can record attendance now."""
-        return self.has_come and allowed(self.reader, PUT_DOWN, self.activity)
+        return self.has_come and allowed(self.reader, RECORD_ATTENDANCE, self.activity)
 
     @cached_property
     def asking(self) -> list[Attendance]:

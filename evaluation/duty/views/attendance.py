@@ -24,7 +24,14 @@ from evaluation.duty.presenters.activities import ActivityPage, InvitationPage
 from evaluation.duty.queries import deputies_here, people_of
 from evaluation.duty.states import THERE, Presence
 from evaluation.duty.tables import TickTable
-from evaluation.duty.transitions import ANSWER, DECIDE_LEAVE, OBJECT_TO_LIST, PUT_DOWN, RESOLVE_OBJECTION, SIGN_IN
+from evaluation.duty.transitions import (
+    ANSWER,
+    DECIDE_LEAVE,
+    OBJECT_TO_LIST,
+    RECORD_ATTENDANCE,
+    RESOLVE_OBJECTION,
+    SIGN_IN,
+)
 from evaluation.duty.views.activities import activity_of
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest, printed_address, safe_path
@@ -91,32 +98,32 @@ def resolve_objection(request: MemberRequest, code: str, number: int) -> HttpRes
 def attendance(request: MemberRequest, code: str) -> HttpResponse:
     """Show the options for recording attendance."""
     found = activity_of(request.membership, code)
-    check_form(request, PUT_DOWN, found)
+    check_form(request, RECORD_ATTENDANCE, found)
     return render(request, ATTENDANCE, _sign_in_facts(found, request.membership))
 
 
 @require_POST
-def put_down_line(request: MemberRequest, code: str) -> HttpResponse:
-    return _put_down(request, code, actions.put_down_line, "line", LineForm(request.POST))
+def record_sentence(request: MemberRequest, code: str) -> HttpResponse:
+    return _attendance_form(request, code, actions.record_sentence, "line", LineForm(request.POST))
 
 
 @require_POST
-def put_down_table(request: MemberRequest, code: str) -> HttpResponse:
+def import_attendance(request: MemberRequest, code: str) -> HttpResponse:
     def read(*, table: UploadedFile, **facts: Any) -> None:
-        actions.put_down_table(data=table.read(), **facts)
+        actions.import_attendance(data=table.read(), **facts)
 
-    return _put_down(request, code, read, "table", TableForm(request.POST, request.FILES))
+    return _attendance_form(request, code, read, "table", TableForm(request.POST, request.FILES))
 
 
 @require_http_methods(["GET", "POST"])
 def tick_attendance(request: MemberRequest, code: str) -> HttpResponse:
     """The paginated checklist. On POST, `rest` sets the presence of everyone not yet recorded."""
     by, found = request.membership, activity_of(request.membership, code)
-    check_form(request, PUT_DOWN, found)
+    check_form(request, RECORD_ATTENDANCE, found)
     if request.method == "POST":
         rest = request.POST.get("rest", "")
         marks = marked(request.POST)
-        actions.put_down_attendance(activity=found, by=by, marks=marks, rest=rest if rest in Presence.values else "")
+        actions.record_attendance(activity=found, by=by, marks=marks, rest=rest if rest in Presence.values else "")
         messages.success(request, _("List saved."))
         return redirect("activity", code)
     table = TickTable(people_of(found))
@@ -127,7 +134,7 @@ def tick_attendance(request: MemberRequest, code: str) -> HttpResponse:
 def sign_in_desk(request: MemberRequest, code: str) -> HttpResponse:
     """Let staff at the entrance search for deputies and check them in."""
     by, found = request.membership, activity_of(request.membership, code)
-    check_form(request, PUT_DOWN, found)
+    check_form(request, RECORD_ATTENDANCE, found)
     if request.method == "POST":
         chosen = get_object_or_404(deputies_here(by), pk=request.POST.get("mandate") or 0)
         actions.sign_in_at_desk(activity=found, mandate=chosen.pk, by=by)
@@ -145,7 +152,7 @@ def sign_in_desk(request: MemberRequest, code: str) -> HttpResponse:
 def sign_in_poster(request: MemberRequest, code: str) -> HttpResponse:
     """The QR code poster for the entrance."""
     found = activity_of(request.membership, code)
-    PUT_DOWN.permit(request.membership, found)
+    RECORD_ATTENDANCE.permit(request.membership, found)
     address = printed_address(request, reverse("present_here", args=[code]))
     facts = {"activity": found, "code": qr(address), "address": address}
     return render(request, "duty/sign_in_poster.html", facts)
@@ -167,12 +174,12 @@ def _sign_in_facts(found: Activity, by: Membership) -> dict[str, object]:
     return {"page": ActivityPage(found, by), "line": LineForm(), "table": TableForm()}
 
 
-def _put_down(
+def _attendance_form(
     request: MemberRequest, code: str, do: Callable[..., object], name: str, form: forms.Form
 ) -> HttpResponse:
     """Handle one of the attendance forms. `name` is its template context key."""
     found = activity_of(request.membership, code)
-    PUT_DOWN.permit(request.membership, found)
+    RECORD_ATTENDANCE.permit(request.membership, found)
     return answer(
         request,
         partial(do, activity=found),

@@ -148,5 +148,5 @@ def _merge(person: Attendee, other: Attendee | Invitee) -> None:
     person.votes = person.votes or other.votes
     person.staff = (person.staff or other.staff) and not person.votes
     if isinstance(other, Attendee) and other.presence == Presence.PRESENT and person.presence != Presence.PRESENT:
-        for name in ("presence", "signed_in_at", "signed_in_way", "late"):
+        for name in ("presence", "signed_in_at", "sign_in_method", "late"):
             setattr(person, name, getattr(other, name))

@@ -12,7 +12,7 @@ from evaluation.core.transitions import Logged, action
 from evaluation.meeting.actions.roll import has_drawn, mark_attendance
 from evaluation.meeting.errors import AlreadyThere, HasVoted, LeaveNeedsReason, SheetFaults
 from evaluation.meeting.models import Attendee, Meeting
-from evaluation.meeting.states import MeetingState, Presence, SignInWay
+from evaluation.meeting.states import MeetingState, Presence, SignInMethod
 from evaluation.meeting.transitions import RECORD_LEAVE, SIGN_IN, TAKE_BACK_SIGN_IN, TYPE_IN_SHEET
 from evaluation.roster.models import Membership
 from voting.states import Attendance
@@ -23,7 +23,7 @@ def sign_in(
     *,
     attendee: Attendee,
     late: bool = False,
-    way: SignInWay = SignInWay.LIST,
+    method: SignInMethod = SignInMethod.LIST,
     at: datetime | None = None,
     by: Membership,
 ) -> Logged[Attendee]:
@@ -35,7 +35,7 @@ def sign_in(
     if attendee.presence == Presence.PRESENT and attendee.signed_in_at:
         raise AlreadyThere(name=attendee.name, time=timezone.localtime(attendee.signed_in_at).strftime("%H:%M"))
     attendee.presence, attendee.leave_reason = Presence.PRESENT, ""
-    attendee.signed_in_at, attendee.signed_in_way = at or timezone.now(), way
+    attendee.signed_in_at, attendee.sign_in_method = at or timezone.now(), method
     attendee.late = late or attendee.meeting.state == MeetingState.UNDER_WAY
     attendee.save()
     mark_attendance(attendee, Attendance.PRESENT, by=by)
@@ -48,7 +48,7 @@ def take_back_sign_in(*, attendee: Attendee, by: Membership) -> Logged[Attendee]
     if attendee.votes and has_drawn(attendee.meeting):
         raise HasVoted(name=attendee.name)
     attendee.presence, attendee.late = Presence.EXPECTED, False
-    attendee.signed_in_at, attendee.signed_in_way = None, ""
+    attendee.signed_in_at, attendee.sign_in_method = None, ""
     attendee.save()
     mark_attendance(attendee, Attendance.ABSENT, by=by)
     return Logged(attendee)
@@ -97,7 +97,7 @@ def type_in_sheet(
         if row.presence == Presence.LEAVE:
             record_leave(attendee=person, reason=row.reason, by=by)
         elif person.presence != Presence.PRESENT:
-            sign_in(attendee=person, late=row.late, way=SignInWay.PAPER, at=at, by=by)
+            sign_in(attendee=person, late=row.late, method=SignInMethod.PAPER, at=at, by=by)
             present += 1
     return Logged(present, {"present": present})
 

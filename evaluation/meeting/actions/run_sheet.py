@@ -46,7 +46,7 @@ def do_step(
     if due.kind == steps.SIGN_IN:
         facts = {**facts, "planned_for": meeting.starts_at.isoformat()}
         _begin(meeting)
-    done = _put_down(meeting, due.key, by, {**facts, **({"skipped": skipped} if skipped else {})})
+    done = _record_step(meeting, due.key, by, {**facts, **({"skipped": skipped} if skipped else {})})
     return Logged(done, {"step": due.key})
 
 
@@ -71,7 +71,7 @@ def close_meeting(*, meeting: Meeting, by: Membership) -> Logged[Meeting]:
     """Close the meeting. Raises VoteUnfinished (neither certified nor void)."""
     if unmet(meeting, Step(steps.CLOSE)):
         raise VoteUnfinished
-    _put_down(meeting, steps.CLOSE, by, {})
+    _record_step(meeting, steps.CLOSE, by, {})
     return Logged(meeting)
 
 
@@ -90,7 +90,7 @@ def _named(meeting: Meeting, key: str) -> Step:
     return step
 
 
-def _put_down(meeting: Meeting, key: str, by: Membership, facts: Mapping[str, Fact]) -> StepDone:
+def _record_step(meeting: Meeting, key: str, by: Membership, facts: Mapping[str, Fact]) -> StepDone:
     figures = attendance_of(meeting)
     facts = {"due": figures.due, "present": figures.present, **facts}
     return StepDone.objects.create(meeting=meeting, step=key, by=by, facts=facts)

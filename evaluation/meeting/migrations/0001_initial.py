@@ -107,7 +107,7 @@ class Migration(migrations.Migration):
                 ('presence', models.CharField(choices=[('expected', 'Not yet here'), ('present', 'Checked in'), ('leave', 'On leave'), ('absent', 'Missed meeting')], default='expected', max_length=8)),
                 ('leave_reason', models.CharField(blank=True, max_length=200)),
                 ('signed_in_at', models.DateTimeField(blank=True, null=True)),
-                ('signed_in_way', models.CharField(blank=True, choices=[('list', 'From the list'), ('code', 'By invitation code'), ('paper', 'Entered from paper')], max_length=5)),
+                ('sign_in_method', models.CharField(blank=True, choices=[('list', 'From the list'), ('code', 'By invitation code'), ('paper', 'Entered from paper')], max_length=5)),
                 ('late', models.BooleanField(default=False)),
                 ('order', models.PositiveSmallIntegerField(default=0)),
                 ('initials', models.CharField(blank=True, editable=False, max_length=30)),

@@ -19,7 +19,7 @@ from evaluation.meeting.actions import SheetRow
 from evaluation.meeting.forms import LeaveForm
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.meeting.queries import attendance_of, find_attendees
-from evaluation.meeting.states import Presence, SignInWay
+from evaluation.meeting.states import Presence, SignInMethod
 from evaluation.meeting.transitions import INVITE_ATTENDEES, RECORD_LEAVE, SIGN_IN, TAKE_BACK_SIGN_IN, TYPE_IN_SHEET
 from evaluation.meeting.views.common import Page, meeting_of, person_of
 from evaluation.roster.requests import MemberRequest, name_office, printed_address
@@ -62,8 +62,8 @@ def sign_in(request: MemberRequest, code: str) -> HttpResponse:
         found = Paginator(find_attendees(meeting, typed), A_PAGE).get_page(1)
         return DESK.show(request, code, 422, unclear=True, page_obj=found, sought=typed)
     person = fitting[0]
-    way = SignInWay.CODE if person.code in typed.upper() else SignInWay.LIST
-    do = partial(actions.sign_in, attendee=person, way=way)
+    method = SignInMethod.CODE if person.code in typed.upper() else SignInMethod.LIST
+    do = partial(actions.sign_in, attendee=person, method=method)
     return DESK.press(request, code, do, message=_("%(name)s has checked in.") % {"name": person.name})
 
 

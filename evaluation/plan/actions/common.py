@@ -50,7 +50,7 @@ def with_changes(plan: Plan, changes: Mapping[str, Mapping[str, Any]]) -> dict[s
     return parameters
 
 
-def put_items(plan: Plan, texts: list[str]) -> None:
+def replace_items(plan: Plan, texts: list[str]) -> None:
     """Replace the plan's content items, in this order."""
     plan.content_items.all().delete()
     ContentItem.objects.bulk_create(
@@ -58,7 +58,7 @@ def put_items(plan: Plan, texts: list[str]) -> None:
     )
 
 
-def put_schedule(plan: Plan, schedule: Schedule) -> None:
+def replace_schedule(plan: Plan, schedule: Schedule) -> None:
     """Replace the plan's schedule."""
     plan.schedule.all().delete()
     ScheduleEntry.objects.bulk_create(

@@ -6,7 +6,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import override
 
 from evaluation.core.transitions import Logged, action
-from evaluation.plan.actions.common import put_items, put_schedule
+from evaluation.plan.actions.common import replace_items, replace_schedule
 from evaluation.plan.errors import UnknownScheme
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import open_term, schedule_of
@@ -29,8 +29,8 @@ def create_plan(*, congress: Congress, scheme: str, year: int, by: Membership, t
         title=title.strip() or default_title(year),
         parameters=dict(preset.parameters),
     )
-    put_items(plan, list(preset.content_items))
-    put_schedule(plan, {stage: days.in_year(year) for stage, days in preset.schedule.items()})
+    replace_items(plan, list(preset.content_items))
+    replace_schedule(plan, {stage: days.in_year(year) for stage, days in preset.schedule.items()})
     return Logged(plan, {"scheme": scheme, "year": year}, about=plan)
 
 
@@ -58,10 +58,10 @@ def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
         steps_done=["edit_grading", "edit_plan", "edit_schedule"],
         copied_from=plan,
     )
-    put_items(copy, [item.text for item in plan.content_items.all()])
+    replace_items(copy, [item.text for item in plan.content_items.all()])
     later = year - plan.year
     days = schedule_of(plan).items()
-    put_schedule(copy, {stage: (_moved(first, later), _moved(last, later)) for stage, (first, last) in days})
+    replace_schedule(copy, {stage: (_moved(first, later), _moved(last, later)) for stage, (first, last) in days})
     return Logged(copy, {"copied_from": plan.pk, "year": year}, about=copy)
 
 

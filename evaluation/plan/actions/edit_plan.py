@@ -8,7 +8,7 @@ from typing import Any
 
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
-from evaluation.plan.actions.common import LONG_REASON, put_items, put_schedule, reason_given, with_changes
+from evaluation.plan.actions.common import LONG_REASON, reason_given, replace_items, replace_schedule, with_changes
 from evaluation.plan.errors import ChangedMeanwhile, FrozenRule, InvalidPlan, NothingAmended
 from evaluation.plan.models import Amendment, Plan
 from evaluation.plan.parameters import FROZEN
@@ -44,9 +44,9 @@ def edit_plan(
     if errors := find_errors(merged, items, dates, dated=schedule is not None):
         raise InvalidPlan(errors)
     if content_items is not None:
-        put_items(plan, items)
+        replace_items(plan, items)
     if schedule is not None:
-        put_schedule(plan, dates)
+        replace_schedule(plan, dates)
     plan.parameters = merged
     plan.title = (title or "").strip() or plan.title
     if step and step not in plan.steps_done:
@@ -82,7 +82,7 @@ def amend_plan(
         raise InvalidPlan(errors)
     if not after:
         raise NothingAmended
-    put_schedule(plan, dates)
+    replace_schedule(plan, dates)
     plan.parameters = merged
     plan.lock_version += 1
     plan.save(update_fields=["parameters", "lock_version"])

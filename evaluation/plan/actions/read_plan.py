@@ -6,7 +6,7 @@ from typing import Any
 from django.utils import timezone
 
 from evaluation.core.transitions import Logged, action
-from evaluation.plan.actions.common import put_items, put_schedule
+from evaluation.plan.actions.common import replace_items, replace_schedule
 from evaluation.plan.actions.create_plan import default_title
 from evaluation.plan.actions.edit_plan import edit_plan
 from evaluation.plan.errors import NoScheme
@@ -42,8 +42,8 @@ def read_plan(*, congress: Congress, text: str, year: int, by: Membership, file_
         title=default_title(year),
         parameters={**scheme.parameters, **moved},
     )
-    put_items(plan, list(scheme.content_items))
-    put_schedule(plan, {stage: days.in_year(year) for stage, days in scheme.schedule.items()})
+    replace_items(plan, list(scheme.content_items))
+    replace_schedule(plan, {stage: days.in_year(year) for stage, days in scheme.schedule.items()})
     SchemeText.objects.create(plan=plan, text=text, file_name=file_name[:120])
     return Logged(plan, {"file": file_name[:120], "rules": len(found.rules), "year": year}, about=plan)
 

@@ -45,7 +45,7 @@ def channels(text: SchemeText) -> Iterator[Finding]:
 
 
 _USE = re.compile(r"结果[^。；]{0,20}?(?:作为|列为)(?P<use>[^。；]+)")
-_KEPT = re.compile(r"结果[^。；]{0,12}?(?:纳入|记入|计入|载入|存入|列入|归入|装入)(?P<use>[^。；]+)")
+_FILED_IN = re.compile(r"结果[^。；]{0,12}?(?:纳入|记入|计入|载入|存入|列入|归入|装入)(?P<use>[^。；]+)")
 
 
 def use_of_result(text: SchemeText) -> Iterator[Finding]:
@@ -53,7 +53,7 @@ def use_of_result(text: SchemeText) -> Iterator[Finding]:
     for sentence in text.sentences:
         if found := _USE.search(sentence.text):
             yield Finding(found["use"], (sentence,))
-        elif _KEPT.search(sentence.text):
+        elif _FILED_IN.search(sentence.text):
             yield Finding(None, (sentence,))
 
 

@@ -1,6 +1,6 @@
 """Actions on reports."""
 
-from evaluation.report.actions.batches import keep_files, read_files, take_batch
+from evaluation.report.actions.batches import read_files, store_files, take_batch
 from evaluation.report.actions.opening import extend_report, open_report, open_reports
 from evaluation.report.actions.reviewing import (
     accept_report,
@@ -11,10 +11,10 @@ from evaluation.report.actions.reviewing import (
 )
 from evaluation.report.actions.writing import (
     freeze_version,
-    keep_version,
     merge_texts,
     replace_text,
     save_draft,
+    save_version,
     submit_report,
     upload_draft,
     withdraw_report,
@@ -24,8 +24,6 @@ __all__ = [
     "accept_report",
     "extend_report",
     "freeze_version",
-    "keep_files",
-    "keep_version",
     "merge_texts",
     "open_report",
     "open_reports",
@@ -36,6 +34,8 @@ __all__ = [
     "resolve_remark",
     "return_report",
     "save_draft",
+    "save_version",
+    "store_files",
     "submit_report",
     "take_batch",
     "upload_draft",

@@ -23,18 +23,18 @@ from evaluation.report.transitions import TAKE_FILES
 from evaluation.roster.models import Membership
 
 READ_FILES = "report.read_files"
-KEPT_FOR = timedelta(days=2)
+RETENTION = timedelta(days=2)
 MOST_FILES = 300
 
 
 @action(TAKE_FILES)
-def keep_files(*, plan: Plan, files: Sequence[tuple[str, bytes]], by: Membership) -> Logged[ReportBatch]:
+def store_files(*, plan: Plan, files: Sequence[tuple[str, bytes]], by: Membership) -> Logged[ReportBatch]:
     """Store the files, unpacking zips, and queue text extraction. Raises TooManyFiles.
 
     Deletes this user's previous batch for the plan and all expired batches.
     """
     ReportBatch.objects.filter(plan=plan, by=by).delete()
-    ReportBatch.objects.filter(made_at__lt=timezone.now() - KEPT_FOR).delete()
+    ReportBatch.objects.filter(made_at__lt=timezone.now() - RETENTION).delete()
     batch = ReportBatch.objects.create(plan=plan, by=by)
     rows = [row for name, data in files for row in _documents(batch, name, data)]
     if len(rows) > MOST_FILES:

@@ -12,14 +12,14 @@ from evaluation.core.transitions import Logged, action
 from evaluation.plan.parameters import Rules
 from evaluation.report.errors import EditedElsewhere, NothingWritten, OverLimit
 from evaluation.report.models import DutyReport, PassageRemark, ReportVersion
-from evaluation.report.transitions import KEEP, SAVE, SUBMIT, WITHDRAW
+from evaluation.report.transitions import SAVE, SAVE_VERSION, SUBMIT, WITHDRAW
 from evaluation.roster.models import Membership
 
 LONGEST_ROW = 150  # characters
 
 
-@action(KEEP)
-def keep_version(*, report: DutyReport, by: Membership, file_name: str = "") -> Logged[ReportVersion]:
+@action(SAVE_VERSION)
+def save_version(*, report: DutyReport, by: Membership, file_name: str = "") -> Logged[ReportVersion]:
     """Save the current text as a numbered version for later comparison."""
     version = freeze_version(report, by, file_name=file_name)
     return Logged(version, {"version": version.number})
@@ -39,7 +39,7 @@ def freeze_version(
         text_in_row=report.text,
         words_low=counted.words_low,
         words_high=counted.words_high,
-        kept_by=by,
+        saved_by=by,
         submitted=submitted,
         file_name=file_name,
         covered=sorted(covered),
@@ -120,10 +120,10 @@ def replace_text(
     with transaction.atomic():
         last = report.versions.order_by("number").last()
         if report.text.strip() and (last is None or last.text != report.text):
-            keep_version(report=report, by=by)
+            save_version(report=report, by=by)
         saved = save_draft(report=report, text=text, lock_version=lock_version, by=by)
         if saved.text.strip():
-            keep_version(report=saved, by=by, file_name=file_name[-120:])
+            save_version(report=saved, by=by, file_name=file_name[-120:])
     return saved
 
 

@@ -69,11 +69,11 @@ class Migration(migrations.Migration):
                 ('text_in_file', models.FileField(blank=True, upload_to='texts/%Y')),
                 ('words_low', models.PositiveIntegerField()),
                 ('words_high', models.PositiveIntegerField()),
-                ('kept_at', models.DateTimeField(auto_now_add=True)),
+                ('saved_at', models.DateTimeField(auto_now_add=True)),
                 ('submitted', models.BooleanField(default=False)),
                 ('file_name', models.CharField(blank=True, max_length=120)),
                 ('covered', models.JSONField(default=list)),
-                ('kept_by', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
+                ('saved_by', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='roster.membership')),
                 ('report', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.PROTECT, related_name='versions', to='report.dutyreport')),
             ],
             options={

@@ -44,8 +44,8 @@ class ReportVersion(StoredText):
     number = models.PositiveSmallIntegerField()
     words_low = models.PositiveIntegerField()
     words_high = models.PositiveIntegerField()
-    kept_at = models.DateTimeField(auto_now_add=True)
-    kept_by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
+    saved_at = models.DateTimeField(auto_now_add=True)
+    saved_by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     submitted = models.BooleanField(default=False)
     file_name = models.CharField(max_length=120, blank=True)  # when it came as a file
     covered = models.JSONField(default=list)  # `order` of each content item that the deputy ticked

@@ -122,7 +122,7 @@ class ReportPage:
 
     @cached_property
     def versions(self) -> list[ReportVersion]:
-        return list(self.report.versions.select_related("kept_by__user").prefetch_related("reviews__by__user"))
+        return list(self.report.versions.select_related("saved_by__user").prefetch_related("reviews__by__user"))
 
     @property
     def neighbours(self) -> list[tuple[int, int]]:
@@ -203,7 +203,7 @@ class ReportPage:
         return [
             (_("Deputy"), self.deputy.distinct_name),
             (_("Report"), _("Duty report %(year)s") % {"year": self.plan.year}),
-            (_("Submitted for review"), date_format(localtime(version.kept_at), "DATETIME_FORMAT")),
+            (_("Submitted for review"), date_format(localtime(version.saved_at), "DATETIME_FORMAT")),
             (
                 _("Length"),
                 join_words(filter(None, [_("%(count)s words") % {"count": version.words_low}, self.speech_words])),
@@ -254,9 +254,9 @@ class ReportPage:
             what = _("Submitted, version %(number)s") if version.submitted else _("Saved, version %(number)s")
             shown.append(
                 {
-                    "at": version.kept_at,
+                    "at": version.saved_at,
                     "what": what % {"number": version.number},
-                    "who": str(version.kept_by.user),
+                    "who": str(version.saved_by.user),
                     "note": version.file_name,
                 }
             )

@@ -35,7 +35,7 @@ def upload_reports(request: MemberRequest, code: str) -> HttpResponse:
 
     def keep(*, documents: list[UploadedFile], by: Membership) -> ReportBatch:
         given = [(file.name or "", file.read()) for file in documents]
-        return actions.keep_files(plan=plan, files=given, by=by)
+        return actions.store_files(plan=plan, files=given, by=by)
 
     return answer(
         request,

@@ -22,7 +22,7 @@ from evaluation.roster.actions.mandates import (
 )
 from evaluation.roster.actions.roles import end_role, grant_role
 from evaluation.roster.actions.same_person import resolve_same_person
-from evaluation.roster.actions.tables import answer_table, discard_table, keep_table, match_column
+from evaluation.roster.actions.tables import answer_table, discard_table, match_column, store_table
 from evaluation.roster.actions.undo_import import undo_import
 from evaluation.roster.actions.voters import choose_voters
 
@@ -50,7 +50,6 @@ __all__ = [
     "grant_leave",
     "grant_role",
     "import_roster",
-    "keep_table",
     "make_personal_link",
     "match_column",
     "move_mandate",
@@ -62,5 +61,6 @@ __all__ = [
     "revoke_personal_link",
     "set_office",
     "set_user_active",
+    "store_table",
     "undo_import",
 ]

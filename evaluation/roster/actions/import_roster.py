@@ -10,7 +10,7 @@ from evaluation.roster.saving import mark_namesakes, save_deputies, save_listed
 from evaluation.roster.saving.undoing import difference, rows_of
 from evaluation.roster.transitions import IMPORT
 
-KEPT = 5  # imports that can be undone: they hold telephone numbers, so older ones are removed
+UNDOABLE_IMPORTS = 5  # imports that can be undone: they hold telephone numbers, so older ones are removed
 
 
 @action(IMPORT)
@@ -47,7 +47,7 @@ def import_roster(
     changes = difference(before, rows_of(congress))
     if any(any(rows.values()) for rows in changes.values()):
         RosterImport.objects.create(congress=congress, by=by, file_name=file_name, **changes)
-        older = RosterImport.objects.filter(congress=congress).values_list("pk", flat=True)[KEPT:]
+        older = RosterImport.objects.filter(congress=congress).values_list("pk", flat=True)[UNDOABLE_IMPORTS:]
         RosterImport.objects.filter(pk__in=list(older)).delete()
     counts = {name: len(getattr(preview, name)) for name in ("created", "changed", "left_alone", "warnings")}
     return Logged(preview, {"kind": preview.kind, **counts})

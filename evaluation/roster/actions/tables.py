@@ -10,16 +10,16 @@ from evaluation.core.transitions import Logged, action
 from evaluation.roster.comparing import Answers
 from evaluation.roster.models import Congress, KnownColumn, Membership, UploadedTable
 from evaluation.roster.parsing.headers import plain_word
-from evaluation.roster.transitions import ANSWER_TABLE, DISCARD_TABLE, KEEP_TABLE, MATCH_COLUMN
+from evaluation.roster.transitions import ANSWER_TABLE, DISCARD_TABLE, MATCH_COLUMN, STORE_TABLE
 
-KEPT_FOR = timedelta(days=1)
+RETENTION = timedelta(days=1)
 
 
-@action(KEEP_TABLE)
-def keep_table(*, congress: Congress, file_name: str, data: bytes, by: Membership) -> Logged[UploadedTable]:
+@action(STORE_TABLE)
+def store_table(*, congress: Congress, file_name: str, data: bytes, by: Membership) -> Logged[UploadedTable]:
     """Keep a table until it is confirmed. The person's earlier one and those a day old are removed."""
     UploadedTable.objects.filter(by=by.user, congress=congress).delete()
-    UploadedTable.objects.filter(made_at__lt=timezone.now() - KEPT_FOR).delete()
+    UploadedTable.objects.filter(made_at__lt=timezone.now() - RETENTION).delete()
     table = UploadedTable.objects.create(congress=congress, by=by.user, file_name=file_name[-120:], data=data)
     return Logged(table, {"size": len(data)})
 

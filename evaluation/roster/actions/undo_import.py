@@ -2,14 +2,14 @@ from django.utils import timezone
 
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.models import Membership, RosterImport
-from evaluation.roster.saving.undoing import put_back
+from evaluation.roster.saving.undoing import revert
 from evaluation.roster.transitions import UNDO_IMPORT
 
 
 @action(UNDO_IMPORT)
 def undo_import(*, done: RosterImport, by: Membership) -> Logged[None]:
     """Undo a whole import. Raises BuiltUpon if other data already depends on it."""
-    put_back(done)
+    revert(done)
     done.undone_at = timezone.now()
     done.save(update_fields=["undone_at"])
     return Logged(None, {"number": done.pk}, done.congress)

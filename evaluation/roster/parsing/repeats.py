@@ -30,12 +30,12 @@ def once(
 
     `words`: what the table calls a field; `apart`: rows of which somebody said that they are about somebody else.
     """
-    kept: dict[str, list[R]] = defaultdict(list)
+    by_name: dict[str, list[R]] = defaultdict(list)
     for row in rows:
-        known = () if row.row in apart else kept[row.name]
+        known = () if row.row in apart else by_name[row.name]
         if not any(_repeats(first, row, words, findings) for first in known):
-            kept[row.name].append(row)
-    return sorted((row for listed in kept.values() for row in listed), key=lambda row: row.row)
+            by_name[row.name].append(row)
+    return sorted((row for listed in by_name.values() for row in listed), key=lambda row: row.row)
 
 
 def _repeats(first: R, row: R, words: Mapping[str, str], findings: Findings) -> bool:

@@ -65,7 +65,7 @@ def _fields(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, li
     return {name: [before[name], after[name]] for name in after if before[name] != after[name] and name != COUNTER}
 
 
-def put_back(done: RosterImport) -> None:
+def revert(done: RosterImport) -> None:
     """Delete what the import created and restore what it changed. Raises BuiltUpon if either is not as it left it."""
     now = rows_of(done.congress)
     for name, rows in done.changed.items():

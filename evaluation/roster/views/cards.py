@@ -85,7 +85,9 @@ def _sheet(
     names = queries.names_of_users(by.congress)
     cards = [card_of(names[link.user_id], roles[link.user_id], secret, entrance) for link, secret in made]
     message = (
-        {"replaced": _names([link for link in holders if link.user in people])} if anew else {"kept": _names(holders)}
+        {"replaced": _names([link for link in holders if link.user in people])}
+        if anew
+        else {"unchanged": _names(holders)}
     )
     return render(request, "roster/cards.html", {"cards": cards, "until": until, "entrance": entrance, **message})
 

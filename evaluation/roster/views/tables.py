@@ -39,7 +39,7 @@ def import_roster(request: MemberRequest) -> HttpResponse:
         except UnreadableTable as refusal:
             form.add_error("table", " ".join(refusal.sentences()))
         else:
-            table = actions.keep_table(
+            table = actions.store_table(
                 congress=congress,
                 file_name=form.cleaned_data["file_name"],
                 data=form.cleaned_data["data"],

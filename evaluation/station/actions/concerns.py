@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from django.utils import timezone
 
 from evaluation.cases.models import CaseText
-from evaluation.cases.photos import keep_photos
+from evaluation.cases.photos import save_photos
 from evaluation.core.codes import public_code
 from evaluation.core.search import pairs_of
 from evaluation.core.texts import clean_text
@@ -18,7 +18,7 @@ from evaluation.roster.models import Department, Mandate, Membership
 from evaluation.station.errors import NothingSaid, TooMany
 from evaluation.station.models import Concern, Station
 from evaluation.station.queries import RuleBook, due_on, words_of
-from evaluation.station.states import Way
+from evaluation.station.states import Channel
 from evaluation.station.sums import sum_up
 from evaluation.station.transitions import (
     ANSWER,
@@ -61,7 +61,7 @@ def hear(
     phone: str = "",
     to: Mandate | None = None,
     photos: "Sequence[File[bytes]]" = (),
-    way: str = Way.DESK,
+    channel: str = Channel.DESK,
     sent_once: str = "",
     sender: str = "",
 ) -> Logged[Slip]:
@@ -83,15 +83,15 @@ def hear(
     station.heard += 1
     station.save(update_fields=["heard"])
     concern = Concern(
-        congress=station.congress, station=station, number=station.heard, way=way, text=text, title=title_of(text),
-        clock_from=today, addressed_to=to, phone=clean_text(phone, 40), sent_once=sent_once or None, sender=sender,
-        doubt=looks_like_spam(text) or ("flood" if before >= LOOK_TWICE else ""),
+        congress=station.congress, station=station, number=station.heard, channel=channel, text=text,
+        title=title_of(text), clock_from=today, addressed_to=to, phone=clean_text(phone, 40), sender=sender,
+        sent_once=sent_once or None, doubt=looks_like_spam(text) or ("flood" if before >= LOOK_TWICE else ""),
     )  # fmt: skip
     slip = _slip(concern)
     CaseText.objects.create(case=concern, pairs=pairs_of(text, *words_of(station)))
-    keep_photos(concern, photos)
+    save_photos(concern, photos)
     sum_up(station.pk, concern.made_on.year)
-    return Logged(slip, {"way": way}, concern)
+    return Logged(slip, {"channel": channel}, concern)
 
 
 def title_of(text: str) -> str:

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from evaluation.core.calendar import SHANGHAI, is_working_day, working_days_from
 from evaluation.core.transitions import Logged, action
-from evaluation.duty.actions import plan_activity, put_down_attendance
+from evaluation.duty.actions import plan_activity, record_attendance
 from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Activity
 from evaluation.duty.states import Presence
@@ -90,5 +90,5 @@ def close_day(*, station: Station, by: Membership) -> Logged[Reception]:
     if today is None:
         raise NoReception
     product = system_membership(station.congress)
-    put_down_attendance(activity=today.activity, by=product, marks={}, rest=Presence.ABSENT)
+    record_attendance(activity=today.activity, by=product, marks={}, rest=Presence.ABSENT)
     return Logged(today, {}, today)

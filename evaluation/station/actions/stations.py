@@ -37,17 +37,17 @@ def edit_station(*, station: Station, by: Membership, **facts: Unpack[Facts]) ->
 @action(SET_RULES)
 def set_rules(*, congress: Congress, by: Membership, rules: Rules) -> Logged[LocalRules]:
     """Apply new rules from today. Running deadlines keep the earlier rules."""
-    kept = LocalRules.objects.create(congress=congress, since=timezone.localdate(), data=asdict(rules), by=by)
-    return Logged(kept, {}, kept)
+    saved = LocalRules.objects.create(congress=congress, since=timezone.localdate(), data=asdict(rules), by=by)
+    return Logged(saved, {}, saved)
 
 
 @action(EQUIP)
 def declare_equipment(*, station: Station, by: Membership, year: int, lines: Collection[str]) -> Logged[Equipment]:
     """Save the station's annual declaration of facilities, which cannot be derived from other data."""
-    kept, _new = Equipment.objects.update_or_create(
+    saved, _new = Equipment.objects.update_or_create(
         station=station, year=year, defaults={"lines": sorted(lines), "by": by}
     )
-    return Logged(kept, {"year": year})
+    return Logged(saved, {"year": year})
 
 
 def _save(station: Station, facts: Facts) -> Station:

@@ -79,7 +79,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('case_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to='cases.case')),
                 ('number', models.PositiveIntegerField(verbose_name='Receipt number')),
-                ('way', models.CharField(choices=[('desk', 'At the desk'), ('web', 'By QR code')], max_length=10)),
+                ('channel', models.CharField(choices=[('desk', 'At the desk'), ('web', 'By QR code')], max_length=10)),
                 ('state', models.CharField(choices=[('heard', 'Awaiting triage'), ('passed_on', 'Forwarded'), ('taken_up', 'Taken up by a deputy as a suggestion'), ('referred', 'Referred to petition office'), ('set_aside', 'Declined'), ('answered', 'Replied'), ('solved', 'Resolved')], default='heard', max_length=10)),
                 ('made_on', models.DateField(auto_now_add=True)),
                 ('clock_from', models.DateField()),

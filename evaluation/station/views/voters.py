@@ -22,7 +22,7 @@ from evaluation.station.forms import HearForm
 from evaluation.station.models import Station
 from evaluation.station.presenters import Rota, SlipPage, names_of
 from evaluation.station.queries import concern_of_slip, today_at
-from evaluation.station.states import Way
+from evaluation.station.states import Channel
 
 
 def _station(request: HttpRequest, code: str) -> Station:
@@ -47,7 +47,7 @@ def meet(request: HttpRequest, code: str) -> HttpResponse:
     refusal = None
     if form.is_valid():
         by = system_membership(station.congress)
-        facts = form.cleaned_data | {"way": Way.WEB, "sender": sender_of(request)}
+        facts = form.cleaned_data | {"channel": Channel.WEB, "sender": sender_of(request)}
         try:
             slip = actions.hear(station=station, by=by, **facts)
         except Refusal as refused:

@@ -7,14 +7,14 @@ from django.utils import timezone
 from django.utils.formats import date_format
 
 from evaluation.cases.models import Promise
-from evaluation.cases.photos import keep_photos
+from evaluation.cases.photos import save_photos
 from evaluation.cases.states import Outcome
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.models import Membership
 from evaluation.suggestion.actions.notifications import notify, office, signers
 from evaluation.suggestion.actions.numbering import given
-from evaluation.suggestion.actions.searching import keep_findable
+from evaluation.suggestion.actions.searching import update_search_index
 from evaluation.suggestion.deadlines import reply_due, return_due
 from evaluation.suggestion.errors import DayNeeded, DayPast, TooLateToReturn
 from evaluation.suggestion.models import Reply, Suggestion
@@ -29,7 +29,7 @@ from evaluation.suggestion.transitions import (
     RECEIVE,
     RECORD_CONTACT,
 )
-from evaluation.suggestion.wording import ANSWERED, ASKS_LONGER, GIVEN_BACK, KEPT, MOVED
+from evaluation.suggestion.wording import ANSWERED, ASKS_LONGER, GIVEN_BACK, MOVED, PROMISE_KEPT
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -103,7 +103,7 @@ def answer(
         due_on=last, document_number=clean_text(document_number, 60),
         answer_class=answer_class, letter=chosen.letter if chosen else "", class_words=chosen.words if chosen else "",
     )  # fmt: skip
-    keep_findable(suggestion)
+    update_search_index(suggestion)
     suggestion.promises.filter(outcome=Outcome.OPEN).update(outcome=Outcome.REPLACED)
     if due_on:
         _check(due_on)
@@ -121,9 +121,9 @@ def keep_promise(
     promise = suggestion.promises.get(outcome=Outcome.OPEN)
     promise.outcome, promise.note = Outcome.KEPT, done
     promise.save(update_fields=["outcome", "note"])
-    keep_photos(suggestion, photos, promise)
+    save_photos(suggestion, photos, promise)
     _next_turn(suggestion)
-    notify(suggestion, signers(suggestion), KEPT, once=f"kept:{suggestion.turn}")
+    notify(suggestion, signers(suggestion), PROMISE_KEPT, once=f"kept:{suggestion.turn}")
     return Logged(suggestion, {"words": done})
 
 

@@ -9,7 +9,7 @@ from evaluation.duty.kinds import Kind, Part
 from evaluation.roster.models import Membership
 from evaluation.suggestion.actions.notifications import departments, notify, signers
 from evaluation.suggestion.actions.raisers import source
-from evaluation.suggestion.actions.searching import keep_findable
+from evaluation.suggestion.actions.searching import update_search_index
 from evaluation.suggestion.errors import NotTogether
 from evaluation.suggestion.models import Signer, Suggestion
 from evaluation.suggestion.queries import signers_of
@@ -37,7 +37,7 @@ def merge(*, suggestion: Suggestion, by: Membership, into: int) -> Logged[Sugges
         for one in signers_of(suggestion)
         if one.mandate_id not in known
     )
-    keep_findable(main)
+    update_search_index(main)
     suggestion.merged_into = main
     suggestion.save(update_fields=["merged_into"])
     suggestion.merged.update(merged_into=main)

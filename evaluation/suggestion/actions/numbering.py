@@ -7,7 +7,7 @@ from evaluation.core.texts import clean_text
 from evaluation.duty import records
 from evaluation.duty.kinds import Kind, Part
 from evaluation.suggestion.actions.raisers import source
-from evaluation.suggestion.actions.searching import keep_findable
+from evaluation.suggestion.actions.searching import update_search_index
 from evaluation.suggestion.errors import NumberTaken, ReasonNeeded
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.queries import signers_of
@@ -29,7 +29,7 @@ def take_number(suggestion: Suggestion, series: str, number: int) -> None:
             suggestion.save(update_fields=["series", "number", "accepted_on"])
     except IntegrityError:
         raise NumberTaken(number=number) from None
-    keep_findable(suggestion)
+    update_search_index(suggestion)
 
 
 def on_record(suggestion: Suggestion, kind: Kind) -> None:

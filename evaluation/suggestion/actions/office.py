@@ -14,7 +14,7 @@ from evaluation.roster.models import Department, Membership
 from evaluation.suggestion.actions.notifications import departments, notify, signers
 from evaluation.suggestion.actions.numbering import given, on_record, take_number
 from evaluation.suggestion.actions.raisers import go_on
-from evaluation.suggestion.actions.searching import keep_findable
+from evaluation.suggestion.actions.searching import update_search_index
 from evaluation.suggestion.deadlines import longest
 from evaluation.suggestion.errors import DayPast, LongerThanAllowed, NobodyRated, NoMoreTime
 from evaluation.suggestion.models import Handling, Rating, Suggestion
@@ -70,7 +70,7 @@ def hand_over(
     Handling.objects.bulk_create(
         Handling(suggestion=suggestion, department=one, leads=one == lead) for one in (lead, *beside)
     )
-    keep_findable(suggestion)
+    update_search_index(suggestion)
     suggestion.clock_from = timezone.localdate()
     suggestion.save(update_fields=["clock_from"])
     occasion = f"handed_over:{suggestion.steps.count()}"

@@ -5,14 +5,14 @@ from typing import TYPE_CHECKING, NotRequired, TypedDict, Unpack
 
 from django.utils import timezone
 
-from evaluation.cases.photos import keep_photos
+from evaluation.cases.photos import save_photos
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.duty import records
 from evaluation.roster.models import DeputyGroup, Mandate, Membership
 from evaluation.roster.states import Role
 from evaluation.suggestion.actions.notifications import delegation_leaders, notify, signers
-from evaluation.suggestion.actions.searching import keep_findable
+from evaluation.suggestion.actions.searching import update_search_index
 from evaluation.suggestion.errors import EditedElsewhere, OthersSigned, ReasonNeeded, TooFewSigned
 from evaluation.suggestion.models import Rating, Signer, Suggestion
 from evaluation.suggestion.queries import open_promise, rules_of, signers_of
@@ -44,10 +44,10 @@ def write(*, mandate: Mandate, by: Membership, **text: Unpack[Text]) -> Logged[S
     """Create a draft, visible only to those asked to sign it until it is submitted."""
     suggestion = Suggestion(congress=mandate.deputy.congress, term=mandate.term)
     _save(suggestion, text)
-    keep_photos(suggestion, text.get("photos", ()))
+    save_photos(suggestion, text.get("photos", ()))
     Signer.objects.create(suggestion=suggestion, mandate=mandate, leads=True, signed_at=timezone.now())
     _ask(suggestion, text["others"], mandate)
-    keep_findable(suggestion)
+    update_search_index(suggestion)
     return Logged(suggestion, {}, suggestion)
 
 
@@ -66,11 +66,11 @@ def edit(*, suggestion: Suggestion, by: Membership, lock_version: int, **text: U
         suggestion.save(update_fields=["delegation_signed_at"])
     if photos := text.get("photos"):
         suggestion.photos.all().delete()
-        keep_photos(suggestion, photos)
+        save_photos(suggestion, photos)
     first = suggestion.signers.select_related("mandate__deputy").get(leads=True)
     suggestion.signers.filter(leads=False).exclude(mandate__in=text["others"]).delete()
     _ask(suggestion, text["others"], first.mandate)
-    keep_findable(suggestion)
+    update_search_index(suggestion)
     return Logged(suggestion, None)
 
 
@@ -99,7 +99,7 @@ def submit(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion]:
     suggestion.save(update_fields=["clock_from", "delegation"])
     if suggestion.kind == Kind.MOTION and not is_supported(suggestion):
         raise TooFewSigned(count=motion_signers(suggestion.congress.level))
-    keep_findable(suggestion)
+    update_search_index(suggestion)
     return Logged(suggestion)
 
 

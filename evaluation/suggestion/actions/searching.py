@@ -4,7 +4,7 @@ from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.queries import word_of
 
 
-def keep_findable(one: Suggestion) -> None:
+def update_search_index(one: Suggestion) -> None:
     """Rebuild the search index from the text, signers, units and replies. Call whenever any of them changes."""
     names = one.signers.values_list("mandate__deputy__name", flat=True)
     departments = one.handlings.values_list("department__name", flat=True)

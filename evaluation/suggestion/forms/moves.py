@@ -32,7 +32,7 @@ class TextForm(MoveForm):
     text = area(_("Your comments"), 5)
 
 
-class KeepForm(TextForm):
+class KeepPromiseForm(TextForm):
     photos = PhotosField(most=MOST_PHOTOS)
 
 

@@ -23,14 +23,14 @@ withdraw_letter    POST   422     403    403    404    404   404     404    404 
 letters            GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
 list_archives      GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
 archive            GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
-export_kept_papers GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
+export_filed_papers GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
 archive_progress   GET    set     404    404    404    404   404     404    set    404   | 404    404   404    | in
 export_archive_index GET  200     404    404    404    404   404     404    200    404   | 404    404   404    | in
 retention          GET    200     404    404    404    404   404     404    200    404   | 200    404   200    | in
 kit                GET    404     404    404    404    404   404     404    404    404   | 404    404   404    | in
 make_kit           POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
 kit_progress       GET    set     set    404    404    404   404     404    404    404   | 404    404   404    | in
-keep_papers        POST   set     404    404    404    404   404     404    403    404   | 404    404   404    | in
+file_papers        POST   set     404    404    404    404   404     404    403    404   | 404    404   404    | in
 seal_bundle        GET    200     404    404    404    404   404     404    403    404   | 404    404   404    | in
 seal_bundle        POST   409     404    404    404    404   404     404    403    404   | 404    404   404    | in
 report_upward      GET    409     404    404    404    404   404     404    403    404   | 404    404   404    | in

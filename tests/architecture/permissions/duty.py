@@ -9,7 +9,7 @@ from evaluation.duty.actions import (
     add_record,
     answer_invitation,
     object_to_attendance,
-    put_down_line,
+    record_sentence,
     refuse_record,
     renew_calendar_address,
 )
@@ -34,10 +34,10 @@ cancel_activity    POST   set     403    403    403    403   404     404    403 
 answer_invitation  POST   404     404    404    set    set   404     404    404    404   | 404    404   404    | in
 decide_leave       POST   set     403    403    403    403   404     404    403    403   | 404    404   404    | in
 object_to_attendance POST 404   404    404    set    set   404     404    404    404   | 404    404   404    | in
-resolve_objection   POST   set     403    403    403    403   404     404    403    403   | 404    404   404    | in
+resolve_objection  POST   set     403    403    403    403   404     404    403    403   | 404    404   404    | in
 attendance         GET    200     403    403    403    403   404     404    403    403   | 404    404   404    | in
-put_down_line      POST   set     403    403    403    403   404     404    403    403   | 404    404   404    | in
-put_down_table     POST   422     403    403    403    403   404     404    403    403   | 404    404   404    | in
+record_sentence    POST   set     403    403    403    403   404     404    403    403   | 404    404   404    | in
+import_attendance  POST   422     403    403    403    403   404     404    403    403   | 404    404   404    | in
 tick_attendance    GET    200     403    403    403    403   404     404    403    403   | 404    404   404    | in
 tick_attendance    POST   set     403    403    403    403   404     404    403    403   | 404    404   404    | in
 sign_in_desk       GET    200     403    403    403    403   404     404    403    403   | 404    404   404    | in
@@ -69,8 +69,8 @@ calendar_file      GET    200
 """
 NOW = (
     "attendance",
-    "put_down_line",
-    "put_down_table",
+    "record_sentence",
+    "import_attendance",
     "tick_attendance",
     "sign_in_poster",
     "sign_in_desk",
@@ -84,7 +84,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     own = asked.attendances.get(mandate=people.deputy_mandate)
     answer_invitation(attendance=own, comes=False, reason="出差", by=people.deputy)
     held = make_activity(people.insider, days=-2)
-    put_down_line(activity=held, line="唐小溪缺席", by=people.insider)
+    record_sentence(activity=held, line="唐小溪缺席", by=people.insider)
     wrong = held.attendances.get(mandate=people.deputy_mandate)
     object_to_attendance(attendance=wrong, words="我到会了", by=people.deputy)
     claim, doubted = (_record(people, title) for title in ("走访河湾村", "单位会议"))
@@ -123,7 +123,7 @@ def posted(people: People) -> dict[str, dict[str, Any]]:
         "cancel_activity": {"reason": "大雪"},
         "answer_invitation": {"comes": "yes"},
         "decide_leave": {"granted": "yes"},
-        "put_down_line": {"line": "全部到会"},
+        "record_sentence": {"line": "全部到会"},
         "sign_in_desk": {"mandate": people.deputy_mandate.pk},
         "tick_attendance": {"rest": "present"},
         "add_record": {

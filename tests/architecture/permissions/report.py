@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from evaluation.report.actions import keep_files, open_report, read_files, save_draft, submit_report
+from evaluation.report.actions import open_report, read_files, save_draft, store_files, submit_report
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 
@@ -43,7 +43,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     code = {"code": assessment.code}
     names = {line.split()[0] for line in TABLE.splitlines() if line and not line.startswith("#")}
     found: dict[str, dict[str, Any]] = {name: code for name in names if name != "list_reports"}
-    batch = keep_files(plan=assessment.plan, files=[("唐小溪.txt", b"")], by=people.insider)
+    batch = store_files(plan=assessment.plan, files=[("唐小溪.txt", b"")], by=people.insider)
     read_files(batch=batch, progress=lambda *_: None)
     plan = {"code": assessment.plan.code}
     found |= {"upload_reports": plan} | dict.fromkeys(("report_batch", "batch_progress"), plan | {"number": batch.pk})

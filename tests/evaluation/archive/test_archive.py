@@ -21,8 +21,8 @@ from openpyxl import load_workbook
 from evaluation.archive.actions import (
     ask_for_papers,
     correct_bundle,
-    keep_paper,
-    keep_papers,
+    file_paper,
+    file_papers,
     report_upward,
     seal_bundle,
 )
@@ -59,7 +59,7 @@ UPWARD = {"addressee": "青禾镇人大主席团", "reported_on": "2026-12-28", 
 
 
 def test_a_sealed_year_proves_itself_and_refuses_change(finished: Assessment, people: People, tmp_path: Path) -> None:
-    keep_papers(plan=finished.plan, by=people.insider, pdf=False)
+    file_papers(plan=finished.plan, by=people.insider, pdf=False)
     newest = LogSeal.objects.create(congress=people.town, last_event=1, events=1, digest="5" * 64)
     bundle = seal_bundle(plan=finished.plan, by=people.insider)
     path = tmp_path / "bundle.zip"
@@ -73,7 +73,7 @@ def test_a_sealed_year_proves_itself_and_refuses_change(finished: Assessment, pe
         seal_bundle(plan=finished.plan, by=people.insider)
     with pytest.raises(ReasonMissing):
         correct_bundle(bundle=bundle, reason=" ", by=people.insider)
-    keep_paper(plan=finished.plan, kind="agenda", file_name="会议议程.docx", data=b"PK2", by=people.insider)
+    file_paper(plan=finished.plan, kind="agenda", file_name="会议议程.docx", data=b"PK2", by=people.insider)
     correction = correct_bundle(bundle=bundle, reason="补入议程", by=people.insider)
     assert correction.corrects == bundle
     assert correction.sha256 != bundle.sha256
@@ -84,7 +84,7 @@ def test_a_sealed_year_proves_itself_and_refuses_change(finished: Assessment, pe
 
 
 def test_the_same_year_gives_the_same_bytes(finished: Assessment, people: People) -> None:
-    keep_papers(plan=finished.plan, by=people.insider, pdf=False)
+    file_papers(plan=finished.plan, by=people.insider, pdf=False)
     with time_machine.travel("2026-12-20T10:00:00+08:00", tick=False):
         first = seal_bundle(plan=finished.plan, by=people.insider)
         Bundle.objects.all().delete()
@@ -185,7 +185,7 @@ def test_the_pages(finished: Assessment, people: People, signed_in: SignIn) -> N
         word = browser.get(reverse("paper", args=[plan.code, entry.key]))
         assert word.content.startswith(b"PK")
     assert browser.get(reverse("paper", args=[plan.code, "nothing"])).status_code == 404
-    browser.post(reverse("keep_papers", args=[plan.code]))
+    browser.post(reverse("file_papers", args=[plan.code]))
     live = browser.get(reverse("archive_progress", args=[plan.code]), headers={"HX-Request": "true"})
     assert live.status_code == 200
     assert browser.get(reverse("archive_progress", args=[plan.code])).status_code == 302
@@ -211,7 +211,7 @@ def test_sealing_is_never_swallowed_by_work_that_goes_on(
 ) -> None:
     monkeypatch.setenv("PATH", "")  # without LibreOffice: its part is tested with the papers
     browser, plan = signed_in(people.insider), finished.plan
-    page, make, seal = (reverse(name, args=[plan.code]) for name in ("archive", "keep_papers", "seal_bundle"))
+    page, make, seal = (reverse(name, args=[plan.code]) for name in ("archive", "file_papers", "seal_bundle"))
     live = reverse("archive_progress", args=[plan.code])
     for _press in range(2):
         assert browser.post(make).status_code == 302
@@ -244,7 +244,7 @@ def test_no_correction_is_sealed_while_papers_are_made(finished: Assessment, peo
 def test_the_index_has_real_dates_and_the_bundle_carries_it_as_a_paper(
     finished: Assessment, people: People, signed_in: SignIn
 ) -> None:
-    keep_papers(plan=finished.plan, by=people.insider, pdf=False)
+    file_papers(plan=finished.plan, by=people.insider, pdf=False)
     answer = signed_in(people.insider).get(reverse("export_archive_index", args=[finished.plan.code]))
     rows = list(load_workbook(io.BytesIO(answer.content)).worksheets[0].iter_rows(min_row=2, values_only=True))
     assert [row[0] for row in rows] == list(range(1, len(rows) + 1))

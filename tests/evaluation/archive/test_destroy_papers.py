@@ -15,7 +15,7 @@ from openpyxl import load_workbook
 from documents.bundle import RETAINED
 from evaluation.archive.actions import (
     destroy_material,
-    keep_papers,
+    file_papers,
 )
 from evaluation.archive.errors import (
     AnotherPerson,
@@ -35,7 +35,7 @@ def test_the_years_of_the_plan_decide_when_papers_may_be_destroyed(finished: Ass
     plan = finished.plan
     plan.parameters["retention"]["value"]["notice"] = 3
     plan.save()
-    keep_papers(plan=plan, by=people.insider, pdf=False)
+    file_papers(plan=plan, by=people.insider, pdf=False)
 
     def destroy() -> Destruction:
         who = {"witness": people.presidium, "by": people.insider}
@@ -49,7 +49,7 @@ def test_the_years_of_the_plan_decide_when_papers_may_be_destroyed(finished: Ass
 
 @pytest.mark.django_db(transaction=True)
 def test_files_stay_when_their_destruction_fails(finished: Assessment, people: People) -> None:
-    keep_papers(plan=finished.plan, by=people.insider, pdf=False)
+    file_papers(plan=finished.plan, by=people.insider, pdf=False)
 
     def fail() -> None:
         with transaction.atomic():
@@ -64,7 +64,7 @@ def test_files_stay_when_their_destruction_fails(finished: Assessment, people: P
 
 
 def test_destruction_waits_for_its_year_and_a_witness(finished: Assessment, people: People) -> None:
-    keep_papers(plan=finished.plan, by=people.insider, pdf=False)
+    file_papers(plan=finished.plan, by=people.insider, pdf=False)
 
     def destroy(kind: str, witness: Membership, reason: str = "保管期满") -> Destruction:
         return destroy_material(
@@ -89,7 +89,7 @@ def test_destruction_waits_for_its_year_and_a_witness(finished: Assessment, peop
 
 def test_what_may_be_destroyed_when(finished: Assessment, people: People, signed_in: SignIn, settings: Any) -> None:
     settings.PASSWORD_MAX_AGE_DAYS = 9999  # it is about papers of ten years ago
-    keep_papers(plan=finished.plan, by=people.insider, pdf=False)
+    file_papers(plan=finished.plan, by=people.insider, pdf=False)
 
     def lines() -> dict[str, tuple[object, ...]]:
         answer = signed_in(people.insider).get(reverse("retention"), {"format": "xlsx"})

@@ -9,7 +9,7 @@ from django.test import Client
 from django.urls import reverse
 
 from documents.errors import Refusal
-from evaluation.archive.actions import issue_letter, keep_papers, withdraw_letter
+from evaluation.archive.actions import file_papers, issue_letter, withdraw_letter
 from evaluation.archive.contents import index_rows
 from evaluation.archive.errors import GapUnexplained, LetterIssued, NumberTaken
 from evaluation.archive.models import LetterNumber, Paper
@@ -69,7 +69,7 @@ def test_an_issued_letter_bears_its_number_and_stays_as_it_was(plan: Plan, peopl
     people.town.staff_office = "青禾镇人大办公室"
     people.town.save()
     assert word(office, plan) == issued
-    keep_papers(plan=plan, pdf=False, by=people.insider)
+    file_papers(plan=plan, pdf=False, by=people.insider)
     kept = [row for row in index_rows(plan) if row.document_number]
     assert [(row.document_number, row.date) for row in kept] == [("青人发〔2026〕1号", "20260805")]
     assert word(office, plan) == issued

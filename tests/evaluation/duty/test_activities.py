@@ -17,18 +17,19 @@ from evaluation.duty.actions import (
     cancel_activity,
     decide_leave,
     edit_activity,
+    import_attendance,
     object_to_attendance,
     plan_activity,
     publish_work_plan,
-    put_down_attendance,
-    put_down_line,
-    put_down_table,
+    record_attendance,
+    record_sentence,
     remind_invited,
     renew_calendar_address,
     resolve_objection,
     sign_in,
 )
 from evaluation.duty.actions.activities import half_days
+from evaluation.duty.attendance_text import Mark
 from evaluation.duty.errors import (
     Begun,
     EditedElsewhere,
@@ -44,7 +45,6 @@ from evaluation.duty.papers import work_plan
 from evaluation.duty.presenters.activities import ActivityPage
 from evaluation.duty.presenters.month import MonthPage
 from evaluation.duty.presenters.year import Participation
-from evaluation.duty.saying import Mark
 from evaluation.duty.states import ActivityState, Answer, Presence
 from evaluation.roster.models import Mandate, Membership
 from tests.factories import make_activity
@@ -113,7 +113,7 @@ def test_nobody_answers_after_the_beginning(people: People) -> None:
 
 def test_one_line_puts_down_everybody(people: People) -> None:
     activity = make_activity(people.insider, days=-1)
-    put_down_line(activity=activity, line="除唐小溪请假、苏映荷缺席外全部到会；温向阳发言", by=people.insider)
+    record_sentence(activity=activity, line="除唐小溪请假、苏映荷缺席外全部到会；温向阳发言", by=people.insider)
     activity.refresh_from_db()
     assert activity.state == ActivityState.HELD
     assert (of(activity, "唐小溪").answer, of(activity, "唐小溪").presence) == (Answer.EXCUSED, Presence.ABSENT)
@@ -123,7 +123,7 @@ def test_one_line_puts_down_everybody(people: People) -> None:
 def test_who_has_leave_is_not_put_down_as_present_with_the_rest(people: People) -> None:
     activity = make_activity(people.insider, days=-1)
     activity.attendances.filter(mandate=people.deputy_mandate).update(answer=Answer.EXCUSED)
-    put_down_line(activity=activity, line="全部到会", by=people.insider)
+    record_sentence(activity=activity, line="全部到会", by=people.insider)
     assert of(activity, "唐小溪").presence == Presence.ABSENT
 
 
@@ -131,10 +131,10 @@ def test_a_name_that_two_deputies_have_is_not_guessed(people: People) -> None:
     make_deputy(people.town, people.term, "唐小溪", group=people.first_group)
     activity = make_activity(people.insider, days=-1)
     with pytest.raises(NotUnderstood, match="唐小溪"):
-        put_down_line(activity=activity, line="唐小溪请假", by=people.insider)
+        record_sentence(activity=activity, line="唐小溪请假", by=people.insider)
     few = make_activity(people.insider, days=-1)
     few.attendances.exclude(mandate=people.deputy_mandate).delete()
-    put_down_line(activity=few, line="唐小溪请假", by=people.insider)  # only one of them was invited
+    record_sentence(activity=few, line="唐小溪请假", by=people.insider)  # only one of them was invited
     assert few.attendances.get().answer == Answer.EXCUSED
 
 
@@ -145,12 +145,12 @@ def table(*rows: tuple[str, str, str]) -> bytes:
 def test_an_attendance_table_says_who_came(people: People) -> None:
     activity = make_activity(people.insider, days=-1)
     rows = ("1", "唐 小溪", ""), ("2", "苏映荷", "出差请假"), ("3", "温向阳", "迟到"), ("4", "某记者", "列席")
-    put_down_table(activity=activity, data=table(*rows), by=people.insider)
+    import_attendance(activity=activity, data=table(*rows), by=people.insider)
     found = [of(activity, name).presence for name in ("唐小溪", "苏映荷", "温向阳", "阿依古丽·买买提")]
     assert found == [Presence.PRESENT, Presence.ABSENT, Presence.PARTLY, Presence.UNKNOWN]
     activity.refresh_from_db()
     assert activity.state == ActivityState.PLANNED  # of one nothing is known yet
-    put_down_attendance(activity=activity, marks={}, rest=Presence.ABSENT, by=people.insider)
+    record_attendance(activity=activity, marks={}, rest=Presence.ABSENT, by=people.insider)
     activity.refresh_from_db()
     assert activity.state == ActivityState.HELD
 
@@ -158,16 +158,16 @@ def test_an_attendance_table_says_who_came(people: People) -> None:
 def test_a_row_that_names_nobody_known_refuses_the_whole_table(people: People) -> None:
     activity = make_activity(people.insider, days=-1)
     with pytest.raises(NotUnderstood, match="第3行：王五"):
-        put_down_table(activity=activity, data=table(("1", "唐小溪", ""), ("2", "王五", "")), by=people.insider)
+        import_attendance(activity=activity, data=table(("1", "唐小溪", ""), ("2", "王五", "")), by=people.insider)
     assert of(activity, "唐小溪").presence == Presence.UNKNOWN
     with pytest.raises(NotUnderstood):
-        put_down_table(activity=activity, data=b"\x00\x01", by=people.insider)
+        import_attendance(activity=activity, data=b"\x00\x01", by=people.insider)
 
 
 def test_nobody_was_there_before_the_day(people: People) -> None:
     activity = make_activity(people.insider, days=2)
     with pytest.raises(NotBegun):
-        put_down_line(activity=activity, line="全部到会", by=people.insider)
+        record_sentence(activity=activity, line="全部到会", by=people.insider)
     with pytest.raises(NotBegun):
         sign_in(activity=activity, by=people.deputy)
 
@@ -181,7 +181,7 @@ def test_who_signs_in_at_the_entrance_is_there_invited_or_not(people: People) ->
 
 def test_a_wrong_list_is_corrected_after_an_objection(people: People) -> None:
     activity = make_activity(people.insider, days=-1)
-    put_down_line(activity=activity, line="唐小溪缺席", by=people.insider)
+    record_sentence(activity=activity, line="唐小溪缺席", by=people.insider)
     wrong = of(activity, "唐小溪")
     object_to_attendance(attendance=wrong, words="我到会了，坐在后排", by=people.deputy)
     assert [ask.url for ask in asked_of(people.insider)] == [f"/activities/{activity.code}/"]
@@ -196,7 +196,7 @@ def test_who_took_part_is_counted_by_invitations(people: People) -> None:
     """Shigu: 参与率始终保持在95%以上."""
     for number in range(5):
         activity = make_activity(people.insider, days=-1 - number)
-        put_down_line(activity=activity, line="" if number else "唐小溪请假", by=people.insider)
+        record_sentence(activity=activity, line="" if number else "唐小溪请假", by=people.insider)
     page = Participation(people.insider, timezone.localdate(activity.begins_at).year)
     assert page.title == "参加率95.0%"
     assert sum(row["sum_invited"] for _level, row in page.levels) == page.total("invited")
@@ -218,7 +218,7 @@ def test_the_plan_of_the_year_is_published_and_printed(people: People) -> None:
 
 def test_the_page_of_an_activity_says_who_came(people: People, signed_in: Callable[[Membership], Client]) -> None:
     activity = make_activity(people.insider, days=-1)
-    put_down_line(activity=activity, line="唐小溪请假、苏映荷缺席；温向阳发言", by=people.insider)
+    record_sentence(activity=activity, line="唐小溪请假、苏映荷缺席；温向阳发言", by=people.insider)
     figures = ActivityPage(Activity.objects.get(), people.insider).figures
     assert [figure["value"] for figure in figures] == [4, 2, 1, 1, 1]
     for path in ("", "attendance/", "attendance/list/", "desk/?q=唐"):
@@ -232,12 +232,12 @@ def test_a_cancelled_activity_is_neither_answered_nor_held(people: People) -> No
     with pytest.raises(Begun):
         answer_invitation(attendance=of(activity, "唐小溪"), comes=True, by=people.deputy)
     with pytest.raises(NotNow):
-        put_down_line(activity=activity, line="全部到会", by=people.insider)
+        record_sentence(activity=activity, line="全部到会", by=people.insider)
 
 
 def test_an_attendance_has_no_event_and_no_to_do_of_its_own(people: People) -> None:
     activity = make_activity(people.insider, days=-1)
-    put_down_line(activity=activity, line="唐小溪请假", by=people.insider)
+    record_sentence(activity=activity, line="唐小溪请假", by=people.insider)
     assert AuditEvent.objects.filter(action__startswith="duty.").count() == 3  # planned, put down, held
     assert not Todo.objects.exists()
 
@@ -298,7 +298,7 @@ def test_a_table_may_answer_yes_and_no(people: People) -> None:
     activity = make_activity(people.insider, days=-1)
     rows = [("唐小溪", *"是否否"), ("苏映荷", *"否是否"), ("温向阳", *"否否否"), ("阿依古丽·买买提", *"是否是")]
     data = to_xlsx([Sheet("签到表", ("姓名", "出席", "请假", "迟到", "备注"), rows)])
-    put_down_table(activity=activity, data=data, by=people.insider)
+    import_attendance(activity=activity, data=data, by=people.insider)
     found = [of(activity, row[0]) for row in rows]
     assert [one.presence for one in found] == [Presence.PRESENT, Presence.ABSENT, Presence.ABSENT, Presence.PARTLY]
     assert [one.answer == Answer.EXCUSED for one in found] == [False, True, False, False]
@@ -306,5 +306,5 @@ def test_a_table_may_answer_yes_and_no(people: People) -> None:
 
 def test_a_deputy_of_another_congress_cannot_be_put_on_the_list(people: People) -> None:
     activity, other = make_activity(people.insider, days=-1), Mandate.objects.get(deputy__congress=people.neighbour)
-    put_down_attendance(activity=activity, marks={other.pk: Mark(Presence.PRESENT)}, rest="", by=people.insider)
+    record_attendance(activity=activity, marks={other.pk: Mark(Presence.PRESENT)}, rest="", by=people.insider)
     assert not other.attendances.exists()

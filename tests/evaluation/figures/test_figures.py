@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.papers import render
-from evaluation.duty.actions import put_down_line
+from evaluation.duty.actions import record_sentence
 from evaluation.figures.counted import CHAPTERS, all_parts
 from evaluation.figures.papers import annual_figures
 from evaluation.roster.models import Deputy, Membership
@@ -38,7 +38,7 @@ def year(people: People) -> int:
     """Three of four deputies came; one suggestion; two voters at the station, one of them content."""
     by = people.insider
     Deputy.objects.filter(pk=people.deputy.deputy_id or 0).update(sex="")
-    put_down_line(activity=make_activity(by, hours=-3), by=by, line="除唐小溪请假外全部到会")
+    record_sentence(activity=make_activity(by, hours=-3), by=by, line="除唐小溪请假外全部到会")
     suggestion = submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
     hand_over(suggestion, by, make_department(by))
     station = make_station(by, people.deputy_mandate)

@@ -22,7 +22,7 @@ from evaluation.meeting.errors import (
 )
 from evaluation.meeting.models import Attendee
 from evaluation.meeting.queries import attendance_of, find_attendees
-from evaluation.meeting.states import Presence, SignInWay
+from evaluation.meeting.states import Presence, SignInMethod
 from evaluation.roster.errors import NotAllowed
 from tests.evaluation.meeting.hall import Hall
 
@@ -119,7 +119,9 @@ def test_a_paper_sheet_is_typed_in_afterwards(hall: Make) -> None:
     assert type_in_sheet(meeting=here.meeting, rows=rows, by=here.by) == 5
     figures = attendance_of(here.meeting)
     assert (figures.present, figures.leave) == (5, 1)
-    assert set(Attendee.objects.filter(presence="present").values_list("signed_in_way", flat=True)) == {SignInWay.PAPER}
+    assert set(Attendee.objects.filter(presence="present").values_list("sign_in_method", flat=True)) == {
+        SignInMethod.PAPER
+    }
 
 
 def test_a_faulty_sheet_is_refused_as_a_whole_with_every_fault(hall: Make) -> None:

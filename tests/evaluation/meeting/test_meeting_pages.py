@@ -122,7 +122,7 @@ def test_the_desk_finds_signs_and_refuses(hall: Make, people: People, signed_in:
     by_code = here.voters[1]
     scanned = f"http://192.168.1.5/arrive/{by_code.code}/"
     browser.post(signing, {"typed": scanned})
-    assert here.meeting.attendees.get(pk=by_code.pk).signed_in_way == "code"
+    assert here.meeting.attendees.get(pk=by_code.pk).sign_in_method == "code"
     browser.post(address("take_back_sign_in", here), {"person": by_code.code})
     browser.post(address("record_leave", here), {"person": by_code.code, "reason": "出差"})
     assert attendance_of(here.meeting).leave == 1

@@ -6,10 +6,10 @@ from evaluation.core.models import AuditEvent
 from evaluation.report.actions import (
     accept_report,
     extend_report,
-    keep_version,
     open_report,
     return_report,
     save_draft,
+    save_version,
     submit_report,
     withdraw_report,
 )
@@ -163,9 +163,9 @@ def test_an_extension_is_later_and_has_a_reason(report: DutyReport, people: Peop
 
 def test_versions_are_kept_side_by_side(report: DutyReport, people: People) -> None:
     report = written(report, people, "一稿")
-    keep_version(report=report, by=people.deputy)
+    save_version(report=report, by=people.deputy)
     report = written(report, people, "二稿")
-    keep_version(report=report, by=people.deputy, file_name="二稿.docx")
+    save_version(report=report, by=people.deputy, file_name="二稿.docx")
     assert list(report.versions.values_list("number", "text_in_row", "file_name")) == [
         (1, "一稿", ""),
         (2, "二稿", "二稿.docx"),

@@ -194,7 +194,7 @@ def test_the_cards_of_deputies_leave_those_of_leaders_alone(people: People, sign
     leaders.refresh_from_db()
     assert leaders.revoked_at is None
     assert [card.name for card in sheet.context["cards"]] == ["唐小溪"]
-    assert sheet.context["kept"] == "苏映荷"
+    assert sheet.context["unchanged"] == "苏映荷"
     again = client.post("/cards/make/", {"role": "deputy", "group": people.first_group.pk, **until})
     assert "cards" not in again.context
     assert "唐小溪" in again.context["form"].non_field_errors()[0]

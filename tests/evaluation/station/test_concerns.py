@@ -116,7 +116,7 @@ def test_a_flood_is_marked_and_then_stopped(people: People, station: Station) ->
 
 
 def _copy(one: Concern, number: int) -> dict[str, object]:
-    same = ("congress", "station", "clock_from", "sender", "text", "title", "way")
+    same = ("congress", "station", "clock_from", "sender", "text", "title", "channel")
     return {name: getattr(one, name) for name in same} | {"number": number, "code_digest": str(number)}
 
 
@@ -127,7 +127,7 @@ def test_a_voter_sends_it_from_the_poster_once(station: Station) -> None:
         sent = client.post(page, {"text": SAID, "sent_once": once})
     [concern] = Concern.objects.all()
     assert concern_of_slip(sent.context["code"]) == concern
-    assert concern.way == "web"
+    assert concern.channel == "web"
 
 
 def test_a_strange_file_is_refused_and_the_text_comes_back(station: Station) -> None:

@@ -26,8 +26,8 @@
   // `key`: of the box, in hex; "" before opening. `once`: random, the same when the same ballot is sent again.
   window.sealBallot = ({ secret, marks, trackers, remarks, once }, key, length) => {
     const slip = nacl.sign.keyPair.fromSeed(nacl.hash(bytes(`slip:${secret}`)).subarray(0, KEY));
-    const said = length ? remarks.map((text) => remark(text, length)) : [];
-    const message = join(bytes("E2"), slip.publicKey, bytes(marks.join("") + trackers.join("")), ...said);
+    const padded = length ? remarks.map((text) => remark(text, length)) : [];
+    const message = join(bytes("E2"), slip.publicKey, bytes(marks.join("") + trackers.join("")), ...padded);
     const own = nacl.box.keyPair.fromSecretKey(nacl.hash(join(fromHex(once), message)).subarray(0, KEY));
     const box = fromHex(key);
     // the pair of keys is used for this message only, so the nonce can be constant

@@ -24,7 +24,7 @@ def classes_of(plan: Plan) -> dict[str, RetentionClass]:
 
 
 @dataclass(frozen=True, slots=True)
-class Keeping:
+class RetainedMaterial:
     """The material of one class and year. `first`: the first year in which it may be destroyed; None: never."""
 
     plan: Plan
@@ -46,7 +46,7 @@ class Keeping:
         return not self.destroyed and self.first is not None and self.first <= self.today.year
 
 
-def keepings(by: Membership) -> Iterator[Keeping]:
+def retained_material(by: Membership) -> Iterator[RetainedMaterial]:
     """Every class of every year that a person may look into, the oldest year first."""
     today = timezone.localdate()
     plans = list(plans_visible_to(by).prefetch_related("destructions__by__user", "destructions__witnessed_by__user"))
@@ -57,4 +57,4 @@ def keepings(by: Membership) -> Iterator[Keeping]:
         destroyed = {record.retention_class: record for record in plan.destructions.all()}
         for key, retention in classes_of(plan).items():
             first = may_be_destroyed_from(retention, plan.year)
-            yield Keeping(plan, retention, files[plan.pk, key], first, destroyed.get(key), today)
+            yield RetainedMaterial(plan, retention, files[plan.pk, key], first, destroyed.get(key), today)

@@ -18,11 +18,11 @@ from documents.libreoffice import find_libreoffice, to_pdf
 from evaluation.archive.catalogue import entries
 from evaluation.archive.contents import content_of
 from evaluation.archive.errors import AnotherPerson, TooEarly
-from evaluation.archive.keeping import classes_of
 from evaluation.archive.models import Destruction, Kit, Paper
-from evaluation.archive.register import kept_papers
+from evaluation.archive.register import filed_papers
+from evaluation.archive.retention import classes_of
 from evaluation.archive.templating import render_own
-from evaluation.archive.transitions import DESTROY, KEEP, MAKE_KIT
+from evaluation.archive.transitions import DESTROY, FILE_PAPER, MAKE_KIT
 from evaluation.core.transitions import Logged, action
 from evaluation.meeting.models import Meeting
 from evaluation.plan.actions.common import reason_given
@@ -34,8 +34,8 @@ BATCH = 20  # papers that LibreOffice turns into PDF at one start
 Progress = Callable[[int, int], object]  # (done, of)
 
 
-@action(KEEP)
-def keep_paper(
+@action(FILE_PAPER)
+def file_paper(
     *,
     plan: Plan,
     kind: str,
@@ -51,7 +51,7 @@ def keep_paper(
     A sealed bundle stays as it is; what is kept after it stands in the next correction.
     """
     facts = {"assessment": assessment, "kind": kind, "meeting_code": meeting_code}
-    if known := kept_papers(plan, sha256=hashlib.sha256(data).hexdigest(), **facts):
+    if known := filed_papers(plan, sha256=hashlib.sha256(data).hexdigest(), **facts):
         return Logged(known[0], facts=None)
     paper = store_paper(data=data, file_name=file_name, by=by, plan=plan, written_on=written_on, **facts)
     return Logged(paper, {"kind": kind}, about=paper)
@@ -67,7 +67,7 @@ def store_paper(*, data: bytes, file_name: str, by: Membership, **facts: Any) ->
     return paper
 
 
-def keep_papers(
+def file_papers(
     *, plan: Plan, by: Membership, pdf: bool = True, progress: Progress = lambda _done, _of: None
 ) -> list[Paper]:
     """Make every paper of the year that can be made now and keep it, as Word and as PDF where that is possible.
@@ -76,7 +76,7 @@ def keep_papers(
     not made anew; correcting a kept paper is what `correct_bundle` is for.
     """
     with_pdf = pdf and find_libreoffice() is not None
-    known = {(paper.kind, paper.file_name) for paper in kept_papers(plan)}
+    known = {(paper.kind, paper.file_name) for paper in filed_papers(plan)}
     wanted = [entry for entry in entries(plan) if KINDS[entry.kind].filed]
     of = len(wanted) * (2 if with_pdf else 1)
     papers: list[Paper] = []
@@ -85,7 +85,7 @@ def keep_papers(
         name = entry.file_name(facts)
         if (entry.kind, name) not in known:
             papers.append(
-                keep_paper(
+                file_paper(
                     plan=plan,
                     kind=entry.kind,
                     file_name=name,
@@ -98,14 +98,14 @@ def keep_papers(
             )
         progress(done, of)
     if with_pdf:
-        papers += _keep_pdfs(plan, by, lambda done: progress(min(len(wanted) + done, of - 1), of))
+        papers += _file_pdfs(plan, by, lambda done: progress(min(len(wanted) + done, of - 1), of))
         progress(of, of)
     return papers
 
 
-def _keep_pdfs(plan: Plan, by: Membership, progress: Callable[[int], object]) -> list[Paper]:
+def _file_pdfs(plan: Plan, by: Membership, progress: Callable[[int], object]) -> list[Paper]:
     """A PDF beside each Word file that has none; what LibreOffice cannot convert stays without."""
-    last = {(paper.kind, paper.file_name): paper for paper in kept_papers(plan)}
+    last = {(paper.kind, paper.file_name): paper for paper in filed_papers(plan)}
     lacking = [paper for paper in last.values() if paper.file_name.endswith(".docx") and not _has_pdf(paper, last)]
     pdfs: list[Paper] = []
     for start in range(0, len(lacking), BATCH):
@@ -114,7 +114,7 @@ def _keep_pdfs(plan: Plan, by: Membership, progress: Callable[[int], object]) ->
             converted = to_pdf([content_of(paper) for paper in batch], on_progress=partial(_add, progress, start))
         except Refusal:
             return pdfs
-        pdfs += [_keep_pdf(plan, paper, data, by) for paper, data in zip(batch, converted, strict=True)]
+        pdfs += [_file_pdf(plan, paper, data, by) for paper, data in zip(batch, converted, strict=True)]
     return pdfs
 
 
@@ -132,8 +132,8 @@ def _add(progress: Callable[[int], object], before: int, done: int) -> None:
     progress(before + done)
 
 
-def _keep_pdf(plan: Plan, paper: Paper, data: bytes, by: Membership) -> Paper:
-    return keep_paper(
+def _file_pdf(plan: Plan, paper: Paper, data: bytes, by: Membership) -> Paper:
+    return file_paper(
         plan=plan,
         kind=paper.kind,
         file_name=_pdf_name(paper),
@@ -146,7 +146,7 @@ def _keep_pdf(plan: Plan, paper: Paper, data: bytes, by: Membership) -> Paper:
 
 
 @action(MAKE_KIT)
-def keep_kit(*, meeting: Meeting, data: bytes, by: Membership) -> Logged[Kit]:
+def store_kit(*, meeting: Meeting, data: bytes, by: Membership) -> Logged[Kit]:
     """Keep the kit of a meeting for download and delete the former one: it is a convenience, not a record."""
     _delete(Kit.objects.filter(meeting=meeting))
     kit = Kit(meeting=meeting, size=len(data), made_by=by)
@@ -171,7 +171,7 @@ def destroy_material(
     if first is None or timezone.localdate().year < first:
         raise TooEarly(until=first - 1 if first else "∞")
     kinds = [key for key, kind in KINDS.items() if kind.retention == retention_class]
-    papers = kept_papers(plan, kind__in=kinds)
+    papers = filed_papers(plan, kind__in=kinds)
     destruction = Destruction.objects.create(
         plan=plan,
         retention_class=retention_class,

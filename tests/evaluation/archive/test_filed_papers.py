@@ -10,9 +10,9 @@ from django.test import Client
 from django.urls import reverse
 
 from evaluation.archive.actions import (
-    keep_kit,
-    keep_paper,
-    keep_papers,
+    file_paper,
+    file_papers,
+    store_kit,
 )
 from evaluation.archive.contents import index_rows, papers
 from evaluation.archive.models import Kit
@@ -29,17 +29,17 @@ SignIn = Callable[[Membership], Client]
 
 
 def test_the_same_paper_is_kept_once(plan: Plan, people: People) -> None:
-    one = keep_paper(plan=plan, kind="ballot", file_name="票.docx", data=b"PK1", by=people.insider)
-    assert keep_paper(plan=plan, kind="ballot", file_name="票.docx", data=b"PK1", by=people.insider) == one
+    one = file_paper(plan=plan, kind="ballot", file_name="票.docx", data=b"PK1", by=people.insider)
+    assert file_paper(plan=plan, kind="ballot", file_name="票.docx", data=b"PK1", by=people.insider) == one
     with pytest.raises(NotAllowed):
-        keep_paper(plan=plan, kind="ballot", file_name="票.docx", data=b"PK1", by=people.stranger)
+        file_paper(plan=plan, kind="ballot", file_name="票.docx", data=b"PK1", by=people.stranger)
 
 
 def test_all_papers_of_the_year_are_kept_with_progress(
     finished: Assessment, people: People, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     heard: list[tuple[int, int]] = []
-    made = keep_papers(
+    made = file_papers(
         plan=finished.plan, by=people.insider, pdf=False, progress=lambda done, of: heard.append((done, of))
     )
     assert {paper.kind for paper in made} == {
@@ -50,7 +50,7 @@ def test_all_papers_of_the_year_are_kept_with_progress(
         "presidium_report",
     }
     assert heard[-1][0] == heard[-1][1] == len(made)
-    assert keep_papers(plan=finished.plan, by=people.insider, pdf=False) == []
+    assert file_papers(plan=finished.plan, by=people.insider, pdf=False) == []
 
 
 @pytest.fixture
@@ -75,7 +75,7 @@ def test_meetings_of_one_title_each_keep_their_papers(meeting: Meeting, people: 
             plan=meeting.plan, title=meeting.title, place="村委会", starts_at=meeting.starts_at, group=group,
             by=people.insider,
         )  # fmt: skip
-    keep_papers(plan=meeting.plan, by=people.insider, pdf=False)
+    file_papers(plan=meeting.plan, by=people.insider, pdf=False)
     agendas = [paper for paper in papers(meeting.plan) if paper.kind == "agenda"]
     assert {paper.meeting_code for paper in agendas} == set(meeting.plan.meetings.values_list("code", flat=True))
     assert len({row.title for row in index_rows(meeting.plan) if "议程" in row.title}) == len(agendas) == 3
@@ -103,7 +103,7 @@ def test_the_kit_of_a_meeting_is_made_in_the_background(
     assert reverse("kit", args=[meeting.code]) in browser.get(page).content.decode()
     live = browser.get(reverse("kit_progress", args=[meeting.code]), headers={"HX-Request": "true"})
     assert live.status_code == 200
-    keep_kit(meeting=meeting, data=b"PK", by=people.insider)
+    store_kit(meeting=meeting, data=b"PK", by=people.insider)
     assert Kit.objects.count() == 1
 
 

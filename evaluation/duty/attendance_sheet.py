@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from evaluation.duty.saying import ABSENT, PRESENT, Mark, mark_in
+from evaluation.duty.attendance_text import ABSENT, PRESENT, Mark, mark_in
 from evaluation.roster.parsing.cells import read_name, squeezed
 from evaluation.roster.parsing.headers import Header, find_header
 from evaluation.roster.parsing.sheets import Cells, open_sheets

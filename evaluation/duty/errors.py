@@ -47,21 +47,6 @@ class NothingObjected(Refusal):
     now = _("Reload the page to see the list.")
 
 
-class ReasonNeeded(Refusal):
-    code = "duty.reason_needed"
-    status = 422
-    what = _("Nothing was saved. A reason is needed.")
-    why = _("Anyone reading this later needs to know why.")
-    now = _("Enter a short reason.")
-
-
-class EditedElsewhere(Refusal):
-    code = "duty.edited_elsewhere"
-    what = _("Someone changed this activity after you opened it. Your changes have not overwritten theirs.")
-    why = _("Two people are editing the same activity.")
-    now = _("Reopen it, check it and make your changes again.")
-
-
 class NobodyInvited(Refusal):
     code = "duty.nobody_invited"
     status = 422

@@ -41,20 +41,6 @@ class AlreadyThere(Refusal):
     now = _("You do not need to do anything.")
 
 
-class LeaveNeedsReason(Refusal):
-    code = "meeting.leave_reason"
-    what = _("Leave was not recorded for %(name)s.")
-    why = _("Leave must be recorded with a reason.")
-    now = _("Enter a reason and record it again.")
-
-
-class CancelNeedsReason(Refusal):
-    code = "meeting.cancel_reason"
-    what = _("The meeting was not cancelled.")
-    why = _("You must give a reason to cancel or postpone a meeting.")
-    now = _("Enter a reason and try again.")
-
-
 class BallotsInBox(Refusal):
     code = "meeting.ballots_in_box"
     what = _("The meeting was not cancelled.")

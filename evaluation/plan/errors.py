@@ -57,13 +57,6 @@ class NobodyReviews(Refusal):
     now = _("Appoint a substitute for them first.")
 
 
-class ChangedMeanwhile(Refusal):
-    code = "plan.changed_meanwhile"
-    what = _("Nothing was changed.")
-    why = _("Someone else changed this plan after you opened the page, so what you see is out of date.")
-    now = _("Reload the page, check what changed and try again.")
-
-
 class InvalidPlan(ListedErrors):
     code = "plan.invalid"
     status = 422
@@ -132,13 +125,6 @@ class FrozenRule(Refusal):
     what = _("“%(names)s” cannot be amended.")
     why = _("It was frozen on publication. The voters, grades and rules cannot change once a round has started.")
     now = _("If it is wrong, cancel this plan and publish a new one.")
-
-
-class ReasonMissing(Refusal):
-    code = "plan.reason_missing"
-    what = _("Nothing was changed.")
-    why = _("This will go on record, so you must give a reason.")
-    now = _("Enter the reason in one sentence.")
 
 
 class NothingAmended(Refusal):

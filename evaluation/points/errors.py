@@ -12,13 +12,6 @@ class NotADraft(Refusal):
     now = _("Draft a new table based on it, then test and adopt that.")
 
 
-class ChangedElsewhere(Refusal):
-    code = "points.changed_elsewhere"
-    what = _("Someone changed this table after you opened it. Your changes have not overwritten theirs.")
-    why = _("Two people are editing the same table.")
-    now = _("Open the table in another window, compare the two and save again.")
-
-
 class DraftExists(Refusal):
     code = "points.draft_exists"
     what = _("A draft already exists.")

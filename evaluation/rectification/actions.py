@@ -12,6 +12,7 @@ from django.utils.translation import gettext, gettext_noop
 from evaluation.cases.models import Step
 from evaluation.core.actions import atomic_action
 from evaluation.core.audit import log_event, log_events
+from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.notices import announce
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Facts, Logged, action
@@ -26,7 +27,6 @@ from evaluation.plan.states import Stage
 from evaluation.rectification.errors import (
     BadEvidence,
     DayPassed,
-    EditedElsewhere,
     ListClosed,
     ListOpen,
     NotNow,
@@ -154,10 +154,10 @@ def plan_item(
     """Set the measure, person responsible and deadline (整改方案). `lock_version` is an optimistic lock.
 
     Only the office can change a deadline that has passed.
-    Raises EditedElsewhere, WordsNeeded, DayPassed.
+    Raises ChangedMeanwhile, WordsNeeded, DayPassed.
     """
     if item.lock_version != lock_version:
-        raise EditedElsewhere
+        raise ChangedMeanwhile
     if not measure.strip() or not responsible.strip():
         raise WordsNeeded(field=Item._meta.get_field("measure").verbose_name)  # noqa: SLF001 - Django documents it
     former = item.due_on

@@ -19,13 +19,6 @@ class DayPassed(Refusal):
     now = _("Ask the organiser for more time, or record your progress and submit the item.")
 
 
-class EditedElsewhere(Refusal):
-    code = "rectification.edited_elsewhere"
-    what = _("Someone changed this item after you opened it, so your change was not saved.")
-    why = _("Two people are working on the same item.")
-    now = _("Reload the page, check the current text and enter your change again.")
-
-
 class WordsNeeded(Refusal):
     code = "rectification.words_needed"
     what = _("You need to fill in: %(field)s.")

@@ -12,13 +12,6 @@ class NotNow(Refusal):
     now = _("Reload the page to see its current status.")
 
 
-class EditedElsewhere(Refusal):
-    code = "suggestion.edited_elsewhere"
-    what = _("The text changed after you opened it. Your changes have not overwritten it.")
-    why = _("It is open in two windows or on two devices.")
-    now = _("Copy your text, reopen the suggestion and paste it in.")
-
-
 class NumberTaken(Refusal):
     code = "suggestion.number_taken"
     status = 422
@@ -85,14 +78,6 @@ class NoMoreTime(Refusal):
     what = _("The handling deadline was not extended.")
     why = _("It has already been extended, or there is no deadline.")
     now = _("Reply with the progress so far.")
-
-
-class ReasonNeeded(Refusal):
-    code = "suggestion.reason_needed"
-    status = 422
-    what = _("Nothing was saved. A reason is needed.")
-    why = _("The person handling it needs to know what is missing.")
-    now = _("Give brief details.")
 
 
 class NobodyRated(Refusal):

@@ -10,10 +10,11 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext_noop
 
+from evaluation.core.errors import ChangedMeanwhile, ReasonMissing
 from evaluation.core.notices import announce
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
-from evaluation.duty.errors import EditedElsewhere, NobodyInvited, ReasonNeeded
+from evaluation.duty.errors import NobodyInvited
 from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.states import Answer, Presence
 from evaluation.duty.transitions import CANCEL, EDIT, PLAN, REMIND
@@ -57,9 +58,9 @@ def plan_activity(*, congress: Congress, by: Membership, **what: Unpack[What]) -
 
 @action(EDIT)
 def edit_activity(*, activity: Activity, by: Membership, lock_version: int, **what: Unpack[What]) -> Logged[Activity]:
-    """Edit a planned activity, keeping the replies of deputies who remain invited. Raises EditedElsewhere."""
+    """Edit a planned activity, keeping the replies of deputies who remain invited. Raises ChangedMeanwhile."""
     if activity.lock_version != lock_version:
-        raise EditedElsewhere
+        raise ChangedMeanwhile
     activity.lock_version += 1
     _write(activity, what)
     return Logged(activity)
@@ -85,7 +86,7 @@ def remind_invited(*, activity: Activity, by: Membership) -> Logged[Activity]:
 def cancel_activity(*, activity: Activity, by: Membership, reason: str) -> Logged[Activity]:
     """Cancel the activity. It stays in calendars, crossed out and with the reason."""
     if not reason.strip():
-        raise ReasonNeeded
+        raise ReasonMissing
     activity.reason = clean_text(reason, 200)
     activity.lock_version += 1
     activity.save(update_fields=["reason", "lock_version"])

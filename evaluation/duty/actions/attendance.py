@@ -8,14 +8,14 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
-from evaluation.core.errors import NotAllowed
+from evaluation.core.errors import NotAllowed, ReasonMissing
 from evaluation.core.notices import announce
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_clauses, join_words
 from evaluation.duty.attendance_sheet import Listed, read_table
 from evaluation.duty.attendance_text import Mark, read_line
-from evaluation.duty.errors import NotBegun, NotUnderstood, ReasonNeeded
+from evaluation.duty.errors import NotBegun, NotUnderstood
 from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.states import THERE, ActivityState, Answer, Presence
 from evaluation.duty.sums import sum_up
@@ -123,9 +123,9 @@ def _close_when_all_came(activity: Activity) -> None:
 
 @action(OBJECT_TO_LIST)
 def object_to_attendance(*, attendance: Attendance, by: Membership, words: str) -> Logged[Attendance]:
-    """Save a deputy's objection to their recorded attendance. Raises ReasonNeeded."""
+    """Save a deputy's objection to their recorded attendance. Raises ReasonMissing."""
     if not words.strip():
-        raise ReasonNeeded
+        raise ReasonMissing
     attendance.objection = clean_text(words, 200)
     attendance.save(update_fields=["objection"])
     return Logged(attendance, None)

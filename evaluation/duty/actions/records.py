@@ -7,10 +7,11 @@ from django.db import transaction
 from django.utils import timezone
 
 from evaluation.core import todos
+from evaluation.core.errors import ReasonMissing
 from evaluation.core.photos import shrunk
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
-from evaluation.duty.errors import DayAhead, ReasonNeeded
+from evaluation.duty.errors import DayAhead
 from evaluation.duty.models import Decision, DutyRules, Month, Photo, Record
 from evaluation.duty.records import month_of
 from evaluation.duty.states import Origin, Reason, RecordState
@@ -98,7 +99,7 @@ def verify_record(*, record: Record, by: Membership, quantity: int | None = None
 
 @action(REFUSE)
 def refuse_record(*, record: Record, by: Membership, reason: str, words: str = "") -> Logged[Record]:
-    """Reject an entry at the first check. Raises ReasonNeeded for “another reason” with no explanation."""
+    """Reject an entry at the first check. Raises ReasonMissing for “another reason” with no explanation."""
     return _decided(record, by, RecordState.NOT_COUNTED, reason, words)
 
 
@@ -112,7 +113,7 @@ def reject_record(*, record: Record, by: Membership, reason: str, words: str = "
 def object_to_record(*, record: Record, by: Membership, words: str) -> Logged[Record]:
     """Dispute a decision, so that someone else reviews it. Allowed once per entry."""
     if not words.strip():
-        raise ReasonNeeded
+        raise ReasonMissing
     return _decided(record, by, RecordState.DISPUTED, words=words)
 
 
@@ -120,7 +121,7 @@ def _decided(
     record: Record, by: Membership, state: str, reason: str = "", words: str = "", *, quantity: int | None = None
 ) -> Logged[Record]:
     if reason == Reason.OTHER and not words.strip():
-        raise ReasonNeeded
+        raise ReasonMissing
     if quantity and quantity != record.quantity:
         words = f"{record.quantity} → {quantity}"
         record.quantity = quantity

@@ -7,10 +7,11 @@ from datetime import datetime
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from evaluation.core.errors import ReasonMissing
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.meeting.actions.roll import has_drawn, mark_attendance
-from evaluation.meeting.errors import AlreadyThere, HasVoted, LeaveNeedsReason, SheetFaults
+from evaluation.meeting.errors import AlreadyThere, HasVoted, SheetFaults
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.meeting.states import MeetingState, Presence, SignInMethod
 from evaluation.meeting.transitions import RECORD_LEAVE, SIGN_IN, TAKE_BACK_SIGN_IN, TYPE_IN_SHEET
@@ -56,9 +57,9 @@ def take_back_sign_in(*, attendee: Attendee, by: Membership) -> Logged[Attendee]
 
 @action(RECORD_LEAVE)
 def record_leave(*, attendee: Attendee, reason: str, by: Membership) -> Logged[Attendee]:
-    """Record a leave, asked for beforehand or taken during the meeting. Raises LeaveNeedsReason."""
+    """Record a leave, asked for beforehand or taken during the meeting. Raises ReasonMissing."""
     if not reason.strip():
-        raise LeaveNeedsReason(name=attendee.name)
+        raise ReasonMissing
     was_here = attendee.presence == Presence.PRESENT
     attendee.presence, attendee.leave_reason = Presence.LEAVE, clean_text(reason, 200)
     attendee.save()

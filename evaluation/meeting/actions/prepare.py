@@ -5,12 +5,12 @@ from datetime import datetime
 
 from django.utils.translation import gettext as _
 
-from evaluation.core.errors import NotAllowed
+from evaluation.core.errors import NotAllowed, ReasonMissing
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.meeting.actions.attendees import follow_agenda
 from evaluation.meeting.actions.roll import organiser
-from evaluation.meeting.errors import BallotsInBox, CancelNeedsReason, HasMinutes, NotReady, VoteCalled, WrongAgenda
+from evaluation.meeting.errors import BallotsInBox, HasMinutes, NotReady, VoteCalled, WrongAgenda
 from evaluation.meeting.models import AgendaItem, Meeting, Remark
 from evaluation.meeting.queries import (
     attendance_of,
@@ -126,10 +126,10 @@ def reopen_meeting(*, meeting: Meeting, by: Membership) -> Logged[Meeting]:
 def cancel_meeting(*, meeting: Meeting, reason: str, by: Membership) -> Logged[Meeting]:
     """Cancel a meeting, or adjourn it because too few came (流会). Its deputies are free for another one.
 
-    Raises CancelNeedsReason, HasMinutes, BallotsInBox (an opened vote is voided first).
+    Raises ReasonMissing, HasMinutes, BallotsInBox (an opened vote is voided first).
     """
     if not reason.strip():
-        raise CancelNeedsReason
+        raise ReasonMissing
     poll = poll_of(meeting)
     if poll is not None and poll.state in (*WITH_BALLOTS, *SIGNED):
         raise BallotsInBox

@@ -5,8 +5,9 @@ from collections.abc import Collection, Sequence
 from django.db import IntegrityError, transaction
 from django.utils.translation import gettext as _
 
+from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.transitions import Logged, action
-from evaluation.plan.errors import ChangedMeanwhile, ReportsTwice, WrongDeputies
+from evaluation.plan.errors import ReportsTwice, WrongDeputies
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import list_fingerprint, rules_of
 from evaluation.plan.transitions import CHOOSE

@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 from typing import Any
 
+from evaluation.core.errors import ReasonMissing
 from evaluation.core.texts import clean_text
-from evaluation.plan.errors import ReasonMissing
 from evaluation.plan.models import Assessment, ContentItem, Plan, ScheduleEntry
 from evaluation.plan.queries import scheme_of
 from evaluation.plan.states import Source

@@ -6,10 +6,11 @@ Both check the `lock_version` that the writer saw: two clerks never overwrite ea
 from collections.abc import Mapping
 from typing import Any
 
+from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
 from evaluation.plan.actions.common import LONG_REASON, reason_given, replace_items, replace_schedule, with_changes
-from evaluation.plan.errors import ChangedMeanwhile, FrozenRule, InvalidPlan, NothingAmended
+from evaluation.plan.errors import FrozenRule, InvalidPlan, NothingAmended
 from evaluation.plan.models import Amendment, Plan
 from evaluation.plan.parameters import FROZEN
 from evaluation.plan.queries import schedule_of

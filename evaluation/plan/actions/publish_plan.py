@@ -5,13 +5,14 @@ import json
 
 from django.utils import timezone
 
+from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
 from evaluation.plan.actions.choose_deputies import report_in_year
 from evaluation.plan.actions.name_reviewer import assign_reviewers
 from evaluation.plan.actions.record_approval import check_approved
-from evaluation.plan.errors import ChangedMeanwhile, InvalidPlan, LeftOffWithoutReason, NobodyReports, NotConfirmed
+from evaluation.plan.errors import InvalidPlan, LeftOffWithoutReason, NobodyReports, NotConfirmed
 from evaluation.plan.models import Plan, SchemeText
 from evaluation.plan.proposal import left_off
 from evaluation.plan.queries import draft_fingerprint, frozen_facts, schedule_of, taking_part

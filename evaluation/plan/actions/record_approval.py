@@ -4,9 +4,10 @@ from datetime import date
 
 from django.utils import timezone
 
+from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
-from evaluation.plan.errors import ChangedMeanwhile, NotApproved, NotDecidedYet
+from evaluation.plan.errors import NotApproved, NotDecidedYet
 from evaluation.plan.models import Approval, Plan
 from evaluation.plan.queries import approval_of, draft_fingerprint, rules_of
 from evaluation.plan.transitions import RECORD_APPROVAL

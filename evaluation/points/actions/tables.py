@@ -3,8 +3,9 @@
 from django.utils import timezone
 
 from evaluation.core import jobs
+from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.transitions import Logged, action
-from evaluation.points.errors import ChangedElsewhere, DraftExists
+from evaluation.points.errors import DraftExists
 from evaluation.points.models import PointsTable
 from evaluation.points.rules import Table
 from evaluation.points.schemes import table_data
@@ -25,9 +26,9 @@ def draw_up_table(*, congress: Congress, rules: Table, by: Membership) -> Logged
 
 @action(EDIT)
 def edit_table(*, table: PointsTable, rules: Table, lock_version: int, by: Membership) -> Logged[PointsTable]:
-    """Replace the rules of a draft. `lock_version` is the one that the writer saw. Raises ChangedElsewhere."""
+    """Replace the rules of a draft. `lock_version` is the one that the writer saw. Raises ChangedMeanwhile."""
     if table.lock_version != lock_version:
-        raise ChangedElsewhere
+        raise ChangedMeanwhile
     table.data, table.lock_version = table_data(rules), lock_version + 1
     table.save(update_fields=["data", "lock_version"])
     return Logged(table, {"lines": len(list(rules.lines))})

@@ -5,8 +5,9 @@ from datetime import date
 
 from django.db.models import F
 
+from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.transitions import Logged, action
-from evaluation.roster.errors import EditedMeanwhile, NameOnRoster, TermBackwards
+from evaluation.roster.errors import NameOnRoster, TermBackwards
 from evaluation.roster.models import Congress, Constituency, Deputy, DeputyGroup, Mandate, Membership
 from evaluation.roster.pinyin import initials_of, pinyin_of
 from evaluation.roster.queries import running_term
@@ -53,7 +54,7 @@ def add_deputy(
 def edit_deputy(*, deputy: Deputy, lock_version: int, facts: Mapping[str, str], by: Membership) -> Logged[Deputy]:
     """Change facts of a person. `lock_version` is the one that was shown.
 
-    Raises EditedMeanwhile when somebody else was faster (nothing is overwritten).
+    Raises ChangedMeanwhile when somebody else was faster (nothing is overwritten).
     """
     changed = {name: value for name, value in facts.items() if name in EDITABLE and getattr(deputy, name) != value}
     if "name" in changed:
@@ -62,7 +63,7 @@ def edit_deputy(*, deputy: Deputy, lock_version: int, facts: Mapping[str, str], 
         lock_version=F("lock_version") + 1, **changed
     )
     if not saved:
-        raise EditedMeanwhile(name=deputy.name)
+        raise ChangedMeanwhile
     mark_namesakes(deputy.congress)
     deputy.refresh_from_db()
     return Logged(deputy, {"fields": ",".join(sorted(changed))})

@@ -44,7 +44,7 @@ def decide(
 ) -> Logged[Suggestion]:
     """Record the presidium's decision. Converting the motion to a suggestion requires a reason.
 
-    Raises ReasonNeeded.
+    Raises ReasonMissing.
     """
     if decision == Decision.SUGGESTION:
         given(reason)

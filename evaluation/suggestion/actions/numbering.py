@@ -3,20 +3,21 @@
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
+from evaluation.core.errors import ReasonMissing
 from evaluation.core.texts import clean_text
 from evaluation.duty import records
 from evaluation.duty.kinds import Kind, Part
 from evaluation.suggestion.actions.raisers import source
 from evaluation.suggestion.actions.searching import update_search_index
-from evaluation.suggestion.errors import NumberTaken, ReasonNeeded
+from evaluation.suggestion.errors import NumberTaken
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.queries import signers_of
 
 
 def given(reason: str) -> str:
-    """Clean a required reason. Raises ReasonNeeded."""
+    """Clean a required reason. Raises ReasonMissing."""
     if not reason.strip():
-        raise ReasonNeeded
+        raise ReasonMissing
     return clean_text(reason, 1000)
 
 

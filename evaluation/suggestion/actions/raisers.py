@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, NotRequired, TypedDict, Unpack
 from django.utils import timezone
 
 from evaluation.cases.photos import save_photos
+from evaluation.core.errors import ChangedMeanwhile, ReasonMissing
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.duty import records
@@ -13,7 +14,7 @@ from evaluation.roster.models import DeputyGroup, Mandate, Membership
 from evaluation.roster.states import Role
 from evaluation.suggestion.actions.notifications import delegation_leaders, notify, signers
 from evaluation.suggestion.actions.searching import update_search_index
-from evaluation.suggestion.errors import EditedElsewhere, OthersSigned, ReasonNeeded, TooFewSigned
+from evaluation.suggestion.errors import OthersSigned, TooFewSigned
 from evaluation.suggestion.models import Rating, Signer, Suggestion
 from evaluation.suggestion.queries import open_promise, rules_of, signers_of
 from evaluation.suggestion.rules import motion_signers
@@ -55,10 +56,10 @@ def write(*, mandate: Mandate, by: Membership, **text: Unpack[Text]) -> Logged[S
 def edit(*, suggestion: Suggestion, by: Membership, lock_version: int, **text: Unpack[Text]) -> Logged[Suggestion]:
     """Edit a draft. If the text changes, co-signers must sign again. New photos replace the old ones.
 
-    Raises EditedElsewhere, NoPhotograph.
+    Raises ChangedMeanwhile, NoPhotograph.
     """
     if suggestion.lock_version != lock_version:
-        raise EditedElsewhere
+        raise ChangedMeanwhile
     suggestion.lock_version += 1
     if _save(suggestion, text):
         suggestion.signers.filter(leads=False).update(signed_at=None)
@@ -129,10 +130,10 @@ def source(signer: Signer) -> str:
 def rate(*, suggestion: Suggestion, by: Membership, process: str, result: str, reason: str = "") -> Logged[Suggestion]:
     """Rate the handling and result of the latest reply. A “not satisfied” rating needs a reason.
 
-    The suggestion moves to its next state once every signer has rated. Raises ReasonNeeded.
+    The suggestion moves to its next state once every signer has rated. Raises ReasonMissing.
     """
     if Satisfaction.NOT in {process, result} and not reason.strip():
-        raise ReasonNeeded
+        raise ReasonMissing
     signer = suggestion.signers.get(mandate__deputy=by.deputy_id)
     Rating.objects.update_or_create(
         signer=signer, turn=suggestion.turn,
@@ -145,9 +146,9 @@ def rate(*, suggestion: Suggestion, by: Membership, process: str, result: str, r
 
 @action(REOPEN)
 def reopen(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
-    """Reopen an unresolved suggestion for the office to review. Raises ReasonNeeded."""
+    """Reopen an unresolved suggestion for the office to review. Raises ReasonMissing."""
     if not reason.strip():
-        raise ReasonNeeded
+        raise ReasonMissing
     return Logged(suggestion, {"words": clean_text(reason, 1000)})
 
 

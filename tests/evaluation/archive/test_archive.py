@@ -37,12 +37,13 @@ from evaluation.archive.errors import (
 from evaluation.archive.models import Bundle
 from evaluation.archive.papers import presidium_report
 from evaluation.archive.unfinished import unfinished
+from evaluation.core.errors import ReasonMissing
 from evaluation.core.models import AuditEvent, Job
 from evaluation.log.models import LogSeal
 from evaluation.meeting.models import AgendaItem, Meeting, Remark
 from evaluation.meeting.states import RemarkKind
 from evaluation.plan.actions import finish_plan
-from evaluation.plan.errors import NotSealed, ReasonMissing
+from evaluation.plan.errors import NotSealed
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import PlanState
 from evaluation.rectification.actions import add_item, close_list

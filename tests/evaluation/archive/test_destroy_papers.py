@@ -22,7 +22,7 @@ from evaluation.archive.errors import (
     TooEarly,
 )
 from evaluation.archive.models import Destruction, Paper
-from evaluation.plan.errors import ReasonMissing
+from evaluation.core.errors import ReasonMissing
 from evaluation.plan.models import Assessment
 from evaluation.roster.models import Membership
 from tests.people import People

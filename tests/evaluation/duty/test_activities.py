@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from documents.tables import Sheet, to_xlsx
 from evaluation.core.asks import asked_of
-from evaluation.core.errors import NotAllowed, NotYourself
+from evaluation.core.errors import ChangedMeanwhile, NotAllowed, NotYourself, ReasonMissing
 from evaluation.core.models import AuditEvent, Notice, Todo
 from evaluation.duty.actions import (
     answer_invitation,
@@ -30,15 +30,7 @@ from evaluation.duty.actions import (
 )
 from evaluation.duty.actions.activities import half_days
 from evaluation.duty.attendance_text import Mark
-from evaluation.duty.errors import (
-    Begun,
-    EditedElsewhere,
-    NotBegun,
-    NothingPlanned,
-    NotNow,
-    NotUnderstood,
-    ReasonNeeded,
-)
+from evaluation.duty.errors import Begun, NotBegun, NothingPlanned, NotNow, NotUnderstood
 from evaluation.duty.forms import ActivityForm
 from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.papers import work_plan
@@ -78,7 +70,7 @@ def test_a_change_of_groups_keeps_the_answers_of_those_who_stay(people: People) 
     )
     assert changed.attendances.count() == people.first_group.mandates.count()
     assert of(changed, "唐小溪").answer == Answer.COMING
-    with pytest.raises(EditedElsewhere):
+    with pytest.raises(ChangedMeanwhile):
         edit_activity(activity=activity, lock_version=0, groups=[], in_plan=True, by=people.insider, **facts)
 
 
@@ -96,7 +88,7 @@ def test_only_who_has_not_answered_is_reminded_and_once_a_day(people: People) ->
 def test_leave_is_asked_with_a_reason_and_granted_by_somebody_else(people: People) -> None:
     activity = make_activity(people.colleague, days=3)
     own = of(activity, "苏映荷")
-    with pytest.raises(ReasonNeeded):
+    with pytest.raises(ReasonMissing):
         answer_invitation(attendance=own, comes=False, by=people.colleague_as_deputy)
     answer_invitation(attendance=own, comes=False, reason="出差", by=people.colleague_as_deputy)
     with pytest.raises(NotYourself):

@@ -8,7 +8,7 @@ from django.core.files.base import ContentFile
 from django.utils import timezone
 
 from evaluation.core.calendar import SHANGHAI
-from evaluation.core.errors import NotAllowed, NotYourself
+from evaluation.core.errors import NotAllowed, NotYourself, ReasonMissing
 from evaluation.core.models import Notice, Todo
 from evaluation.core.photos import NoPhotograph
 from evaluation.duty.actions import (
@@ -21,7 +21,7 @@ from evaluation.duty.actions import (
     verify_record,
     withdraw_record,
 )
-from evaluation.duty.errors import DayAhead, ObjectedBefore, ReasonNeeded, RecordNotNow, SecondPerson
+from evaluation.duty.errors import DayAhead, ObjectedBefore, RecordNotNow, SecondPerson
 from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Month, Record
 from evaluation.duty.queries import verified
@@ -83,7 +83,7 @@ def test_one_person_alone_in_an_office_is_not_stuck(people: People) -> None:
 
 def test_what_does_not_count_says_why_and_is_looked_at_again_once(people: People) -> None:
     record = refuse_record(record=claim(people), reason=Reason.OWN_JOB, by=people.colleague)
-    with pytest.raises(ReasonNeeded):
+    with pytest.raises(ReasonMissing):
         object_to_record(record=record, words=" ", by=people.deputy)
     record = object_to_record(record=record, words="当天是休息日，以代表身份走访", by=people.deputy)
     record = reject_record(record=record, reason=Reason.OTHER, words="与工作日志一致", by=people.insider)
@@ -93,7 +93,7 @@ def test_what_does_not_count_says_why_and_is_looked_at_again_once(people: People
 
 
 def test_another_reason_needs_words(people: People) -> None:
-    with pytest.raises(ReasonNeeded):
+    with pytest.raises(ReasonMissing):
         refuse_record(record=claim(people), reason=Reason.OTHER, by=people.colleague)
 
 

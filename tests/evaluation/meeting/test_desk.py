@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 import pytest
 
+from evaluation.core.errors import ReasonMissing
 from evaluation.meeting.actions import (
     SheetRow,
     call_vote,
@@ -12,14 +13,7 @@ from evaluation.meeting.actions import (
     take_back_sign_in,
     type_in_sheet,
 )
-from evaluation.meeting.errors import (
-    AlreadyThere,
-    HasVoted,
-    LeaveNeedsReason,
-    SheetFaults,
-    StepUnmet,
-    WrongState,
-)
+from evaluation.meeting.errors import AlreadyThere, HasVoted, SheetFaults, StepUnmet, WrongState
 from evaluation.meeting.models import Attendee
 from evaluation.meeting.queries import attendance_of, find_attendees
 from evaluation.meeting.states import Presence, SignInMethod
@@ -75,7 +69,7 @@ def test_a_wrong_sign_in_is_taken_back_until_slips_go_out(hall: Make) -> None:
 
 def test_a_leave_goes_on_record_with_its_reason(hall: Make) -> None:
     here = hall().prepare().call().arrive()
-    with pytest.raises(LeaveNeedsReason):
+    with pytest.raises(ReasonMissing):
         record_leave(attendee=here.voters[0], reason="", by=here.by)
     record_leave(attendee=here.voters[0], reason="家中急事", by=here.by)
     assert attendance_of(here.meeting).leave == 1

@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
+from evaluation.core.errors import ReasonMissing
 from evaluation.meeting.actions import (
     Invitee,
     call_vote,
@@ -19,15 +20,7 @@ from evaluation.meeting.actions import (
     set_agenda,
     set_hall_address,
 )
-from evaluation.meeting.errors import (
-    BallotsInBox,
-    CancelNeedsReason,
-    NotReady,
-    SlipsPrinted,
-    VoteCalled,
-    WrongAgenda,
-    WrongState,
-)
+from evaluation.meeting.errors import BallotsInBox, NotReady, SlipsPrinted, VoteCalled, WrongAgenda, WrongState
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.errors import NotUnderWay
 from evaluation.plan.states import PlanState
@@ -158,7 +151,7 @@ def test_a_meeting_is_not_ready_without_agenda_and_enough_voters(hall: Make) -> 
 
 def test_cancelling_needs_a_reason_and_frees_the_deputies(hall: Make) -> None:
     here = hall().prepare()
-    with pytest.raises(CancelNeedsReason):
+    with pytest.raises(ReasonMissing):
         cancel_meeting(meeting=here.meeting, reason=" ", by=here.by)
     cancel_meeting(meeting=here.meeting, reason="到会人数不足", by=here.by)
     assert here.fresh().state == MeetingState.CANCELLED

@@ -97,9 +97,9 @@ def test_a_refused_step_comes_back_on_the_sheet(hall: Make, people: People, sign
 def test_what_the_desk_is_refused_is_said_at_the_desk(hall: Make, people: People, signed_in: SignedIn) -> None:
     here = hall().to_speeches().hand_out()
     first, browser = here.voters[0], signed_in(people.teller)
-    for view, said in (("take_back_sign_in", "签到不能撤销"), ("record_leave", "请假没有登记")):
+    for view, status, said in (("take_back_sign_in", 409, "签到不能撤销"), ("record_leave", 422, "缺少原因")):
         answer = browser.post(address(view, here), {"person": first.code})
-        assert answer.status_code == 409
+        assert answer.status_code == status
         assert "meeting/desk.html" in [template.name for template in answer.templates]
         assert said in answer.content.decode()
 

@@ -8,6 +8,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from evaluation.core.errors import ReasonMissing
 from evaluation.opinion.actions import (
     OpinionRow,
     add_opinion,
@@ -20,7 +21,6 @@ from evaluation.opinion.actions import (
 from evaluation.opinion.errors import CollectionClosed, CollectionOpen, CollectionPast, FaultyRows
 from evaluation.opinion.models import CollectionClosing, Opinion, OpinionPoster
 from evaluation.opinion.queries import collectable, open_poster
-from evaluation.plan.errors import ReasonMissing
 from evaluation.plan.models import Assessment
 from evaluation.roster.errors import NotAllowed, NotYourself
 from evaluation.roster.models import Membership

@@ -2,8 +2,9 @@ from datetime import date
 
 import pytest
 
+from evaluation.core.errors import ReasonMissing
 from evaluation.plan.actions import amend_plan
-from evaluation.plan.errors import FrozenRule, InvalidPlan, NothingAmended, NotUnderWay, ReasonMissing
+from evaluation.plan.errors import FrozenRule, InvalidPlan, NothingAmended, NotUnderWay
 from evaluation.plan.models import Plan
 from evaluation.plan.presenters import PlanPage
 from evaluation.plan.queries import due_on, schedule_of

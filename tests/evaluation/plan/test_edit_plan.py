@@ -2,8 +2,9 @@ from datetime import date
 
 import pytest
 
+from evaluation.core.errors import ChangedMeanwhile
 from evaluation.plan.actions import edit_plan
-from evaluation.plan.errors import ChangedMeanwhile, InvalidPlan, NotADraft
+from evaluation.plan.errors import InvalidPlan, NotADraft
 from evaluation.plan.forms.parameter_fields import share_of
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import rules_of, schedule_of

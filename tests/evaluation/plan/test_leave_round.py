@@ -1,5 +1,6 @@
 import pytest
 
+from evaluation.core.errors import ReasonMissing
 from evaluation.core.texts import TextTooLong
 from evaluation.plan.actions import (
     cancel_plan,
@@ -9,7 +10,7 @@ from evaluation.plan.actions import (
     replace_assessment,
     withdraw_assessment,
 )
-from evaluation.plan.errors import NotSealed, NotTakingPart, NotUnderWay, ReasonMissing, UnfitReviewer, WrongDeputies
+from evaluation.plan.errors import NotSealed, NotTakingPart, NotUnderWay, UnfitReviewer, WrongDeputies
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import taking_part
 from evaluation.plan.states import Participation, PlanState

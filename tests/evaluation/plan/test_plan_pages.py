@@ -107,7 +107,7 @@ def test_what_changed_after_it_was_read_is_not_published(draft: Plan, people: Pe
     choose_deputies(plan=draft, mandates=[people.leader_mandate], by=people.colleague)
     answer = client.post(address, {"seen": seen, "reason": "住院"})
     assert answer.status_code == 409
-    assert "与您看到的不一致" in answer.content.decode()
+    assert "已被他人修改" in answer.content.decode()
     assert (
         client.post(address, {"seen": answer.context["form"]["seen"].value(), "reason": "住院"}).status_code == 409
     ), "pressed again"

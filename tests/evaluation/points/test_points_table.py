@@ -9,10 +9,11 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from documents.tables import Sheet, to_xlsx
+from evaluation.core.errors import ChangedMeanwhile
 from evaluation.duty.records import record
 from evaluation.points.actions import adopt_table, draw_up_table, edit_table
 from evaluation.points.comparing import compare_ledger, compare_year
-from evaluation.points.errors import ChangedElsewhere, DraftExists, NotADraft
+from evaluation.points.errors import DraftExists, NotADraft
 from evaluation.points.forms import RulesForm
 from evaluation.points.models import PointsTable
 from evaluation.points.queries import table_of
@@ -58,7 +59,7 @@ def test_what_the_office_changes_is_its_own_rule(draft: PointsTable, people: Peo
 
 def test_two_clerks_do_not_overwrite_each_other(draft: PointsTable, people: People) -> None:
     edit_table(table=draft, rules=draft.rules, lock_version=0, by=people.insider)
-    with pytest.raises(ChangedElsewhere):
+    with pytest.raises(ChangedMeanwhile):
         edit_table(table=draft, rules=draft.rules, lock_version=0, by=people.insider)
 
 

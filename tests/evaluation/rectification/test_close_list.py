@@ -8,10 +8,11 @@ from django.test import Client
 from django.urls import reverse
 from django.utils.timezone import localdate, localtime
 
+from evaluation.core.errors import ReasonMissing
 from evaluation.core.models import AuditEvent
 from evaluation.core.todos import refresh
 from evaluation.opinion.models import Opinion
-from evaluation.plan.errors import NotUnderWay, ReasonMissing
+from evaluation.plan.errors import NotUnderWay
 from evaluation.plan.models import Assessment
 from evaluation.plan.states import PlanState
 from evaluation.rectification.actions import add_item, close_list, reopen_list

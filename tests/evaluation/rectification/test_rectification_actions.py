@@ -5,6 +5,7 @@ import pytest
 import time_machine
 from django.core.files.base import ContentFile
 
+from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.models import AuditEvent, Notice
 from evaluation.plan.models import Assessment
 from evaluation.rectification.actions import (
@@ -18,14 +19,7 @@ from evaluation.rectification.actions import (
     return_item,
     sign_off_item,
 )
-from evaluation.rectification.errors import (
-    BadEvidence,
-    DayPassed,
-    EditedElsewhere,
-    NotNow,
-    NotRectified,
-    WordsNeeded,
-)
+from evaluation.rectification.errors import BadEvidence, DayPassed, NotNow, NotRectified, WordsNeeded
 from evaluation.rectification.models import Item
 from evaluation.rectification.presenters import ItemPage, history_of
 from evaluation.rectification.queries import (
@@ -112,7 +106,7 @@ def test_the_whole_way_to_the_sign_off(item: Item, people: People) -> None:
 
 def test_a_second_planner_is_told(item: Item, people: People) -> None:
     planned(item, people)
-    with pytest.raises(EditedElsewhere):
+    with pytest.raises(ChangedMeanwhile):
         plan_item(item=item, measure="另一措施", responsible="何清", due_on=DUE, lock_version=0, by=people.insider)
     assert Item.objects.get().measure == "每月进站两次"
 

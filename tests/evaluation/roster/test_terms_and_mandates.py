@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from evaluation.core.errors import ChangedMeanwhile
 from evaluation.roster.actions import (
     add_deputy,
     close_term,
@@ -18,7 +19,6 @@ from evaluation.roster.actions import (
 )
 from evaluation.roster.errors import (
     CodeTaken,
-    EditedMeanwhile,
     MandateEnded,
     NameOnRoster,
     NotAllowed,
@@ -107,7 +107,7 @@ def test_a_mandate_ends_once(people: People) -> None:
 def test_the_second_clerk_is_told(people: People) -> None:
     deputy = people.deputy_mandate.deputy
     edit_deputy(deputy=deputy, lock_version=0, facts={"phone": "13911111111"}, by=people.insider)
-    with pytest.raises(EditedMeanwhile):
+    with pytest.raises(ChangedMeanwhile):
         edit_deputy(deputy=deputy, lock_version=0, facts={"phone": "13922222222"}, by=people.insider)
     deputy.refresh_from_db()
     assert deputy.phone == "13911111111"

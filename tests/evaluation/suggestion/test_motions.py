@@ -5,12 +5,12 @@ from datetime import date
 import pytest
 import time_machine
 
-from evaluation.core.errors import NotAllowed
+from evaluation.core.errors import NotAllowed, ReasonMissing
 from evaluation.core.models import Todo
 from evaluation.duty.queries import verified
 from evaluation.suggestion import actions
 from evaluation.suggestion.deadlines import due_on
-from evaluation.suggestion.errors import NotNow, ReasonNeeded, TooFewSigned
+from evaluation.suggestion.errors import NotNow, TooFewSigned
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.queries import rules_of
 from evaluation.suggestion.rules import Rules, motion_signers
@@ -86,7 +86,7 @@ def test_a_committee_advises_and_the_presidium_decides(people: People) -> None:
 def test_what_is_no_motion_goes_on_as_a_suggestion(people: People) -> None:
     motion = registered(people)
     assert {fact.kind for fact in verified(people.town, DAY, DAY)} == {"motion"}
-    with pytest.raises(ReasonNeeded):
+    with pytest.raises(ReasonMissing):
         actions.decide(suggestion=motion, decision=Decision.SUGGESTION, by=people.insider)
     motion = actions.decide(suggestion=motion, decision=Decision.SUGGESTION, reason="属于镇政府职权", by=people.insider)
     assert (motion.kind, motion.state, motion.number) == (Kind.SUGGESTION, State.SUBMITTED, None)

@@ -7,7 +7,7 @@ import time_machine
 from django.utils import timezone
 
 from evaluation.cases.states import Outcome
-from evaluation.core.errors import NotAllowed
+from evaluation.core.errors import NotAllowed, ReasonMissing
 from evaluation.core.models import Notice, Todo
 from evaluation.duty.kinds import Part
 from evaluation.duty.queries import verified
@@ -21,7 +21,6 @@ from evaluation.suggestion.errors import (
     NotNow,
     NumberTaken,
     OthersSigned,
-    ReasonNeeded,
 )
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.states import State
@@ -92,7 +91,7 @@ def test_a_promise_is_followed_until_it_is_kept_and_rated(people: People, roads:
 
 def test_who_is_not_satisfied_says_why_and_it_is_handled_again(people: People, roads: Membership) -> None:
     suggestion = answer(handled(people, roads), roads)
-    with pytest.raises(ReasonNeeded):
+    with pytest.raises(ReasonMissing):
         actions.rate(suggestion=suggestion, by=people.deputy, process="satisfied", result="not")
     suggestion = actions.rate(suggestion=suggestion, by=people.deputy, **BAD)
     assert suggestion.state == State.NOT_SATISFIED

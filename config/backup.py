@@ -184,8 +184,9 @@ def _load_database(folder: Path) -> None:
 
 
 def _run_postgres(program: str, *arguments: str, **more: Any) -> None:
-    """Django ends the line for `psql` with the name of the database."""
-    line, environment = connection.client.settings_to_cmd_args_env(connection.settings_dict, arguments)
-    options = connection.settings_dict["OPTIONS"]
+    """Never through a pooler: these programs empty `search_path`, and the site would get that connection next."""
+    database = settings.DIRECT_DATABASE or connection.settings_dict
+    line, environment = connection.client.settings_to_cmd_args_env(database, arguments)  # ends with the database's name
+    options = database["OPTIONS"]
     passed = {variable: str(options[name]) for name, variable in VARIABLES.items() if name in options}
     subprocess.run([program, *line[1:]], env=os.environ | passed | (environment or {}), check=True, **more)  # noqa: S603 - our own command

@@ -36,6 +36,14 @@ def _broker() -> Iterable[CheckMessage]:
         )  # fmt: skip
 
 
+def _pooler() -> Iterable[CheckMessage]:
+    if settings.DATABASES["default"].get("DISABLE_SERVER_SIDE_CURSORS") and not settings.DIRECT_DATABASE:
+        yield Error(
+            "DATABASE_PREPARE=no is set, but DATABASE_DIRECT_URL is not: a backup through a pooler breaks the site.",
+            hint="Set DATABASE_DIRECT_URL to the address of PostgreSQL itself.", id="config.E011",
+        )  # fmt: skip
+
+
 def _data_folder() -> Iterable[CheckMessage]:
     folder = Path(settings.DATA_DIR)
     if stat.S_IMODE(folder.stat().st_mode) & 0o007:
@@ -97,7 +105,7 @@ def _keys() -> Iterable[CheckMessage]:
 
 
 CHECKS: tuple[Callable[[], Iterable[CheckMessage]], ...] = (
-    _broker, _data_folder, _openness, _mail, _review, _holidays, _keys,
+    _broker, _pooler, _data_folder, _openness, _mail, _review, _holidays, _keys,
 )  # fmt: skip
 
 

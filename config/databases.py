@@ -43,6 +43,14 @@ def database(env: environ.Env, data: Path) -> dict[str, Any]:
     return chosen
 
 
+def direct_database(env: environ.Env) -> dict[str, Any]:
+    """The same database without its pooler, for work that changes the settings of a connection. Empty if not set."""
+    if not env("DATABASE_DIRECT_URL", default=""):
+        return {}
+    chosen: dict[str, Any] = env.db("DATABASE_DIRECT_URL")
+    return chosen | {"OPTIONS": TIMEOUTS | chosen.get("OPTIONS", {})}
+
+
 def enlarge_statement_cache(connection: Any, **_signal: object) -> None:
     """For every new connection. PostgreSQL takes longer to plan most queries of a page than to run them."""
     if connection.vendor == "postgresql":

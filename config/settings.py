@@ -8,7 +8,7 @@ from django.core.management.utils import get_random_secret_key
 from django.utils.translation import gettext_lazy as _
 
 from config.background import EMBEDDED, celery_settings
-from config.databases import database
+from config.databases import database, direct_database
 from config.logs import log_settings
 from config.security import directory_settings, security_settings
 from config.storage import file_storage
@@ -128,6 +128,7 @@ TEMPLATES = [
 ]
 
 DATABASES = {"default": database(env, DATA_DIR)}
+DIRECT_DATABASE = direct_database(env)
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
 LANGUAGE_CODE = "zh-hans"

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import logging
+from contextlib import closing
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 import psycopg
+from django.conf import settings
 from django.db import OperationalError, connection
 
 from voting.models import Credential, Poll
@@ -62,13 +64,29 @@ def scrub(*, at_night: bool = False) -> None:
             cursor.execute("PRAGMA wal_checkpoint(TRUNCATE)")
         elif not at_night and Poll.objects.filter(state__in=(State.TRIAL, State.OPEN, State.ENDED)).exists():
             cursor.execute(f"VACUUM (SKIP_LOCKED, TRUNCATE false, INDEX_CLEANUP false) {', '.join(SCRUBBED)}")
+        elif settings.DIRECT_DATABASE:  # a pooler may give each statement another connection
+            _rewrite_directly()
         else:
-            cursor.execute("SELECT set_config('lock_timeout', %s, false)", [LOCK_TIMEOUT])
-            try:
-                for table in SCRUBBED:
-                    _rewrite(cursor, table)
-            finally:
-                cursor.execute("RESET lock_timeout")
+            _rewrite_all(cursor)
+
+
+def _rewrite_directly() -> None:
+    direct = connection.copy()
+    direct.settings_dict.update(settings.DIRECT_DATABASE)
+    try:
+        with closing(direct), direct.cursor() as cursor:
+            _rewrite_all(cursor)
+    except OperationalError:  # the vote itself works through the pooler, and must be counted all the same
+        logger.exception("DATABASE_DIRECT_URL failed: the tables of votes are rewritten another time")
+
+
+def _rewrite_all(cursor: CursorWrapper) -> None:
+    cursor.execute("SELECT set_config('lock_timeout', %s, false)", [LOCK_TIMEOUT])
+    try:
+        for table in SCRUBBED:
+            _rewrite(cursor, table)
+    finally:
+        cursor.execute("RESET lock_timeout")
 
 
 def _rewrite(cursor: CursorWrapper, table: str) -> None:

@@ -61,3 +61,11 @@ def test_an_open_data_folder_is_named(tmp_path: Path) -> None:
 @time_machine.travel("2039-12-28")
 def test_unknown_holidays_are_named() -> None:
     assert ids() == ["config.W009"]
+
+
+@time_machine.travel("2026-06-01")
+def test_a_pooler_needs_a_direct_address(settings: Settings, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setitem(settings.DATABASES["default"], "DISABLE_SERVER_SIDE_CURSORS", value=True)
+    assert ids() == ["config.E011"]
+    settings.DIRECT_DATABASE = {"HOST": "db1"}
+    assert ids() == []

@@ -13,6 +13,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
+from django.conf import settings
 from django.urls import URLResolver, get_resolver
 
 from config import programs
@@ -20,6 +21,7 @@ from config.celery import app
 from evaluation.core.long_lists import MAKE_LIST
 from tests.throwaway import free_port, wait_until_answers
 from workflows.jobs.registry import BULK, OUTGOING, URGENT, kinds
+from workflows.pruning.runners import NIGHT
 
 SERVERS = Path(__file__).parents[2] / "deploy" / "servers"
 NGINX = Path("/usr/sbin/nginx")
@@ -73,6 +75,11 @@ def test_systemd_finds_no_fault_in_the_units(tmp_path: Path) -> None:
 def test_a_unit_of_root_does_not_take_over_the_data_folder() -> None:
     """Systemd gives a StateDirectory with all its files to the user of the unit that it starts."""
     assert "\nStateDirectory=\n" in (SERVERS / "duty-proxy.service.d" / "root.conf").read_text("utf-8")
+
+
+def test_the_backup_begins_well_before_the_pruning() -> None:
+    timer = (SERVERS / "duty-backup.timer").read_text("utf-8")
+    assert f"\nOnCalendar={NIGHT - 2:02}:00 {settings.TIME_ZONE}\n" in timer
 
 
 class Site(BaseHTTPRequestHandler):

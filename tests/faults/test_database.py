@@ -8,9 +8,11 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from contextlib import ExitStack, closing
 from http.client import HTTPConnection, HTTPResponse
+from pathlib import Path
 
 import pytest
 
+from tests.config.test_move_data import comes_back, python
 from tests.faults.servers import Pooler, Standby
 from tests.throwaway import Postgres, children
 from tests.voting.installation import Installation, Web, cast_all, prepare
@@ -82,6 +84,7 @@ def test_a_whole_vote_behind_a_pooler_while_a_web_process_dies(
     first: Postgres, city: City, serve: Serve, ending: ExitStack, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("DATABASE_PREPARE", "no")
+    monkeypatch.setenv("DATABASE_DIRECT_URL", first.url())
     installation = city(ending.enter_context(Pooler(first)))
     vote = prepare(installation, VOTERS)
     web = serve(installation)
@@ -92,3 +95,16 @@ def test_a_whole_vote_behind_a_pooler_while_a_web_process_dies(
         assert {answer.result() for answer in answers} <= {"counted", "lost"}
         assert set(phones.map(lambda ballot: web.cast(vote, ballot), vote.ballots)) == {"counted"}
     finish(installation, vote)  # reads the ballot book, row by row
+
+
+def test_backup_and_restore_leave_the_connections_of_a_pooler_usable(
+    first: Postgres, ending: ExitStack, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Both commands go on to use the connection that `pg_dump` and `pg_restore` would have left without tables."""
+    monkeypatch.setenv("DATABASE_PREPARE", "no")
+    monkeypatch.setenv("DATABASE_DIRECT_URL", first.url())
+    url, old = ending.enter_context(Pooler(first)).url(), tmp_path / "old"
+    assert python(old, "manage.py", "migrate", url=url).returncode == 0
+    (old / "files" / "papers").mkdir(parents=True)
+    (old / "files" / "papers" / "plan.docx").write_text("a paper")
+    comes_back(old, tmp_path / "new", url, url)

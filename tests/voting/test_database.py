@@ -8,7 +8,9 @@ from django.db import connection, connections
 from django.db.backends.utils import CursorWrapper
 from django.db.models import Model
 from django.test.utils import CaptureQueriesContext
+from pytest_django import Settings
 
+from tests.throwaway import free_port
 from tests.voting.hall import Hall
 from voting import database
 from voting.models import Credential
@@ -67,3 +69,18 @@ def test_closing_locks_out_no_hall_that_is_still_voting(hall: Callable[..., Hall
         database.scrub(at_night=True)
     rewrites = [any("VACUUM (FULL)" in query["sql"] for query in asked) for asked in (closing, at_night)]
     assert rewrites == [False, connection.vendor == "postgresql"]
+
+
+def test_tables_are_not_rewritten_through_a_pooler(settings: Settings, caplog: pytest.LogCaptureFixture) -> None:
+    settings.DIRECT_DATABASE = {"HOST": connection.settings_dict["HOST"]}
+    if connection.vendor != "postgresql":
+        return
+    with connection.cursor() as cursor:
+        before = file_of(cursor, Credential)
+        with CaptureQueriesContext(connection) as pooled:
+            database.scrub(at_night=True)
+        assert not list(pooled)
+        assert file_of(cursor, Credential) != before
+    settings.DIRECT_DATABASE = {"PORT": free_port()}
+    database.scrub()  # a wrong address must not stop the count
+    assert "DATABASE_DIRECT_URL failed" in caplog.text

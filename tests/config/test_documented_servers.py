@@ -9,11 +9,14 @@ import threading
 import urllib.error
 import urllib.request
 from collections.abc import Iterator
+from contextlib import ExitStack, closing
+from http.client import HTTPConnection
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
 from django.conf import settings
+from django.template.loader import render_to_string
 from django.urls import URLResolver, get_resolver
 
 from config import programs
@@ -95,7 +98,7 @@ class Site(BaseHTTPRequestHandler):
             body = bytes(80_000_000)  # more than nginx keeps in memory
         elif self.path == "/download/":
             body = bytes(30_000_000)
-        self.send_response(200)
+        self.send_response(404 if self.path.endswith(f"/unknown-to-{told[0]}") else 200)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)
@@ -157,6 +160,41 @@ def test_the_proxy_leads_the_vote_to_its_own_program_and_keeps_nothing_of_it(
     kept = "".join(file.read_text("utf-8") for file in tmp_path.rglob("*") if file.is_file())
     assert "secret-poll" not in kept
     assert "mmm" not in kept
+
+
+def test_the_ballot_page_needs_nothing_from_the_program_of_the_pages(
+    proxy: tuple[str, list[ThreadingHTTPServer]],
+) -> None:
+    def port_of(path: str) -> int:
+        with urllib.request.urlopen(proxy[0] + path, timeout=10) as answer:  # noqa: S310 - the proxy of this test
+            return int(answer.read().split()[0])
+
+    pages, vote = (server.server_port for server in proxy[1])
+    files = re.findall(r'"(/static/[^"#]+)', render_to_string("voting/vote.html", {"form": {"open": True}}))
+    assert "/static/voting/seal.js" in files
+    assert {port_of(file) for file in files} == {vote}
+    assert port_of(f"/static/config/unknown-to-{vote}") == pages, "a new file during an upgrade"
+
+
+def test_the_proxy_explains_its_errors_in_both_languages(proxy: tuple[str, list[ThreadingHTTPServer]]) -> None:
+    def error(path: str, length: int = 0) -> str:
+        with closing(HTTPConnection(proxy[0].removeprefix("http://"), timeout=10)) as line:
+            line.request("POST", path, headers={"Content-Length": str(length)})
+            answer = line.getresponse()
+            assert answer.getheader("Content-Type") == "text/html; charset=utf-8"
+            return f"{answer.status} {answer.read().decode()}"
+
+    for server in proxy[1]:
+        server.shutdown()
+        server.socket.close()
+    assert re.match(r"502 .+没有响应.+not responding", error("/static/voting/vote.js"))
+    assert re.match(r"413 .+文件过大.+too large", error("/meet/station/", 30_000_000))
+    with ExitStack() as uploads:
+        for _ in range(40):
+            upload = uploads.enter_context(closing(HTTPConnection(proxy[0].removeprefix("http://"), timeout=10)))
+            upload.request("POST", "/meet/station/", headers={"Content-Length": "2000000", "Expect": "100-continue"})
+            assert b" 100 " in upload.sock.recv(99)
+        assert re.match(r"429 .+人数较多.+busy", error("/meet/station/", 2_000_000))
 
 
 def paths(resolver: URLResolver, prefix: str = "/") -> Iterator[str]:

@@ -147,6 +147,8 @@ STORAGES = {
     "staticfiles": {"BACKEND": "config.static.HashedFiles"},
 }
 MEDIA_ROOT = DATA_DIR / "files"
+# a voter's three photos of 20 MB tell where they were taken: they must not pass through a temporary file
+FILE_UPLOAD_MAX_MEMORY_SIZE = 64 * 1024 * 1024
 FILE_UPLOAD_PERMISSIONS = 0o600
 FILE_UPLOAD_DIRECTORY_PERMISSIONS = 0o700
 

@@ -1,6 +1,7 @@
 """What a voter says at a station, until the voter says that it is solved."""
 
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -8,6 +9,7 @@ import time_machine
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
+from pytest_django import Settings
 
 from evaluation.cases.voices import Voice, voices
 from evaluation.core.asks import asked_of
@@ -22,6 +24,7 @@ from evaluation.station.queries import RuleBook, concern_of_slip, concerns_visib
 from evaluation.station.states import State
 from evaluation.suggestion.actions import submit
 from evaluation.suggestion.models import Suggestion
+from tests.documents.test_photographs import photograph
 from tests.factories import make_department, make_station
 from tests.people import People
 from workflows.inbox import todos_of
@@ -128,6 +131,14 @@ def test_a_voter_sends_it_from_the_poster_once(station: Station) -> None:
     [concern] = Concern.objects.all()
     assert concern_of_slip(sent.context["code"]) == concern
     assert concern.channel == "web"
+
+
+def test_a_voters_photos_reach_no_temporary_file(station: Station, settings: Settings, tmp_path: Path) -> None:
+    settings.FILE_UPLOAD_TEMP_DIR = tmp_path / "missing"  # a temporary file would fail
+    photos = [SimpleUploadedFile("lamp.jpg", photograph((8, 6)).ljust(20_000_000, b"\0")) for _ in range(3)]
+    answer = Client().post(reverse("meet", args=[station.code]), {"text": SAID, "sent_once": "x", "photos": photos})
+    assert answer.status_code == 200
+    assert Concern.objects.exists()
 
 
 def test_a_strange_file_is_refused_and_the_text_comes_back(station: Station) -> None:

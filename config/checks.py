@@ -104,8 +104,18 @@ def _keys() -> Iterable[CheckMessage]:
         )  # fmt: skip
 
 
+def _log_file() -> Iterable[CheckMessage]:
+    if handler := settings.LOGGING["handlers"].get("file"):
+        file = Path(handler["filename"])
+        if not os.access(file if os.access(file, os.F_OK) else file.parent, os.W_OK):
+            yield Caution(
+                f"LOG_FILE {file} cannot be written: the log goes to standard error only.",
+                hint="Name a file in a folder that the site may write; on servers: /var/log/duty.", id="config.W012",
+            )  # fmt: skip
+
+
 CHECKS: tuple[Callable[[], Iterable[CheckMessage]], ...] = (
-    _broker, _pooler, _data_folder, _openness, _mail, _review, _holidays, _keys,
+    _broker, _pooler, _data_folder, _openness, _mail, _review, _holidays, _keys, _log_file,
 )  # fmt: skip
 
 

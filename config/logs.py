@@ -6,6 +6,7 @@ LOG_FILE=path writes to a file that logrotate may move; keep it for six months o
 
 import json
 import logging
+from logging.handlers import WatchedFileHandler
 from typing import Any
 
 import environ
@@ -19,11 +20,29 @@ class JsonLine(logging.Formatter):
         return json.dumps(facts | {"message": super().format(record)}, ensure_ascii=False)
 
 
+class LogFile(WatchedFileHandler):
+    """Several processes write to it. Python would raise into whoever logs when the file cannot be opened."""
+
+    def emit(self, record: logging.LogRecord) -> None:
+        try:
+            super().emit(record)
+        except OSError:
+            self.handleError(record)
+
+
+def replace_path_with_view(record: logging.LogRecord) -> bool:
+    """Django logs the path of a server error, and many paths contain a secret."""
+    match = getattr(getattr(record, "request", None), "resolver_match", None)
+    record.msg = "status %s from %s"
+    record.args = getattr(record, "status_code", "unknown"), match.view_name if match else "middleware"
+    return True
+
+
 def log_settings(env: environ.Env) -> dict[str, Any]:
     handlers: dict[str, Any] = {"console": {"class": "logging.StreamHandler", "formatter": "line"}}
     if path := env("LOG_FILE", default=""):
         handlers["file"] = {
-            "class": "logging.handlers.WatchedFileHandler",  # several processes write to it
+            "()": LogFile,
             "filename": path,
             "encoding": "utf-8",
             "delay": True,
@@ -38,7 +57,7 @@ def log_settings(env: environ.Env) -> dict[str, Any]:
         "root": {"handlers": list(handlers), "level": env("LOG_LEVEL", default="WARNING")},
         "loggers": {
             # Django would write the path of each refused request: a voter's page must leave none
-            "django.request": {"level": "ERROR"},
+            "django.request": {"level": "ERROR", "filters": [replace_path_with_view]},
             "django.security": {"level": "ERROR"},
             "django.server": {"level": "ERROR"},
             "apprise": {"level": "CRITICAL"},  # its lines hold the robots' addresses, and so their secrets

@@ -69,3 +69,13 @@ def test_a_pooler_needs_a_direct_address(settings: Settings, monkeypatch: pytest
     assert ids() == ["config.E011"]
     settings.DIRECT_DATABASE = {"HOST": "db1"}
     assert ids() == []
+
+
+@time_machine.travel("2026-06-01")
+def test_a_log_file_that_cannot_be_written_is_named(
+    settings: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setitem(settings.LOGGING["handlers"], "file", {"filename": tmp_path / "logs" / "duty.log"})
+    assert ids() == ["config.W012"]
+    (tmp_path / "logs").mkdir()
+    assert ids() == []

@@ -77,7 +77,9 @@ def test_systemd_finds_no_fault_in_the_units(tmp_path: Path) -> None:
 
 def test_a_unit_of_root_does_not_take_over_the_data_folder() -> None:
     """Systemd gives a StateDirectory with all its files to the user of the unit that it starts."""
-    assert "\nStateDirectory=\n" in (SERVERS / "duty-proxy.service.d" / "root.conf").read_text("utf-8")
+    folders = re.findall(r"(\w+Directory)=duty", (SERVERS / "duty-.service.d" / "common.conf").read_text("utf-8"))
+    assert folders == ["StateDirectory", "LogsDirectory"]
+    assert folders == re.findall(r"(\w+)=\n", (SERVERS / "duty-proxy.service.d" / "root.conf").read_text("utf-8"))
 
 
 def test_the_backup_begins_well_before_the_pruning() -> None:

@@ -5,6 +5,7 @@ Two or three machines run one each (docs/decisions/0019-keys-on-several-machines
 
 from __future__ import annotations
 
+import logging
 import os
 import socket
 import socketserver
@@ -28,6 +29,7 @@ if TYPE_CHECKING:
 SYNC = 60.0  # seconds
 START = 60.0  # seconds for which a new holder waits for the database and for keys that another machine may have
 COMMITTED = 600.0  # seconds after which a vote whose key was kept is open in the database, or never will be
+logger = logging.getLogger(__name__)
 
 
 @dataclass(slots=True)
@@ -78,8 +80,16 @@ class Holder(socketserver.ThreadingTCPServer):
         self.memory, self.context = Memory(), context(ssl.PROTOCOL_TLS_SERVER)
         latest = time.monotonic() + START
         # before it answers: whoever restarts one machine after the other loses nothing
-        while not self.sync() and time.monotonic() < latest:
+        while time.monotonic() < latest:
+            with suppress(Error):
+                if self.sync():
+                    break
             Event().wait(1)
+        else:  # it starts without keys that no machine gives it, but not without knowing which are needed
+            if not self.sync():
+                logger.error(
+                    "some keys of votes could not be copied: check the other key holders before restarting one"
+                )
         super().__init__(address, _Conversation)
 
     def serve(self) -> None:
@@ -92,14 +102,13 @@ class Holder(socketserver.ThreadingTCPServer):
     def _sync_often(self) -> None:
         while True:
             Event().wait(SYNC)
-            self.sync()
+            with suppress(Error):  # the database is away: keep what there is
+                self.sync()
 
     def sync(self) -> bool:
         """Copy what the database says is needed, from the other holders; forget the rest. False if some is lacking."""
         try:
             names = names_in_use()
-        except Error:  # away: keep what there is
-            return False
         finally:
             connection.close()
         for name in self.memory.left_over(names):

@@ -13,11 +13,13 @@ from typing import Any
 from unittest.mock import patch
 
 import pytest
+from django.core.management import CommandError, call_command
+from django.db import OperationalError
 
 from tests.attack.test_memory import found_in_memory
 from tests.throwaway import free_port, guard
 from tests.voting.hall import Hall, voted
-from voting import key_network, keys
+from voting import key_holder, key_network, keys
 from voting.key_errors import KeyMissing, KeyNotStored, KeysUnreachable
 from voting.key_holder import COMMITTED, Memory
 from voting.key_network import NO_CHECK_TIME, context
@@ -148,6 +150,23 @@ def test_a_silent_machine_is_waited_for_once(
         begun = time.monotonic()
         assert {bytes(key_network.read(name)) for name in names} == {b"key"}
         assert time.monotonic() - begun < 0.5 * len(names)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_holder_that_cannot_ask_the_database_does_not_become_ready(
+    certificate: Path, settings: Any, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    settings.KEY_HOLDERS_CERTIFICATE = str(certificate)
+    monkeypatch.setattr(key_holder, "START", 0)
+    with patch.object(key_holder.Holder, "serve") as serve:
+        away = patch.object(key_holder, "names_in_use", side_effect=OperationalError)
+        with away, pytest.raises(CommandError, match="Do not restart"):
+            call_command("hold_keys", port=0)
+        serve.assert_not_called()
+        with patch.object(key_holder, "names_in_use", return_value={"LOST": ""}):  # all machines lost power
+            call_command("hold_keys", port=0)
+        serve.assert_called_once()
+    assert "could not be copied" in caplog.text
 
 
 def test_a_wrong_clock_costs_no_key(certificate: Path, settings: Any) -> None:

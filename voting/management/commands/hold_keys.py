@@ -3,7 +3,8 @@
 from argparse import ArgumentParser
 from typing import Any
 
-from django.core.management import BaseCommand
+from django.core.management import BaseCommand, CommandError
+from django.db import Error
 
 from voting.key_holder import Holder
 
@@ -16,5 +17,12 @@ class Command(BaseCommand):
         parser.add_argument("--port", type=int, default=8002)
 
     def handle(self, *_args: Any, **options: Any) -> None:
-        with Holder((options["host"], options["port"])) as holder:
+        try:
+            holder = Holder((options["host"], options["port"]))
+        except Error as error:
+            raise CommandError(
+                f"No keys were copied, because the database does not answer: {error}\n"
+                "Do not restart another key holder until this one runs."
+            ) from error
+        with holder:
             holder.serve()

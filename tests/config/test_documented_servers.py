@@ -172,7 +172,8 @@ def test_the_ballot_page_needs_nothing_from_the_program_of_the_pages(
             return int(answer.read().split()[0])
 
     pages, vote = (server.server_port for server in proxy[1])
-    files = re.findall(r'"(/static/[^"#]+)', render_to_string("voting/vote.html", {"form": {"open": True}}))
+    page = render_to_string("voting/vote.html", {"form": {"open": True, "code": "poll"}})
+    files = re.findall(r'"(/static/[^"#]+)', page)
     assert "/static/voting/seal.js" in files
     assert {port_of(file) for file in files} == {vote}
     assert port_of(f"/static/config/unknown-to-{vote}") == pages, "a new file during an upgrade"

@@ -81,7 +81,7 @@ ISSUED_OVER_PRESENT = "issued<=present"
 PRESENT_OVER_DUE = "present<=due"
 BALLOTS_DO_NOT_ADD_UP = "valid+invalid=returned"
 ROWS_DO_NOT_ADD_UP = "grades+abstain+invalid=returned"
-BOX_FAULTS = "envelopes=spent"
+BOX_ERRORS = "envelopes=spent"
 TOO_FEW = "returned>=k"
 UNACCOUNTED = "printed=issued+destroyed"
 
@@ -98,7 +98,7 @@ def reconcile(
     channels: Sequence[ChannelFigures],
     questions: Mapping[int, QuestionCount],
     printed: Printed | None = None,
-    box_faults: int = 0,
+    box_errors: int = 0,
     k: int = 0,
 ) -> list[Discrepancy]:
     """收回≤发出≤实到≤应到; 印制=发出+销毁; 有效+废=收回; Σgrades+弃权+无效行=收回 for each question."""
@@ -122,8 +122,8 @@ def reconcile(
         for number, counted in sorted(questions.items())
         if counted.total != total.returned
     ]
-    if box_faults:
-        discrepancies.append(Discrepancy(BOX_FAULTS, box_faults, 0))
+    if box_errors:
+        discrepancies.append(Discrepancy(BOX_ERRORS, box_errors, 0))
     if total.returned < k:
         discrepancies.append(Discrepancy(TOO_FEW, total.returned, k))
     return discrepancies + _unaccounted(printed, total.issued)

@@ -30,7 +30,7 @@ MESSAGES = {
         "Question %(question)s: the total of grades, abstentions and invalid rows (%(left)s) does not equal ballots "
         "returned (%(right)s)."
     ),
-    counting.BOX_FAULTS: _("The ballot box does not match the slips used. Ballots missing or unreadable: %(left)s."),
+    counting.BOX_ERRORS: _("The ballot box does not match the slips used. Ballots missing or unreadable: %(left)s."),
     counting.UNACCOUNTED: _(
         "%(right)s slips and paper ballots were printed, but only %(left)s recorded as issued or destroyed."
     ),

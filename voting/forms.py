@@ -92,7 +92,7 @@ class MarksField(forms.CharField):
 
 
 class BallotForm(forms.Form):
-    """One paper ballot: its number in the pile, and one key a question."""
+    """One paper ballot: its number in the batch, and one key a question."""
 
     number = forms.IntegerField(min_value=1, max_value=20_000, widget=forms.HiddenInput)
 

@@ -80,7 +80,7 @@ class AlreadyEntered(Refusal):
     code = "voting.already_entered"
     what = _("The ballot was not entered.")
     why = _("Ballot %(number)s has already been entered twice.")
-    now = _("Enter the next ballot, or ask the chief scrutineer to settle any difference.")
+    now = _("Enter the next ballot, or ask the chief scrutineer to resolve any difference.")
 
 
 class TotalsNotAllowed(Refusal):
@@ -115,14 +115,14 @@ class PaperEntriesDiffer(Refusal):
     code = "voting.paper_entries_differ"
     what = _("The box was not opened. All ballots are still sealed.")
     why = _("The two entries differ, or one is missing, for these paper ballots: %(numbers)s.")
-    now = _("Complete the entries. The chief scrutineer settles any differences.")
+    now = _("Complete the entries. The chief scrutineer resolves any differences.")
 
 
 class NothingToResolve(Refusal):
     code = "voting.nothing_to_resolve"
     what = _("Nothing was changed.")
     why = _("The two entries for this ballot match.")
-    now = _("Only settle ballots listed as having differences.")
+    now = _("Only resolve ballots listed as having differences.")
 
 
 class CorrectionImpossible(Refusal):

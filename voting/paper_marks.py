@@ -1,4 +1,4 @@
-"""How paper ballots are shown to tellers: keys for marks, positions in the pile, 正 strokes."""
+"""How paper ballots are shown to tellers: keys for marks, positions in the batch, 正 strokes."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def mark_labels(marks: str, grades: tuple[str, ...]) -> list[str]:
 
 
 def bundle_position(number: int) -> dict[str, int]:
-    """Ballot 24 of the pile is the fourth of the third bundle."""
+    """Ballot 24 of the batch is the fourth of the third bundle."""
     bundle, inside = divmod(number - 1, BUNDLE_SIZE)
     return {"number": number, "bundle": bundle + 1, "inside": inside + 1}
 

@@ -41,15 +41,15 @@ LOOPBACK = ("127.0.0.1", "::1")
 
 def swept() -> None:
     """The background work is alive: called in every sweep."""
-    _note("sweep")
+    _record_run("sweep")
 
 
 def backed_up() -> None:
     """Called after every backup."""
-    _note("backup")
+    _record_run("backup")
 
 
-def _note(what: str) -> None:
+def _record_run(what: str) -> None:
     LastRun.objects.update_or_create(name=what, defaults={"at": timezone.now()})
 
 

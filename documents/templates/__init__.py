@@ -16,7 +16,7 @@ from documents.layout.letter_frame import add_frame
 from documents.layout.properties import CORE, core_properties, title_in
 from documents.layout.word_file import build_word_file
 from documents.templates.compiler import Compiler
-from documents.templates.errors import ErrorKind, InvalidTemplate, NotATemplate, Place, TemplateError
+from documents.templates.errors import ErrorKind, InvalidTemplate, Location, NotATemplate, TemplateError
 from documents.templates.nodes import Frame, NodeList, render_nodes
 from documents.templates.required import find_missing
 from documents.templates.special_paragraphs import style_ids
@@ -26,8 +26,8 @@ from documents.wording import wording
 __all__ = [
     "ErrorKind",
     "InvalidTemplate",
+    "Location",
     "NotATemplate",
-    "Place",
     "Template",
     "accept_template",
     "compile_template",

@@ -29,8 +29,8 @@ from documents.templates.placeholders import (
     W,
     find_placeholders,
     instruction_type,
+    location_of,
     parent_of,
-    place_of,
     set_font_hints,
 )
 from documents.templates.sections import EMPTY_PARAGRAPH, enclose, is_alone, match_sections, must_end_with_paragraph
@@ -95,7 +95,7 @@ class Compiler:
         for change in root.iter(f"{W}ins", f"{W}del", f"{W}moveFrom", f"{W}moveTo"):
             paragraph = next(change.iterancestors(f"{W}p"), None)
             if paragraph is not None:
-                self.errors.append(TemplateError(ErrorKind.TRACKED, "", place_of(paragraph, self.part)))
+                self.errors.append(TemplateError(ErrorKind.TRACKED, "", location_of(paragraph, self.part)))
                 return
 
     def _refuse_single_braces(self, root: etree._Element) -> None:
@@ -103,7 +103,7 @@ class Compiler:
             text = "".join(piece.text or "" for piece in paragraph.iter(f"{W}t"))
             for found in _ONE_BRACE.finditer(text):
                 if find_variable(found[1].strip(), [self.paper]):
-                    self.errors.append(TemplateError(ErrorKind.ONE_BRACE, found[0], place_of(paragraph, self.part)))
+                    self.errors.append(TemplateError(ErrorKind.ONE_BRACE, found[0], location_of(paragraph, self.part)))
 
     def _find_variables(self, sections: dict[int, int]) -> None:
         """Look up each placeholder in the lists that surround it."""
@@ -116,7 +116,7 @@ class Compiler:
                 continue
             variable = find_variable(placeholder.name, scopes)
             if error := self._misuse(placeholder, variable):
-                self.errors.append(TemplateError(error, placeholder.name, placeholder.place))
+                self.errors.append(TemplateError(error, placeholder.name, placeholder.location))
             elif variable:
                 self.variables[number] = variable
             if placeholder.kind and placeholder.kind in "#|":
@@ -143,7 +143,7 @@ class Compiler:
         for table in list(root.iter(f"{W}tbl")) if columns else []:
             if not fit_columns(table, columns, self.column_values):
                 first = self.placeholders[min(columns)]
-                self.errors.append(TemplateError(ErrorKind.COLUMNS, str(first), first.place))
+                self.errors.append(TemplateError(ErrorKind.COLUMNS, str(first), first.location))
 
     def _find_multiline_values(self) -> None:
         special = (TITLE, SIGNATURE, SIGNATURE_DATE)
@@ -154,7 +154,7 @@ class Compiler:
                 text.set("style", FIT_SLOT % number)
             if placeholder.kind or text is None or text.tag != f"{W}t" or not is_alone(placeholder):
                 continue
-            if placeholder.name == NAME and placeholder.place.table:
+            if placeholder.name == NAME and placeholder.location.table:
                 self.listed.add(number)
             if style_of(placeholder.paragraph, self.styles) not in special:
                 paragraph_style = _to_string(placeholder.paragraph.find(f"{W}pPr"))

@@ -45,7 +45,7 @@ class ErrorKind(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class Location:
     """A place in a template. Numbers count from 1; 0: does not apply."""
 
     part: str = "body"  # body, header, footer, notes
@@ -72,20 +72,20 @@ class Place:
         return part + (_("paragraph %(paragraph)d") % {"paragraph": self.paragraph})
 
 
-WHOLE = Place()  # an error of the file as a whole
+WHOLE_FILE = Location()  # an error of the file as a whole
 
 
 @dataclass(frozen=True, slots=True)
 class TemplateError:
     kind: ErrorKind
     placeholder: str
-    place: Place
+    location: Location
 
     def __str__(self) -> str:
-        if self.place == WHOLE:
+        if self.location == WHOLE_FILE:
             return self.kind.sentence(self.placeholder)
         return _("%(place)s: %(sentence)s") % {
-            "place": self.place,
+            "place": self.location,
             "sentence": self.kind.sentence(self.placeholder),
         }
 
@@ -106,5 +106,5 @@ class InvalidTemplate(Refusal):
     now = gettext_lazy("Fix these errors in Word and upload the file again.")
 
     def __init__(self, errors: list[TemplateError]) -> None:
-        self.errors = sorted(errors, key=lambda error: error.place.reading_order)
+        self.errors = sorted(errors, key=lambda error: error.location.reading_order)
         super().__init__(why="\n".join(map(str, self.errors)))

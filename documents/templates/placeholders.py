@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from lxml import etree
 
-from documents.templates.errors import ErrorKind, Place, TemplateError
+from documents.templates.errors import ErrorKind, Location, TemplateError
 
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
 SPACE = "{http://www.w3.org/XML/1998/namespace}space"
@@ -30,7 +30,7 @@ class Placeholder:
     name: str
     paragraph: etree._Element
     node: etree._Element
-    place: Place
+    location: Location
 
     def __str__(self) -> str:
         return "{{" + self.kind + self.name + "}}"
@@ -119,18 +119,18 @@ def find_placeholders(root: etree._Element, part: str, errors: list[TemplateErro
         text = _merge_runs(paragraph)
         if not _BRACES.search(text):
             continue
-        place = place_of(paragraph, part)
+        location = location_of(paragraph, part)
         rest = _PLACEHOLDER.sub(lambda match: " " * len(match.group()), text)
         if braces := _BRACES.search(rest):
             excerpt = text[braces.start() : braces.start() + _EXCERPT_LENGTH]
-            errors.append(TemplateError(ErrorKind.UNFINISHED, excerpt, place))
+            errors.append(TemplateError(ErrorKind.UNFINISHED, excerpt, location))
         for node in text_nodes(paragraph):
-            _replace_in_text(node, paragraph, place, placeholders)
+            _replace_in_text(node, paragraph, location, placeholders)
     return placeholders
 
 
 def _replace_in_text(
-    text: etree._Element, paragraph: etree._Element, place: Place, placeholders: list[Placeholder]
+    text: etree._Element, paragraph: etree._Element, location: Location, placeholders: list[Placeholder]
 ) -> None:
     content = text.text or ""
     matches = list(_PLACEHOLDER.finditer(content))
@@ -143,7 +143,7 @@ def _replace_in_text(
         node = instruction("v", len(placeholders))
         node.tail = content[match.end() : end]
         text.append(node)
-        placeholders.append(Placeholder(match[1].translate(_TO_HALF_WIDTH), match[2], paragraph, node, place))
+        placeholders.append(Placeholder(match[1].translate(_TO_HALF_WIDTH), match[2], paragraph, node, location))
 
 
 def _replace_in_word_art(
@@ -151,27 +151,27 @@ def _replace_in_word_art(
 ) -> None:
     """The text of word art is an attribute, in which only values are possible."""
     for art in paragraph.iter(TEXTPATH):
-        text, place = art.get("string", ""), place_of(paragraph, part)
+        text, location = art.get("string", ""), location_of(paragraph, part)
         matches = list(_PLACEHOLDER.finditer(text))
         if _BRACES.search(_PLACEHOLDER.sub("", text)) or any(match[1] for match in matches):
-            errors.append(TemplateError(ErrorKind.UNFINISHED, text[:_EXCERPT_LENGTH], place))
+            errors.append(TemplateError(ErrorKind.UNFINISHED, text[:_EXCERPT_LENGTH], location))
             continue
         for match in matches:
             text = text.replace(match.group(), ATTRIBUTE_SLOT % len(placeholders), 1)
-            placeholders.append(Placeholder("", match[2], paragraph, art, place))
+            placeholders.append(Placeholder("", match[2], paragraph, art, location))
         art.set("string", text)
 
 
-def place_of(paragraph: etree._Element, part: str) -> Place:
+def location_of(paragraph: etree._Element, part: str) -> Location:
     """Where a reader finds a paragraph: its number in the body, or table, row and cell."""
     cell = next(paragraph.iterancestors(f"{W}tc"), None)
     root = paragraph.getroottree().getroot()
     if cell is None:
         outside = [p for p in root.iter(f"{W}p") if next(p.iterancestors(f"{W}tbl"), None) is None]
-        return Place(part=part, paragraph=outside.index(paragraph) + 1 if paragraph in outside else 0)
+        return Location(part=part, paragraph=outside.index(paragraph) + 1 if paragraph in outside else 0)
     row = next(cell.iterancestors(f"{W}tr"))
     table = next(row.iterancestors(f"{W}tbl"))
-    return Place(
+    return Location(
         part=part,
         table=list(root.iter(f"{W}tbl")).index(table) + 1,
         row=list(table.iter(f"{W}tr")).index(row) + 1,

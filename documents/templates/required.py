@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 
-from documents.templates.errors import WHOLE, ErrorKind, TemplateError
+from documents.templates.errors import WHOLE_FILE, ErrorKind, TemplateError
 
 REQUIRED: dict[str, tuple[str, ...]] = {
     "meeting_notice": ("会议日期", "会议地点"),
@@ -30,4 +30,4 @@ REQUIRED: dict[str, tuple[str, ...]] = {
 def find_missing(kind: str, used: Collection[str]) -> list[TemplateError]:
     """An error for each fact that the template of this kind has to print and does not."""
     missing = (name for name in REQUIRED.get(kind, ()) if name not in used)
-    return [TemplateError(ErrorKind.MISSING, f"{{{{{name}}}}}", WHOLE) for name in missing]
+    return [TemplateError(ErrorKind.MISSING, f"{{{{{name}}}}}", WHOLE_FILE) for name in missing]

@@ -32,11 +32,11 @@ def match_sections(placeholders: list[Placeholder], errors: list[TemplateError])
             if unclosed and placeholders[unclosed[-1]].name == placeholder.name:
                 sections[unclosed.pop()] = number
             else:
-                errors.append(TemplateError(ErrorKind.NEVER_OPENED, str(placeholder), placeholder.place))
+                errors.append(TemplateError(ErrorKind.NEVER_OPENED, str(placeholder), placeholder.location))
         elif placeholder.kind:
             unclosed.append(number)
     errors += [
-        TemplateError(ErrorKind.NEVER_CLOSED, str(placeholders[number]), placeholders[number].place)
+        TemplateError(ErrorKind.NEVER_CLOSED, str(placeholders[number]), placeholders[number].location)
         for number in unclosed
     ]
     return sections
@@ -47,13 +47,13 @@ def enclose(number: int, begin: Placeholder, end: Placeholder) -> TemplateError 
     opening, closing = instruction("o", number), instruction("c", number)
     if begin.kind == "|":
         is_enclosed = _enclose_cell(begin, end, opening, closing)
-        return None if is_enclosed else TemplateError(ErrorKind.COLUMNS, str(begin), begin.place)
+        return None if is_enclosed else TemplateError(ErrorKind.COLUMNS, str(begin), begin.location)
     is_enclosed = (
         _enclose_runs(begin, end, opening, closing)
         or _enclose_paragraphs(begin, end, opening, closing)
         or _enclose_rows(begin, end, opening, closing)
     )
-    return None if is_enclosed else TemplateError(ErrorKind.CROSSED, str(begin), begin.place)
+    return None if is_enclosed else TemplateError(ErrorKind.CROSSED, str(begin), begin.location)
 
 
 def _enclose_cell(begin: Placeholder, end: Placeholder, opening: etree._Element, closing: etree._Element) -> bool:

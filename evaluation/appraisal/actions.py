@@ -131,7 +131,7 @@ def _people(congress: Congress, lines: Iterable[tuple[int, str]], findings: list
     known = {deputy.distinct_name: pk for deputy, pk in names}
     known |= {deputy.name: pk for deputy, pk in names if plain[deputy.name] == 1}
     unknown = [
-        Finding(Severity.FAULT, "person_unknown", row, "姓名", {"value": name})
+        Finding(Severity.ERROR, "person_unknown", row, "姓名", {"value": name})
         for row, name in lines
         if name and name not in known
     ]

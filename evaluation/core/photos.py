@@ -54,6 +54,6 @@ def shrunk(photos: Iterable[File[bytes]]) -> Iterator[tuple[ContentFile[bytes], 
     for photo in photos:
         try:
             small = shrink(photo.read())
-        except UnreadablePhotograph as fault:
-            raise NoPhotograph(name=photo.name) from fault
+        except UnreadablePhotograph as error:
+            raise NoPhotograph(name=photo.name) from error
         yield ContentFile(small.jpeg), small.taken_on

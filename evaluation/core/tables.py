@@ -140,7 +140,7 @@ class Table(django_tables2.Table):
     def complete(self, rows: Sequence[Any]) -> None:
         """Give the rows of a page what their query leaves out: sums that would be worked out for every row to sort."""
 
-    def found(self, typed: str) -> Q:
+    def search_filter(self, typed: str) -> Q:
         """The rows that `?q=` asks for."""
         words = {typed, "".join(typed.split())}  # some write 唐 小溪
         return reduce(or_, (Q(**{lookup: word}) for lookup in self.search for word in words))
@@ -194,7 +194,7 @@ def render_list(
     table.request, table.has_excel = request, excel
     typed = looked_for(request)
     if typed and table.search:
-        table.data.data = table.data.data.filter(table.found(typed))
+        table.data.data = table.data.data.filter(table.search_filter(typed))
     if "sort" in request.GET:
         table.order_by = request.GET["sort"]
     if excel and wants_excel(request):

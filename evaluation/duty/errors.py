@@ -56,12 +56,12 @@ class NobodyInvited(Refusal):
 
 
 class NotUnderstood(Refusal):
-    """`faults` lists each error with its location and reason."""
+    """`errors` lists each error with its location and reason."""
 
     code = "duty.not_understood"
     status = 422
     what = _("No attendance was recorded or saved.")
-    why = _("Not recognised: %(faults)s.")
+    why = _("Not recognised: %(errors)s.")
     now = _("Enter the names as they appear on the invitation list, then submit again.")
 
 

@@ -15,7 +15,7 @@ from evaluation.duty.kinds import REVIEWS, Kind
 from evaluation.duty.models import Activity, Attendance, DutyYear, Record
 from evaluation.duty.states import THERE, ActivityState, Answer, Presence, RecordState
 from evaluation.roster.models import Congress, Mandate, Membership
-from evaluation.roster.queries import WHOLE, of_visible_mandates
+from evaluation.roster.queries import SEES_WHOLE_CONGRESS, of_visible_mandates
 from evaluation.roster.states import Role
 
 
@@ -93,7 +93,7 @@ def start_of(day: date) -> datetime:
 def activities_visible_to(by: Membership) -> QuerySet[Activity]:
     """The office and presidium see all activities, leaders those for their group, and deputies their invitations."""
     here = Activity.objects.filter(congress=by.congress_id).select_related("congress", "group")
-    if by.role in WHOLE:
+    if by.role in SEES_WHOLE_CONGRESS:
         return here
     if by.role == Role.GROUP_LEADER:
         elsewhere = Activity.groups.through.objects.values("activity")
@@ -154,7 +154,7 @@ def records_visible_to(by: Membership) -> QuerySet[Record]:
     """The office and presidium see all records, leaders their group's, and deputies their own."""
     here = Record.objects.filter(congress=by.congress_id)
     rows = here.select_related("mandate__deputy__congress", "mandate__group", "month")
-    if by.role in WHOLE:
+    if by.role in SEES_WHOLE_CONGRESS:
         return rows
     return rows.none() if by.role == Role.COLLECTOR else rows.filter(of_visible_mandates(by))
 
@@ -188,6 +188,6 @@ def by_level(by: Membership, year: int) -> QuerySet[DutyYear, dict[str, Any]]:
 def people_in(by: Membership, year: int) -> QuerySet[DutyYear]:
     """A year's attendance totals for each deputy visible to `by`."""
     here = DutyYear.objects.filter(congress=by.congress_id, year=year)
-    seen = here if by.role in WHOLE else here.filter(of_visible_mandates(by))
+    seen = here if by.role in SEES_WHOLE_CONGRESS else here.filter(of_visible_mandates(by))
     people = seen.select_related("mandate__deputy", "mandate__group")
     return people.order_by("mandate__group__order", "mandate__deputy__pinyin", "pk")

@@ -18,7 +18,7 @@ class TextsTable(Table):
     dated_on = Column(_("Version date"), order_by="dated_on")
     read_by = Column(_("Reading deadline for all deputies"), order_by="read_by")
 
-    def found(self, typed: str) -> Q:
+    def search_filter(self, typed: str) -> Q:
         return matching(TextWords, typed)
 
 

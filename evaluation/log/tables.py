@@ -24,8 +24,8 @@ class EventsTable(Table):
     about = Column(_("Relates to"), accessor="target_type", visible=False)
     facts = Column(_("Details"), visible=False)
 
-    def found(self, typed: str) -> Q:
-        return super().found(typed) | Q(action__in=actions_called(typed))
+    def search_filter(self, typed: str) -> Q:
+        return super().search_filter(typed) | Q(action__in=actions_called(typed))
 
     def render_what(self, record: AuditEvent) -> str:
         return words_of(record.action)

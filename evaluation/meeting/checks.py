@@ -230,7 +230,7 @@ def _undecided(poll: Poll) -> Iterator[Check]:
         return
     if ballots.differing:
         text = _("The tellers' entries differ for %(ballots)s. The chief scrutineer must check the original and decide")
-        yield Check(text % {"ballots": ballots.differing}, met=False, page=page, link_text=_("Settle now"))
+        yield Check(text % {"ballots": ballots.differing}, met=False, page=page, link_text=_("Resolve now"))
     if ballots.once:
         text = _("Only one teller has entered %(ballots)s")
         yield Check(text % {"ballots": ballots.once}, met=False, page=page, link_text=_("Enter now"))

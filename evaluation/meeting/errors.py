@@ -62,10 +62,10 @@ class HasVoted(Refusal):
     now = _("If they leave early, record them as excused.")
 
 
-class SheetFaults(Refusal):
-    code = "meeting.sheet_faults"
+class SheetErrors(Refusal):
+    code = "meeting.sheet_errors"
     what = _("The paper check-in sheet was not saved.")
-    why = "%(faults)s"
+    why = "%(errors)s"
     now = _("Correct these rows and save again. Nothing was changed.")
 
 
@@ -121,7 +121,7 @@ class EmptyRemark(Refusal):
 class ScrutineersUnfit(Refusal):
     code = "meeting.scrutineers_unfit"
     what = _("The scrutineers were not enrolled.")
-    why = _("%(fault)s")
+    why = _("%(error)s")
     now = _("Choose at least two people present, other than the deputies being evaluated and their close relatives.")
 
 
@@ -195,8 +195,8 @@ class NotInPractice(Refusal):
     now = _("You do not need to do anything.")
 
 
-class UnknownPlace(Refusal):
-    code = "meeting.unknown_place"
+class UnknownPlaceholder(Refusal):
+    code = "meeting.unknown_placeholder"
     what = _("The chair's lines were not saved.")
     why = _("The step “%(step)s” does not have these placeholders in double braces: %(places)s.")
     now = _("Use only the placeholders in the text above the field.")

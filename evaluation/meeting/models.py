@@ -67,7 +67,7 @@ class AgendaItem(models.Model):
     """
 
     meeting = models.ForeignKey(Meeting, models.PROTECT, related_name="deputies", db_index=False)
-    assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="meeting_places")
+    assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="agenda_items")
     order = models.PositiveSmallIntegerField()
     clock = models.CharField(max_length=8, choices=ClockState, default=ClockState.WAITING)
     used_seconds = models.PositiveIntegerField(default=0)

@@ -14,7 +14,7 @@ from evaluation.meeting import steps
 from evaluation.meeting.steps import Step
 
 # what a sentence of the host may name: in the program, and in double braces as the office writes it
-PLACES = {
+PLACEHOLDERS = {
     "title": "会议名称",
     "due": "应到",
     "present": "实到",
@@ -24,7 +24,7 @@ PLACES = {
     "cast": "已投",
     "count": "代表数",
 }
-_PLACE = re.compile(r"[{｛]{2}\s*([^{}｛｝]*?)\s*[}｝]{2}")
+_PLACEHOLDER = re.compile(r"[{｛]{2}\s*([^{}｛｝]*?)\s*[}｝]{2}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -150,19 +150,19 @@ def step_label(step: Step, name: str = "") -> str:
 
 def default_sentence(kind: str) -> SafeString:
     """The host's default sentence, its places written as an office writes them; in HTML."""
-    places = {name: f"<code>{{{{{place}}}}}</code>" for name, place in PLACES.items()}
+    places = {name: f"<code>{{{{{place}}}}}</code>" for name, place in PLACEHOLDERS.items()}
     return SafeString(escape(str(WORDING[kind].host)) % places)
 
 
-def unknown_places(kind: str, text: str) -> list[str]:
+def unknown_placeholders(kind: str, text: str) -> list[str]:
     """What stands in braces and is not known at this step: only the places of the default sentence are."""
-    known = {place for name, place in PLACES.items() if f"%({name})s" in str(WORDING[kind].host)}
-    return [place for place in _PLACE.findall(text) if place not in known]
+    known = {place for name, place in PLACEHOLDERS.items() if f"%({name})s" in str(WORDING[kind].host)}
+    return [place for place in _PLACEHOLDER.findall(text) if place not in known]
 
 
 def fill(text: str, facts: Mapping[str, object]) -> str:
     """The text with its places filled; "" when it names something that is not known yet."""
-    known = {place: facts[name] for name, place in PLACES.items() if name in facts}
-    if any(known.get(place) in {None, ""} for place in _PLACE.findall(text)):
+    known = {place: facts[name] for name, place in PLACEHOLDERS.items() if name in facts}
+    if any(known.get(place) in {None, ""} for place in _PLACEHOLDER.findall(text)):
         return ""
-    return _PLACE.sub(lambda match: str(known[match[1]]), text)
+    return _PLACEHOLDER.sub(lambda match: str(known[match[1]]), text)

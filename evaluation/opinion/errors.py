@@ -59,16 +59,16 @@ class TooLong(Refusal):
     now = _("Shorten it, or split it into several opinions.")
 
 
-class FaultyRows(Refusal):
-    code = "opinion.faulty_rows"
+class RowErrors(Refusal):
+    code = "opinion.row_errors"
     status = 422
     what = _("Nothing was imported. Rows with errors: %(count)s.")
     why = _("A spreadsheet is imported in full or not at all.")
     now = _("Correct the rows below and upload the spreadsheet again.")
 
-    def __init__(self, faults: list[tuple[int, str, str]]) -> None:
-        self.faults = faults  # (row number, column, reason) of every fault
-        super().__init__(count=len({row for row, _column, _reason in faults}))
+    def __init__(self, errors: list[tuple[int, str, str]]) -> None:
+        self.errors = errors  # (row number, column, reason) of every error
+        super().__init__(count=len({row for row, _column, _reason in errors}))
 
 
 class YearOver(Refusal):

@@ -17,7 +17,7 @@ from documents.pictures.poster import Poster, draw_poster
 from evaluation.core.pictures import as_picture
 from evaluation.core.tables import as_excel, looked_for, render_list, wants_excel
 from evaluation.opinion import actions
-from evaluation.opinion.errors import FaultyRows
+from evaluation.opinion.errors import RowErrors
 from evaluation.opinion.forms import ListForm, OpinionForm, PostForm, ReopenForm, SetAsideForm, TopicForm
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.presenters import OpinionsPage
@@ -113,7 +113,7 @@ def import_opinions(request: MemberRequest) -> HttpResponse:
         else:
             try:
                 made = actions.import_opinions(plan=plan, rows=rows, by=request.membership)
-            except FaultyRows as refused:
+            except RowErrors as refused:
                 refusal = refused
             else:
                 messages.success(

@@ -26,7 +26,7 @@ from evaluation.plan.wording import (
 from voting.rules import GradingRule
 
 if TYPE_CHECKING:
-    from evaluation.plan.trying import Trial
+    from evaluation.plan.simulation import Trial
 
 MARKS = ["blank_is", "void_scope"]
 KEYS = tuple(key for key, parameter in PARAMETERS.items() if parameter.section == Section.GRADES)

@@ -52,8 +52,8 @@ class ScheduleTable:
             if (days := self.days.get(stage)) is None:
                 yield StageLine(stage, pair, _("no separate dates"), "", moved=False)
                 continue
-            x = self._place(days[0])
-            width = self._place(days[1] + ONE_DAY) - x
+            x = self._offset(days[0])
+            width = self._offset(days[1] + ONE_DAY) - x
             yield StageLine(stage, pair, _days_words(*days), _closed(days[1]), stage in self.moved, x, width)
 
     @property
@@ -63,7 +63,7 @@ class ScheduleTable:
             return []
         found, month = [], self.span[0]
         while month < self.span[1]:
-            found.append((self._place(month), date_format(month, "M")))
+            found.append((self._offset(month), date_format(month, "M")))
             month = (month + 31 * ONE_DAY).replace(day=1)
         return [(x, name if len(found) <= WIDE or not number % 2 else "") for number, (x, name) in enumerate(found)]
 
@@ -73,7 +73,7 @@ class ScheduleTable:
         years = {day.year for days in self.days.values() for day in days}
         return join_words(year for year in sorted(years) if not is_known(year))
 
-    def _place(self, day: date) -> float:
+    def _offset(self, day: date) -> float:
         begins, ends = self.span
         return 100 * (day - begins).days / (ends - begins).days
 

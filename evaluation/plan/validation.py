@@ -51,8 +51,8 @@ def find_errors(
     """
     try:
         rules = Rules.of(parameters)
-    except (KeyError, TypeError, ValueError, ZeroDivisionError) as fault:
-        return [_("A rule is missing or not recognised: %(fault)s.") % {"fault": fault}]
+    except (KeyError, TypeError, ValueError, ZeroDivisionError) as error:
+        return [_("A rule is missing or not recognised: %(error)s.") % {"error": error}]
     missing = undated(rules, schedule) if dated else []
     return [*rule_errors(rules), *_items(items), *_undated(missing), *_feedback_errors(rules), *_order(schedule)]
 

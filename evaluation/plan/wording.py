@@ -16,7 +16,7 @@ from evaluation.core.wording import join_clauses, join_words, labelled
 from evaluation.plan.contradictions import Contradiction
 from evaluation.plan.kinds import BASES, Coverage, Kind, ResultWarning
 from evaluation.plan.parameters import PARAMETERS, Rules
-from evaluation.plan.trying import Change
+from evaluation.plan.simulation import Change
 from voting.rules import Asked, Base, GradingRule, Threshold, Verdict
 
 DECIMALS = 4  # of a percentage; a share that needs more is written as a fraction

@@ -23,7 +23,7 @@ AT_ONCE = 200  # deputies in one transaction
 COLUMNS = (
     "mandate_id", "table_id", "year", "key", "line", "turn", "day", "title", "claimed", "points", "limited_by",
 )  # fmt: skip
-Place = tuple[str, str]  # key and line of an entry
+EntryKey = tuple[str, str]  # key and line of an entry
 
 
 class Posted(NamedTuple):
@@ -82,16 +82,16 @@ def _post(entries: list[dict[str, Any]]) -> None:
         cursor.executemany(statement, [(*(entry[name] for name in COLUMNS), now) for entry in entries])
 
 
-def _posted(mandates: Collection[int], year: int) -> dict[int, dict[Place, Posted]]:
+def _posted(mandates: Collection[int], year: int) -> dict[int, dict[EntryKey, Posted]]:
     """Summed up by the database: a year of a large congress has millions of entries."""
-    found: dict[int, dict[Place, Posted]] = {mandate: {} for mandate in mandates}
+    found: dict[int, dict[EntryKey, Posted]] = {mandate: {} for mandate in mandates}
     entries = Entry.objects.filter(mandate__in=mandates, year=year).order_by().values_list("mandate", "key", "line")
     for mandate, key, line, points, turn in entries.annotate(Sum("points"), Max("turn")):
         found[mandate][key, line] = Posted(points, turn)
     return found
 
 
-def _missing(score: Score, done: Done, posted: dict[Place, Posted], new_year: date) -> Iterator[dict[str, object]]:
+def _missing(score: Score, done: Done, posted: dict[EntryKey, Posted], new_year: date) -> Iterator[dict[str, object]]:
     """Yield new entries and corrections, popping each matched item from `posted`."""
     for award in score.awards:
         key = award.entry.key if award.entry else "start"
@@ -109,7 +109,7 @@ def _missing(score: Score, done: Done, posted: dict[Place, Posted], new_year: da
             }
 
 
-def _taken_back(mandate: int, year: int, left: dict[Place, Posted]) -> Iterator[dict[str, object]]:
+def _taken_back(mandate: int, year: int, left: dict[EntryKey, Posted]) -> Iterator[dict[str, object]]:
     """Yield reversals for the items in `left`, which were posted earlier but no longer count."""
     for (key, line), known in left.items():
         if known.points:

@@ -15,7 +15,7 @@ from evaluation.duty.states import THERE, ActivityState, Answer, Presence, Recor
 from evaluation.points.models import PointsTable, Quarter, QuarterLine, YearScore
 from evaluation.points.states import QuarterState, TableState
 from evaluation.roster.models import Congress, Mandate, Membership
-from evaluation.roster.queries import WHOLE, of_visible_mandates
+from evaluation.roster.queries import SEES_WHOLE_CONGRESS, of_visible_mandates
 from evaluation.roster.states import Role
 
 
@@ -51,7 +51,7 @@ def counting_congresses(year: int) -> QuerySet[Congress]:
 def scores_visible_to(by: Membership, year: int) -> QuerySet[YearScore]:
     """The year's scores for the deputies visible to `by`."""
     here = YearScore.objects.filter(congress=by.congress_id, year=year)
-    seen = here if by.role in WHOLE else here.filter(of_visible_mandates(by))
+    seen = here if by.role in SEES_WHOLE_CONGRESS else here.filter(of_visible_mandates(by))
     people = seen.select_related("mandate__deputy", "mandate__group")
     return people.order_by("mandate__group__order", "mandate__deputy__pinyin", "pk")
 

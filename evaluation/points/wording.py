@@ -62,7 +62,7 @@ def reason_of(finding: Finding) -> str:
     return str(REASONS[finding.code]) % finding.facts
 
 
-def place_of(finding: Finding) -> str:
+def reason_with_cell(finding: Finding) -> str:
     """The reason with its row and column."""
     facts = {"row": finding.row % SHEET, "column": finding.column, "text": reason_of(finding)}
     return gettext("Row %(row)s, %(column)s: %(text)s") % facts if finding.column else reason_of(finding)

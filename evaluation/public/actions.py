@@ -74,8 +74,8 @@ def save_profile(
     if photo:
         try:
             small = shrink(photo.read())
-        except UnreadablePhotograph as fault:
-            raise NoPhotograph(name=photo.name) from fault
+        except UnreadablePhotograph as error:
+            raise NoPhotograph(name=photo.name) from error
         profile.photo.save("deputy.jpg", ContentFile(small.jpeg), save=False)
     profile.save()
     return Logged(profile, {}, profile)

@@ -8,8 +8,8 @@ from django.utils.formats import date_format
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
+from evaluation.cases.feedback import VoterFeedback
 from evaluation.cases.models import Step
-from evaluation.cases.voices import Voice
 from evaluation.core.transitions import allowed
 from evaluation.plan.models import Assessment
 from evaluation.plan.presenters import history_of_closings
@@ -118,7 +118,7 @@ class ItemPage:
         return self.item.steps.filter(action=RETURN.name).last()
 
     @property
-    def voices(self) -> list[Voice]:
+    def voter_feedback(self) -> list[VoterFeedback]:
         return list(voters_behind(self.item)) if self.item.opinion_id else []
 
 

@@ -5,8 +5,8 @@ from dataclasses import dataclass
 
 from django.db.models import Q, QuerySet
 
+from evaluation.cases.feedback import VoterFeedback, register_feedback
 from evaluation.cases.models import Case
-from evaluation.cases.voices import Voice, register_voices
 from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import counted_opinions
@@ -35,13 +35,13 @@ class Candidate:
     origin: Origin
 
 
-@register_voices
-def voters_behind(case: Case) -> Iterator[Voice]:
+@register_feedback
+def voters_behind(case: Case) -> Iterator[VoterFeedback]:
     """Feedback from the voters whose opinions led to this item or suggestion, directly or through a topic."""
     made = Item.objects.filter(Q(pk=case.pk) | Q(taken_up_as=case.pk))
     behind = Q(pk__in=made.values("opinion")) | Q(topic__in=made.values("opinion__topic"))
     for one in Opinion.objects.filter(behind, resolved__isnull=False):
-        yield Voice(bool(one.resolved), one.resolved_note)
+        yield VoterFeedback(bool(one.resolved), one.resolved_note)
 
 
 def items_of(opinion: Opinion) -> QuerySet[Item]:

@@ -42,32 +42,32 @@ def visible_to(member: Membership) -> QuerySet[Result]:
     if member.role in {Role.ORGANISER, Role.PRESIDIUM}:
         congresses = Congress.objects.filter(Q(pk=member.congress_id) | Q(parent=member.congress_id))
         plans = Plan.objects.filter(is_public | Q(congress=member.congress_id), congress__in=congresses)
-        near, reading = Q(assessment__plan__in=plans), inside | announced
+        near, readable = Q(assessment__plan__in=plans), inside | announced
     elif member.role in RECEIVING:
-        reading = inside
+        readable = inside
     else:
-        reading = announced & Q(assessment__plan__in=Plan.objects.filter(is_public, congress=member.congress_id))
+        readable = announced & Q(assessment__plan__in=Plan.objects.filter(is_public, congress=member.congress_id))
     if member.role == Role.GROUP_LEADER:
-        reading |= Q(assessment__group_id=member.group_id) | Q(assessment__reviewer__user_id=member.user_id)
+        readable |= Q(assessment__group_id=member.group_id) | Q(assessment__reviewer__user_id=member.user_id)
     # in whichever role: a leader too is told, and does not look it up
     own = Q(assessment__mandate__in=Mandate.objects.filter(deputy__memberships__user=member.user_id))
-    return results().filter(near, (reading & ~own) | (own & inside & Q(notified_at__isnull=False)))
+    return results().filter(near, (readable & ~own) | (own & inside & Q(notified_at__isnull=False)))
 
 
 def results_of(meeting: Meeting) -> QuerySet[Result]:
     """The results of a meeting in the order of its agenda."""
     return (
-        Result.objects.filter(assessment__meeting_places__meeting=meeting, poll_code=meeting.poll_code)
+        Result.objects.filter(assessment__agenda_items__meeting=meeting, poll_code=meeting.poll_code)
         .select_related("assessment__mandate__deputy", "notified_by__user")
         .prefetch_related("grades")
-        .order_by("assessment__meeting_places__order")
+        .order_by("assessment__agenda_items__order")
     )
 
 
 def seen_at(member: Membership, meeting: Meeting) -> QuerySet[Result]:
     """Those of them that this membership may see."""
-    seen = visible_to(member).filter(assessment__meeting_places__meeting=meeting, poll_code=meeting.poll_code)
-    return seen.order_by("assessment__meeting_places__order").prefetch_related("grades")
+    seen = visible_to(member).filter(assessment__agenda_items__meeting=meeting, poll_code=meeting.poll_code)
+    return seen.order_by("assessment__agenda_items__order").prefetch_related("grades")
 
 
 def problems_raised(assessments: Iterable[Assessment]) -> dict[int, list[str]]:

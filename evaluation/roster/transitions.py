@@ -76,7 +76,7 @@ ADD_DEPUTY = of_congress("roster.add_deputy")
 EDIT_DEPUTY = Transition(
     "roster.edit_deputy", rows=Deputy.objects.select_related("congress").all, who=staff(*OFFICE_ROLES)
 )
-NOTE_LEAVE = of_mandate("roster.grant_leave", who=office_or_leader(congress="deputy__congress"), needs=RUNNING)
+GRANT_LEAVE = of_mandate("roster.grant_leave", who=office_or_leader(congress="deputy__congress"), needs=RUNNING)
 MOVE_MANDATE = of_mandate("roster.move_mandate", needs=RUNNING)
 END_MANDATE = of_mandate("roster.end_mandate", needs=RUNNING)
 RESUME_MANDATE = of_mandate(

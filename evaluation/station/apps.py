@@ -7,4 +7,4 @@ class StationConfig(AppConfig):
 
     def ready(self) -> None:
         """Register prompts, to-dos and voter feedback, which need the models to be loaded."""
-        from evaluation.station import asks, todos, voices  # noqa: F401, PLC0415
+        from evaluation.station import asks, feedback, todos  # noqa: F401, PLC0415

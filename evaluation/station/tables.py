@@ -52,7 +52,7 @@ class ConcernsTable(Table):
         super().__init__(rows)
         self.by, self.book = by, RuleBook(by.congress_id)
 
-    def found(self, typed: str) -> Q:
+    def search_filter(self, typed: str) -> Q:
         """Search by receipt number or text."""
         if typed.isdecimal() and len(typed) < LONGEST_NUMBER:
             return Q(number=int(typed))

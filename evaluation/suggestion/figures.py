@@ -90,8 +90,8 @@ class Figures:
     def __init__(self, congress: Congress, year: int) -> None:
         self.congress = congress
         self.accepted = partial(accepted_in, congress, year)
-        self.found = partial(self.accepted, Kind.SUGGESTION)
-        self.suggestions = Suggestion.objects.filter(self.found()).order_by()
+        self.in_scope = partial(self.accepted, Kind.SUGGESTION)
+        self.suggestions = Suggestion.objects.filter(self.in_scope()).order_by()
 
     @cached_property
     def total(self) -> int:
@@ -137,7 +137,7 @@ class Figures:
 
     def _departments(self) -> Iterator[Block]:
         """Counts of handling units, by type of body and by reply category."""
-        handlings = Handling.objects.filter(self.found("suggestion__")).order_by()
+        handlings = Handling.objects.filter(self.in_scope("suggestion__")).order_by()
         names = dict(Department.objects.filter(congress=self.congress).values_list("pk", "name"))
         counted = handlings.values_list("department", "leads").annotate(Count("pk"))
         found = [(names[department], leads, count) for department, leads, count in counted]
@@ -156,7 +156,7 @@ class Figures:
 
     def _classes(self, names: dict[int, str]) -> Iterator[Block]:
         later = Reply.objects.filter(suggestion=OuterRef("suggestion"), turn__gt=OuterRef("turn"))
-        last = Reply.objects.filter(self.found("suggestion__"), ~Exists(later)).exclude(class_words="")
+        last = Reply.objects.filter(self.in_scope("suggestion__"), ~Exists(later)).exclude(class_words="")
         lead = last.filter(suggestion__handlings__leads=True).order_by("letter", "class_words")
         found: dict[str, Counter[str]] = defaultdict(Counter)
         counted = lead.values_list("letter", "class_words", "suggestion__handlings__department").annotate(Count("pk"))
@@ -174,7 +174,7 @@ class Figures:
             handled_again=Exists(again),
         )  # fmt: skip
         earlier = Reply.objects.filter(suggestion=OuterRef("suggestion"), turn__lt=OuterRef("turn"))
-        first = Reply.objects.filter(self.found("suggestion__"), ~Exists(earlier))
+        first = Reply.objects.filter(self.in_scope("suggestion__"), ~Exists(earlier))
         early = Q(made_at__lt=F("due_on"))  # lets most rows skip time zone conversion, done in Python on SQLite
         in_time = Q(due_on=None) | early | Q(made_at__date__lte=F("due_on"))
         replies = first.aggregate(all=Count("pk"), in_time=Count("pk", filter=in_time))
@@ -191,7 +191,7 @@ class Figures:
 
     def _ratings(self) -> Iterator[Block]:
         """Satisfaction with the first reply and the final outcome, using each suggestion's worst rating."""
-        given = Rating.objects.filter(self.found("signer__suggestion__")).order_by().values("signer__suggestion")
+        given = Rating.objects.filter(self.in_scope("signer__suggestion__")).order_by().values("signer__suggestion")
         sides = [(asked, sign) for sign in (-1, 1) for asked in ("process", "result")]  # the first turn, then the last
         worst = {f"{asked}{sign}": _least_content(asked, sign * F("turn")) for asked, sign in sides}
         rated = Counter(given.annotate(**worst).values_list(*worst))

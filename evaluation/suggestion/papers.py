@@ -123,7 +123,7 @@ def handling_report(congress: Congress, year: int) -> HandlingReport:
     """办理情况报告: the annual handling report. It lists overdue promises, except confidential ones."""
     figures = Figures(congress, year)
     late = Promise.objects.filter(
-        figures.found("case__suggestion__"),
+        figures.in_scope("case__suggestion__"),
         case__suggestion__state=State.PROMISED,
         case__suggestion__is_confidential=False,
         outcome=Outcome.OPEN, due_on__lt=timezone.localdate(),

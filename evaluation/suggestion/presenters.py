@@ -9,9 +9,9 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from evaluation.cases.feedback import VoterFeedback, voter_feedback
 from evaluation.cases.models import Photo, Promise
 from evaluation.cases.states import Outcome
-from evaluation.cases.voices import Voice, voices
 from evaluation.core.transitions import allowed
 from evaluation.core.wording import join_words
 from evaluation.roster.models import Membership
@@ -130,9 +130,9 @@ class SuggestionPage:
         return list(found.prefetch_related("ratings") if self.suggestion.turn else found)
 
     @cached_property
-    def voices(self) -> list[Voice]:
+    def voter_feedback(self) -> list[VoterFeedback]:
         """Feedback from the voters who raised the issue."""
-        return voices(self.suggestion) if self.suggestion.from_voters else []
+        return voter_feedback(self.suggestion) if self.suggestion.from_voters else []
 
     @property
     def signed(self) -> int:

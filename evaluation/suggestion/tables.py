@@ -38,7 +38,7 @@ class SuggestionsTable(Table):
         super().__init__(rows)
         self.book = book
 
-    def found(self, typed: str) -> Q:
+    def search_filter(self, typed: str) -> Q:
         return matching(CaseText, typed, word_of(self.book.congress_id))
 
     def render_due(self, record: Suggestion) -> date | None:

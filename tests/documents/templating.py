@@ -8,7 +8,7 @@ from docx.document import Document
 
 from documents import zipping
 from documents.samples import sample
-from documents.templates import ErrorKind, Place, compile_template, default_file, find_errors
+from documents.templates import ErrorKind, Location, compile_template, default_file, find_errors
 from tests.golden.reading_back import lines_of
 
 
@@ -36,10 +36,10 @@ def filled(*lines: str) -> list[str]:
     return lines_of(compile_template("agenda", agenda(*lines)).fill(sample("agenda")))
 
 
-def error_of(data: bytes, kind: str = "agenda") -> tuple[ErrorKind, str, Place]:
+def error_of(data: bytes, kind: str = "agenda") -> tuple[ErrorKind, str, Location]:
     found = find_errors(kind, data)
     assert len(found) == 1
-    return found[0].kind, found[0].placeholder, found[0].place
+    return found[0].kind, found[0].placeholder, found[0].location
 
 
 def with_part(data: bytes, name: str, change: object, *, new: bytes | None = None) -> bytes:

@@ -9,8 +9,8 @@ from documents import zipping
 from documents.templates import (
     ErrorKind,
     InvalidTemplate,
+    Location,
     NotATemplate,
-    Place,
     compile_template,
     default_file,
     find_errors,
@@ -31,20 +31,20 @@ def test_a_condition_that_begins_in_a_link_is_refused() -> None:
 
 def test_unfinished_braces_are_refused_with_their_paragraph() -> None:
     kind, placeholder, place = error_of(agenda("第一段", "会议地点：{{会议地点}，请准时"))
-    assert (kind, place) == (ErrorKind.UNFINISHED, Place(paragraph=2))
+    assert (kind, place) == (ErrorKind.UNFINISHED, Location(paragraph=2))
     assert placeholder.startswith("{{会议地点}")
 
 
 def test_unknown_name_is_refused_with_table_row_and_cell() -> None:
     document = opened("ballot")
     document.tables[0].rows[1].cells[1].paragraphs[0].runs[0].text = "{{姓氏}}"
-    assert error_of(saved(document), "ballot") == (ErrorKind.UNKNOWN, "姓氏", Place(table=1, row=2, cell=2))
+    assert error_of(saved(document), "ballot") == (ErrorKind.UNKNOWN, "姓氏", Location(table=1, row=2, cell=2))
 
 
 def test_unknown_name_in_a_footer() -> None:
     document = opened("agenda")
     document.sections[0].footer.paragraphs[0].add_run("{{页}}")
-    assert error_of(saved(document)) == (ErrorKind.UNKNOWN, "页", Place(part="footer", paragraph=1))
+    assert error_of(saved(document)) == (ErrorKind.UNKNOWN, "页", Location(part="footer", paragraph=1))
 
 
 @pytest.mark.parametrize(

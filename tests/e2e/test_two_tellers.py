@@ -1,4 +1,4 @@
-"""The desks of a vote at 1280 px: slips are printed, two tellers type the pile by keyboard, the chief settles."""
+"""The desks of a vote at 1280 px: slips are printed, two tellers type the batch by keyboard, the chief resolves."""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -68,7 +68,7 @@ def test_slips_are_printed_and_confirmed(desk: Opens, people: People, room: Hall
     clerk.opens(f"/votes/{room.poll.code}/zero/").sees("票箱为零")
 
 
-def test_two_people_type_and_the_chief_settles(desk: Opens, people: People, room: Hall) -> None:
+def test_two_people_type_and_the_chief_resolves(desk: Opens, people: People, room: Hall) -> None:
     room.print(paper=10).hand_out(20, 5).open()
     for slip in room.slips[:20]:
         room.cast(slip, "000")

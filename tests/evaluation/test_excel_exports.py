@@ -112,16 +112,16 @@ def test_all_of_a_preview_not_only_the_lines_that_the_page_shows(
         for n in range(SHOWN + 5)
     ]
     browser = signed_in(people.insider)
-    whole, faulty = (
+    whole, invalid = (
         UploadedTable.objects.create(congress=people.town, by=people.insider.user, file_name="名册.xlsx", data=data)
         for data in (workbook(DEPUTY_HEADER, *new), workbook(*TOWN_ROSTER, ("3", "=1+1", "猫", "一组")))
     )
     found = rows(browser, "preview_table", str(whole.pk))
     assert len([line for line in found if str(line[2]).startswith("林")]) == SHOWN + 5
-    faults = rows(browser, "preview_table", str(faulty.pk))
-    assert faults
-    assert all(type(line[1]) is int or line[1] == "—" for line in faults), "a number, or the table as a whole"
-    assert any(line[1] == 10 for line in faults)
+    errors = rows(browser, "preview_table", str(invalid.pk))
+    assert errors
+    assert all(type(line[1]) is int or line[1] == "—" for line in errors), "a number, or the table as a whole"
+    assert any(line[1] == 10 for line in errors)
 
 
 def test_the_tables_of_a_plan_and_of_its_result(people: People, signed_in: Callable[[Membership], Client]) -> None:

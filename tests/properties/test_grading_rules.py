@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from evaluation.plan.contradictions import contradiction
 from evaluation.plan.parameters import Rules
 from evaluation.plan.schemes import presets
-from evaluation.plan.trying import Trial, Votes
+from evaluation.plan.simulation import Trial, Votes
 from evaluation.plan.wording import rule_words
 from voting.rules import BASES, GradingRule, GradingStep, Threshold, grade
 

@@ -23,8 +23,8 @@ NAMES = ("p", "r", "t", "tbl", "tr", "tc", "sdt", "sdtContent", "del", "ins", "f
 def answers(data: bytes) -> dict[str, Any] | None:
     try:
         return read_file(data)
-    except FileError as fault:
-        found = fault
+    except FileError as error:
+        found = error
     facts: dict[str, Any] = dict(found.facts)
     assert str(REFUSALS[found.code](**facts))
     return None

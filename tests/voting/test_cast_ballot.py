@@ -248,7 +248,7 @@ def test_closing_while_people_cast_loses_none_and_admits_none_afterwards() -> No
     assert tally(room.poll).questions[1].total == counted
     assert Envelope.objects.count() == 0
     assert Credential.objects.filter(status=SlipStatus.SPENT).count() == counted
-    assert Poll.objects.get().box_faults == 0
+    assert Poll.objects.get().box_errors == 0
 
 
 def test_nonsense_in_a_signed_envelope_is_an_invalid_ballot(hall: Callable[..., Hall]) -> None:
@@ -262,7 +262,7 @@ def test_nonsense_in_a_signed_envelope_is_an_invalid_ballot(hall: Callable[..., 
         envelope=seal_ballot(room.slips[8], room.poll.public_key, layout, nonsense, b"once"),
     )
     room.close()
-    assert room.poll.box_faults == 0
+    assert room.poll.box_errors == 0
     assert tally(room.poll).questions[1] == QuestionCount((8, 0, 0), 0, 1)
 
 
@@ -274,7 +274,7 @@ def test_what_no_slip_has_signed_is_not_counted(hall: Callable[..., Hall]) -> No
     length = envelope_layout(room.poll).length + SIGNATURE
     Envelope.objects.create(poll=room.poll, sealed=b"x" * length)
     room.close()
-    assert room.poll.box_faults == 2
+    assert room.poll.box_errors == 2
     counted = tally(room.poll)
     assert counted.questions[1].total == 9
     assert [b.rule for b in counted.discrepancies] == ["envelopes=spent"]

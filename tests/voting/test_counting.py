@@ -92,7 +92,7 @@ def test_property_11_every_broken_figure_is_named(
     due: int,
     present: int,
     channels: list[ChannelFigures],
-    box_faults: int,
+    box_errors: int,
     counted: list[QuestionCount],
     k: int,
 ) -> None:
@@ -103,11 +103,11 @@ def test_property_11_every_broken_figure_is_named(
         all(c.returned <= c.issued and c.valid + c.invalid == c.returned for c in channels)
         and total.issued <= present <= due
         and all(q.total == total.returned for q in counted)
-        and not box_faults
+        and not box_errors
         and total.returned >= k
     )
     discrepancies = reconcile(
-        due=due, present=present, channels=channels, questions=questions, box_faults=box_faults, k=k
+        due=due, present=present, channels=channels, questions=questions, box_errors=box_errors, k=k
     )
     assert (not discrepancies) is sound
     assert {found.rule for found in discrepancies} <= set(MESSAGES)

@@ -83,7 +83,7 @@ def test_a_third_teller_is_too_many(hall: Callable[..., Hall]) -> None:
         )
 
 
-def test_a_difference_blocks_closing_until_the_chief_settles_it(hall: Callable[..., Hall]) -> None:
+def test_a_difference_blocks_closing_until_the_chief_resolves_it(hall: Callable[..., Hall]) -> None:
     room = poll_with_paper(hall, paper=5)
     first, second = room.tellers
     for number, (one, other) in {1: ("000", "000"), 2: ("012", "021"), 3: ("111", "111"), 5: ("000", "000")}.items():

@@ -58,7 +58,7 @@ def finish(installation: Installation, vote: Vote) -> dict[str, Any]:
     """The book contains the trackers of every voter once, and no others."""
     [end] = installation.run("finish", vote.code)
     assert end["errors"] == []
-    assert end["box_faults"] == 0
+    assert end["box_errors"] == 0
     assert end["cast"] == len(vote.ballots)
     assert not end["key_left"]
     assert end["files_left"] == []

@@ -112,7 +112,7 @@ def test_property_11_more_returned_than_issued_blocks_and_voids_the_round(hall: 
 def test_property_11_each_discrepancy_has_its_message(hall: Callable[..., Hall]) -> None:
     room = voted(hall)
     room.close()
-    Poll.objects.filter(pk=room.poll.pk).update(present=8, due=7, box_faults=1)
+    Poll.objects.filter(pk=room.poll.pk).update(present=8, due=7, box_errors=1)
     Ballot.objects.filter(grade=0).first().delete()  # type: ignore[union-attr]
     room.poll.refresh_from_db()
     broken = tally(room.poll).discrepancies
@@ -127,7 +127,7 @@ def test_property_11_the_database_itself_keeps_no_signed_result_that_breaks_a_ru
     room.close().count().certify()
     assert (room.poll.issued, room.poll.returned) == (30, 9)
     row = Poll.objects.filter(pk=room.poll.pk)
-    for wrong in ({"returned": 31}, {"issued": 8}, {"present": 29}, {"due": 29}, {"box_faults": 1}):
+    for wrong in ({"returned": 31}, {"issued": 8}, {"present": 29}, {"due": 29}, {"box_errors": 1}):
         with pytest.raises(IntegrityError), transaction.atomic():
             row.update(**wrong)
     other = voted(hall)

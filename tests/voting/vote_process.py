@@ -26,7 +26,7 @@ from django.db import connection  # noqa: E402 - Django first
 from tests.voting.hall import PIN, Hall, make_poll, make_tables  # noqa: E402 - Django first
 from voting import key_folder, keys  # noqa: E402 - Django first
 from voting.actions import close_poll as closing  # noqa: E402 - Django first
-from voting.actions.cast_ballot import id_of, seal_here, store_envelope, whole_trackers  # noqa: E402 - Django first
+from voting.actions.cast_ballot import complete_trackers, id_of, seal_here, store_envelope  # noqa: E402 - Django first
 from voting.actions.certify_poll import certify_poll  # noqa: E402 - Django first
 from voting.actions.count_poll import count_poll  # noqa: E402 - Django first
 from voting.actions.end_casting import end_casting  # noqa: E402 - Django first
@@ -82,7 +82,7 @@ def seal(poll: Poll, slip: str) -> dict[str, Any]:
     """What the phone of this slip's holder sends, and the trackers that it then shows."""
     own = [new_tracker() for _ in range(3)]
     envelope = seal_here(code=poll.code, secret=slip, marks="012", trackers=own)
-    trackers = whole_trackers(own, tracker_parts(poll.tracker_key, envelope.slip, 3))
+    trackers = complete_trackers(own, tracker_parts(poll.tracker_key, envelope.slip, 3))
     return {"slip": slip, "own": own, "message": envelope.as_message(), "trackers": trackers}
 
 
@@ -150,7 +150,7 @@ def finish(code: str) -> None:
         key_left=key_left,
         files_left=[f.name for f in key_folder.folder().glob(f"{code}*")],
         errors=verify(book_bytes(poll), totals_bytes(poll)),
-        box_faults=poll.box_faults,
+        box_errors=poll.box_errors,
         cast=turnout(poll).cast,
         trackers=[[row[0] for row in q["ballots"]] for q in book["questions"]],
     )

@@ -125,10 +125,10 @@ def cast_ballot(
     `trackers`: the voter's part of each. Raises what `seal_here` and `store_envelope` raise.
     """
     envelope = seal_here(code=code, secret=secret, marks=marks, trackers=trackers, remarks=remarks)
-    return whole_trackers(trackers, store_envelope(code=code, envelope=envelope))
+    return complete_trackers(trackers, store_envelope(code=code, envelope=envelope))
 
 
-def whole_trackers(own: Sequence[str], parts: Sequence[str]) -> list[str]:
+def complete_trackers(own: Sequence[str], parts: Sequence[str]) -> list[str]:
     return [add_part(mine, part) for mine, part in zip(own, parts, strict=True)] if parts else []
 
 

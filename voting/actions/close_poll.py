@@ -74,7 +74,7 @@ def close_poll(*, poll: Poll, by: Actor, second: Second, cards: Sequence[str] = 
         raise FrozenDataChanged(what=_("The box was not opened. All ballots are still sealed."))
     enable_secure_delete()
     contents = _open_box(poll, cards)
-    poll.box_faults = max(contents.rejected, abs(contents.returned - slips[SlipStatus.SPENT]))
+    poll.box_errors = max(contents.rejected, abs(contents.returned - slips[SlipStatus.SPENT]))
     paper = _add_paper(poll, contents)
     fewest = min(filter(None, (contents.returned, paper[0])), default=0)
     if fewest < k:  # somebody has put others into the box, to have one ballot opened
@@ -87,7 +87,7 @@ def close_poll(*, poll: Poll, by: Actor, second: Second, cards: Sequence[str] = 
     Envelope.objects.filter(poll=poll).delete()
     PaperEntry.objects.filter(poll=poll).delete()
     set_box_key(poll, "")
-    log_event(poll, by, "close_poll", second=second, box_faults=poll.box_faults)
+    log_event(poll, by, "close_poll", second=second, box_errors=poll.box_errors)
     transaction.on_commit(lambda: finish_closing(poll))
 
 

@@ -34,7 +34,7 @@ MAX_NUMBER = 20_000
 @action
 @sensitive_variables()
 def enter_paper(*, poll: Poll, by: Actor, number: int, marks: str) -> int:
-    """Enter ballot `number` of the pile (from 1). Returns 1 for the first entry of this ballot, 2 for the second.
+    """Enter ballot `number` of the batch (from 1). Returns 1 for the first entry of this ballot, 2 for the second.
 
     The entry is stored sealed. `marks`: see voting.envelope.
     Raises BadBallot, BadCount, TooFewToEnter, MoreThanCounted, SameTeller, AlreadyEntered, MixedEntryMethods.

@@ -54,7 +54,7 @@ class Migration(migrations.Migration):
                 ('present', models.PositiveIntegerField(default=0, verbose_name='present')),
                 ('pruned_rows', models.FileField(blank=True, upload_to='votes/%Y')),
                 ('pruned_slips_cast', models.PositiveIntegerField(default=0)),
-                ('box_faults', models.PositiveIntegerField(default=0, verbose_name='unreadable or missing ballots')),
+                ('box_errors', models.PositiveIntegerField(default=0, verbose_name='unreadable or missing ballots')),
                 ('totals', voting.models.packed.PackedText(blank=True)),
                 ('book_sha256', models.CharField(blank=True, max_length=64)),
                 ('printed', models.PositiveIntegerField(default=0, verbose_name='printed')),
@@ -79,7 +79,7 @@ class Migration(migrations.Migration):
             name='PaperEntry',
             fields=[
                 ('pk', models.CompositePrimaryKey('poll_id', 'number', 'turn', blank=True, editable=False, primary_key=True, serialize=False)),
-                ('number', models.PositiveIntegerField(verbose_name='position in pile')),
+                ('number', models.PositiveIntegerField(verbose_name='position in batch')),
                 ('turn', models.PositiveSmallIntegerField(verbose_name='entry')),
                 ('sealed', models.BinaryField()),
                 ('officer', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='voting.officer')),
@@ -215,7 +215,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='poll',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('state__in', ('certified', 'announced', 'private')), _negated=True), models.Q(('box_faults', 0), ('issued__lte', models.F('present')), ('present__lte', models.F('due')), ('printed', django.db.models.expressions.CombinedExpression(django.db.models.expressions.CombinedExpression(models.F('issued'), '+', models.F('destroyed')), '+', models.F('missing'))), ('returned__lte', models.F('issued'))), _connector='OR'), name='poll_signed_adds_up'),
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('state__in', ('certified', 'announced', 'private')), _negated=True), models.Q(('box_errors', 0), ('issued__lte', models.F('present')), ('present__lte', models.F('due')), ('printed', django.db.models.expressions.CombinedExpression(django.db.models.expressions.CombinedExpression(models.F('issued'), '+', models.F('destroyed')), '+', models.F('missing'))), ('returned__lte', models.F('issued'))), _connector='OR'), name='poll_signed_adds_up'),
         ),
         migrations.AddConstraint(
             model_name='paperentry',

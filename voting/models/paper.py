@@ -12,13 +12,13 @@ FIRST, SECOND, RESOLVED = 1, 2, 3
 class PaperEntry(models.Model):
     """One paper ballot as one teller typed it, sealed with the paper key. Closing deletes it.
 
-    `number`: position in the pile from 1, or 0 for the totals. The pile was mixed in the box, so the position says
+    `number`: position in the batch from 1, or 0 for the totals. The batch was mixed in the box, so the position says
     nothing about the voter. `turn`: first entry, second entry, or resolution of a difference.
     """
 
     pk = models.CompositePrimaryKey("poll_id", "number", "turn")
     poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="+", db_index=False)
-    number = models.PositiveIntegerField(_("position in pile"))
+    number = models.PositiveIntegerField(_("position in batch"))
     turn = models.PositiveSmallIntegerField(_("entry"))
     officer = models.ForeignKey(Officer, on_delete=models.PROTECT, related_name="+")
     sealed = models.BinaryField()

@@ -48,7 +48,7 @@ class Poll(models.Model):
     # written at closing
     due = models.PositiveIntegerField(pgettext_lazy("vote", "expected"), default=0)
     present = models.PositiveIntegerField(_("present"), default=0)
-    box_faults = models.PositiveIntegerField(_("unreadable or missing ballots"), default=0)
+    box_errors = models.PositiveIntegerField(_("unreadable or missing ballots"), default=0)
     # written at counting: the sheet as JSON, and the digest of the ballot book
     totals = PackedText(blank=True)
     book_sha256 = models.CharField(max_length=64, blank=True)
@@ -73,7 +73,7 @@ class Poll(models.Model):
                     issued__lte=models.F("present"),
                     present__lte=models.F("due"),
                     printed=models.F("issued") + models.F("destroyed") + models.F("missing"),
-                    box_faults=0,
+                    box_errors=0,
                 ),
                 name="poll_signed_adds_up",
             ),

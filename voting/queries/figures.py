@@ -163,7 +163,7 @@ def paper_to_type(poll: Poll) -> int:
 
 
 def paper_progress(poll: Poll) -> dict[int, int]:
-    """{number in the pile: entries}."""
+    """{number in the batch: entries}."""
     numbers = PaperEntry.objects.filter(poll=poll).order_by("number").values_list("number", flat=True)
     return dict(Counter(numbers))
 

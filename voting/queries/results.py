@@ -53,7 +53,7 @@ def tally(poll: Poll, ballots: Ballots | None = None) -> Tallied:
     channels = tuple(ChannelFigures(c.channel, c.issued, c.returned, c.valid, c.invalid) for c in poll.channels.all())
     discrepancies = reconcile(
         due=poll.due, present=poll.present, channels=channels, questions=counts, printed=poll.printed_figures,
-        box_faults=poll.box_faults, k=rules.k,
+        box_errors=poll.box_errors, k=rules.k,
     )  # fmt: skip
     return Tallied(counts, channels, tuple(discrepancies))
 
@@ -102,7 +102,7 @@ def build_book(poll: Poll, ballots: Ballots | None = None) -> bytes:
 def opened_digest(poll: Poll, ballots: Ballots) -> str:
     """SHA-256 of all opened ballots and of the figures that were fixed with them."""
     facts = (
-        (poll.due, poll.present, poll.box_faults, astuple(poll.printed_figures), poll.missing_reason),
+        (poll.due, poll.present, poll.box_errors, astuple(poll.printed_figures), poll.missing_reason),
         sorted(poll.channels.values_list("channel", "issued", "returned", "valid", "invalid")),
         sorted(poll.questions.values_list("number", "recused_absent")),
         sorted(ballots),

@@ -18,7 +18,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.errors import Refusal
 from voting import rate_limit
-from voting.actions.cast_ballot import id_of, seal_here, store_envelope, whole_trackers
+from voting.actions.cast_ballot import complete_trackers, id_of, seal_here, store_envelope
 from voting.ballot_store import find_poll, find_slip
 from voting.codes import KEY, new_tracker
 from voting.envelope import BLANK
@@ -144,7 +144,7 @@ def _cast_by_form(request: HttpRequest, code: str, display: DisplayOptions) -> H
         return render_page("voting/refused.html", display, {"refusal": refusal, "code": code}, status=refusal.status)
     except Refusal as refusal:
         return _review_page(display, ballot, marks, trackers, remarks, once, refusal, slip)
-    pairs = list(zip(ballot.questions, whole_trackers(trackers, parts), strict=False))
+    pairs = list(zip(ballot.questions, complete_trackers(trackers, parts), strict=False))
     return render_page("voting/counted.html", display, {"form": ballot, "pairs": pairs})
 
 

@@ -152,7 +152,7 @@ def resolve_paper(request: HttpRequest, code: str) -> HttpResponse:
     entering.resolve_paper_difference(
         poll=poll, by=by, number=difference.number, content=content, reason=typed["reason"]
     )
-    messages.success(request, _("Difference settled and recorded."))
+    messages.success(request, _("Difference resolved and recorded."))
     return redirect("enter_paper", code)
 
 

@@ -10,10 +10,10 @@ from workflows.scope import Scope, scope_of
 LOCK = lock.SelectForUpdateLock(nowait=False)
 
 
-def asked(reading: Callable[[Scope], bool]) -> Callable[[Activation], bool]:
+def asked(predicate: Callable[[Scope], bool]) -> Callable[[Activation], bool]:
     """Adapt a Scope predicate for a gateway."""
 
     def condition(activation: Activation) -> bool:
-        return reading(scope_of(activation))
+        return predicate(scope_of(activation))
 
     return condition

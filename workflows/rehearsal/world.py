@@ -93,7 +93,7 @@ class World:
         return assessment.reviewer or self.organiser
 
 
-def found(office: Office, clock: Clock, chance: Random, out: Path, password: str) -> World:
+def create_world(office: Office, clock: Clock, chance: Random, out: Path, password: str) -> World:
     """A congress with its running term and one organiser."""
     user, _new = set_up_congress(
         code=office.code,
@@ -114,8 +114,8 @@ def found(office: Office, clock: Clock, chance: Random, out: Path, password: str
 def bring_in(world: World, *tables: bytes | None) -> None:
     """Take over the office's own tables, or made-up ones; the leaders of groups get their role."""
     for (kind, made_up), given in zip(TABLES[world.scheme], tables, strict=True):
-        reading = read_for(world.congress, given or made_up(world.chance, world.clock.today.year), cast("Any", kind))
-        import_roster(congress=world.congress, reading=reading, by=world.organiser)
+        parsed = read_for(world.congress, given or made_up(world.chance, world.clock.today.year), cast("Any", kind))
+        import_roster(congress=world.congress, parsed=parsed, by=world.organiser)
         world.clock.work()
     leaders = mandates_visible_to(world.organiser).filter(group_role=GroupRole.LEADER, ended_on=None)
     for mandate in leaders.select_related("deputy", "group").order_by("pk"):

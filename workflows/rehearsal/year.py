@@ -7,7 +7,7 @@ from random import Random
 from workflows.rehearsal import meeting_day, paper_work
 from workflows.rehearsal.clock import Clock, made_up_time
 from workflows.rehearsal.play import OnProgress, play
-from workflows.rehearsal.world import OFFICES, Office, World, bring_in, draw_up, found
+from workflows.rehearsal.world import OFFICES, Office, World, bring_in, create_world, draw_up
 
 BEGINS = {"county": (8, 1), "town": (11, 2)}
 PLAYERS = (meeting_day, paper_work)  # importing them registers who answers what
@@ -16,8 +16,8 @@ NONE: Tables = (None, None)
 
 
 def begin(office: Office, clock: Clock, chance: Random, out: Path, password: str, tables: Tables = NONE) -> World:
-    """Found the office, take its tables over and put its plan under way. The clock stands at the year's beginning."""
-    world = found(office, clock, chance, out, password)
+    """Create the office, take its tables over and put its plan under way. The clock stands at the year's beginning."""
+    world = create_world(office, clock, chance, out, password)
     bring_in(world, *tables)
     draw_up(world, (clock.today - office.shift).year)
     return world

@@ -39,11 +39,11 @@ class Command(BaseCommand):
         try:
             with urlopen(question, timeout=30) as answer:  # noqa: S310 - the operator chooses the address
                 results = json.load(answer)["results"]
-        except (OSError, ValueError, KeyError) as fault:
+        except (OSError, ValueError, KeyError) as error:
             raise CommandError(
-                f"{service} gave no answer ({fault}). On a machine without internet write a list with --sbom, "
+                f"{service} gave no answer ({error}). On a machine without internet write a list with --sbom, "
                 "and have it checked elsewhere."
-            ) from fault
+            ) from error
         return {
             f"{one.name} {one.version}": [each["id"] for each in result["vulns"]]
             for one, result in zip(packages, results, strict=True)

@@ -25,7 +25,7 @@ from evaluation.roster.parsing.sheets import UnreadableFile
 from evaluation.roster.queries import system_membership
 from evaluation.roster.states import Role
 
-MOST_FAULTS = 10  # errors listed in one message
+MOST_ERRORS = 10  # errors listed in one message
 CORRECTED = gettext_noop("Following your objection, you are now marked present at “%(title)s”")
 ATTENDANCE_UNCHANGED = gettext_noop("The office has checked your objection. Attendance for “%(title)s” is unchanged")
 
@@ -57,8 +57,8 @@ def record_sentence(*, activity: Activity, by: Membership, line: str) -> Activit
     RECORD_ATTENDANCE.check(by, activity)
     people = _people(activity)
     parsed = read_line(line, list(people))
-    if faults := parsed.unknown + [name for name in parsed.marks if len(people[name]) > 1]:
-        raise NotUnderstood(faults=join_words(_("“%(name)s”") % {"name": name} for name in faults))
+    if errors := parsed.unknown + [name for name in parsed.marks if len(people[name]) > 1]:
+        raise NotUnderstood(errors=join_words(_("“%(name)s”") % {"name": name} for name in errors))
     marks = {people[name][0]: mark for name, mark in parsed.marks.items()}
     return record_attendance(activity=activity, by=by, marks=marks, rest=parsed.rest)
 
@@ -71,15 +71,15 @@ def import_attendance(*, activity: Activity, by: Membership, data: bytes) -> Act
     except UnreadableFile:
         listed = None
     if listed is None:
-        raise NotUnderstood(faults=_("the file has no table with a name column (姓名)"))
-    if faults := _faults(listed):
-        more = len(faults) - MOST_FAULTS
+        raise NotUnderstood(errors=_("the file has no table with a name column (姓名)"))
+    if errors := _errors(listed):
+        more = len(errors) - MOST_ERRORS
         also = [_("More rows: %(count)s") % {"count": more}] if more > 0 else []
-        raise NotUnderstood(faults=join_clauses([*faults[:MOST_FAULTS], *also]))
+        raise NotUnderstood(errors=join_clauses([*errors[:MOST_ERRORS], *also]))
     return record_attendance(activity=activity, by=by, marks=listed.marks)
 
 
-def _faults(listed: Listed) -> list[str]:
+def _errors(listed: Listed) -> list[str]:
     unknown = _("row %(row)s: %(name)s is not a deputy to this congress")
     several = _("row %(row)s: there are several deputies called %(name)s")
     found = [(row, name, unknown) for row, name in listed.unknown] + [(r, name, several) for r, name in listed.doubtful]

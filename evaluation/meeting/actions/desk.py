@@ -11,7 +11,7 @@ from evaluation.core.errors import ReasonMissing
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.meeting.actions.roll import has_drawn, mark_attendance
-from evaluation.meeting.errors import AlreadyThere, HasVoted, SheetFaults
+from evaluation.meeting.errors import AlreadyThere, HasVoted, SheetErrors
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.meeting.states import MeetingState, Presence, SignInMethod
 from evaluation.meeting.transitions import RECORD_LEAVE, SIGN_IN, TAKE_BACK_SIGN_IN, TYPE_IN_SHEET
@@ -84,14 +84,14 @@ def type_in_sheet(
 ) -> Logged[int]:
     """Type in a paper sign-in sheet, as a whole or not at all; returns how many are present.
 
-    Raises SheetFaults with the row, the column and the reason of every error.
+    Raises SheetErrors with the row, the column and the reason of every error.
     """
     by_name: dict[str, list[Attendee]] = {}
     for attendee in meeting.attendees.all():
         by_name.setdefault(attendee.name, []).append(attendee)
     errors = [error for number, row in enumerate(rows, start=1) for error in _errors(number, row, rows, by_name)]
     if errors:
-        raise SheetFaults(faults=_("; ").join(errors))
+        raise SheetErrors(errors=_("; ").join(errors))
     present = 0
     for row in rows:
         (person,) = by_name[row.name.strip()]

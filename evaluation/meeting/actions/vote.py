@@ -172,10 +172,10 @@ def _reopen_steps(meeting: Meeting, by: Membership) -> None:
 def _refuse_unfit(person: Agreed) -> None:
     who = {"name": person.attendee.name}
     if person.attendee.reports:
-        raise ScrutineersUnfit(fault=_("%(name)s is being evaluated.") % who)
+        raise ScrutineersUnfit(error=_("%(name)s is being evaluated.") % who)
     if person.attendee.presence != Presence.PRESENT:
-        raise ScrutineersUnfit(fault=_("%(name)s has not checked in.") % who)
+        raise ScrutineersUnfit(error=_("%(name)s has not checked in.") % who)
     if not person.no_relative:
         raise ScrutineersUnfit(
-            fault=_("%(name)s has not declared that they are not a close relative of a deputy being evaluated.") % who
+            error=_("%(name)s has not declared that they are not a close relative of a deputy being evaluated.") % who
         )

@@ -2,19 +2,19 @@ from collections.abc import Mapping
 
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
-from evaluation.meeting.errors import UnknownPlace
+from evaluation.meeting.errors import UnknownPlaceholder
 from evaluation.meeting.models import HostWords
 from evaluation.meeting.transitions import WORD_HOST
-from evaluation.meeting.wording import WORDING, unknown_places
+from evaluation.meeting.wording import WORDING, unknown_placeholders
 from evaluation.roster.models import Congress, Membership
 
 
 @action(WORD_HOST)
 def word_host(*, congress: Congress, words: Mapping[str, str], by: Membership) -> Logged[None]:
-    """Word the host's sentences, by kind of step; an empty one is the default again. Raises UnknownPlace."""
+    """Word the host's sentences, by kind of step; an empty one is the default again. Raises UnknownPlaceholder."""
     for kind, text in words.items():
-        if wrong := unknown_places(kind, text):
-            raise UnknownPlace(step=WORDING[kind].label, places=join_words(wrong))
+        if wrong := unknown_placeholders(kind, text):
+            raise UnknownPlaceholder(step=WORDING[kind].label, places=join_words(wrong))
     before = dict(congress.host_words.values_list("step", "text"))
     changed = {kind: text.strip() for kind, text in words.items() if text.strip() != before.get(kind, "")}
     congress.host_words.filter(step__in=changed).delete()

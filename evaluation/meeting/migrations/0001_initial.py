@@ -44,7 +44,7 @@ class Migration(migrations.Migration):
                 ('clock', models.CharField(choices=[('waiting', 'Not yet speaking'), ('running', 'Speaking'), ('paused', 'Paused'), ('done', 'Finished speaking')], default='waiting', max_length=8)),
                 ('used_seconds', models.PositiveIntegerField(default=0)),
                 ('running_since', models.DateTimeField(blank=True, null=True)),
-                ('assessment', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='meeting_places', to='plan.assessment')),
+                ('assessment', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='agenda_items', to='plan.assessment')),
                 ('meeting', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.PROTECT, related_name='deputies', to='meeting.meeting')),
             ],
             options={

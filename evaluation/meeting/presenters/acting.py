@@ -30,7 +30,7 @@ def _officers(poll: Poll | None) -> Iterator[Acting]:
     watching = _("With a PIN and a second scrutineer: opens and ends voting, opens the box and certifies the count")
     may = {
         Office.HOST: _("With a PIN and a scrutineer: opens and ends voting, opens the box and can void the round"),
-        Office.CHIEF: watching + _("; settles differences between paper ballot entries; can void the round"),
+        Office.CHIEF: watching + _("; resolves differences between paper ballot entries; can void the round"),
         Office.SCRUTINEER: watching,
         Office.TELLER: _("With a PIN: enters paper ballots"),
     }

@@ -62,7 +62,7 @@ class Announcement:
     shown: int  # 0: the wall shows no result yet
 
     @property
-    def reading(self) -> int:
+    def position_on_wall(self) -> int:
         """The place of the deputy whose result stands on the wall; 0 when it is none or all."""
         return self.page.number if self.page and self.page.one else 0
 

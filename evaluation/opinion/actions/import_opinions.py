@@ -8,7 +8,7 @@ from documents.errors import Refusal
 from evaluation.core.actions import atomic_action
 from evaluation.core.audit import log_event
 from evaluation.opinion.checks import check_channel, check_open, clean_text
-from evaluation.opinion.errors import ChannelNotInPlan, CollectionClosed, FaultyRows
+from evaluation.opinion.errors import ChannelNotInPlan, CollectionClosed, RowErrors
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import within_reach
 from evaluation.plan.actions.common import lock_assessments, lock_under_way
@@ -33,15 +33,15 @@ class OpinionRow:
 def import_opinions(*, plan: Plan, rows: Sequence[OpinionRow], by: Membership) -> list[Opinion]:
     """Take over a list of opinions as a whole. A row that is already there (same deputy, date and words) is left alone.
 
-    Raises FaultyRows with the row, column and reason of every fault; then nothing is saved.
+    Raises RowErrors with the row, column and reason of every error; then nothing is saved.
     """
     lock_under_way(plan)
     homes = {a.mandate.deputy.distinct_name: a for a in within_reach(by).filter(plan=plan)}
     lock_assessments(*(homes[name] for name in {row.deputy for row in rows} & homes.keys()))
-    faults: list[tuple[int, str, str]] = []
-    found = [_read(row, homes, by, faults) for row in rows]
-    if faults:
-        raise FaultyRows(faults)
+    errors: list[tuple[int, str, str]] = []
+    found = [_read(row, homes, by, errors) for row in rows]
+    if errors:
+        raise RowErrors(errors)
     made = [opinion for opinion in found if opinion is not None and not _known(opinion)]
     Opinion.objects.bulk_create(made)
     log_event(by, "opinion.import_opinions", plan, rows=len(rows), made=len(made))
@@ -49,7 +49,7 @@ def import_opinions(*, plan: Plan, rows: Sequence[OpinionRow], by: Membership) -
 
 
 def _read(
-    row: OpinionRow, homes: dict[str, Assessment], by: Membership, faults: list[tuple[int, str, str]]
+    row: OpinionRow, homes: dict[str, Assessment], by: Membership, errors: list[tuple[int, str, str]]
 ) -> Opinion | None:
     assessment = homes.get(row.deputy)
     if assessment is None:
@@ -57,23 +57,23 @@ def _read(
             "No deputy with this name is reporting in your group this year. If deputies share a name, add the"
             " unit: 张伟（石桥村）."
         )
-        faults.append((row.row, "代表", words))
+        errors.append((row.row, "代表", words))
         return None
     if row.heard_on is None:
-        faults.append((row.row, "日期", _("The date is not recognised. Use the format 2026-11-08.")))
+        errors.append((row.row, "日期", _("The date is not recognised. Use the format 2026-11-08.")))
         return None
     try:
         check_open(assessment)
         check_channel(assessment, row.channel)
         text = clean_text(row.text)
     except CollectionClosed as refusal:
-        faults.append((row.row, "代表", str(refusal)))
+        errors.append((row.row, "代表", str(refusal)))
         return None
     except ChannelNotInPlan as refusal:
-        faults.append((row.row, "方式", str(refusal)))
+        errors.append((row.row, "方式", str(refusal)))
         return None
     except Refusal as refusal:
-        faults.append((row.row, "意见", str(refusal)))
+        errors.append((row.row, "意见", str(refusal)))
         return None
     return Opinion(
         assessment=assessment,

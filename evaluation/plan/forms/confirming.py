@@ -95,9 +95,9 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             )
 
     def _answers(self, key: str, fact: Fact) -> list[tuple[str, str]]:
-        readings = [(str(number), words_for(key, option.value)) for number, option in enumerate(fact.options)]
+        choices = [(str(number), words_for(key, option.value)) for number, option in enumerate(fact.options)]
         left = _("None of these. For now, use: %(value)s") % {"value": words_for(key, self.parameters[key]["value"])}
-        return [*readings, (DEFAULT, left)]
+        return [*choices, (DEFAULT, left)]
 
     def changes(self) -> dict[str, Any]:
         """As `confirm_scheme` takes it. An answer has the text as its source."""

@@ -16,7 +16,7 @@ from evaluation.plan.known_rules import CARDS, VOTES_ONLY, card_of
 from evaluation.plan.wording import votes_for
 
 
-def places(numbers: Iterable[int]) -> str:
+def joined_indexes(numbers: Iterable[int]) -> str:
     return "-".join(map(str, numbers))
 
 
@@ -35,7 +35,7 @@ def values_of(rule: dict[str, Any], warnings: Sequence[Mapping[str, Any]], scale
         values["grading__base"] = rule["base"]
         rows |= {f"grading__{scale.index(step['grade'])}": step for step in rule["steps"]}
     for row, facts in rows.items():
-        values[f"{row}__votes"] = places(scale.index(name) for name in facts["counts"])
+        values[f"{row}__votes"] = joined_indexes(scale.index(name) for name in facts["counts"])
         values[f"{row}__share"] = shown_share(facts["share"])
         values |= {f"{row}__{part}": facts[part] for part in ("op", "base", "words") if part in facts}
     return values
@@ -87,7 +87,7 @@ def _condition(
     row: str, named: tuple[str, str], scale: list[str], sums: Sequence[range], values: Mapping[str, Any]
 ) -> Fields:
     """Fields for the votes, operator and share. If their grade was removed, the votes must be chosen again."""
-    votes = [(places(counted), votes_for([scale[place] for place in counted])) for counted in sums]
+    votes = [(joined_indexes(counted), votes_for([scale[place] for place in counted])) for counted in sums]
     if values.get(f"{row}__votes") == "":
         votes.insert(0, ("", _("Choose an option")))
     return [

@@ -8,7 +8,7 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 
-from evaluation.plan.forms.grading_fields import places, values_of, warning_rows
+from evaluation.plan.forms.grading_fields import joined_indexes, values_of, warning_rows
 from evaluation.plan.forms.parameter_fields import listed, share_of
 from evaluation.plan.known_rules import KNOWN, OWN
 
@@ -67,9 +67,9 @@ def _conditions(data: Mapping[str, Any], old_scale: list[str], scale: list[str])
     for row, grade in enumerate(scale[:-1]):
         old = f"grading__{former.get(grade)}"
         last = data.get(f"{old}__votes", "").rpartition("-")[2]  # the votes for this grade and all better ones count
-        place = _new_place(last, former, scale) if last else row
+        place = _new_index(last, former, scale) if last else row
         values |= {
-            f"grading__{row}__votes": "" if place is None else places(range(place + 1)),
+            f"grading__{row}__votes": "" if place is None else joined_indexes(range(place + 1)),
             f"grading__{row}__op": data.get(f"{old}__op", ">"),
             f"grading__{row}__share": data.get(f"{old}__share", ""),
         }
@@ -82,12 +82,12 @@ def _warnings(data: Mapping[str, Any], old_scale: list[str], scale: list[str]) -
     for name in data:
         row, part = name.rpartition("__")[::2]
         if row.startswith("warnings__") and part == "votes":
-            first = _new_place(data[name].partition("-")[0], former, scale) if row in typed else len(scale) - 1
-            values[name] = places(range(first, len(scale))) if first else ""
+            first = _new_index(data[name].partition("-")[0], former, scale) if row in typed else len(scale) - 1
+            values[name] = joined_indexes(range(first, len(scale))) if first else ""
     return values
 
 
-def _new_place(place: str, former: Mapping[str, int], scale: list[str]) -> int | None:
+def _new_index(place: str, former: Mapping[str, int], scale: list[str]) -> int | None:
     """The new index of the grade that was at `place`; None if it was removed."""
     return next((scale.index(grade) for grade, old in former.items() if str(old) == place), None)
 

@@ -9,7 +9,7 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.plan.parameters import Rules
-from evaluation.plan.trying import Trial, Votes
+from evaluation.plan.simulation import Trial, Votes
 
 MOST = 100_000
 USUAL_DUE = 31

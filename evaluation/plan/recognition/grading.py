@@ -99,7 +99,7 @@ def _bases(sentences: Sequence[Sentence]) -> tuple[Base, ...]:
     return (found[0],) if found else _ASKED_BASES
 
 
-def _readings(conditions: Sequence[_Condition], bases: Sequence[Base]) -> Iterator[tuple[Base, Operator | None]]:
+def _interpretations(conditions: Sequence[_Condition], bases: Sequence[Base]) -> Iterator[tuple[Base, Operator | None]]:
     """Every way in which the text can be meant."""
     halves: tuple[Operator | None, ...] = (None,)
     if any(condition.bound and condition.bound.unclear for condition in conditions):
@@ -116,7 +116,7 @@ def _rules(
     left = rest or [grade for grade in scale if grade not in dict(asked)]
     if not asked or len(left) != 1 or not all(condition.counts for _grade, condition in asked):
         return
-    for base, half in _readings([condition for _grade, condition in asked], bases):
+    for base, half in _interpretations([condition for _grade, condition in asked], bases):
         given = [{"grade": grade, **condition.facts(half)} for grade, condition in asked]
         facts = {"base": base, "steps": given, "otherwise": left[0]}
         if not contradiction(GradingRule.of(facts), scale):
@@ -149,7 +149,7 @@ def warnings(text: SchemeText) -> Iterator[Finding]:
     if not found:
         yield from (Finding(None, (sentence,)) for sentence in text.sentences if _RATED.search(sentence.text))
         return
-    readings = list(_readings([condition for condition, _words in found], _bases(sentences)))
-    for base, half in readings:
+    interpretations = list(_interpretations([condition for condition, _words in found], _bases(sentences)))
+    for base, half in interpretations:
         value = [{**condition.facts(half), "base": base, "words": words} for condition, words in found]
-        yield Finding(value, tuple(dict.fromkeys(sentences)), sure=len(readings) == 1)
+        yield Finding(value, tuple(dict.fromkeys(sentences)), sure=len(interpretations) == 1)

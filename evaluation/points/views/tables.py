@@ -22,7 +22,7 @@ from evaluation.points.replay import replay
 from evaluation.points.schemes import presets, table_data
 from evaluation.points.states import TableState
 from evaluation.points.transitions import ADOPT, DISCARD, DRAW_UP, EDIT
-from evaluation.points.wording import limits_of, name_of, place_of, total_of
+from evaluation.points.wording import limits_of, name_of, reason_with_cell, total_of
 from evaluation.roster.errors import UnreadableTable
 from evaluation.roster.parsing.sheets import UnreadableFile
 from evaluation.roster.requests import MemberRequest
@@ -107,7 +107,7 @@ def try_points(request: MemberRequest, code: str) -> HttpResponse:
             moves, findings = compare_ledger(form.cleaned_data["data"], table.rules, old)
         except UnreadableFile as wrong:
             raise UnreadableTable(wrong.reason) from wrong
-        facts["findings"] = [place_of(finding) for finding in findings]
+        facts["findings"] = [reason_with_cell(finding) for finding in findings]
     else:
         moves, facts["left_out"] = compare_year(table.congress, year - 1, table.rules, old)
     facts["moves"] = [MoveRow.of(move) for move in moves]
@@ -128,7 +128,7 @@ def points_of_groups(request: MemberRequest) -> HttpResponse:
             ledger = read_ledger(form.cleaned_data["data"], rules)
         except UnreadableFile as wrong:
             raise UnreadableTable(wrong.reason) from wrong
-        findings = [place_of(finding) for finding in ledger.findings]
+        findings = [reason_with_cell(finding) for finding in ledger.findings]
         outcomes = [] if findings else replay(rules, ledger.people)
     facts = {
         "page": TablePage(PointsTable(data=table_data(rules))), "form": form, "findings": findings,

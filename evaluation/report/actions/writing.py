@@ -102,15 +102,17 @@ def upload_draft(
     Raises the refusals of `documents.extraction` (unsafe or unreadable file) and of `save_draft`.
     """
     SAVE.check(by, report)
-    reading = extract_text(data, file_name)
-    replace_text(report=report, text=text_of(reading), lock_version=lock_version, by=by, file_name=file_name)
-    return reading
+    extracted = extract_text(data, file_name)
+    replace_text(report=report, text=text_of(extracted), lock_version=lock_version, by=by, file_name=file_name)
+    return extracted
 
 
-def text_of(reading: ExtractedText) -> str:
+def text_of(extracted: ExtractedText) -> str:
     """The text with each short table row joined into one line. Longer rows keep their paragraphs."""
-    rows = [(start, end) for start, end in reading.rows if sum(map(len, reading.paragraphs[start:end])) <= LONGEST_ROW]
-    return replace(reading, rows=tuple(rows)).text_with_rows.strip()
+    rows = [
+        (start, end) for start, end in extracted.rows if sum(map(len, extracted.paragraphs[start:end])) <= LONGEST_ROW
+    ]
+    return replace(extracted, rows=tuple(rows)).text_with_rows.strip()
 
 
 def replace_text(

@@ -22,7 +22,9 @@ from evaluation.result.transitions import ACKNOWLEDGE, ANSWER, FEED_BACK, OBJECT
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
-WHOLE = frozenset({"returned", "present", "due"})  # bases that are one figure for everybody, but for the own line
+COMMON_BASES = frozenset(
+    {"returned", "present", "due"}
+)  # bases that are one figure for everybody, but for the own line
 
 
 def totals_of(result: Result) -> list[tuple[str, int]]:
@@ -80,7 +82,7 @@ def base_of(results: list[Result]) -> str:
     words = (
         _("%(base)s: %(count)s") % {"base": base_words(kind), "count": results[0].base} if alike else base_words(kind)
     )
-    if kind in WHOLE and any(result.base != getattr(result, kind) for result in results):
+    if kind in COMMON_BASES and any(result.base != getattr(result, kind) for result in results):
         return _("%(base)s, excluding the row left blank by reporting deputies who also vote") % {"base": words}
     return words if alike else _("%(base)s, counted for each deputy") % {"base": words}
 

@@ -3,7 +3,7 @@
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.comparing import Answers, Preview, preview_of
 from evaluation.roster.comparing.preview import LISTED
-from evaluation.roster.errors import OpenQuestions, PreviewStale, TableFaults
+from evaluation.roster.errors import OpenQuestions, PreviewStale, TableErrors
 from evaluation.roster.models import Congress, KnownRepeat, Membership, RosterImport
 from evaluation.roster.parsing import ParsedTable
 from evaluation.roster.saving import mark_namesakes, save_deputies, save_listed
@@ -17,7 +17,7 @@ UNDOABLE_IMPORTS = 5  # imports that can be undone: they hold telephone numbers,
 def import_roster(
     *,
     congress: Congress,
-    reading: ParsedTable,
+    parsed: ParsedTable,
     by: Membership,
     shown: str = "",
     answers: Answers | None = None,
@@ -25,14 +25,14 @@ def import_roster(
 ) -> Logged[Preview]:
     """Save a parsed table and return the changes made.
 
-    `shown` is the digest of the preview that a person confirmed. Raises TableFaults (nothing is saved),
+    `shown` is the digest of the preview that a person confirmed. Raises TableErrors (nothing is saved),
     OpenQuestions while it is doubtful who votes or who is meant, NoTerm, and PreviewStale when somebody changed
     the roster in between.
     """
     before = rows_of(congress)
-    preview = preview_of(congress, reading, answers)
-    if preview.faults or preview.kind is None:
-        raise TableFaults(count=len(preview.faults))
+    preview = preview_of(congress, parsed, answers)
+    if preview.errors or preview.kind is None:
+        raise TableErrors(count=len(preview.errors))
     if preview.unanswered:
         raise OpenQuestions(count=preview.unanswered)
     if shown and shown != preview.digest:

@@ -17,8 +17,8 @@ from evaluation.roster.transitions import (
     ADD_DEPUTY,
     EDIT_DEPUTY,
     END_MANDATE,
+    GRANT_LEAVE,
     MOVE_MANDATE,
-    NOTE_LEAVE,
     RESUME_MANDATE,
 )
 
@@ -69,7 +69,7 @@ def edit_deputy(*, deputy: Deputy, lock_version: int, facts: Mapping[str, str], 
     return Logged(deputy, {"fields": ",".join(sorted(changed))})
 
 
-@action(NOTE_LEAVE)
+@action(GRANT_LEAVE)
 def grant_leave(*, mandate: Mandate, reason: str, by: Membership, until: date | None = None) -> Logged[Mandate]:
     """A deputy is on leave until a day (or until taken back): deferred when the year's list is proposed.
 

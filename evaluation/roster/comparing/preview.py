@@ -34,7 +34,7 @@ class Preview:
     """`absent`: how many are known here and not in the table; they are left as they are."""
 
     kind: Kind | None
-    reading: ParsedTable
+    parsed: ParsedTable
     steps: Sequence[AnyStep]
     term: Term | None
     absent: int
@@ -58,12 +58,12 @@ class Preview:
         return self._with("left_alone")
 
     @property
-    def faults(self) -> list[Finding]:
-        return self.reading.faults
+    def errors(self) -> list[Finding]:
+        return self.parsed.errors
 
     @property
     def warnings(self) -> list[Finding]:
-        return self.reading.warnings
+        return self.parsed.warnings
 
     @property
     def totals(self) -> Totals:
@@ -91,46 +91,46 @@ class Preview:
         return hashlib.sha256(repr((shown, left)).encode()).hexdigest()
 
 
-def preview_of(congress: Congress, reading: ParsedTable, answers: Answers | None = None) -> Preview:
+def preview_of(congress: Congress, parsed: ParsedTable, answers: Answers | None = None) -> Preview:
     """Compare a parsed table with the stored data, even if it has errors. Raises NoTerm for deputies."""
     answers = answers or {}
-    if reading.kind is None:
-        return Preview(reading.kind, reading, [], None, 0)
-    kind, reading = reading.kind, _with_known_groups(congress, reading)
+    if parsed.kind is None:
+        return Preview(parsed.kind, parsed, [], None, 0)
+    kind, parsed = parsed.kind, _with_known_groups(congress, parsed)
     decided = set(KnownRepeat.objects.filter(congress=congress).values_list("digest", flat=True))
     if kind == "deputies":
         term = running_term(congress)
-        steps, odd, who = compare(congress, term, reading.deputies(), answers, decided)
-        if reading.term not in (None, term.number) and {row.level for row in reading.deputies()} == {congress.level}:
+        steps, odd, who = compare(congress, term, parsed.deputies(), answers, decided)
+        if parsed.term not in (None, term.number) and {row.level for row in parsed.deputies()} == {congress.level}:
             odd.append(
-                Finding(Severity.WARNING, "term_elsewhere", 0, facts={"term": reading.term, "running": term.number})
+                Finding(Severity.WARNING, "term_elsewhere", 0, facts={"term": parsed.term, "running": term.number})
             )
-        findings = sorted([*reading.findings, *odd], key=lambda finding: finding.row)
+        findings = sorted([*parsed.findings, *odd], key=lambda finding: finding.row)
         there = Deputy.objects.filter(mandates__term=term, mandates__ended_on=None).distinct()
         seen = {step.person.pk for step in steps if step.person}
         absent = sum(pk not in seen for pk in there.values_list("pk", flat=True))
-        return Preview("deputies", replace(reading, findings=tuple(findings)), steps, term, absent, who)
+        return Preview("deputies", replace(parsed, findings=tuple(findings)), steps, term, absent, who)
     model = LISTED[kind]
-    rows: list[VoterRow | AttendanceRow] = [*reading.voters(), *reading.attendance()]
+    rows: list[VoterRow | AttendanceRow] = [*parsed.voters(), *parsed.attendance()]
     listed, people = compare_listed(model, congress, rows, answers, decided)
     seen = {step.person.pk for step in listed if step.person is not None}
     active: QuerySet[ListedPerson] = QuerySet(model).filter(congress=congress, is_active=True)
     gone = [person for person in active if person.pk not in seen]
     leaving = bool(gone) and answers.get("absent") == "no"
-    on_list = gone if reading.kind == "attendance" else []
-    return Preview(reading.kind, reading, listed, None, len(gone), people, on_list, leaving=leaving)
+    on_list = gone if parsed.kind == "attendance" else []
+    return Preview(parsed.kind, parsed, listed, None, len(gone), people, on_list, leaving=leaving)
 
 
-def _with_known_groups(congress: Congress, reading: ParsedTable) -> ParsedTable:
+def _with_known_groups(congress: Congress, parsed: ParsedTable) -> ParsedTable:
     """Map group names to existing groups, and warn about voters whom no group would invite."""
-    if reading.kind == "attendance":
-        return reading
+    if parsed.kind == "attendance":
+        return parsed
     known = list(DeputyGroup.objects.filter(congress=congress).values_list("name", flat=True))
-    people: list[DeputyRow | VoterRow] = [*reading.deputies(), *reading.voters()]
+    people: list[DeputyRow | VoterRow] = [*parsed.deputies(), *parsed.voters()]
     names = as_known([row.group for row in people], known)
     rows = tuple(replace(row, group=names.get(row.group, "")) for row in people)
-    alone = sum(not row.group for row in reading.voters())
+    alone = sum(not row.group for row in parsed.voters())
     if not alone or not (known or names):
-        return replace(reading, rows=rows)
+        return replace(parsed, rows=rows)
     odd = Finding(Severity.WARNING, "group_missing", 0, facts={"people": alone})
-    return replace(reading, rows=rows, findings=(odd, *reading.findings))
+    return replace(parsed, rows=rows, findings=(odd, *parsed.findings))

@@ -21,6 +21,6 @@ class DepartmentsForm(forms.Form):
         for number, cells in enumerate(lines, 1):
             name_missing = len(cells) < 2  # noqa: PLR2004 - a department and a person
             if name_missing or any(len(cell) > room for cell, room in zip(cells, (60, 60, 30), strict=False)):
-                fault = _("Line %(number)s could not be read. It needs a unit, a contact and a phone number.")
-                raise forms.ValidationError(fault, params={"number": number})
+                error = _("Line %(number)s could not be read. It needs a unit, a contact and a phone number.")
+                raise forms.ValidationError(error, params={"number": number})
         return [Contact(*cells[:3]) for cells in lines]

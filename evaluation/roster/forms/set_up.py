@@ -36,8 +36,8 @@ class SetUpForm(CongressForm):
             person = User(username=facts.get("username", ""), name=facts.get("user_name", ""))
             try:
                 validate_password(facts["password"], person)
-            except forms.ValidationError as faults:
-                self.add_error("password", faults)
+            except forms.ValidationError as errors:
+                self.add_error("password", errors)
         return facts
 
     def facts(self) -> dict[str, Any]:

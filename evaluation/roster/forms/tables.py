@@ -50,7 +50,7 @@ class TableForm(forms.Form):
         return self.cleaned_data
 
 
-def answers_in(posted: QueryDict, reading: ParsedTable) -> dict[str, str]:
+def answers_in(posted: QueryDict, parsed: ParsedTable) -> dict[str, str]:
     """The answers submitted in a preview. Unchanged cells are ignored.
 
     A button answers for one person or for several: “votes:12 votes:13=no”.
@@ -58,12 +58,12 @@ def answers_in(posted: QueryDict, reading: ParsedTable) -> dict[str, str]:
     keys, _equals, pressed = posted.get("answer", "").partition("=")
     texts = {key: str(text).strip() for key, text in posted.items()}
     given = {key: text for key, text in texts.items() if ANSWER.fullmatch(f"{key}={text}")}
-    typed = {key: text for key, text in given.items() if key[:5] != "cell:" or text != reading.cell(key)}
+    typed = {key: text for key, text in given.items() if key[:5] != "cell:" or text != parsed.cell(key)}
     return typed | {key: pressed for key in keys.split() if ANSWER.fullmatch(f"{key}={pressed}")}
 
 
-def columns_in(posted: QueryDict, reading: ParsedTable) -> dict[str, str]:
+def columns_in(posted: QueryDict, parsed: ParsedTable) -> dict[str, str]:
     """The submitted column mappings: header → field, empty for an ignored column."""
-    fields = {"", *fields_of(reading.kind)} if reading.kind else set()
+    fields = {"", *fields_of(parsed.kind)} if parsed.kind else set()
     matched = {key.removeprefix("column:"): str(field) for key, field in posted.items() if key.startswith("column:")}
     return {word: field for word, field in matched.items() if field in fields}

@@ -23,7 +23,7 @@ def _row(reader: Reader, level: str) -> DeputyRow | None:
     name, marks = named
     level = reader.parsed("level", cells.read_level, level)
     if not level:
-        reader.findings.fault("level_missing", reader.line.row)
+        reader.findings.error("level_missing", reader.line.row)
     known = {word for field, word in reader.header.columns.values() if field != "remark"}
     remark = remark_of(as_remark(column, text) for column, text in reader.line.cell_texts if column not in known)
     ended_on = reader.typed("ended_on", cells.read_day, remark.ended_on)

@@ -9,9 +9,9 @@ if TYPE_CHECKING:
 
 
 class Severity(Enum):
-    """A fault blocks the import; a warning only needs confirmation."""
+    """An error blocks the import; a warning only needs confirmation."""
 
-    FAULT = "fault"
+    ERROR = "error"
     WARNING = "warning"
 
 
@@ -33,8 +33,8 @@ class Findings:
         self.all: list[Finding] = []
         self.lines: dict[int, Line] = {}  # every line about a person, to be corrected in the preview
 
-    def fault(self, code: str, row: int, column: str = "", **facts: str | int) -> None:
-        self.all.append(Finding(Severity.FAULT, code, row, column, facts))
+    def error(self, code: str, row: int, column: str = "", **facts: str | int) -> None:
+        self.all.append(Finding(Severity.ERROR, code, row, column, facts))
 
     def warn(self, code: str, row: int, column: str = "", **facts: str | int) -> None:
         found = Finding(Severity.WARNING, code, row, column, facts)

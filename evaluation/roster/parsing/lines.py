@@ -23,7 +23,7 @@ Typed = Mapping[int, dict[str, str]]  # row → field → what a person typed in
 
 
 class Body:
-    """The people of a table, each with the headings above, and the notes. A line with data and no name is a fault."""
+    """The people of a table, each with the headings above, and the notes. Data without a name is an error."""
 
     def __init__(self, cells: Cells, header: Header, findings: Findings, typed: Typed) -> None:
         self.lines: list[Line] = []
@@ -54,7 +54,7 @@ class Body:
             ):  # else the next page's header, or a sum
                 self.lines.append(line)
         elif "name" not in typed and set(written) - {"number"}:  # clearing the name drops the row
-            self._findings.fault("name_missing", row, self._header.word("name"), field="name")
+            self._findings.error("name_missing", row, self._header.word("name"), field="name")
             self._findings.lines[row] = line
 
     def _is_about_nobody(self, texts: list[str]) -> bool:

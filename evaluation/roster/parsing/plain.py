@@ -37,7 +37,7 @@ class PlainLine:
         written = self.cell(field)
         value = read(written)
         if value is None:
-            self.findings.fault(wrong, self.row, self.header.word(field), value=text_of(written)[:40])
+            self.findings.error(wrong, self.row, self.header.word(field), value=text_of(written)[:40])
         return value
 
 
@@ -60,6 +60,6 @@ def read_plain(
         usual: dict[str, str] = {}
         for word, field in words.items():
             usual.setdefault(field, word)
-        findings.fault("columns_missing", 1, columns="、".join(usual.values()))
+        findings.error("columns_missing", 1, columns="、".join(usual.values()))
     elif not lines and not findings.all:
-        findings.fault("no_people", 1)
+        findings.error("no_people", 1)

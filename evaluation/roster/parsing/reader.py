@@ -47,11 +47,11 @@ class Reader:
             return ""
         longest = LONGEST.get(field, 60)
         if len(text) > longest:
-            self.findings.fault("too_long", self.line.row, self.header.word(field), longest=longest, field=field)
+            self.findings.error("too_long", self.line.row, self.header.word(field), longest=longest, field=field)
         return text
 
     def closed(self, field: str, table: dict[str, V], default: V) -> V:
-        """A value of a closed list; anything else is a fault."""
+        """A value of a closed list; anything else is an error."""
         return self.parsed(field, lambda value: table.get(cells.squeezed(value)), default)
 
     def parsed(self, field: str, parse: Callable[[object], V | None], default: V) -> V:
@@ -97,4 +97,4 @@ class Reader:
 
     def _unreadable(self, field: str, code: str = "unreadable") -> None:
         value = cells.text_of(self.line.cells[field])[:40]
-        self.findings.fault(code, self.line.row, self.header.word(field), value=value, field=field)
+        self.findings.error(code, self.line.row, self.header.word(field), value=value, field=field)

@@ -52,7 +52,7 @@ def _repeats(first: R, row: R, words: Mapping[str, str], findings: Findings) -> 
         "columns": "、".join(columns),
         "other": first.row,
     }
-    findings.fault("repeat_conflicting", row.row, columns[0], **facts)
+    findings.error("repeat_conflicting", row.row, columns[0], **facts)
     return True
 
 

@@ -18,7 +18,7 @@ from evaluation.roster.parsing.voters import read_attendance, read_voters
 
 @dataclass(frozen=True, slots=True)
 class ParsedTable:
-    """What a file says. `kind` is None when it cannot be told; with a fault, `rows` must not be saved.
+    """What a file says. `kind` is None when it cannot be told; with an error, `rows` must not be saved.
 
     `lines` are the cells behind the people, for corrections; `headings` the columns letter by letter.
     """
@@ -38,8 +38,8 @@ class ParsedTable:
         return text_of(line.cells.get(its_field)) if line else ""
 
     @property
-    def faults(self) -> list[Finding]:
-        return [finding for finding in self.findings if finding.severity is Severity.FAULT]
+    def errors(self) -> list[Finding]:
+        return [finding for finding in self.findings if finding.severity is Severity.ERROR]
 
     @property
     def warnings(self) -> list[Finding]:
@@ -91,12 +91,12 @@ def read_table(data: bytes, wanted: Wanted | None = None) -> ParsedTable:
     sheets, names = open_sheets(data), {**FIELDS, **wanted.columns}
     parts = list(_parts(sheets, names, wanted, findings))
     if not parts:
-        findings.fault("no_header", 0)
+        findings.error("no_header", 0)
         return ParsedTable(wanted.kind, (), tuple(findings.all[-1:]))
     headers = [header for _cells, header in parts]
     kind = wanted.kind or next(filter(None, map(kind_of, headers)), None)
     if kind is None:
-        findings.fault("kind_unknown", headers[0].row)
+        findings.error("kind_unknown", headers[0].row)
         return ParsedTable(None, (), tuple(findings.all))
     rows: list[AnyRow] = []
     for cells, header in parts:
@@ -107,8 +107,8 @@ def read_table(data: bytes, wanted: Wanted | None = None) -> ParsedTable:
             findings.warn("sheet_unread", 0, sheet=header.titles[0])
     words = {field: word for header in reversed(headers) for field, word in header.columns.values()}
     rows = _numbered(once(rows, words, findings, wanted.apart))
-    if not rows and not any(finding.severity is Severity.FAULT for finding in findings.all):
-        findings.fault("no_people", 0)
+    if not rows and not any(finding.severity is Severity.ERROR for finding in findings.all):
+        findings.error("no_people", 0)
     return ParsedTable(
         kind,
         tuple(rows),

@@ -28,7 +28,7 @@ CLOSED: dict[str, dict[str, Any]] = {
     "level": dict(Level.choices),
 }
 # facts that are usually noted in a remark and have no column
-NOTED = {"ended_on": gettext_lazy("Mandate ended on"), "leave_reason": gettext_lazy("On leave")}
+FROM_REMARKS = {"ended_on": gettext_lazy("Mandate ended on"), "leave_reason": gettext_lazy("On leave")}
 HIDDEN = ("identity", "remark")  # read, and kept nowhere
 
 
@@ -64,10 +64,10 @@ class PreviewPage:
     def __init__(
         self, preview: Preview, answers: Answers | None = None, *, row: int = 0, shown: int | None = SHOWN
     ) -> None:
-        self.preview, self.reading, self.answers = preview, preview.reading, answers or {}
-        self.row = row if row in self.reading.lines else 0
-        self.faults = [self._found(finding) for finding in preview.faults]
-        self.warnings = [self._found(finding) for finding in preview.warnings if finding.code != "column_unread"]
+        self.preview, self.parsed, self.answers = preview, preview.parsed, answers or {}
+        self.row = row if row in self.parsed.lines else 0
+        self.errors = [self._cell_line(finding) for finding in preview.errors]
+        self.warnings = [self._cell_line(finding) for finding in preview.warnings if finding.code != "column_unread"]
         self.created = [self._person(step.row, _about(step.row)) for step in preview.created[:shown]]
         self.changed = [self._person(step.row, self._changes(step)) for step in preview.changed[:shown]]
         self.left_alone = [self._person(step.row, []) for step in preview.left_alone[:shown]]
@@ -88,13 +88,13 @@ class PreviewPage:
         return fields_of(self.preview.kind) if self.preview.kind else {}
 
     @property
-    def row_place(self) -> int | str:
-        return self._place(self.row)
+    def row_label(self) -> int | str:
+        return self._row_label(self.row)
 
     @property
     def level(self) -> str:
         """The level of all these deputies, where no column says it of each."""
-        levels = {row.level for row in self.reading.deputies() if "level" not in self.reading.lines[row.row].cells}
+        levels = {row.level for row in self.parsed.deputies() if "level" not in self.parsed.lines[row.row].cells}
         return levels.pop() if len(levels) == 1 else ""
 
     @property
@@ -104,22 +104,22 @@ class PreviewPage:
     @property
     def cells(self) -> list[CellLine]:
         """Every cell of the line that is being corrected."""
-        labels = {**self.fields, **(NOTED if self.preview.kind == "deputies" else {})}
+        labels = {**self.fields, **(FROM_REMARKS if self.preview.kind == "deputies" else {})}
         keys = {f"cell:{self.row}:{field}": str(label) for field, label in labels.items() if field not in HIDDEN}
-        return [CellLine(self.row, "", label, "", key, self.reading.cell(key)) for key, label in keys.items()]
+        return [CellLine(self.row, "", label, "", key, self.parsed.cell(key)) for key, label in keys.items()]
 
     @property
     def corrected(self) -> list[CellLine]:
         """The user's cell corrections, listed so that they can be undone."""
-        labels, typed = {**self.fields, **NOTED}, []
+        labels, typed = {**self.fields, **FROM_REMARKS}, []
         for key, text in self.answers.items():
             if key.startswith("cell:"):
                 _cell, row, field = key.split(":")
-                typed.append(CellLine(int(row), self._place(int(row)), str(labels.get(field, "")), "", key, text))
+                typed.append(CellLine(int(row), self._row_label(int(row)), str(labels.get(field, "")), "", key, text))
         return typed
 
     @property
-    def noted(self) -> list[CellLine]:
+    def from_remarks(self) -> list[CellLine]:
         """The values extracted from remarks."""
         return list(self._facts_in_remarks())
 
@@ -130,11 +130,11 @@ class PreviewPage:
                 "ended_on": row.ended_on and _("mandate ended on %(day)s") % {"day": row.ended_on},
                 "leave_reason": row.leave_reason and _("on leave"),
             }
-            cells = self.reading.lines[row.row].cells
+            cells = self.parsed.lines[row.row].cells
             for field, fact in facts.items():
                 if fact and field not in cells:
                     key, words = f"cell:{row.row}:{field}", text_of(cells.get("remark"))
-                    yield CellLine(row.row, self._place(row.row), "", fact, key, words, name=row.name)
+                    yield CellLine(row.row, self._row_label(row.row), "", fact, key, words, name=row.name)
 
     @property
     def open_questions(self) -> str:
@@ -164,21 +164,21 @@ class PreviewPage:
             {"label": _("Not in spreadsheet (unchanged)"), "value": preview.absent},
         ]
 
-    def _found(self, finding: Finding) -> CellLine:
+    def _cell_line(self, finding: Finding) -> CellLine:
         field, other = str(finding.facts.get("field", "")), int(finding.facts.get("other", 0))
         key = f"cell:{finding.row}:{field}" if field else ""
-        value = self.reading.cell(key) if key else ""
+        value = self.parsed.cell(key) if key else ""
         leave = str(finding.facts.get("leave", ""))
-        name = "" if leave else self.reading.cell(f"cell:{finding.row}:name")
-        place = self._place(finding.row)
+        name = "" if leave else self.parsed.cell(f"cell:{finding.row}:name")
+        place = self._row_label(finding.row)
         return CellLine(finding.row, place, finding.column, reason_of(finding), key, value, other, name, leave)
 
     def _person(self, row: Any, what: list[str]) -> PersonLine:
-        return PersonLine(row.row, self._place(row.row), row.name, what)
+        return PersonLine(row.row, self._row_label(row.row), row.name, what)
 
-    def _place(self, row: int) -> int | str:
+    def _row_label(self, row: int) -> int | str:
         """The spreadsheet row number, prefixed with the sheet name if there are several sheets."""
-        sheet = self.reading.sheets.get(row - row % SHEET, "") if len(self.reading.sheets) > 1 else ""
+        sheet = self.parsed.sheets.get(row - row % SHEET, "") if len(self.parsed.sheets) > 1 else ""
         return f"{sheet} {row % SHEET}" if sheet else row % SHEET or "—"
 
     def _changes(self, step: Any) -> list[str]:

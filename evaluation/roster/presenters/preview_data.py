@@ -19,15 +19,15 @@ def preview_data(preview: Preview) -> dict[str, Any]:
 
     `votes` is null for deputies: their roster says who reports, not who votes.
     """
-    headings = preview.reading.headings
+    headings = preview.parsed.headings
     found = [
         _finding(
             finding.row,
             headings.get(finding.column, finding.column),
             reason_of(finding),
-            error=finding.severity is Severity.FAULT,
+            error=finding.severity is Severity.ERROR,
         )
-        for finding in preview.reading.findings
+        for finding in preview.parsed.findings
     ]
     return {
         "kind": preview.kind,

@@ -19,7 +19,7 @@ from evaluation.roster.queries.people import (
 from evaluation.roster.queries.same_person import LISTS, open_pairs, pairs_of, plain
 from evaluation.roster.queries.totals import Totals
 from evaluation.roster.queries.visible import (
-    WHOLE,
+    SEES_WHOLE_CONGRESS,
     congresses_visible_to,
     deputies_visible_to,
     groups_visible_to,
@@ -34,7 +34,7 @@ from evaluation.roster.queries.voters import voters_for_diversity
 __all__ = [
     "LISTS",
     "NEVER_BY_LINK",
-    "WHOLE",
+    "SEES_WHOLE_CONGRESS",
     "Composition",
     "Totals",
     "composition_of",

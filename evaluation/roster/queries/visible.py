@@ -10,7 +10,7 @@ from django.db.models import Q, QuerySet
 from evaluation.roster.models import Congress, Deputy, DeputyGroup, Mandate, Membership, StandingMember, User, VoterRep
 from evaluation.roster.states import Role
 
-WHOLE = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM})
+SEES_WHOLE_CONGRESS = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM})
 GROUP = frozenset({Role.GROUP_LEADER, Role.COLLECTOR})
 # roles that see the progress of subordinate congresses
 OVERSIGHT = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM})
@@ -28,7 +28,7 @@ def congresses_visible_to(by: Membership) -> QuerySet[Congress]:
 
 def deputies_visible_to(by: Membership) -> QuerySet[Deputy]:
     here = Deputy.objects.filter(congress_id=by.congress_id)
-    if by.ended_at is None and by.role in WHOLE:
+    if by.ended_at is None and by.role in SEES_WHOLE_CONGRESS:
         return here
     if by.ended_at is None and by.role in GROUP:
         return here.filter(pk__in=mandates_visible_to(by).values("deputy"))
@@ -43,7 +43,7 @@ def mandates_visible_to(by: Membership) -> QuerySet[Mandate]:
 def of_visible_mandates(by: Membership, path: str = "mandate__") -> Q:
     """Filter by mandates visible to `by`. Uses a join, since a list of ten thousand IDs would be slow."""
     here = Q(**{f"{path}term__congress": by.congress_id})
-    if by.ended_at is None and by.role in WHOLE:
+    if by.ended_at is None and by.role in SEES_WHOLE_CONGRESS:
         return here
     if by.ended_at is None and by.role in GROUP and by.group_id is not None:
         return here & Q(**{f"{path}group": by.group_id})
@@ -53,7 +53,7 @@ def of_visible_mandates(by: Membership, path: str = "mandate__") -> Q:
 
 def groups_visible_to(by: Membership) -> QuerySet[DeputyGroup]:
     here = DeputyGroup.objects.filter(congress_id=by.congress_id)
-    if by.ended_at is None and by.role in WHOLE:
+    if by.ended_at is None and by.role in SEES_WHOLE_CONGRESS:
         return here
     return here.filter(pk=by.group_id) if by.ended_at is None and by.group_id else here.none()
 
@@ -63,7 +63,7 @@ def voter_reps_visible_to(by: Membership, *, pool: bool = False) -> QuerySet[Vot
     here = VoterRep.objects.filter(congress_id=by.congress_id)
     if not pool:
         here = here.filter(is_active=True)
-    if by.ended_at is None and by.role in WHOLE:
+    if by.ended_at is None and by.role in SEES_WHOLE_CONGRESS:
         return here
     leads = by.ended_at is None and by.role == Role.GROUP_LEADER and by.group_id is not None
     return here.filter(group_id=by.group_id) if leads else here.none()
@@ -74,7 +74,7 @@ def standing_members_visible_to(by: Membership, *, pool: bool = False) -> QueryS
     here = StandingMember.objects.filter(congress_id=by.congress_id)
     if not pool:
         here = here.filter(is_active=True)
-    return here if by.ended_at is None and by.role in WHOLE else here.none()
+    return here if by.ended_at is None and by.role in SEES_WHOLE_CONGRESS else here.none()
 
 
 def users_visible_to(by: Membership) -> QuerySet[User]:

@@ -34,7 +34,7 @@ def deputies(request: MemberRequest) -> HttpResponse:
         "groups": queries.groups_visible_to(by),
         "group": group,
         "may_change": transitions.IMPORT.role_may(by),
-        "sees_all": by.role in queries.WHOLE,
+        "sees_all": by.role in queries.SEES_WHOLE_CONGRESS,
     }
     return render_list(request, table, "roster/deputies.html", facts, excel=transitions.IMPORT.role_may(by))
 
@@ -62,7 +62,7 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
         "missing": [what for what, value in known if not value],
         "mandates": mandates.select_related("term", "group", "constituency").prefetch_related("prior_reports"),
         "may_change": transitions.EDIT_DEPUTY.role_may(request.membership),
-        "may_note": transitions.NOTE_LEAVE.role_may(request.membership),
+        "may_note": transitions.GRANT_LEAVE.role_may(request.membership),
         "reads_file": request.membership.role not in (Role.ADMINISTRATOR, Role.COLLECTOR),
     }
     return render(request, "roster/deputy.html", facts)
@@ -101,7 +101,7 @@ def add_deputy(request: MemberRequest) -> HttpResponse:
 
 
 @require_http_methods(["GET", "POST"])
-@only_who_may(transitions.NOTE_LEAVE)
+@only_who_may(transitions.GRANT_LEAVE)
 def grant_leave(request: MemberRequest, number: int) -> HttpResponse:
     mandate = _mandate(request, number)
     known = {"reason": mandate.leave_reason, "until": mandate.leave_until}

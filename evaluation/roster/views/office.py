@@ -26,7 +26,7 @@ from evaluation.roster.views.guard import only_for, only_who_may, posted
 def settings(request: MemberRequest) -> HttpResponse:
     """Everything that is set once in a while, on one page."""
     by = request.membership
-    facts = {"may_found": transitions.CREATE_CONGRESS.role_may(by), "may_word": by.role == Role.ORGANISER}
+    facts = {"may_create_congress": transitions.CREATE_CONGRESS.role_may(by), "may_word": by.role == Role.ORGANISER}
     return render(request, "roster/settings.html", facts)
 
 

@@ -70,7 +70,7 @@ def preview_table(request: MemberRequest, number: int) -> HttpResponse:
 def _excel_of(preview: Preview) -> HttpResponse:
     """Everything that the preview found, to be worked off beside the table; the page shows the first hundred lines."""
     page = PreviewPage(preview, shown=None)
-    findings = [(_("Errors"), page.faults), (_("Warnings"), page.warnings)]
+    findings = [(_("Errors"), page.errors), (_("Warnings"), page.warnings)]
     lines = [(_("Changed"), page.changed), (_("Created"), page.created)]
     rows: list[list[Value]] = [
         [what, each.place, each.column, each.reason] for what, found in findings for each in found
@@ -90,7 +90,7 @@ def confirm_table(request: MemberRequest, number: int) -> HttpResponse:
     try:
         done = actions.import_roster(
             congress=table.congress,
-            reading=read_uploaded(table),
+            parsed=read_uploaded(table),
             shown=request.POST.get("shown", "-"),
             answers=table.answers,
             by=request.membership,
@@ -113,12 +113,12 @@ def answer_table(request: MemberRequest, number: int) -> HttpResponse:
     if number in _confirmed(request):
         return _confirmed_before(request)
     table, by = _own_table(request, number), request.membership
-    reading = read_uploaded(table)
-    for word, field in columns_in(request.POST, reading).items():
+    parsed = read_uploaded(table)
+    for word, field in columns_in(request.POST, parsed).items():
         actions.match_column(congress=table.congress, word=word, field=field, by=by)
     kind = next((kind for kind, _label in KINDS if kind == request.POST.get("kind")), table.kind)
     actions.answer_table(
-        table=table, answers=answers_in(request.POST, reading), undone=request.POST.getlist("undo"), kind=kind, by=by
+        table=table, answers=answers_in(request.POST, parsed), undone=request.POST.getlist("undo"), kind=kind, by=by
     )
     return redirect("preview_table", number=number)
 

@@ -23,7 +23,7 @@ from evaluation.suggestion.queries import RuleBook
 from evaluation.suggestion.sheet import CODE, COLUMNS, AnswerRow, answer_sheet, read_answers
 from evaluation.suggestion.transitions import ANSWER
 
-Fault = tuple[int, str, str]  # row, column, reason
+RowError = tuple[int, str, str]  # row, column, reason
 A_PAGE = 20  # suggestions shown at once; more appear as these are answered
 
 
@@ -80,32 +80,32 @@ def answer_by_table(request: MemberRequest) -> HttpResponse:
             request, _("No replies were found. Download the spreadsheet, fill in the “答复” column and upload it.")
         )
         return redirect("answer_several")
-    faults = _take_over(rows, {one.code: one for one in waiting}, by)
-    if faults:
-        return render(request, "suggestion/answer_faults.html", {"faults": faults}, status=422)
+    errors = _take_over(rows, {one.code: one for one in waiting}, by)
+    if errors:
+        return render(request, "suggestion/answer_errors.html", {"errors": errors}, status=422)
     messages.success(request, _confirmation(len(rows)))
     return redirect("answer_several")
 
 
-def _take_over(rows: Sequence[AnswerRow], waiting: Mapping[str, Suggestion], by: Membership) -> list[Fault]:
+def _take_over(rows: Sequence[AnswerRow], waiting: Mapping[str, Suggestion], by: Membership) -> list[RowError]:
     """Save all replies, or none if any row is invalid. Returns the errors as (row, column, reason)."""
-    faults: list[Fault] = []
+    errors: list[RowError] = []
     headings = {field: heading for heading, field in COLUMNS.items()}
     with transaction.atomic():
         for row in rows:
             suggestion = waiting.get(row.code)
             if suggestion is None:
-                faults.append((row.row, CODE, _("No suggestion awaiting your reply has this code.")))
+                errors.append((row.row, CODE, _("No suggestion awaiting your reply has this code.")))
                 continue
             form = AnswerForm(row.typed, suggestion=suggestion, by=by)
             if not _answered(form):
-                faults += [
+                errors += [
                     (row.row, headings.get(name, ""), str(error))
-                    for name, errors in form.errors.items()
-                    for error in errors
+                    for name, reasons in form.errors.items()
+                    for error in reasons
                 ]
-        transaction.set_rollback(bool(faults))
-    return faults
+        transaction.set_rollback(bool(errors))
+    return errors
 
 
 def _confirmation(count: int) -> str:

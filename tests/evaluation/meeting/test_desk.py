@@ -13,7 +13,7 @@ from evaluation.meeting.actions import (
     take_back_sign_in,
     type_in_sheet,
 )
-from evaluation.meeting.errors import AlreadyThere, HasVoted, SheetFaults, StepUnmet, WrongState
+from evaluation.meeting.errors import AlreadyThere, HasVoted, SheetErrors, StepUnmet, WrongState
 from evaluation.meeting.models import Attendee
 from evaluation.meeting.queries import attendance_of, find_attendees
 from evaluation.meeting.states import Presence, SignInMethod
@@ -127,7 +127,7 @@ def test_a_faulty_sheet_is_refused_as_a_whole_with_every_fault(hall: Make) -> No
         SheetRow(names[2], Presence.LEAVE),
         SheetRow(names[0]),
     ]
-    with pytest.raises(SheetFaults) as refused:
+    with pytest.raises(SheetErrors) as refused:
         type_in_sheet(meeting=here.meeting, rows=rows, by=here.by)
     said = str(refused.value)
     assert all(f"{number}" in said for number in (2, 3, 4))

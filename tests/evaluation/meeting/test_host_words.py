@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 
 from evaluation.meeting.actions import word_host
-from evaluation.meeting.errors import UnknownPlace
+from evaluation.meeting.errors import UnknownPlaceholder
 from evaluation.meeting.presenters.script import sentence
 from evaluation.meeting.queries import host_words
 from evaluation.meeting.steps import Step
@@ -34,6 +34,6 @@ def test_an_emptied_sentence_is_the_houses_again(hall: Callable[..., Hall]) -> N
 
 def test_what_nobody_knows_is_refused(hall: Callable[..., Hall]) -> None:
     here = hall("county")
-    with pytest.raises(UnknownPlace):
+    with pytest.raises(UnknownPlaceholder):
         word_host(congress=here.people.town, words={"box": "请验箱。", "close": "感谢{{姓名}}。"}, by=here.by)
     assert host_words(here.meeting.plan.congress_id) == {}

@@ -132,9 +132,9 @@ def test_a_paper_sheet_is_typed_in(hall: Make, people: People, signed_in: Signed
     here = hall().prepare()
     browser, path = signed_in(people.insider), address("type_in_sheet", here)
     first, second, third = here.voters[:3]
-    faulty = browser.post(path, {f"presence-{first.code}": "late", f"presence-{second.code}": "leave"})
-    assert faulty.status_code in {409, 422}, "a leave needs its reason"
-    assert '"late" selected' in faulty.content.decode(), "what was typed stays"
+    invalid = browser.post(path, {f"presence-{first.code}": "late", f"presence-{second.code}": "leave"})
+    assert invalid.status_code in {409, 422}, "a leave needs its reason"
+    assert '"late" selected' in invalid.content.decode(), "what was typed stays"
     assert '"present" selected' not in browser.get(path).content.decode(), "one press makes no quorum"
     assert browser.get(f"{path}?all").content.decode().count('"present" selected') == len(here.meeting.attendees.all())
     browser.post(

@@ -155,7 +155,7 @@ def test_cancelling_needs_a_reason_and_frees_the_deputies(hall: Make) -> None:
         cancel_meeting(meeting=here.meeting, reason=" ", by=here.by)
     cancel_meeting(meeting=here.meeting, reason="到会人数不足", by=here.by)
     assert here.fresh().state == MeetingState.CANCELLED
-    assert here.assessments[0].__class__.objects.filter(meeting_places=None).count() == 2
+    assert here.assessments[0].__class__.objects.filter(agenda_items=None).count() == 2
 
 
 def test_an_opened_vote_is_voided_before_the_meeting_is_cancelled(hall: Make) -> None:

@@ -18,7 +18,7 @@ from evaluation.opinion.actions import (
     post_opinion,
     reopen_collection,
 )
-from evaluation.opinion.errors import CollectionClosed, CollectionOpen, CollectionPast, FaultyRows
+from evaluation.opinion.errors import CollectionClosed, CollectionOpen, CollectionPast, RowErrors
 from evaluation.opinion.models import CollectionClosing, Opinion, OpinionPoster
 from evaluation.opinion.queries import collectable, open_poster
 from evaluation.plan.models import Assessment
@@ -89,9 +89,9 @@ def test_a_list_with_a_late_row_is_refused_as_a_whole(
     closed_one: Assessment, open_one: Assessment, people: People
 ) -> None:
     rows = [OpinionRow(4, "李青山", "visit", DAY, "多来"), OpinionRow(5, "唐小溪", "visit", DAY, "晚了")]
-    with pytest.raises(FaultyRows) as refused:
+    with pytest.raises(RowErrors) as refused:
         import_opinions(plan=open_one.plan, rows=rows, by=people.collector)
-    ((row, column, reason),) = refused.value.faults
+    ((row, column, reason),) = refused.value.errors
     assert (row, column) == (5, "代表")
     assert "已于" in reason
     assert not Opinion.objects.exists()

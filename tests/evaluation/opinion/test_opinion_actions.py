@@ -19,9 +19,9 @@ from evaluation.opinion.actions import (
 )
 from evaluation.opinion.errors import (
     ChannelNotInPlan,
-    FaultyRows,
     NotCollected,
     NothingSaid,
+    RowErrors,
     TooLong,
     UnknownCode,
 )
@@ -208,9 +208,9 @@ def test_a_list_is_taken_over_once(assessment: Assessment, people: People) -> No
 
 def test_a_faulty_list_names_every_fault_and_saves_nothing(assessment: Assessment, people: People) -> None:
     rows = [row(4), row(5, deputy="无此人"), row(6, heard_on=None), row(7, text=""), row(8, channel="station")]
-    with pytest.raises(FaultyRows) as refused:
+    with pytest.raises(RowErrors) as refused:
         import_opinions(plan=assessment.plan, rows=rows, by=people.collector)
-    assert [(number, column) for number, column, _reason in refused.value.faults] == [
+    assert [(number, column) for number, column, _reason in refused.value.errors] == [
         (5, "代表"),
         (6, "日期"),
         (7, "意见"),

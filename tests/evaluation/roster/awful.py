@@ -256,7 +256,7 @@ def _markup(sheets: list[Sheet], _chance: Random) -> bytes:
     hidden = {(line, column) for first, last, column in sheet.joined for line in range(first + 1, last + 1)}
     widest = max(map(len, sheet.lines))
     for row, line in enumerate(sheet.lines):
-        cells = [cell for cell, _place in zip_longest(line, range(widest))]
+        cells = [cell for cell, _row_label in zip_longest(line, range(widest))]
         rows.append(
             "".join(
                 f"<td rowspan={spans.get((row, column), 1)}><p>{html.escape(_words(cell))}</p></td>"

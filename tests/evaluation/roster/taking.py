@@ -10,8 +10,8 @@ from tests.tables import DEPUTY_HEADER, Row, workbook
 def take(people: People, data: bytes, shown: str = "", **answers: str) -> Preview:
     """`person_3="1"` answers the question about the person in row 3."""
     given = {key.replace("_", ":"): answer for key, answer in answers.items()}
-    reading = read_for(people.town, data)
-    return import_roster(congress=people.town, reading=reading, by=people.insider, shown=shown, answers=given)
+    parsed = read_for(people.town, data)
+    return import_roster(congress=people.town, parsed=parsed, by=people.insider, shown=shown, answers=given)
 
 
 def roster(*persons: Row) -> bytes:

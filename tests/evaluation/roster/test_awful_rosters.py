@@ -34,7 +34,7 @@ def test_who_votes_is_read_whatever_the_shape_of_the_list() -> None:
     for seed in range(SHAPES):
         data, truth = awful_meeting(seed)
         read = read_table(data)
-        if read.faults or [(row.name, row.votes) for row in read.attendance()] != truth:
+        if read.errors or [(row.name, row.votes) for row in read.attendance()] != truth:
             wrong.append(seed)
     assert not wrong
 

@@ -23,8 +23,8 @@ def town_of_ten(people: People) -> Term:
         (n, f"代表{name}", "女", "第八代表小组", "第1选区", "镇人大代表", None, f"1390000000{n}", year)
         for n, (name, year) in enumerate(zip(NAMES, years, strict=True))
     ]
-    reading = read_for(people.town, workbook(("镇人大代表花名册",), DEPUTY_HEADER, *rows))
-    import_roster(congress=people.town, reading=reading, by=people.insider)
+    parsed = read_for(people.town, workbook(("镇人大代表花名册",), DEPUTY_HEADER, *rows))
+    import_roster(congress=people.town, parsed=parsed, by=people.insider)
     return Term.objects.get(pk=people.term.pk)
 
 

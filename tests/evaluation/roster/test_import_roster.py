@@ -14,7 +14,7 @@ from evaluation.roster.errors import (
     NoTerm,
     OpenQuestions,
     PreviewStale,
-    TableFaults,
+    TableErrors,
     UnreadableTable,
 )
 from evaluation.roster.models import Deputy, Mandate, Membership, PriorReport, StandingMember, VoterRep
@@ -75,7 +75,7 @@ def test_what_differs_is_changed_and_a_blank_is_not(people: People) -> None:
 
 def test_a_fault_saves_nothing(people: People) -> None:
     conflicting = ("3", "新来人", "男", "第二代表小组", "第7选区", "镇人大代表", "副组长", "13900000007", "2024")
-    with pytest.raises(TableFaults):
+    with pytest.raises(TableErrors):
         take(people, roster(NEW, conflicting))
     assert not Deputy.objects.filter(name="新来人").exists()
 
@@ -215,10 +215,10 @@ def test_those_due_arrive_in_their_order(people: People) -> None:
 
 
 def test_only_the_office_takes_tables_over(people: People) -> None:
-    reading = read_for(people.town, roster(NEW))
+    parsed = read_for(people.town, roster(NEW))
     for who in (people.deputy, people.colleague, people.presidium, people.stranger, people.superior):
         with pytest.raises(NotAllowed):
-            import_roster(congress=people.town, reading=reading, by=who)
+            import_roster(congress=people.town, parsed=parsed, by=who)
 
 
 def test_it_is_on_record(people: People) -> None:

@@ -7,7 +7,7 @@ from django.test import Client
 from django.urls import reverse
 
 from evaluation.opinion.actions import OpinionRow, import_opinions
-from evaluation.opinion.errors import FaultyRows
+from evaluation.opinion.errors import RowErrors
 from evaluation.plan.models import Assessment
 from evaluation.report.actions import open_report
 from evaluation.roster.actions import add_deputy
@@ -45,6 +45,6 @@ def test_pages_name_the_unit_of_a_namesake(
 
 def test_an_opinion_about_a_mere_name_reaches_no_namesake(people: People, assessment: Assessment) -> None:
     row = OpinionRow(row=2, deputy="唐小溪", channel="visit", heard_on=None, text="路灯坏了")
-    with pytest.raises(FaultyRows) as refused:
+    with pytest.raises(RowErrors) as refused:
         import_opinions(plan=assessment.plan, rows=[row], by=people.insider)
-    assert "张伟（石桥村）" in str(refused.value.faults)
+    assert "张伟（石桥村）" in str(refused.value.errors)

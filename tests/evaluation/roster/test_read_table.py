@@ -13,16 +13,16 @@ def roster(*people: Row, **more: str) -> ParsedTable:
     return read_table(workbook(("镇人大代表名册",), DEPUTY_HEADER, *people), Wanted(level=more.get("home", "town")))
 
 
-def codes(reading: ParsedTable) -> list[tuple[str, int, str]]:
-    return [(finding.code, finding.row, finding.column) for finding in reading.findings]
+def codes(parsed: ParsedTable) -> list[tuple[str, int, str]]:
+    return [(finding.code, finding.row, finding.column) for finding in parsed.findings]
 
 
 def test_a_roster_with_every_usual_oddity_is_read() -> None:
-    reading = read_table(workbook(*TOWN_ROSTER))
-    assert reading.kind == "deputies"
-    assert codes(reading) == [("phone_missing", 6, "手机号码"), ("repeat_identical", 7, "姓名")]
-    assert not reading.faults
-    first, second, third = reading.deputies()
+    parsed = read_table(workbook(*TOWN_ROSTER))
+    assert parsed.kind == "deputies"
+    assert codes(parsed) == [("phone_missing", 6, "手机号码"), ("repeat_identical", 7, "姓名")]
+    assert not parsed.errors
+    first, second, third = parsed.deputies()
     assert (first.name, first.group_role, first.level, first.phone) == ("苏映荷", "leader", "town", "13900000001")
     assert (second.name, second.reported, second.phone) == ("唐小溪", (2017,), "13900000002")
     assert (third.name, third.level, third.reported) == ("阿依古丽·买买提", "district", (2017, 2018))
@@ -31,46 +31,46 @@ def test_a_roster_with_every_usual_oddity_is_read() -> None:
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "gb18030", "utf-16"])
 def test_a_text_table_says_the_same_in_every_encoding(encoding: str) -> None:
     lines = [row for row in TOWN_ROSTER if row]
-    reading = read_table(csv_of(*lines, encoding=encoding))
-    assert [row.name for row in reading.deputies()] == ["苏映荷", "唐小溪", "阿依古丽·买买提"]
-    assert not reading.faults
+    parsed = read_table(csv_of(*lines, encoding=encoding))
+    assert [row.name for row in parsed.deputies()] == ["苏映荷", "唐小溪", "阿依古丽·买买提"]
+    assert not parsed.errors
 
 
 def test_a_conflicting_repeat_is_a_fault_that_names_the_columns() -> None:
-    reading = roster(
+    parsed = roster(
         (1, "唐小溪", "女", "一组", "第2选区", "镇人大代表", None, "13900000002", None),
         (2, "唐小溪", "女", "二组", "第9选区", "镇人大代表", None, "13900000002", None),
     )
-    (fault,) = reading.faults
-    assert (fault.code, fault.row, fault.column) == ("repeat_conflicting", 4, "代表小组")
-    assert fault.facts["columns"] == "代表小组、选区"
-    assert fault.facts["first"] == 3
+    (error,) = parsed.errors
+    assert (error.code, error.row, error.column) == ("repeat_conflicting", 4, "代表小组")
+    assert error.facts["columns"] == "代表小组、选区"
+    assert error.facts["first"] == 3
 
 
 def test_namesakes_with_another_telephone_are_no_fault() -> None:
-    reading = roster(
+    parsed = roster(
         (1, "唐小溪", "女", "一组", "第2选区", "镇人大代表", None, "13900000002", None),
         (2, "唐小溪", "男", "一组", "第2选区", "镇人大代表", None, "13900000009", None),
     )
-    assert not reading.findings
-    assert len(reading.rows) == 2
+    assert not parsed.findings
+    assert len(parsed.rows) == 2
 
 
 def test_one_person_may_hold_two_mandates() -> None:
-    reading = roster(
+    parsed = roster(
         (1, "唐小溪", "女", "一组", "第2选区", "镇人大代表", None, "13900000002", None),
         (2, "唐小溪", "女", "一组", "第9选区", "区人大代表", None, "13900000002", None),
     )
-    assert not reading.findings
-    assert [row.level for row in reading.deputies()] == ["town", "district"]
+    assert not parsed.findings
+    assert [row.level for row in parsed.deputies()] == ["town", "district"]
 
 
 def test_namesakes_carry_a_mark_in_brackets() -> None:
-    reading = roster(
+    parsed = roster(
         (1, "唐小溪(柳湾)", "女", None, None, "镇人大代表", None, "13900000002", None),
         (2, "唐小溪（石桥）", "男", None, None, "镇人大代表", None, "13900000003", None),
     )
-    assert [row.name for row in reading.deputies()] == ["唐小溪（柳湾）", "唐小溪（石桥）"]
+    assert [row.name for row in parsed.deputies()] == ["唐小溪（柳湾）", "唐小溪（石桥）"]
 
 
 @pytest.mark.parametrize(
@@ -87,26 +87,26 @@ def test_namesakes_carry_a_mark_in_brackets() -> None:
 def test_what_cannot_be_read_is_a_fault_with_its_place(column: int, value: str, place: str) -> None:
     person: list[object] = [1, "唐小溪", "女", "一组", "第2选区", "镇人大代表", None, "13900000002", None]
     person[column] = value
-    (fault,) = roster(person).faults
-    assert (fault.code, fault.row, fault.column, fault.facts["value"]) == ("unreadable", 3, place, value)
+    (error,) = roster(person).errors
+    assert (error.code, error.row, error.column, error.facts["value"]) == ("unreadable", 3, place, value)
 
 
 def test_a_line_without_a_name_is_a_fault_and_a_form_line_is_not() -> None:
-    reading = roster(
+    parsed = roster(
         (1, "唐小溪", "女", None, None, "镇人大代表", None, "13900000002", None),
         (2, None, "女", None, None, "镇人大代表", None, "13900000003", None),
         ("填表人：", None, None, None, "审核："),
         ("说明：本表一式两份",),
     )
-    assert codes(reading) == [("name_missing", 4, "姓名")]
+    assert codes(parsed) == [("name_missing", 4, "姓名")]
 
 
-def test_all_faults_are_told_at_once() -> None:
-    reading = roster(
+def test_all_errors_are_listed_at_once() -> None:
+    parsed = roster(
         (1, "唐小溪", "X", None, None, "镇人大代表", None, "1", None),
         (2, "苏映荷", "女", None, None, "？", None, "13900000003", "x"),
     )
-    assert [(fault.row, fault.column) for fault in reading.faults] == [(3, "性别"), (4, "代表层级"), (4, "已述职年度")]
+    assert [(error.row, error.column) for error in parsed.errors] == [(3, "性别"), (4, "代表层级"), (4, "已述职年度")]
 
 
 @pytest.mark.parametrize(
@@ -132,7 +132,7 @@ def test_nobody_is_a_deputy_of_nowhere() -> None:
 
 def test_voters_of_one_name_in_two_groups_are_two_people() -> None:
     header = ("序号", "姓名", "所属小组", "身份", "电话")
-    reading = read_table(
+    parsed = read_table(
         workbook(
             ("参加述职大会选民代表名单",),
             header,
@@ -141,13 +141,13 @@ def test_voters_of_one_name_in_two_groups_are_two_people() -> None:
             (3, "毛强", "第三代表小组", "个体户", "13900000002"),
         )
     )
-    assert reading.kind == "voters"
-    assert len(reading.voters()) == 2
-    assert codes(reading) == [("repeat_conflicting", 5, "所属小组")]
+    assert parsed.kind == "voters"
+    assert len(parsed.voters()) == 2
+    assert codes(parsed) == [("repeat_conflicting", 5, "所属小组")]
 
 
 def test_guests_do_not_vote() -> None:
-    reading = read_table(
+    parsed = read_table(
         workbook(
             ("县人大常委会述职评议会议应到人员名册",),
             ("注：列席人员不参加测评",),
@@ -156,8 +156,8 @@ def test_guests_do_not_vote() -> None:
             (2, "覃永", "县委办公室", "列 席"),
         )
     )
-    assert reading.kind == "attendance"
-    assert [(row.name, row.order, row.entitlement.votes) for row in reading.attendance()] == [
+    assert parsed.kind == "attendance"
+    assert [(row.name, row.order, row.entitlement.votes) for row in parsed.attendance()] == [
         ("郝桂", 1, True),
         ("覃永", 2, False),
     ]
@@ -194,7 +194,7 @@ def test_a_group_written_once_beside_its_members_is_theirs() -> None:
 
 
 def test_headings_name_the_group_of_the_people_below_through_their_villages() -> None:
-    reading = roster(
+    parsed = roster(
         ("一、第一代表小组（2人）",),
         ("云坪村（1人）",),
         (1, "唐小溪", "女", None, None, "镇人大代表", None, "13900000001"),
@@ -206,7 +206,7 @@ def test_headings_name_the_group_of_the_people_below_through_their_villages() ->
         ("三、其他代表",),
         (1, "尚望舒", "女", None, None, "镇人大代表", None, "13900000005"),
     )
-    assert [(row.name, row.group, row.group_role) for row in reading.deputies()] == [
+    assert [(row.name, row.group, row.group_role) for row in parsed.deputies()] == [
         ("唐小溪", "第一代表小组", ""),
         ("苏映荷", "第一代表小组", "leader"),
         ("毛强", "第二代表小组", ""),
@@ -217,9 +217,9 @@ def test_headings_name_the_group_of_the_people_below_through_their_villages() ->
 
 @pytest.mark.parametrize("word", ["参加哪个小组", "组别", "所在组", "所属代表小组"])
 def test_a_column_about_groups_is_read_whatever_its_name(word: str) -> None:
-    reading = read_table(workbook(("选民代表名单",), ("姓名", word, "说明"), ("毛强", "一组", "组长")))
-    assert [row.group for row in reading.voters()] == ["一组"]
-    assert not reading.findings
+    parsed = read_table(workbook(("选民代表名单",), ("姓名", word, "说明"), ("毛强", "一组", "组长")))
+    assert [row.group for row in parsed.voters()] == ["一组"]
+    assert not parsed.findings
 
 
 def test_a_leader_named_in_a_remark_leads_the_group() -> None:

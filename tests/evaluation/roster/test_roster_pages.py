@@ -58,8 +58,8 @@ def test_a_county_is_listed_with_few_questions_and_few_bytes(
         (n, f"代{chr(0x4E00 + n)}", "女", f"第{n % 40}代表小组", f"第{n % 9}选区", "镇人大代表", None, None, "2024")
         for n in range(1147)
     ]
-    reading = read_for(people.town, workbook(("镇人大代表名册",), DEPUTY_HEADER, *rows))
-    import_roster(congress=people.town, reading=reading, by=people.insider)
+    parsed = read_for(people.town, workbook(("镇人大代表名册",), DEPUTY_HEADER, *rows))
+    import_roster(congress=people.town, parsed=parsed, by=people.insider)
     client = signed_in(people.insider)
     for address in ("/deputies/", "/deputies/?page=23", "/deputies/composition/"):
         with django_assert_max_num_queries(20):
@@ -84,8 +84,8 @@ def test_the_composition_is_counted_as_offices_publish_it(people: People, signed
     ]
     Deputy.objects.filter(congress=people.town).update(sex="")
     people.term.mandates.update(ended_on=people.term.started_on)
-    reading = read_for(people.town, workbook(("镇人大代表名册",), header, *rows))
-    import_roster(congress=people.town, reading=reading, by=people.insider)
+    parsed = read_for(people.town, workbook(("镇人大代表名册",), header, *rows))
+    import_roster(congress=people.town, parsed=parsed, by=people.insider)
     page = signed_in(people.insider).get("/deputies/composition/").content.decode()
     for figure in ("66.7%", "33.3%", "50%", "100%"):
         assert figure in page
@@ -174,7 +174,7 @@ def test_what_is_saved_as_excel_can_be_read_again(people: People, signed_in: Sig
     StandingMember.objects.create(congress=people.town, name="郝桂", title="主任", order=1)
     StandingMember.objects.create(congress=people.town, name="覃永", title="=1+1", votes=False, order=2)
     data = signed_in(people.insider).get(address).content
-    preview = import_roster(congress=people.town, reading=read_for(people.town, data), by=people.insider)
+    preview = import_roster(congress=people.town, parsed=read_for(people.town, data), by=people.insider)
     assert preview.kind == kind
     assert (len(preview.created), len(preview.changed)) == (0, 0)
     assert preview.left_alone

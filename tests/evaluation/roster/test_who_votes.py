@@ -23,10 +23,10 @@ TITLE = ("县人大常委会述职评议会议应到人员名单",)
 
 def voting(*rows: Row) -> str:
     """One letter a person: V votes, G is a guest, ? is asked about."""
-    reading = read_table(workbook(*rows))
-    assert reading.kind == "attendance"
-    assert not reading.faults
-    return "".join({True: "V", False: "G", None: "?"}[row.entitlement.votes] for row in reading.attendance())
+    parsed = read_table(workbook(*rows))
+    assert parsed.kind == "attendance"
+    assert not parsed.errors
+    return "".join({True: "V", False: "G", None: "?"}[row.entitlement.votes] for row in parsed.attendance())
 
 
 def persons(*marks: object) -> list[Row]:
@@ -148,8 +148,8 @@ def test_a_guest_among_voter_representatives_does_not_vote() -> None:
     header = ("序号", "姓名", "所属小组", "身份", "电话", "备注")
     one = (1, "毛强", "第一代表小组", "社区工作人员", "13900000001", None)
     guest = (2, "石兰", "第一代表小组", "教师", "13900000002", "列席")
-    reading = read_table(workbook(("参加述职大会选民代表名单",), header, one, guest))
-    assert [row.votes for row in reading.voters()] == [True, False]
+    parsed = read_table(workbook(("参加述职大会选民代表名单",), header, one, guest))
+    assert [row.votes for row in parsed.voters()] == [True, False]
 
 
 COUNTY: tuple[Row, ...] = (

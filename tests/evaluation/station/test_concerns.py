@@ -11,7 +11,7 @@ from django.test import Client
 from django.urls import reverse
 from pytest_django import Settings
 
-from evaluation.cases.voices import Voice, voices
+from evaluation.cases.feedback import VoterFeedback, voter_feedback
 from evaluation.core.asks import asked_of
 from evaluation.core.errors import NotAllowed
 from evaluation.roster.models import Membership
@@ -102,7 +102,7 @@ def test_a_deputy_makes_a_suggestion_of_it(people: People, station: Station) -> 
     slip = actions.new_slip(concern=concern, by=people.insider)
     assert "提交" in Client().get(reverse("slip", args=[slip.code])).content.decode()
     actions.reopen(concern=slip.concern, words="路还是黑的", by=system_membership(people.town))
-    assert voices(suggestion) == [Voice(is_solved=False, words="路还是黑的")]
+    assert voter_feedback(suggestion) == [VoterFeedback(is_solved=False, words="路还是黑的")]
 
 
 def test_a_flood_is_marked_and_then_stopped(people: People, station: Station) -> None:

@@ -1,4 +1,4 @@
-"""Many answers in an Excel table: taken over as a whole, or each fault is named."""
+"""Many answers in an Excel table: taken over as a whole, or each error is named."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -41,8 +41,8 @@ def test_a_table_of_answers_is_taken_over_whole_or_not_at_all(
     sheet["D3"], sheet["E3"] = "已列入计划。", "B"  # a plan needs its day
     sheet["D4"], sheet["E4"] = "正在研究。", "丁"
     assert send() == 422
-    faults = sent[-1].context["faults"]
-    assert [(row, column) for row, column, _reason in faults] == [(3, ""), (4, "答复类别")]
+    errors = sent[-1].context["errors"]
+    assert [(row, column) for row, column, _reason in errors] == [(3, ""), (4, "答复类别")]
     assert not Suggestion.objects.filter(state="answered").exists()
 
     sheet["F3"], sheet["G3"] = "更换路灯", localdate() + timedelta(days=20)

@@ -17,7 +17,7 @@ from django.db import connection
 
 from tests.scanning import runs_of
 from tests.voting.linkage.meeting import PLACE, QUESTIONS, Meeting
-from voting.actions.cast_ballot import whole_trackers
+from voting.actions.cast_ballot import complete_trackers
 from voting.codes import tracker_parts
 from voting.envelope import Layout
 from voting.sealing import open_box
@@ -196,7 +196,7 @@ def from_keys(meetings: list[Meeting], files: Iterable[Path]) -> dict[str, Guess
             tracker
             for ballots in opened
             for slip, ballot in ballots.items()
-            for tracker in whole_trackers(
+            for tracker in complete_trackers(
                 ballot.trackers if ballot else (), tracker_parts(meeting.copied.tracker_key, slip, QUESTIONS)
             )
         ]

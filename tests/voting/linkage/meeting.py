@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from django.db import connection
 
 from tests.voting.hall import Hall, make_poll
-from voting.actions.cast_ballot import seal_here, store_envelope, whole_trackers
+from voting.actions.cast_ballot import complete_trackers, seal_here, store_envelope
 from voting.codes import new_tracker
 from voting.models import Credential, Poll
 from voting.models.ballot import Ballot, Envelope
@@ -77,7 +77,7 @@ def cast_through_a_proxy(code: str, slip: str, marks: str, remark: str) -> list[
     envelope = seal_here(code=code, secret=slip, marks=marks, trackers=own, remarks={0: remark})
     parts = store_envelope(code=code, envelope=envelope)
     log.info("192.168.1.23 sent %s and got %s", envelope.as_message(), parts)
-    return whole_trackers(own, parts)
+    return complete_trackers(own, parts)
 
 
 def copy_the_ballots() -> None:

@@ -12,7 +12,7 @@ from pytest_django import DjangoAssertNumQueries
 
 from tests.voting.hall import ORGANISER, Hall
 from tests.voting.views.phones import form, send
-from voting.actions.cast_ballot import whole_trackers
+from voting.actions.cast_ballot import complete_trackers
 from voting.actions.certify_poll import keep_result_private
 from voting.book import verifier
 from voting.codes import new_secret, new_tracker
@@ -165,7 +165,7 @@ def test_the_book_opens_when_the_result_is_announced(room: Hall) -> None:
     own = [new_tracker() for _ in range(3)]
     for slip in room.slips[1:10]:
         send(room, slip)
-    trackers = whole_trackers(own, send(room, room.slips[0], trackers=own).json()["parts"])
+    trackers = complete_trackers(own, send(room, room.slips[0], trackers=own).json()["parts"])
     book = f"/v/{room.poll.code}/book/"
     assert Client().get(f"{book}counted/").status_code == 404
     room.close().count().certify()

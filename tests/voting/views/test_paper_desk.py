@@ -1,4 +1,4 @@
-"""The tellers' desk over HTTP: two people, one pile, and a chief who decides with a reason."""
+"""The tellers' desk over HTTP: two people, one batch, and a chief who decides with a reason."""
 
 import io
 from collections.abc import Callable

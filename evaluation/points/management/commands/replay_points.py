@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from evaluation.points.ledger_file import read_ledger
 from evaluation.points.replay import Outcome, replay
 from evaluation.points.schemes import presets
-from evaluation.points.wording import limits_of, place_of
+from evaluation.points.wording import limits_of, reason_with_cell
 from evaluation.roster.errors import UnreadableTable
 from evaluation.roster.parsing.sheets import UnreadableFile
 
@@ -33,7 +33,7 @@ class Command(BaseCommand):
         except UnreadableFile as wrong:
             raise CommandError(str(UnreadableTable(wrong.reason))) from wrong
         if ledger.findings:
-            raise CommandError("\n".join(map(place_of, ledger.findings)))
+            raise CommandError("\n".join(map(reason_with_cell, ledger.findings)))
         outcomes = replay(table, ledger.people)
         if options["json"]:
             self.stdout.write(json.dumps([_as_data(outcome) for outcome in outcomes], ensure_ascii=False, indent=2))

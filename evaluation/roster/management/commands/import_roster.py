@@ -54,12 +54,12 @@ class Command(BaseCommand):
     def _import(self, congress: Congress, options: dict[str, Any]) -> None:
         file, answers, data = options["file"], dict(options["answer"]), None
         try:
-            reading = read_for(congress, file.read_bytes(), options["kind"], answers=answers, name=file.stem)
-            preview = preview_of(congress, reading, answers)
+            parsed = read_for(congress, file.read_bytes(), options["kind"], answers=answers, name=file.stem)
+            preview = preview_of(congress, parsed, answers)
             data = preview_data(preview)
-            if preview.faults or not options["dry_run"]:
+            if preview.errors or not options["dry_run"]:
                 by = system_membership(congress)
-                import_roster(congress=congress, reading=reading, answers=answers, by=by, file_name=file.name)
+                import_roster(congress=congress, parsed=parsed, answers=answers, by=by, file_name=file.name)
         except Refusal as refusal:
             self._report(data or refused(*refusal.sentences()), as_json=options["json"])
             raise CommandError("\n".join(refusal.sentences())) from refusal

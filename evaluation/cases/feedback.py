@@ -6,21 +6,21 @@ from typing import NamedTuple
 from evaluation.cases.models import Case
 
 
-class Voice(NamedTuple):
+class VoterFeedback(NamedTuple):
     is_solved: bool
     words: str = ""
 
 
-Listener = Callable[[Case], Iterable[Voice]]
+Listener = Callable[[Case], Iterable[VoterFeedback]]
 _listeners: list[Listener] = []
 
 
-def register_voices(listener: Listener) -> Listener:
+def register_feedback(listener: Listener) -> Listener:
     """Register a function that returns the current voter feedback for a case."""
     if listener not in _listeners:
         _listeners.append(listener)
     return listener
 
 
-def voices(case: Case) -> list[Voice]:
-    return [voice for listener in _listeners for voice in listener(case)]
+def voter_feedback(case: Case) -> list[VoterFeedback]:
+    return [feedback for listener in _listeners for feedback in listener(case)]

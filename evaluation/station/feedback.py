@@ -2,15 +2,15 @@
 
 from collections.abc import Iterator
 
+from evaluation.cases.feedback import VoterFeedback, register_feedback
 from evaluation.cases.models import Case, Step
-from evaluation.cases.voices import Voice, register_voices
 
 IS_SOLVED = {"station.confirm_solved": True, "station.reopen": False}
 
 
-@register_voices
-def voters_at_stations(case: Case) -> Iterator[Voice]:
+@register_feedback
+def voters_at_stations(case: Case) -> Iterator[VoterFeedback]:
     """Yield each voter's latest feedback."""
     steps = Step.objects.filter(case__concern__taken_up_as=case.pk, action__in=IS_SOLVED).order_by("pk")
     last = {step.case_id: step for step in steps}
-    yield from (Voice(IS_SOLVED[step.action], step.words) for step in last.values())
+    yield from (VoterFeedback(IS_SOLVED[step.action], step.words) for step in last.values())

@@ -12,7 +12,7 @@ class Migration(migrations.Migration):
 
     dependencies = [
         ('core', '0001_initial'),
-        ('roster', '0002_alter_membership_role'),
+        ('roster', '0001_initial'),
     ]
 
     operations = [

@@ -14,7 +14,7 @@ class Migration(migrations.Migration):
         ('opinion', '0001_initial'),
         ('plan', '0001_initial'),
         ('result', '0001_initial'),
-        ('roster', '0002_alter_membership_role'),
+        ('roster', '0001_initial'),
         ('suggestion', '0001_initial'),
     ]
 

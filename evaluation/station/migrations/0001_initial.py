@@ -116,11 +116,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddIndex(
             model_name='concern',
-            index=models.Index(fields=['station', 'made_on', 'number'], name='concern_number'),
-        ),
-        migrations.AddIndex(
-            model_name='concern',
-            index=models.Index(fields=['station', 'made_on', 'state', 'taken_up_as', 'was_late', 'takes_longer', 'clock_from'], name='concern_year'),
+            index=models.Index(fields=['station', 'made_on', 'case_ptr'], name='concern_day'),
         ),
         migrations.AddIndex(
             model_name='concern',
@@ -133,5 +129,23 @@ class Migration(migrations.Migration):
         migrations.AddConstraint(
             model_name='concern',
             constraint=models.UniqueConstraint(fields=('station', 'number'), name='concern_number_once'),
+        ),
+        migrations.CreateModel(
+            name='StationYear',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('station', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.CASCADE, related_name='years', to='station.station')),
+                ('year', models.PositiveSmallIntegerField()),
+                ('heard', models.PositiveIntegerField()),
+                ('answered', models.PositiveIntegerField()),
+                ('taken_up', models.PositiveIntegerField()),
+                ('handled', models.PositiveIntegerField()),
+                ('in_time', models.PositiveIntegerField()),
+                ('late', models.PositiveIntegerField()),
+                ('solved', models.PositiveIntegerField()),
+            ],
+            options={
+                'constraints': [models.UniqueConstraint(fields=('station', 'year'), name='station_year_once')],
+            },
         ),
     ]

@@ -2,12 +2,10 @@
 
 from collections.abc import Callable
 from datetime import date, time
-from importlib import import_module
 from typing import Any
 
 import pytest
 import time_machine
-from django.apps import apps
 from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
@@ -76,10 +74,10 @@ def test_the_sums_of_a_year_follow_what_happens_later(people: People, station: S
         shares = shares_of([station], 2026)[station.pk]
     lines = "heard", "in_time", "solved", "suggestions"
     assert [shares[line] for line in lines] == [Share(4, 1), Share(2, 4), Share(1, 2), Share(1, 1)]
-    kept = list(station.years.values("year", *SUMS))
+    stored = list(station.years.values("year", *SUMS))
     station.years.all().delete()
-    import_module("evaluation.station.migrations.0002_yearly_sums").sum_up(apps, connection.schema_editor())
-    assert list(station.years.values("year", *SUMS)) == kept
+    sum_up(station.pk, 2026)
+    assert list(station.years.values("year", *SUMS)) == stored
 
 
 def test_a_station_is_locked_before_its_concerns_are_counted(station: Station) -> None:

@@ -11,8 +11,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from documents.papers import file_name
-from documents.papers import render as render_paper
 from evaluation.appraisal import actions, papers
 from evaluation.appraisal.forms import AllowanceForm, BeginForm, TableFileForm
 from evaluation.appraisal.models import Appraisal, FileKit
@@ -30,7 +28,7 @@ from evaluation.appraisal.transitions import (
     TAKE_RATINGS,
     WORK_OUT,
 )
-from evaluation.core.papers import send_word
+from evaluation.core.papers import send_paper
 from evaluation.core.tables import as_excel, render_list, wants_excel
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer, posted
@@ -67,8 +65,7 @@ def duty_file(request: MemberRequest, number: int) -> HttpResponse:
 @only_for(*READERS, Role.GROUP_LEADER, Role.DEPUTY)
 def duty_file_paper(request: MemberRequest, number: int) -> HttpResponse:
     """Download the duty file as Word or PDF (`?as=pdf`)."""
-    paper = papers.duty_file(_file(request, number))
-    return send_word(render_paper(paper), file_name(paper), pdf=request.GET.get("as") == "pdf")
+    return send_paper(request, papers.duty_file(_file(request, number)))
 
 
 @require_http_methods(["GET", "POST"])

@@ -1,9 +1,11 @@
 """Document download responses."""
 
-from django.http import HttpResponse
-from django.utils.http import content_disposition_header
+from django.http import HttpRequest, HttpResponse
 
+from documents.downloads import download
+from documents.facts import Paper
 from documents.libreoffice import to_pdf
+from documents.papers import file_name, render
 
 WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 
@@ -14,5 +16,9 @@ def send_word(data: bytes, name: str, *, pdf: bool = False) -> HttpResponse:
     if pdf:
         (data,) = to_pdf([data])
         name, kind = name.removesuffix(".docx") + ".pdf", "application/pdf"
-    headers = {"Content-Disposition": content_disposition_header(as_attachment=True, filename=name) or "attachment"}
-    return HttpResponse(data, content_type=kind, headers=headers)
+    return download(data, name, kind)
+
+
+def send_paper(request: HttpRequest, paper: Paper, prefix: str = "") -> HttpResponse:
+    """The document as a Word file, or with `?as=pdf` as PDF. `prefix` comes before the usual file name."""
+    return send_word(render(paper), prefix + file_name(paper), pdf=request.GET.get("as") == "pdf")

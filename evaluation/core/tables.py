@@ -34,7 +34,6 @@ from django.core.paginator import Paginator
 from django.db.models import Count, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 from django.db.models.sql.where import WhereNode
-from django.http import HttpResponse
 from django.shortcuts import render
 from django.template import Context
 from django.template.context_processors import csrf
@@ -42,9 +41,10 @@ from django.template.loader import get_template
 from django.utils import timezone, translation
 from django.utils.functional import cached_property
 from django.utils.html import format_html
-from django.utils.http import content_disposition_header
 from django.utils.safestring import SafeString
+from django.utils.translation import gettext as _
 
+from documents.downloads import download
 from documents.tables import MEDIA_TYPE, Sheet, Value, to_xlsx
 from evaluation.core.cells import values_of
 from evaluation.core.long_lists import leave_to_worker
@@ -52,7 +52,7 @@ from evaluation.core.long_lists import leave_to_worker
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
-    from django.http import HttpRequest
+    from django.http import HttpRequest, HttpResponse
     from django.utils.functional import Promise
 
 
@@ -272,15 +272,19 @@ def as_excel(name: str, heading: Sequence[str], rows: Sequence[Sequence[Value]])
     return send_excel(name, [Sheet(name, heading, rows)])
 
 
+def statistics_as_excel(name: str, sections: Iterable[Any]) -> HttpResponse:
+    """One sheet of all sections. Each has a `title` and `lines`, and these have `words`, `count` and `share`."""
+    rows = [(section.title, line.words, line.count, line.share) for section in sections for line in section.lines]
+    return as_excel(name, [_("Section"), _("Statistic"), _("Count"), _("Share")], rows)
+
+
 def send_excel(name: str, sheets: Iterable[Sheet]) -> HttpResponse:
     """Several sheets in one download. Times are those on the wall."""
-    disposition = content_disposition_header(as_attachment=True, filename=f"{name}.xlsx")
     local = [
         Sheet(sheet.name, sheet.heading, [[_on_the_wall(value) for value in row] for row in sheet.rows])
         for sheet in sheets
     ]
-    headers = {"Content-Disposition": disposition or "attachment"}
-    return HttpResponse(to_xlsx(local), content_type=MEDIA_TYPE, headers=headers)
+    return download(to_xlsx(local), f"{name}.xlsx", MEDIA_TYPE)
 
 
 def _on_the_wall(value: Value) -> Value:

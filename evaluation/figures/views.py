@@ -4,12 +4,10 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from documents.papers import file_name
-from documents.papers import render as to_word
 from evaluation.core.errors import NotAllowed
 from evaluation.core.long_lists import leave_to_worker
-from evaluation.core.papers import send_word
-from evaluation.core.tables import as_excel, wants_excel
+from evaluation.core.papers import send_paper
+from evaluation.core.tables import statistics_as_excel, wants_excel
 from evaluation.figures.counted import CHAPTERS, YEARS, all_parts
 from evaluation.figures.papers import annual_figures
 from evaluation.roster.requests import MemberRequest
@@ -28,16 +26,11 @@ def figures(request: MemberRequest) -> HttpResponse:
     typed = request.GET.get("year", "")
     year = int(typed) if typed in map(str, years) else this_year
     if request.GET.get("as") in {"word", "pdf"}:
-        paper = annual_figures(by.congress, year)
-        return send_word(to_word(paper), file_name(paper), pdf=request.GET["as"] == "pdf")
+        return send_paper(request, annual_figures(by.congress, year))
     if wants_excel(request):
         title = _("Deputy work statistics for %(year)s") % {"year": year}
-        if later := leave_to_worker(request, title, Figures(by.congress, year).total):
-            return later
-        heading = [_("Section"), _("Statistic"), _("Count"), _("Share")]
-        parts = all_parts(by.congress, year)
-        rows = [(part.title, line.words, line.count, line.share) for part in parts for line in part.lines]
-        return as_excel(title, heading, rows)
+        later = leave_to_worker(request, title, Figures(by.congress, year).total)
+        return later or statistics_as_excel(title, all_parts(by.congress, year))
     asked = request.GET.get("about")
     chapter = next((one for one in CHAPTERS if one.key == asked), CHAPTERS[0])
     facts = {"chapter": chapter, "chapters": CHAPTERS, "parts": list(chapter.count(by.congress, year))}

@@ -6,10 +6,10 @@ from django.contrib import messages
 from django.db.models import Max
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
-from django.utils.http import content_disposition_header
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
+from documents.downloads import download
 from evaluation.core.models import AuditEvent
 from evaluation.core.tables import render_list
 from evaluation.log.packing import pack
@@ -51,7 +51,7 @@ def older_events(request: MemberRequest, number: int) -> HttpResponse:
     """A file with events that are no longer in the database."""
     seal = get_object_or_404(request.membership.congress.log_seals.exclude(file=""), pk=number)
     with seal.file.open("rb") as file:
-        return _packed(file.read(), Path(seal.file.name).name)
+        return download(file.read(), Path(seal.file.name).name, "application/zip")
 
 
 @require_POST
@@ -59,9 +59,4 @@ def older_events(request: MemberRequest, number: int) -> HttpResponse:
 def save_event_log(request: MemberRequest) -> HttpResponse:
     """All sealed events with their seals, and the program that checks them anywhere."""
     congress = request.membership.congress
-    return _packed(pack(congress, congress.log_seals.filter(file="")), f"{_('Audit log')}.zip")
-
-
-def _packed(content: bytes, name: str) -> HttpResponse:
-    disposition = content_disposition_header(as_attachment=True, filename=name) or "attachment"
-    return HttpResponse(content, content_type="application/zip", headers={"Content-Disposition": disposition})
+    return download(pack(congress, congress.log_seals.filter(file="")), f"{_('Audit log')}.zip", "application/zip")

@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
-from django.utils.http import content_disposition_header
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_safe
 
+from documents.downloads import download
 from documents.errors import Refusal
 from documents.tables import MEDIA_TYPE, Sheet, to_xlsx
 from voting.actions.enrol_officer import identify_officer
@@ -81,9 +81,7 @@ def _excel_of(poll: Poll) -> HttpResponse:
             ),
         ]
     )
-    disposition = content_disposition_header(as_attachment=True, filename=f"{_('Vote reconciliation')}.xlsx")
-    headers = {"Content-Disposition": disposition or "attachment"}
-    return HttpResponse(workbook, content_type=MEDIA_TYPE, headers=headers)
+    return download(workbook, f"{_('Vote reconciliation')}.xlsx", MEDIA_TYPE)
 
 
 def _columns(row: ChannelFigures) -> tuple[int, int, int, int]:
@@ -147,6 +145,4 @@ def book_for_staff(request: HttpRequest, code: str) -> HttpResponse:
     poll, access = get_access(request, code)
     if not access.may_read_book or poll.state not in SIGNED:
         raise Http404
-    response = HttpResponse(results.book_bytes(poll), content_type="application/json")
-    response.headers["Content-Disposition"] = f'attachment; filename="{results.book_name(poll)}"'
-    return response
+    return download(results.book_bytes(poll), results.book_name(poll), "application/json")

@@ -5,10 +5,10 @@ from typing import IO
 from django.contrib import messages
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect, render
-from django.utils.http import content_disposition_header
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
+from documents.downloads import download
 from documents.facts import PAPERS
 from documents.papers import NAMES
 from documents.templates import default_file
@@ -66,8 +66,7 @@ def download_template(request: MemberRequest, kind: str) -> HttpResponse:
     _check(request, kind)
     own = own_template(request.membership.congress, kind)
     data = bytes(own.file) if own and request.GET.get("which") != "standard" else default_file(kind)
-    name = content_disposition_header(as_attachment=True, filename=f"{NAMES[kind]}（模板）.docx")
-    return HttpResponse(data, content_type=WORD, headers={"Content-Disposition": name or "attachment"})
+    return download(data, f"{NAMES[kind]}（模板）.docx", WORD)
 
 
 @require_POST

@@ -5,10 +5,8 @@ from django.shortcuts import redirect
 from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
-from documents.papers import file_name
-from documents.papers import render as render_paper
 from evaluation.core.errors import NotAllowed
-from evaluation.core.papers import send_word
+from evaluation.core.papers import send_paper
 from evaluation.core.tables import render_list
 from evaluation.core.views import FIRST_YEAR, year_asked
 from evaluation.duty import actions, papers
@@ -53,8 +51,7 @@ def publish_work_plan(request: MemberRequest, year: int) -> HttpResponse:
 @require_safe
 def work_plan_paper(request: MemberRequest, year: int) -> HttpResponse:
     published_for(request.membership, year)
-    paper = papers.work_plan(request.membership.congress, year)
-    return send_word(render_paper(paper), f"{year}{file_name(paper)}", pdf=request.GET.get("as") == "pdf")
+    return send_paper(request, papers.work_plan(request.membership.congress, year), str(year))
 
 
 @require_safe

@@ -8,9 +8,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from documents.papers import file_name
-from documents.papers import render as render_paper
-from evaluation.core.papers import send_word
+from evaluation.core.papers import send_paper
 from evaluation.core.tables import render_list
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer, posted
@@ -62,8 +60,7 @@ def quarter(request: MemberRequest, code: str) -> HttpResponse:
 def quarter_sheet(request: MemberRequest, code: str) -> HttpResponse:
     """The sheet to post, as Word or PDF (`?as=pdf`)."""
     found = get_object_or_404(quarters_visible_to(request.membership), code=code, state=QuarterState.PUBLISHED)
-    paper = points_sheet(found)
-    return send_word(render_paper(paper), f"{title_of(found)}{file_name(paper)}", pdf=request.GET.get("as") == "pdf")
+    return send_paper(request, points_sheet(found), title_of(found))
 
 
 @require_POST

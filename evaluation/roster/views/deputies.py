@@ -158,7 +158,7 @@ def composition(request: MemberRequest) -> HttpResponse:
     if wants_excel(request):
         heading = [_("Question"), _("Answer"), pgettext("how many", "People"), _("Share (%)")]
         rows = [
-            (part.title, line.words, line.count, round(line.count * 100 / sum(each.count for each in part.lines), 1))
+            (part.title, line.words, line.count, float(line.share.removesuffix("%")))
             for part in parts
             for line in part.lines
         ]

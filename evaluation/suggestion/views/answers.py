@@ -6,11 +6,11 @@ from django.contrib import messages
 from django.db import transaction
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
-from django.utils.http import content_disposition_header
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods
 
+from documents.downloads import download
 from documents.errors import Refusal
 from documents.tables import MEDIA_TYPE
 from evaluation.roster.models import Membership
@@ -67,9 +67,8 @@ def answer_by_table(request: MemberRequest) -> HttpResponse:
     waiting = ANSWER.open_to(by).order_by("clock_from", "pk")
     rules = RuleBook(by.congress_id).on()
     if request.method == "GET":
-        name = content_disposition_header(as_attachment=True, filename=f"{_('Replies to suggestions')}.xlsx")
         table = answer_sheet(waiting, rules, f"{by.user.name} {by.user.phone}".strip())
-        return HttpResponse(table, content_type=MEDIA_TYPE, headers={"Content-Disposition": name or "attachment"})
+        return download(table, f"{_('Replies to suggestions')}.xlsx", MEDIA_TYPE)
     sent = request.FILES.get("file")
     try:
         rows = read_answers(sent.read(), rules.classes) if sent else None

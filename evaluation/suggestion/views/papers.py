@@ -2,12 +2,10 @@
 
 from django.db.models import QuerySet
 from django.http import Http404, HttpResponse
-from django.utils.http import content_disposition_header
 from django.views.decorators.http import require_safe
 
-from documents.facts import Paper
-from documents.papers import file_name, render
-from evaluation.core.papers import send_word
+from documents.downloads import download
+from evaluation.core.papers import send_paper
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.suggestion.models import Suggestion
@@ -27,14 +25,14 @@ def suggestion_paper(request: MemberRequest, code: str, name: str) -> HttpRespon
     paper = PAPERS[name](found) if name in PAPERS else None
     if paper is None:
         raise Http404
-    return _send(request, paper)
+    return send_paper(request, paper)
 
 
 @require_safe
 def print_hand_over_list(request: MemberRequest) -> HttpResponse:
     """Download the list of assigned suggestions that units have yet to sign for."""
     by = request.membership
-    return _send(request, hand_over_list(by.congress, _handed_over(by)))
+    return send_paper(request, hand_over_list(by.congress, _handed_over(by)))
 
 
 @require_safe
@@ -42,8 +40,7 @@ def hand_over_package(request: MemberRequest) -> HttpResponse:
     """Download a zip for the assignment meeting, with each unit's list and suggestions."""
     by = request.membership
     files = hand_over_files(by.congress, _handed_over(by))
-    name = content_disposition_header(as_attachment=True, filename="代表建议交办材料.zip")
-    return HttpResponse(files, content_type="application/zip", headers={"Content-Disposition": name or "attachment"})
+    return download(files, "代表建议交办材料.zip", "application/zip")
 
 
 def _handed_over(by: Membership) -> QuerySet[Suggestion]:
@@ -51,7 +48,3 @@ def _handed_over(by: Membership) -> QuerySet[Suggestion]:
     HAND_OVER.permit_role(by)
     waiting = visible_to(by).filter(state=State.HANDED_OVER).order_by("series", "number")
     return waiting.prefetch_related("signers__mandate__deputy", "handlings__department")
-
-
-def _send(request: MemberRequest, paper: Paper) -> HttpResponse:
-    return send_word(render(paper), file_name(paper), pdf=request.GET.get("as") == "pdf")

@@ -6,12 +6,10 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from documents.papers import file_name
-from documents.papers import render as to_word
 from evaluation.core.errors import NotAllowed
 from evaluation.core.long_lists import leave_to_worker
-from evaluation.core.papers import send_word
-from evaluation.core.tables import as_excel, wants_excel
+from evaluation.core.papers import send_paper
+from evaluation.core.tables import statistics_as_excel, wants_excel
 from evaluation.roster.requests import MemberRequest
 from evaluation.suggestion.figures import SECTIONS, Figures, Line, years_of
 from evaluation.suggestion.papers import handling_report as paper_of
@@ -28,16 +26,11 @@ def handling_report(request: MemberRequest) -> HttpResponse:
     typed = request.GET.get("year", "")
     year = int(typed) if typed in map(str, years) else next(iter(years), timezone.localdate().year)
     if request.GET.get("as") in {"word", "pdf"}:
-        paper = paper_of(by.congress, year)
-        return send_word(to_word(paper), file_name(paper), pdf=request.GET["as"] == "pdf")
+        return send_paper(request, paper_of(by.congress, year))
     figures = Figures(by.congress, year)
     if wants_excel(request):
         title = _("Suggestion handling in %(year)s") % {"year": year}
-        if later := leave_to_worker(request, title, figures.total):
-            return later
-        heading = [_("Section"), _("Statistic"), _("Count"), _("Share")]
-        rows = [(block.title, line.words, line.count, line.share) for block in figures.blocks() for line in block.lines]
-        return as_excel(title, heading, rows)
+        return leave_to_worker(request, title, figures.total) or statistics_as_excel(title, figures.blocks())
     show = request.GET["show"] if request.GET.get("show") in SECTIONS else "handling"
     blocks = figures.blocks(show)
     leading = [Line(_("Suggestions"), figures.total), *(line for block in blocks for line in block.lines if line.leads)]

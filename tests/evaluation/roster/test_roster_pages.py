@@ -13,6 +13,7 @@ from evaluation.roster.actions import choose_voters, import_roster
 from evaluation.roster.errors import NotAllowed
 from evaluation.roster.models import Deputy, Mandate, Membership, StandingMember, UploadedTable, VoterRep
 from evaluation.roster.read_for import read_for
+from evaluation.roster.states import Sex
 from tests.people import People
 from tests.tables import DEPUTY_HEADER, TOWN_ROSTER, Row, workbook
 
@@ -89,6 +90,15 @@ def test_the_composition_is_counted_as_offices_publish_it(people: People, signed
     page = signed_in(people.insider).get("/deputies/composition/").content.decode()
     for figure in ("66.7%", "33.3%", "50%", "100%"):
         assert figure in page
+
+
+def test_the_composition_in_excel_is_rounded_as_on_the_page(people: People, signed_in: SignedIn) -> None:
+    people.term.mandates.update(ended_on=people.term.started_on)
+    sexes = [Sex.FEMALE] + [Sex.MALE] * 15  # 6.25%
+    made = Deputy.objects.bulk_create(Deputy(congress=people.town, name=f"代{n}", sex=s) for n, s in enumerate(sexes))
+    Mandate.objects.bulk_create(Mandate(deputy=deputy, term=people.term, level=people.town.level) for deputy in made)
+    file = signed_in(people.insider).get("/deputies/composition/?format=xlsx").content
+    assert ("性别", "女", 1, 6.3) in load_workbook(BytesIO(file)).worksheets[0].values
 
 
 def test_a_table_is_looked_at_before_it_is_taken_over(people: People, signed_in: SignedIn) -> None:

@@ -11,7 +11,6 @@ from django.core.management import CommandError
 
 from documents.portable import locked
 
-BIN = Path(sys.executable).parent
 CELERY = (sys.executable, "-m", "celery", "--quiet", "-A", "config")
 THREADS = 16  # of all processes of the web server together
 

@@ -175,11 +175,6 @@ class Asked:
         return Fraction(self.count, self.of) if self.of else None
 
     @property
-    def exactly_at(self) -> bool:
-        """Whether the share equals the threshold, so that > and ≥ give different results."""
-        return self.share == self.threshold.share
-
-    @property
     def percent(self) -> str:
         """The share in per cent, e.g. "50.01"; see `percent`."""
         return percent(self.count, self.of, (self.threshold.share,))
@@ -197,11 +192,6 @@ class Verdict:
     def decided_by(self) -> Asked | None:
         """The step that gave the grade; None when `otherwise` applies."""
         return next((asked for asked in self.asked if asked.met), None)
-
-    @property
-    def at_boundary(self) -> bool:
-        """Whether a share was exactly at its threshold."""
-        return any(asked.exactly_at for asked in self.asked)
 
 
 def grade(counts: Mapping[str, int], bases: Mapping[Base, int], rule: GradingRule) -> Verdict:

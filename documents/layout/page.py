@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass, replace
 
-LINES, CHARS = 22, 28
 PITCH = 579  # 225 mm / 22 = 28.99 pt a line; 580 would leave room for 21 lines only
 
 

@@ -186,11 +186,6 @@ def remarks_at(meeting: Meeting) -> QuerySet[Remark]:
     return remarks.select_related("agenda_item__assessment__mandate__deputy", "by__user")
 
 
-def problems_about(assessment: Assessment) -> QuerySet[Remark]:
-    """Those remarks that the minute-taker marked as problems."""
-    return remarks_about(assessment).filter(is_problem=True)
-
-
 def host_words(congress_id: int) -> dict[str, str]:
     """The sentences that an office words itself, by kind of step."""
     return dict(HostWords.objects.filter(congress_id=congress_id).values_list("step", "text"))

@@ -15,7 +15,7 @@ from evaluation.public.models import Article, Site
 from evaluation.result.models import Result
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Congress, Mandate
-from evaluation.station.models import Reception, Station
+from evaluation.station.models import Reception
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.queries import PUBLIC, listed
 
@@ -79,10 +79,6 @@ def receptions_of(congress: Congress) -> QuerySet[Reception]:
         station__congress=congress, announced_on__isnull=False, activity__ends_at__gte=timezone.now()
     ).exclude(activity__state=ActivityState.CANCELLED)
     return found.select_related("station", "activity").order_by("activity__begins_at", "pk")
-
-
-def stations_of(congress: Congress) -> QuerySet[Station]:
-    return Station.objects.filter(congress=congress).order_by("name", "pk")
 
 
 def sums_of_promises(congress: Congress) -> dict[str, int]:

@@ -31,7 +31,7 @@ def half(op: Operator) -> GradingRule:
 def test_exactly_half_is_not_more_than_half() -> None:
     verdict = grade({"good": 15, "fair": 15, "poor": 0}, {"returned": 30}, half(">"))
     assert verdict.grade == "fair"
-    assert verdict.at_boundary
+    assert verdict.asked[0].share == Fraction(1, 2)
     assert not verdict.asked[0].met
 
 

@@ -14,7 +14,6 @@ from pathlib import Path
 
 import pytest
 
-from config.programs import BIN
 from config.supervisor import Process
 from tests.once import with_tables
 from tests.throwaway import Postgres, Redis
@@ -38,7 +37,7 @@ class Installation:
         for name in ("DATABASE_URL", "CELERY_BROKER_URL"):
             self.environment.pop(name, None)
         self.environment |= environment
-        celery = [str(BIN / "celery"), "--quiet", "-A", "tests.workflows.labour"]
+        celery = [sys.executable, "-m", "celery", "--quiet", "-A", "tests.workflows.labour"]
         self.worker = Process(
             "worker", [*celery, "worker", "-P", "threads", "-Q", "sweep,jobs,bulk,outgoing", "-l", "ERROR"]
         )

@@ -38,7 +38,7 @@ from evaluation.meeting.errors import (
 from evaluation.meeting.models import Attendee
 from evaluation.meeting.papers import host_script, where
 from evaluation.meeting.presenters.acting import acting_at
-from evaluation.meeting.queries import attendance_of, problems_about, remarks_about, steps_for
+from evaluation.meeting.queries import attendance_of, remarks_about, steps_for
 from evaluation.meeting.states import MeetingState, Presence, RemarkKind
 from evaluation.result.actions import make_results
 from evaluation.result.queries import meeting_of
@@ -258,7 +258,7 @@ def test_minutes_are_kept_during_and_after_the_meeting(hall: Make) -> None:
     )
     change_remark(remark=asked, text=asked.text, answer="本月底前", is_problem=True, by=here.by)
     assert [r.answer for r in remarks_about(here.assessments[0])] == ["本月底前"]
-    assert list(problems_about(here.assessments[0])) == [asked]
+    assert list(remarks_about(here.assessments[0]).filter(is_problem=True)) == [asked]
     assert not remarks_about(here.assessments[1]).exists()
 
 

@@ -106,6 +106,11 @@ class Parameter:
     frozen: bool = False  # by publishing: who votes, about what, on which scale and by which rule
     edited: bool = True  # False for rules that define the scheme
 
+    def read(self, parameters: Mapping[str, Mapping[str, Any]], key: str) -> Any:
+        """A plan that was published before a rule existed keeps its default. Raises KeyError where there is none."""
+        is_new = key not in parameters and self.default is not None
+        return READ[self.kind](self.default if is_new else parameters[key]["value"])
+
 
 def rule(kind: Kind, section: Section, label: Promise, help_text: Promise | str = "", **facts: Any) -> Any:
     """Declare a rule as a field of `parameters.Rules`."""

@@ -10,7 +10,7 @@ from typing import Any, Literal
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from evaluation.plan.kinds import READ, RETENTION_YEARS, Coverage, Kind, Parameter, ResultWarning, Section, rule
+from evaluation.plan.kinds import RETENTION_YEARS, Coverage, Kind, Parameter, ResultWarning, Section, rule
 from evaluation.plan.states import OPTIONAL, Stage
 from evaluation.roster.states import Level
 from voting.rules import GradingRule, Threshold
@@ -107,11 +107,7 @@ class Rules:
         edited=False,
     )
     invited: str = rule(
-        Kind.TEXT,
-        Section.MEETING,
-        _("Non-voting invitees"),
-        _("This appears in the plan document."),
-        default="",
+        Kind.TEXT, Section.MEETING, _("Non-voting invitees"), _("This appears in the plan document."), default=""
     )
     voters_about: int = rule(
         Kind.NUMBER, Section.MEETING, _("Approximate number of voters"), _("0 means not stated."), default=0
@@ -293,16 +289,9 @@ class Rules:
     @classmethod
     def of(cls, parameters: Mapping[str, Mapping[str, Any]]) -> "Rules":
         """Read `Plan.parameters`. Raises KeyError or ValueError for a parameter that is missing or unreadable."""
-        return cls(**{key: READ[PARAMETERS[key].kind](_value(parameters, key)) for key in PARAMETERS})
+        return cls(**{key: each.read(parameters, key) for key, each in PARAMETERS.items()})
 
 
 PARAMETERS: dict[str, Parameter] = {each.name: each.metadata["parameter"] for each in fields(Rules)}
 EDITED = tuple(key for key, parameter in PARAMETERS.items() if parameter.edited)
 FROZEN = frozenset(key for key, parameter in PARAMETERS.items() if parameter.frozen)
-
-
-def _value(parameters: Mapping[str, Mapping[str, Any]], key: str) -> Any:
-    """A plan that was published before a rule existed keeps its default. Raises KeyError where there is none."""
-    if key not in parameters and (default := PARAMETERS[key].default) is not None:
-        return default
-    return parameters[key]["value"]

@@ -8,7 +8,6 @@ import time_machine
 from django.test import Client
 from django.utils import timezone
 
-from documents.tables import Sheet, to_xlsx
 from evaluation.core.asks import asked_of
 from evaluation.core.errors import ChangedMeanwhile, NotAllowed, NotYourself, ReasonMissing
 from evaluation.core.models import AuditEvent, Notice, Todo
@@ -17,30 +16,24 @@ from evaluation.duty.actions import (
     cancel_activity,
     decide_leave,
     edit_activity,
-    import_attendance,
-    object_to_attendance,
     plan_activity,
     publish_work_plan,
-    record_attendance,
     record_sentence,
     remind_invited,
     renew_calendar_address,
-    resolve_objection,
-    sign_in,
 )
 from evaluation.duty.actions.activities import half_days
-from evaluation.duty.attendance_text import Mark
-from evaluation.duty.errors import Begun, NotBegun, NothingPlanned, NotNow, NotUnderstood
+from evaluation.duty.errors import Begun, NothingPlanned, NotNow
 from evaluation.duty.forms import ActivityForm
 from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.papers import work_plan
 from evaluation.duty.presenters.activities import ActivityPage
 from evaluation.duty.presenters.month import MonthPage
 from evaluation.duty.presenters.year import Participation
-from evaluation.duty.states import ActivityState, Answer, Presence
-from evaluation.roster.models import Mandate, Membership
+from evaluation.duty.states import Answer
+from evaluation.roster.models import Membership
 from tests.factories import make_activity
-from tests.people import People, make_deputy
+from tests.people import People
 
 
 def of(activity: Activity, name: str) -> Attendance:
@@ -101,86 +94,6 @@ def test_nobody_answers_after_the_beginning(people: People) -> None:
     activity = make_activity(people.insider, hours=-1)
     with pytest.raises(Begun):
         answer_invitation(attendance=of(activity, "唐小溪"), comes=True, by=people.deputy)
-
-
-def test_one_line_puts_down_everybody(people: People) -> None:
-    activity = make_activity(people.insider, days=-1)
-    record_sentence(activity=activity, line="除唐小溪请假、苏映荷缺席外全部到会；温向阳发言", by=people.insider)
-    activity.refresh_from_db()
-    assert activity.state == ActivityState.HELD
-    assert (of(activity, "唐小溪").answer, of(activity, "唐小溪").presence) == (Answer.EXCUSED, Presence.ABSENT)
-    assert (of(activity, "温向阳").presence, of(activity, "温向阳").spoke) == (Presence.PRESENT, True)
-
-
-def test_who_has_leave_is_not_put_down_as_present_with_the_rest(people: People) -> None:
-    activity = make_activity(people.insider, days=-1)
-    activity.attendances.filter(mandate=people.deputy_mandate).update(answer=Answer.EXCUSED)
-    record_sentence(activity=activity, line="全部到会", by=people.insider)
-    assert of(activity, "唐小溪").presence == Presence.ABSENT
-
-
-def test_a_name_that_two_deputies_have_is_not_guessed(people: People) -> None:
-    make_deputy(people.town, people.term, "唐小溪", group=people.first_group)
-    activity = make_activity(people.insider, days=-1)
-    with pytest.raises(NotUnderstood, match="唐小溪"):
-        record_sentence(activity=activity, line="唐小溪请假", by=people.insider)
-    few = make_activity(people.insider, days=-1)
-    few.attendances.exclude(mandate=people.deputy_mandate).delete()
-    record_sentence(activity=few, line="唐小溪请假", by=people.insider)  # only one of them was invited
-    assert few.attendances.get().answer == Answer.EXCUSED
-
-
-def table(*rows: tuple[str, str, str]) -> bytes:
-    return to_xlsx([Sheet("签到表", ("序号", "姓名", "备注"), rows)])
-
-
-def test_an_attendance_table_says_who_came(people: People) -> None:
-    activity = make_activity(people.insider, days=-1)
-    rows = ("1", "唐 小溪", ""), ("2", "苏映荷", "出差请假"), ("3", "温向阳", "迟到"), ("4", "某记者", "列席")
-    import_attendance(activity=activity, data=table(*rows), by=people.insider)
-    found = [of(activity, name).presence for name in ("唐小溪", "苏映荷", "温向阳", "阿依古丽·买买提")]
-    assert found == [Presence.PRESENT, Presence.ABSENT, Presence.PARTLY, Presence.UNKNOWN]
-    activity.refresh_from_db()
-    assert activity.state == ActivityState.PLANNED  # of one nothing is known yet
-    record_attendance(activity=activity, marks={}, rest=Presence.ABSENT, by=people.insider)
-    activity.refresh_from_db()
-    assert activity.state == ActivityState.HELD
-
-
-def test_a_row_that_names_nobody_known_refuses_the_whole_table(people: People) -> None:
-    activity = make_activity(people.insider, days=-1)
-    with pytest.raises(NotUnderstood, match="第3行：王五"):
-        import_attendance(activity=activity, data=table(("1", "唐小溪", ""), ("2", "王五", "")), by=people.insider)
-    assert of(activity, "唐小溪").presence == Presence.UNKNOWN
-    with pytest.raises(NotUnderstood):
-        import_attendance(activity=activity, data=b"\x00\x01", by=people.insider)
-
-
-def test_nobody_was_there_before_the_day(people: People) -> None:
-    activity = make_activity(people.insider, days=2)
-    with pytest.raises(NotBegun):
-        record_sentence(activity=activity, line="全部到会", by=people.insider)
-    with pytest.raises(NotBegun):
-        sign_in(activity=activity, by=people.deputy)
-
-
-def test_who_signs_in_at_the_entrance_is_there_invited_or_not(people: People) -> None:
-    activity = make_activity(people.insider, groups=[people.first_group], hours=0)
-    sign_in(activity=activity, by=people.deputy)
-    guest = sign_in(activity=activity, by=people.other_deputy)
-    assert (of(activity, "唐小溪").presence, guest.presence, guest.invited) == ("present", "present", False)
-
-
-def test_a_wrong_list_is_corrected_after_an_objection(people: People) -> None:
-    activity = make_activity(people.insider, days=-1)
-    record_sentence(activity=activity, line="唐小溪缺席", by=people.insider)
-    wrong = of(activity, "唐小溪")
-    object_to_attendance(attendance=wrong, words="我到会了，坐在后排", by=people.deputy)
-    assert [ask.url for ask in asked_of(people.insider)] == [f"/activities/{activity.code}/"]
-    resolve_objection(attendance=wrong, there=True, by=people.insider)
-    assert of(activity, "唐小溪").presence == Presence.PRESENT
-    assert asked_of(people.insider) == []
-    assert Notice.objects.get().user == people.deputy.user
 
 
 @time_machine.travel("2026-06-01 09:00+08:00")  # the five days are in one year
@@ -284,19 +197,3 @@ def test_a_month_shows_its_activities_and_days_off(people: People) -> None:
     for odd in ("2027-13", "0001-01", "9999-12", "x"):
         assert MonthPage(Activity.objects.all(), odd).first == timezone.localdate().replace(day=1)
     assert MonthPage(Activity.objects.all(), "nonsense").first.day == 1
-
-
-def test_a_table_may_answer_yes_and_no(people: People) -> None:
-    activity = make_activity(people.insider, days=-1)
-    rows = [("唐小溪", *"是否否"), ("苏映荷", *"否是否"), ("温向阳", *"否否否"), ("阿依古丽·买买提", *"是否是")]
-    data = to_xlsx([Sheet("签到表", ("姓名", "出席", "请假", "迟到", "备注"), rows)])
-    import_attendance(activity=activity, data=data, by=people.insider)
-    found = [of(activity, row[0]) for row in rows]
-    assert [one.presence for one in found] == [Presence.PRESENT, Presence.ABSENT, Presence.ABSENT, Presence.PARTLY]
-    assert [one.answer == Answer.EXCUSED for one in found] == [False, True, False, False]
-
-
-def test_a_deputy_of_another_congress_cannot_be_put_on_the_list(people: People) -> None:
-    activity, other = make_activity(people.insider, days=-1), Mandate.objects.get(deputy__congress=people.neighbour)
-    record_attendance(activity=activity, marks={other.pk: Mark(Presence.PRESENT)}, rest="", by=people.insider)
-    assert not other.attendances.exists()

@@ -46,7 +46,7 @@ def _address(seen: str) -> str:
 
 
 SECRETS = ("password", "pin", "code", "token", "secret")
-WORTH_KEEPING = 20  # signs: what is shorter is typed again faster than copied
+SHORTEST_SHOWN_AGAIN = 20  # signs: what is shorter is typed again faster than copied
 
 
 class ValueRejected(Refusal):
@@ -135,7 +135,7 @@ def _typed(request: HttpRequest) -> Iterator[str]:
     for name, value in request.POST.items():
         words = str(value)
         secret = any(word in name.lower() for word in SECRETS)
-        if len(words) >= WORTH_KEEPING and not secret:
+        if len(words) >= SHORTEST_SHOWN_AGAIN and not secret:
             yield words
 
 

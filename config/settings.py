@@ -86,7 +86,7 @@ AUTHENTICATION_BACKENDS = [
 ]
 
 MIDDLEWARE = [
-    "workflows.health.Watched",  # before the name of the host is looked at
+    "workflows.health.HealthMiddleware",  # before the name of the host is looked at
     "evaluation.meeting.live.NothingNew",  # a thousand times a second
     "django.middleware.security.SecurityMiddleware",
     "config.middleware.ContentSecurityPolicy",

@@ -61,7 +61,7 @@ def rows(model: type[Model], alias: str) -> Iterator[tuple[Any, ...]]:
     return every.iterator(chunk_size=AT_ONCE)
 
 
-def summed(model: type[Model], alias: str) -> Sum:
+def checksum_of(model: type[Model], alias: str) -> Sum:
     """Count and digest of one table."""
     digest, count = hashlib.sha256(), 0
     for row in rows(model, alias):
@@ -81,13 +81,13 @@ def _plain(value: Any) -> Any:
     return value if isinstance(value, str | int | float | list | dict | None) else str(value)
 
 
-def behind(alias: str) -> bool:
+def lacks_migrations(alias: str) -> bool:
     """Whether migrations of this version are missing in this database."""
     executor = MigrationExecutor(connections[alias])
     return bool(executor.migration_plan(executor.loader.graph.leaf_nodes()))
 
 
-def occupied(alias: str) -> list[str]:
+def occupied_tables(alias: str) -> list[str]:
     """Names of the tables that hold rows which somebody made; before the first migration there are none."""
     there = set(connections[alias].introspection.table_names())
     return [
@@ -115,7 +115,7 @@ def _columns(table: str) -> list[str]:
         return [column.name for column in database.introspection.get_table_description(cursor, table)]
 
 
-def carry(source: str, target: str) -> int:
+def copy_rows(source: str, target: str) -> int:
     """Copy every row, keys and times as they are, into an empty database; return how many.
 
     Call it inside a transaction of the target: foreign keys are checked at its end.

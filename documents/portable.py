@@ -95,7 +95,7 @@ def apply_limits(*, memory: int, seconds: int, file_size: int) -> None:
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
 
 
-def become(command: Sequence[str]) -> None:
+def replace_process(command: Sequence[str]) -> None:
     """Go on as another program. On Windows it is a child, since the caller would not wait for a successor."""
     if UNIX:
         os.execvp(command[0], list(command))  # noqa: S606 - on purpose without a shell

@@ -20,7 +20,7 @@ class StaffAccess:
     """What one user may do on the staff pages of a vote.
 
     organiser         the actor for the organiser's actions; None for everybody else
-    may_act           may use the pages on which officers act with their PINs
+    may_operate           may use the pages on which officers act with their PINs
     may_view          may look at these pages
     may_read_book     may read the ballot book before the result is announced
     back              address and text of the link to the page before
@@ -30,7 +30,7 @@ class StaffAccess:
     """
 
     organiser: Actor | None = None
-    may_act: bool = False
+    may_operate: bool = False
     may_view: bool = False
     may_read_book: bool = False
     back: tuple[str, str] = ("", "")

@@ -11,7 +11,7 @@ from voting.actions.print_slips import MAX_SLIPS
 from voting.envelope import BLANK, SPOILT
 from voting.paper import PaperTotals
 from voting.paper_marks import mark_keys
-from voting.specs import Second
+from voting.specs import SecondOfficer
 from voting.states import Role
 
 if TYPE_CHECKING:
@@ -67,8 +67,8 @@ class VoidForm(forms.Form):
         self.fields["second"].initial = next((o.pk for o in second if o not in first[:1]), None)
 
     @property
-    def second_person(self) -> Second:
-        return Second(self.cleaned_data["second"], pin=self.cleaned_data["second_pin"])
+    def second_person(self) -> SecondOfficer:
+        return SecondOfficer(self.cleaned_data["second"], pin=self.cleaned_data["second_pin"])
 
 
 MAX_COUNT = 99_999

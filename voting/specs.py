@@ -34,7 +34,7 @@ class Actor:
 
 
 @dataclass(frozen=True, slots=True)
-class Second:
+class SecondOfficer:
     """The second person of an action that needs two: an officer who types their PIN."""
 
     officer_id: int

@@ -29,7 +29,7 @@ from voting.states import CHART, Role, Rule, State
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from voting.specs import Actor, Second
+    from voting.specs import Actor, SecondOfficer
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -98,7 +98,7 @@ def check_not_rated(poll: Poll, ref: str) -> None:
         raise ConflictOfInterest
 
 
-def check_second(poll: Poll, by: Actor, second: Second, rule: Rule) -> None:
+def check_second(poll: Poll, by: Actor, second: SecondOfficer, rule: Rule) -> None:
     """The second must be another person, have a role that may confirm this action, and prove to be present.
 
     Raises SecondPersonNeeded, ConflictOfInterest, WrongPin, PinLocked.
@@ -126,7 +126,7 @@ def log_event(
     by: Actor,
     action_name: str,
     *,
-    second: Second | None = None,
+    second: SecondOfficer | None = None,
     **facts: str | int | bool | list[int] | None,
 ) -> None:
     """Add an entry to the log of the poll. `facts` must contain no secret, no grade and no tracker."""

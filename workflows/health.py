@@ -39,7 +39,7 @@ FAILED = Q(state__in=(Job.State.FAILED, Job.State.UNCERTAIN))
 LOOPBACK = ("127.0.0.1", "::1")
 
 
-def swept() -> None:
+def record_sweep() -> None:
     """The background work is alive: called in every sweep."""
     _record_run("sweep")
 
@@ -60,7 +60,7 @@ def _happened(what: str) -> float:
 
 
 @dataclass(frozen=True, slots=True)
-class Sign:
+class HealthCheck:
     """`now`: what to do about it."""
 
     name: str
@@ -69,16 +69,16 @@ class Sign:
     now: str | Promise = ""
 
 
-def vital_signs() -> Iterator[Sign]:
+def health_checks() -> Iterator[HealthCheck]:
     """What stops all work. Cheap enough for a home page."""
     free = shutil.disk_usage(settings.DATA_DIR).free
-    yield Sign(
+    yield HealthCheck(
         "disk",
         free >= LEAST_FREE,
         _("%(gigabytes).1f GB free for documents, images and votes.") % {"gigabytes": free / 1024**3},
         _("Free up space on the disk with the data folder, or contact your IT department."),
     )
-    yield Sign(
+    yield HealthCheck(
         "sweep",
         (silent := _silence()) < LONGEST_SILENCE,
         _("Reminders, documents and deadlines are being processed.")
@@ -88,17 +88,17 @@ def vital_signs() -> Iterator[Sign]:
     )
 
 
-def further_signs() -> Iterator[Sign]:
+def further_signs() -> Iterator[HealthCheck]:
     """What takes longer to find out."""
     jobs = jobs_now()
     waits = jobs["oldest"] < LONGEST_WAIT
-    yield Sign(
+    yield HealthCheck(
         "delays",
         waits,
         _("No jobs are delayed.") if waits else _("Jobs waiting: %(count)s.") % {"count": jobs["waiting"]},
         _("Wait a few minutes. If nothing changes, restart the system."),
     )
-    yield Sign(
+    yield HealthCheck(
         "failures",
         not jobs["failed"],
         _("No jobs have failed.") if not jobs["failed"] else _("Failed jobs: %(count)s.") % {"count": jobs["failed"]},
@@ -106,7 +106,7 @@ def further_signs() -> Iterator[Sign]:
     )
     if not isinstance(default_storage, FileSystemStorage):
         answers = _files_answer()
-        yield Sign(
+        yield HealthCheck(
             "storage",
             answers,
             _("File storage is working.") if answers else _("File storage is not responding."),
@@ -114,7 +114,7 @@ def further_signs() -> Iterator[Sign]:
         )
     if settings.KEY_HOLDERS:
         away = ", ".join(unreachable_holders())
-        yield Sign(
+        yield HealthCheck(
             "keys",
             not away,
             _("Machines that hold voting keys are not responding: %(machines)s.") % {"machines": away}
@@ -125,9 +125,9 @@ def further_signs() -> Iterator[Sign]:
     yield _backup_sign()
 
 
-def _backup_sign() -> Sign:
+def _backup_sign() -> HealthCheck:
     saved = _happened("backup")
-    return Sign(
+    return HealthCheck(
         "backup",
         time() - saved < OLDEST_BACKUP,
         _("Last backup: %(day)s.")
@@ -138,14 +138,14 @@ def _backup_sign() -> Sign:
     )
 
 
-def worth_a_notice() -> list[Sign]:
+def worth_a_notice() -> list[HealthCheck]:
     """What is wrong, except for old failures: those stay on record for good."""
     if time() - STARTED < LONGEST_WAIT:  # a laptop that was off at night is still catching up
         return []
     failed_lately = Job.objects.filter(FAILED, finished_at__gt=timezone.now() - timedelta(days=1)).exists()
     return [
         sign
-        for sign in (*vital_signs(), *further_signs())
+        for sign in (*health_checks(), *further_signs())
         if not sign.well and (sign.name != "failures" or failed_lately)
     ]
 
@@ -238,7 +238,7 @@ def _plain(words: str, status: int = 200) -> HttpResponse:
 ANSWERS = {"/healthz": healthz, "/readyz": readyz, "/metrics": metrics}
 
 
-class Watched:
+class HealthMiddleware:
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
         self.get_response = get_response
 

@@ -21,7 +21,7 @@ from evaluation.roster.views.guard import only_who_may
 from workflows.chart import draw
 from workflows.deployment import unfinished_deployment
 from workflows.flows import CycleFlow
-from workflows.health import further_signs, vital_signs
+from workflows.health import further_signs, health_checks
 from workflows.home import HomePage
 from workflows.inbox import done_by
 from workflows.newcomer import newcomer
@@ -56,7 +56,7 @@ def my_todos(request: MemberRequest) -> HttpResponse:
         "onboarding": onboarding,
         "first_open": next((step for step in onboarding if not step.done), None),
         "done": done_by(who),
-        "signs": [sign for sign in vital_signs() if not sign.well] if CREATE_CONGRESS.role_may(who) else [],
+        "signs": [sign for sign in health_checks() if not sign.well] if CREATE_CONGRESS.role_may(who) else [],
     }
     return render(request, "workflows/my_todos.html", facts)
 
@@ -64,8 +64,8 @@ def my_todos(request: MemberRequest) -> HttpResponse:
 @require_safe
 @only_who_may(CREATE_CONGRESS)
 def health(request: MemberRequest) -> HttpResponse:
-    """For who looks after the program; `health.Watched` tells the same to other programs."""
-    return render(request, "workflows/health.html", {"signs": [*vital_signs(), *further_signs()]})
+    """For who looks after the program; `health.HealthMiddleware` tells the same to other programs."""
+    return render(request, "workflows/health.html", {"signs": [*health_checks(), *further_signs()]})
 
 
 READERS = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER})

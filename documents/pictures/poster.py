@@ -19,7 +19,7 @@ class Poster:
 
     office: str
     about: str
-    say: str
+    opinion_url: str
     look_up: str
     until: str = ""  # the last day, in words
     phone: str = ""
@@ -41,7 +41,7 @@ def draw_poster(poster: Poster) -> str:
     page.text(MIDDLE, 78, poster.about, size, anchor="middle", colour=WHITE)
     page.rect(MIDDLE, 114, 0.3, 131, GOLD)
     for middle, title, address, lines in (
-        (56.5, "说一说", poster.say, poster.asked),
+        (56.5, "说一说", poster.opinion_url, poster.asked),
         (153.5, "查结果", poster.look_up, ("说过的事办到哪一步？", "扫码，输入查询码")),
     ):
         page.text(middle, 130, title, 17, bold=True, song=True, anchor="middle")
@@ -60,7 +60,7 @@ def _foot(page: Drawing, poster: Poster) -> None:
     page.text(MIDDLE, 269, words, 6, bold=poster.over, anchor="middle", colour=RED if poster.over else INK)
     if poster.phone:
         page.text(MIDDLE, 279, f"不用手机，请打电话 {poster.phone}", 6, bold=True, anchor="middle")
-    page.text(MIDDLE, 288, poster.say.split("://")[-1], 3.8, anchor="middle", colour=SOFT)
+    page.text(MIDDLE, 288, poster.opinion_url.split("://")[-1], 3.8, anchor="middle", colour=SOFT)
 
 
 def _code(page: Drawing, address: str, x: float, y: float) -> None:

@@ -41,4 +41,4 @@ def apply_limits(memory: int, seconds: int) -> None:
 if __name__ == "__main__":
     memory, seconds, *command = sys.argv[1:]
     apply_limits(int(memory), int(seconds))
-    portable.become(command)
+    portable.replace_process(command)

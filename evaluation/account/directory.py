@@ -29,12 +29,12 @@ class Directory(OIDCAuthenticationBackend):  # type: ignore[misc]  # the library
         return named.exclude(password__startswith=UNUSABLE_PASSWORD_PREFIX)
 
 
-class Ask(OIDCAuthenticationRequestView):  # type: ignore[misc]  # as above
+class SignInRequestView(OIDCAuthenticationRequestView):  # type: ignore[misc]  # as above
     def get_extra_params(self, request: HttpRequest) -> dict[str, str]:
         return {"prompt": "login"} if request.user.is_authenticated else {}  # the password again
 
 
-class Back(OIDCAuthenticationCallbackView):  # type: ignore[misc]  # as above
+class CallbackView(OIDCAuthenticationCallbackView):  # type: ignore[misc]  # as above
     def login_success(self) -> HttpResponseBase:
         """Mark the password as fresh here, because the library skips login for a user already signed in."""
         response: HttpResponseBase = super().login_success()
@@ -44,12 +44,12 @@ class Back(OIDCAuthenticationCallbackView):  # type: ignore[misc]  # as above
 
 @login_not_required
 def ask_directory(request: HttpRequest) -> HttpResponseBase:
-    return _answer(Ask, request)
+    return _answer(SignInRequestView, request)
 
 
 @login_not_required
 def back_from_directory(request: HttpRequest) -> HttpResponseBase:
-    return _answer(Back, request)
+    return _answer(CallbackView, request)
 
 
 def _answer(view: Any, request: HttpRequest) -> HttpResponseBase:

@@ -27,7 +27,7 @@ from voting.codes import grouped
 
 
 @dataclass(frozen=True, slots=True)
-class Open:
+class ActiveSession:
     """An active session. `handle` identifies it on the page without exposing the session key."""
 
     handle: str
@@ -36,12 +36,12 @@ class Open:
     here: bool
 
 
-def _open_in(request: MemberRequest) -> Iterator[tuple[Session, Open]]:
+def _open_in(request: MemberRequest) -> Iterator[tuple[Session, ActiveSession]]:
     for session in request.user.sessions.filter(expire_date__gt=timezone.now()).order_by("-expire_date"):
         facts, key = session.get_decoded(), session.session_key
         seen = datetime.fromtimestamp(facts.get(SEEN, 0), tz=timezone.get_current_timezone())
         handle = sha256(key.encode()).hexdigest()[:16]
-        yield session, Open(handle, facts.get(DEVICE, ""), seen, here=key == request.session.session_key)
+        yield session, ActiveSession(handle, facts.get(DEVICE, ""), seen, here=key == request.session.session_key)
 
 
 @require_safe

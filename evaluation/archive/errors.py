@@ -33,15 +33,15 @@ class TooEarly(Refusal):
     now = _("Try again after that year.")
 
 
-class AnotherPerson(Refusal):
-    code = "archive.another_person"
+class WitnessNeeded(Refusal):
+    code = "archive.witness_needed"
     what = _("The witness must be someone else.")
     why = _("Two people must be present to destroy material.")
     now = _("Choose a colleague as witness.")
 
 
-class AtWork(Refusal):
-    code = "archive.at_work"
+class JobRunning(Refusal):
+    code = "archive.job_running"
     what = _("No new task was started.")
     why = _("A task is still running on this year's archive: %(work)s. Running both at once would leave documents out.")
     now = _("Check progress on the year's archive page. Try again once it has finished.")

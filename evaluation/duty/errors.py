@@ -12,15 +12,15 @@ class NotNow(Refusal):
     now = _("Reload the page to see the latest.")
 
 
-class Begun(Refusal):
-    code = "duty.begun"
+class AlreadyStarted(Refusal):
+    code = "duty.already_started"
     what = _("Your reply was not saved.")
     why = _("“%(name)s” has already started.")
     now = _("Phone the office if something has come up.")
 
 
-class NotBegun(Refusal):
-    code = "duty.not_begun"
+class NotStarted(Refusal):
+    code = "duty.not_started"
     what = _("No one was recorded as present.")
     why = _("“%(name)s” has not taken place yet.")
     now = _("Come back on the day.")
@@ -33,8 +33,8 @@ class NoLeaveAsked(Refusal):
     now = _("Reload the page to see the decision.")
 
 
-class ListOpen(Refusal):
-    code = "duty.list_open"
+class AttendanceNotRecorded(Refusal):
+    code = "duty.attendance_not_recorded"
     what = _("Your objection was not saved.")
     why = _("Attendance has not been recorded yet.")
     now = _("Wait for the office to record it.")

@@ -8,7 +8,7 @@ from django.db.models import Model, Q, QuerySet
 from evaluation.core import todos
 from evaluation.core.transitions import Condition, Facts, Transition
 from evaluation.duty.errors import (
-    ListOpen,
+    AttendanceNotRecorded,
     NoLeaveAsked,
     NothingObjected,
     NotNow,
@@ -64,7 +64,10 @@ DECIDE_LEAVE = Transition(
 )  # fmt: skip
 
 OBJECT_TO_LIST = Transition(
-    "duty.object_to_attendance", rows=attendances, who=own, needs=[Condition(Q(activity__state=HELD), ListOpen)]
+    "duty.object_to_attendance",
+    rows=attendances,
+    who=own,
+    needs=[Condition(Q(activity__state=HELD), AttendanceNotRecorded)],
 )
 RESOLVE_OBJECTION = Transition(
     "duty.resolve_objection", rows=attendances, who=of_activity(holder), never=oneself,
@@ -84,7 +87,7 @@ class OfRecord(Transition[Record]):
         todos.refresh(Month, [cast("Record", about).month_id])
 
 
-class SecondLook(OfRecord):
+class SecondReview(OfRecord):
     """A review that must be done by someone other than the first checker."""
 
     def people(self, by: Membership) -> list[Condition]:
@@ -93,7 +96,7 @@ class SecondLook(OfRecord):
 
 CLAIMED, CHECKED, VERIFIED, NOT_COUNTED, DISPUTED, WITHDRAWN = RecordState
 of_record = partial(OfRecord, rows=records, not_now=RecordNotNow)
-second_look = partial(SecondLook, rows=records, not_now=RecordNotNow, who=rechecker, never=oneself)
+second_look = partial(SecondReview, rows=records, not_now=RecordNotNow, who=rechecker, never=oneself)
 
 ADD = Transition("duty.add_record", rows=Mandate.objects.select_related("deputy__congress").all, who=adder)
 WITHDRAW = of_record("duty.withdraw_record", who=own, within={CLAIMED}, to=WITHDRAWN)

@@ -3,7 +3,7 @@
 from django.utils import timezone, translation
 
 from documents.facts import AnnualFigures, FigureRow
-from evaluation.figures.counted import all_parts
+from evaluation.figures.statistics import all_parts
 from evaluation.roster.models import Congress
 from evaluation.roster.office import facts_of_office
 

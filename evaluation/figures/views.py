@@ -8,8 +8,8 @@ from evaluation.core.errors import NotAllowed
 from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.papers import send_paper
 from evaluation.core.tables import statistics_as_excel, wants_excel
-from evaluation.figures.counted import CHAPTERS, YEARS, all_parts
 from evaluation.figures.papers import annual_figures
+from evaluation.figures.statistics import CHAPTERS, YEARS, all_parts
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 from evaluation.suggestion.figures import Figures

@@ -6,7 +6,7 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.tables import Column, Table
-from evaluation.log.words import actions_called, words_of
+from evaluation.log.labels import actions_called, words_of
 from evaluation.roster.states import Role
 
 if TYPE_CHECKING:

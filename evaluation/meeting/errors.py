@@ -34,8 +34,8 @@ class NotReady(Refusal):
     now = _("Add what is missing, then try again.")
 
 
-class AlreadyThere(Refusal):
-    code = "meeting.already_there"
+class AlreadySignedIn(Refusal):
+    code = "meeting.already_signed_in"
     what = _("%(name)s already checked in at %(time)s.")
     why = _("Each person checks in once.")
     now = _("You do not need to do anything.")
@@ -104,8 +104,8 @@ class StepUnmet(Refusal):
     now = _("Deal with these first. The run sheet updates automatically.")
 
 
-class UndoDishonest(Refusal):
-    code = "meeting.undo_dishonest"
+class CannotUndo(Refusal):
+    code = "meeting.cannot_undo"
     what = _("This step cannot be undone.")
     why = _("You can only undo the latest step. Voting steps witnessed by the hall cannot be undone.")
     now = _("If the vote itself went wrong, void it with a reason and hold a new round.")

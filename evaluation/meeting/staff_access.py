@@ -46,7 +46,7 @@ def staff_access(request: HttpRequest, poll: Poll) -> StaffAccess | None:
     leads, helps = CALL_VOTE.may(member, meeting), DO_STEP.may(member, meeting)
     return StaffAccess(
         organiser=organiser(member) if is_open and leads else None,
-        may_act=is_open and helps,
+        may_operate=is_open and helps,
         may_view=helps,
         may_read_book=leads or member.role == Role.PRESIDIUM,
         back=(reverse("run_sheet", args=[meeting.code]), _("Run sheet")),

@@ -3,7 +3,7 @@
 from django.utils import timezone
 from django.utils.formats import date_format
 
-from evaluation.opinion.errors import ChannelNotInPlan, CollectionClosed, NotCollected, NothingSaid, TooLong
+from evaluation.opinion.errors import ChannelNotInPlan, CollectionClosed, EmptyText, NotCollected, TooLong
 from evaluation.opinion.queries import closing_of
 from evaluation.opinion.rules import LONGEST
 from evaluation.opinion.states import Channel
@@ -40,10 +40,10 @@ def check_channel(assessment: Assessment, channel: str) -> None:
 
 
 def clean_text(text: str) -> str:
-    """The text without surrounding space. Raises NothingSaid when empty, TooLong when it is a paper."""
+    """The text without surrounding space. Raises EmptyText when empty, TooLong when it is a paper."""
     plain = text.replace("\r\n", "\n").strip()
     if not plain:
-        raise NothingSaid
+        raise EmptyText
     if len(plain) > LONGEST:
         raise TooLong(length=len(plain), limit=LONGEST)
     return plain

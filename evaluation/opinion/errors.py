@@ -45,8 +45,8 @@ class ChannelNotInPlan(Refusal):
     now = _("Choose one of the plan's channels, or have the plan amended.")
 
 
-class NothingSaid(Refusal):
-    code = "opinion.nothing_said"
+class EmptyText(Refusal):
+    code = "opinion.empty_text"
     what = _("There is no opinion to save because the text is empty.")
     why = _("Only the text of an opinion is recorded, not a name, so it cannot be empty.")
     now = _("Enter the opinion in one or more sentences.")

@@ -92,11 +92,11 @@ def forum_records(plan: Plan) -> list[ForumRecord]:
 
     Who presided and how many came is nobody's entry: both are left open for the pen.
     """
-    said_at = Opinion.objects.filter(
+    at_forums = Opinion.objects.filter(
         assessment__plan=plan, state=OpinionState.KEPT, channel=Channel.FORUM, collector__isnull=False
     ).select_related("assessment__mandate__deputy", "collector__user")
     forums: dict[tuple[date, str, Membership], list[Opinion]] = {}
-    for opinion in said_at.order_by("heard_on", "place", "pk"):
+    for opinion in at_forums.order_by("heard_on", "place", "pk"):
         if opinion.collector is not None:
             forums.setdefault((opinion.heard_on, opinion.place, opinion.collector), []).append(opinion)
     return [_forum(plan, day, place, by.user.name, statements) for (day, place, by), statements in forums.items()]

@@ -228,7 +228,7 @@ def poster_picture(request: MemberRequest, code: str, kind: str) -> HttpResponse
     drawn = Poster(
         office=organiser_of(congress),
         about=f"{assessment.mandate.deputy.distinct_name}代表今年述职，请您说句话",
-        say=printed_address(request, reverse("post_opinion", args=[code])),
+        opinion_url=printed_address(request, reverse("post_opinion", args=[code])),
         look_up=printed_address(request, reverse("look_up")),
         until=f"{days[1].month}月{days[1].day}日" if days else "",
         phone=congress.phone,

@@ -134,8 +134,8 @@ class NothingAmended(Refusal):
     now = _("Change a date or a rule first.")
 
 
-class NotAway(Refusal):
-    code = "plan.not_away"
+class CannotRejoin(Refusal):
+    code = "plan.cannot_rejoin"
     what = _("%(name)s cannot be reinstated.")
     why = _("Only a deferred or withdrawn deputy with a current mandate can be reinstated.")
     now = _("Check the deputy's page for this round. Use the roster to end or resume a mandate.")

@@ -8,7 +8,7 @@ from functools import partial
 from django.db.models import Q
 
 from evaluation.core.transitions import Condition, Transition
-from evaluation.plan.errors import NotADraft, NotAway, NothingToHandOver, NotSealed, NotTakingPart, NotUnderWay
+from evaluation.plan.errors import CannotRejoin, NotADraft, NothingToHandOver, NotSealed, NotTakingPart, NotUnderWay
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import assessments, plans
 from evaluation.plan.relations import interested, leader, of, office, reviewer, writer
@@ -61,7 +61,7 @@ REJOIN = about_deputy(
     needs=[
         Condition(Q(plan__state=RUNNING), NotUnderWay),
         Condition(
-            Q(participation__in=[Participation.DEFERRED, Participation.WITHDRAWN], mandate__ended_on=None), NotAway
+            Q(participation__in=[Participation.DEFERRED, Participation.WITHDRAWN], mandate__ended_on=None), CannotRejoin
         ),
     ],
 )

@@ -18,7 +18,7 @@ ROLES = {Part.LEAD: "领衔", Part.CO_SIGNER: "附议"}  # the role names used i
 
 
 @dataclass(frozen=True, slots=True)
-class Done:
+class YearEntries:
     """What one deputy did in a year, with the titles by key."""
 
     entries: list[Entry]
@@ -38,10 +38,10 @@ def entry_of(fact: Fact, counting: Callable[[str, str], Line | None], *, worthle
     return Entry(line.code, fact.day, Decimal(quantity), worthless or role, fact.key)
 
 
-def done_in(congress: Congress, year: int, mandates: Collection[int], rules: Table) -> dict[int, Done]:
+def done_in(congress: Congress, year: int, mandates: Collection[int], rules: Table) -> dict[int, YearEntries]:
     """Everything that these deputies did or claimed in the year."""
     first, last, counting = date(year, 1, 1), date(year, 12, 31), cache(rules.counting)
-    found = {mandate: Done([], {}) for mandate in mandates}
+    found = {mandate: YearEntries([], {}) for mandate in mandates}
     counted = ((fact, "") for fact in verified(congress, first, last, mandates))
     for fact, worthless in (*counted, *_refused(first, last, mandates)):
         if entry := entry_of(fact, counting, worthless=worthless):

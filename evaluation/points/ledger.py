@@ -13,7 +13,7 @@ from django.db.models import Max, Sum
 from django.utils import timezone
 
 from evaluation.points.counting import Score, count
-from evaluation.points.facts import Done, done_in
+from evaluation.points.facts import YearEntries, done_in
 from evaluation.points.models import Entry, PointsTable, YearScore
 from evaluation.points.queries import counted_mandates, table_of
 from evaluation.points.rules import ZERO
@@ -91,7 +91,9 @@ def _posted(mandates: Collection[int], year: int) -> dict[int, dict[EntryKey, Po
     return found
 
 
-def _missing(score: Score, done: Done, posted: dict[EntryKey, Posted], new_year: date) -> Iterator[dict[str, object]]:
+def _missing(
+    score: Score, done: YearEntries, posted: dict[EntryKey, Posted], new_year: date
+) -> Iterator[dict[str, object]]:
     """Yield new entries and corrections, popping each matched item from `posted`."""
     for award in score.awards:
         key = award.entry.key if award.entry else "start"

@@ -6,4 +6,4 @@ class RectificationConfig(AppConfig):
     label = "rectification"
 
     def ready(self) -> None:
-        from evaluation.rectification import left_open  # noqa: F401, PLC0415 - registers it; models are there only now
+        from evaluation.rectification import open_points  # noqa: F401, PLC0415 - registers it; models are there only now

@@ -39,7 +39,7 @@ HAND_IN = working("rectification.hand_in_item", within={UNDER_WAY, RETURNED}, to
 ESCALATE = working(
     "rectification.escalate_item",
     within=set(WITH_THE_DEPUTY),
-    who=relations.of(relations.product),
+    who=relations.of(relations.system),
     needs=[*YEAR, Condition(Q(escalated_at=None), NotNow)],
 )
 

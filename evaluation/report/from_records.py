@@ -37,7 +37,7 @@ UNITS = {
 
 
 @dataclass(frozen=True, slots=True)
-class Deed:
+class VerifiedRecord:
     """A verified duty record. `name` is the label of its kind."""
 
     kind: str
@@ -47,9 +47,9 @@ class Deed:
     quantity: int = 1
 
 
-def with_records(text: str, items: Sequence[str], deeds: Iterable[Deed]) -> str:
+def with_records(text: str, items: Sequence[str], deeds: Iterable[VerifiedRecord]) -> str:
     """Insert the records under their content items, skipping lines that are already in the text."""
-    found: dict[str, list[Deed]] = defaultdict(list)
+    found: dict[str, list[VerifiedRecord]] = defaultdict(list)
     for deed in sorted(deeds, key=lambda deed: (deed.day, ORDER[deed.kind])):
         if item := _item_of(deed.kind, items):
             found[item].append(deed)
@@ -78,7 +78,7 @@ def _item_of(kind: str, items: Sequence[str]) -> str:
     return next((item for word in words for item in items if word in item), "")
 
 
-def _lines(deeds: list[Deed]) -> list[str]:
+def _lines(deeds: list[VerifiedRecord]) -> list[str]:
     """“走访选民3次，收集群众意见12条。” and below it the latest with their days."""
     count: Counter[str] = Counter()
     for deed in deeds:

@@ -25,7 +25,7 @@ from evaluation.result.errors import (
     NoText,
     NotOnTheSpot,
     OnTheSpot,
-    Practised,
+    PracticeHasNoResult,
 )
 from evaluation.result.models import GradeCount, Objection, RemarkState, Result, VoterRemark
 from evaluation.result.queries import last_day_to_object
@@ -97,10 +97,10 @@ def make_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
     """Turn the certified tally into results by the plan's rule, in the order of the agenda.
 
     Asked again it changes nothing; after a new round it replaces results that nobody was told.
-    Raises NotCertified, Practised, AlreadyNotified, ResultAltered.
+    Raises NotCertified, PracticeHasNoResult, AlreadyNotified, ResultAltered.
     """
     if meeting.practice:
-        raise Practised
+        raise PracticeHasNoResult
     poll = poll_of(meeting)
     if poll is None or poll.state not in SIGNED:
         raise NotCertified

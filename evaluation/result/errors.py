@@ -12,7 +12,7 @@ class NotCertified(Refusal):
     now = _("Two scrutineers must certify the count first.")
 
 
-class Practised(Refusal):
+class PracticeHasNoResult(Refusal):
     code = "result.practice"
     what = _("No result was generated.")
     why = _("This is a practice. Practice ballots do not produce a result.")

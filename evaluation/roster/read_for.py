@@ -3,7 +3,7 @@
 from evaluation.roster.comparing import Answers
 from evaluation.roster.errors import UnreadableTable
 from evaluation.roster.models import Congress, UploadedTable
-from evaluation.roster.parsing import KINDS, Kind, ParsedTable, Wanted, read_table
+from evaluation.roster.parsing import KINDS, Kind, ParsedTable, ReadOptions, read_table
 from evaluation.roster.parsing.sheets import UnreadableFile
 
 
@@ -13,7 +13,7 @@ def read_for(
     """Read a table. Mandates are of the congress's own level when the table names none. Raises UnreadableTable."""
     columns = dict(congress.known_columns.values_list("word", "field"))
     try:
-        return read_table(data, Wanted(kind, congress.level, columns, answers or {}, name))
+        return read_table(data, ReadOptions(kind, congress.level, columns, answers or {}, name))
     except UnreadableFile as unreadable:
         raise UnreadableTable(unreadable.reason) from unreadable
 

@@ -6,7 +6,7 @@ from typing import Any, cast
 from django.db.models import Model, Q
 
 from evaluation.core.transitions import Condition, Transition
-from evaluation.roster.errors import BuiltUpon, MandateEnded, NotEnded, StillOpen, TermClosed
+from evaluation.roster.errors import ImportInUse, MandateEnded, NotEnded, StillOpen, TermClosed
 from evaluation.roster.models import (
     Congress,
     Deputy,
@@ -69,7 +69,7 @@ UNDO_IMPORT = Transition(
     "roster.undo_import",
     rows=RosterImport.objects.select_related("congress").all,
     who=staff(*OFFICE_ROLES),
-    needs=[Condition(Q(undone_at=None), BuiltUpon)],
+    needs=[Condition(Q(undone_at=None), ImportInUse)],
     locks=["congress"],
 )
 ADD_DEPUTY = of_congress("roster.add_deputy")

@@ -34,8 +34,8 @@ class NoReception(Refusal):
     now = _("Check the rota or ask the liaison officer.")
 
 
-class NothingSaid(Refusal):
-    code = "station.nothing_said"
+class EmptyText(Refusal):
+    code = "station.empty_text"
     status = 422
     what = _("Nothing was sent. The message is empty.")
     why = _("The station needs to know what it is about.")

@@ -13,7 +13,7 @@ from evaluation.core.wording import join_words
 from evaluation.opinion.rules import LONGEST
 from evaluation.roster.models import Department, DeputyGroup, Mandate, Membership
 from evaluation.roster.states import Role
-from evaluation.station.actions.rota import Every
+from evaluation.station.actions.rota import Interval
 from evaluation.station.models import Concern, Station
 from evaluation.station.rules import LIMITS, Rules
 from evaluation.station.stars import scheme
@@ -80,11 +80,11 @@ def _running(by: Membership) -> Any:
 class RotaForm(forms.Form):
     first = forms.DateField(label=_("Start date"), widget=DAY)
     every = forms.ChoiceField(
-        label=_("Repeats"), initial=Every.MONTH, widget=forms.RadioSelect,
+        label=_("Repeats"), initial=Interval.MONTH, widget=forms.RadioSelect,
         choices=[
-            (Every.WEEK, _("every week")), (Every.TWO_WEEKS, _("every two weeks")),
-            (Every.MONTH, _("every month on the same date")),
-            (Every.TWO_MONTHS, _("every two months on the same date")),
+            (Interval.WEEK, _("every week")), (Interval.TWO_WEEKS, _("every two weeks")),
+            (Interval.MONTH, _("every month on the same date")),
+            (Interval.TWO_MONTHS, _("every two months on the same date")),
         ],
         help_text=_("Dates that fall on a public holiday move to the next working day."),
     )  # fmt: skip

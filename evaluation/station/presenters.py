@@ -176,7 +176,7 @@ class SlipPage:
         return FOR_VOTERS.get(self.concern.state) or self.concern.get_state_display()
 
     @property
-    def can_say(self) -> bool:
+    def can_give_feedback(self) -> bool:
         """Whether the voter is asked if it is solved."""
         return self.concern.state in {State.ANSWERED, State.TAKEN_UP}
 

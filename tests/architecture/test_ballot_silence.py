@@ -15,7 +15,7 @@ from voting.codes import new_tracker, public_key
 from voting.errors import SpentSlip
 
 
-def test_property_6_nothing_secret_is_said_to_log_or_database_log(hall: Callable[..., Hall]) -> None:
+def test_property_6_nothing_secret_is_written_to_log_or_database_log(hall: Callable[..., Hall]) -> None:
     """Every logger at its loudest, every statement with its parameters, every event and every refusal."""
     heard, marks = io.StringIO(), "210" * 8
     handler = logging.StreamHandler(heard)

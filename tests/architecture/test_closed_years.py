@@ -19,7 +19,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.errors import Refusal
-from evaluation.meeting.actions import Agreed, Invitee, OfficerPin, SheetRow
+from evaluation.meeting.actions import AgreedOfficer, Invitee, OfficerPin, SheetRow
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting, Remark
 from evaluation.opinion.actions import OpinionRow, make_poster, post_opinion
 from evaluation.plan.models import Assessment, Plan
@@ -136,7 +136,7 @@ def told(stage: str, name: str, action: Callable[..., object], known: dict[str, 
     facts = {p.name: copy(known[p.name]) for p in parameters if p.name != "by" and p.default is p.empty}
     fitting: dict[str, dict[str, Any]] = {
         "amend_plan": {"parameters": known["parameters"]},
-        "agree_scrutineers": {"people": [Agreed(known["attendee"], Role.CHIEF, "271828", no_relative=True)]},
+        "agree_scrutineers": {"people": [AgreedOfficer(known["attendee"], Role.CHIEF, "271828", no_relative=True)]},
         "invite_attendees": {"people": [Invitee("来宾")]},
         "type_in_sheet": {"rows": [SheetRow("卢采风")]},
         "take_batch": {"chosen": {}},

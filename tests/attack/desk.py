@@ -15,7 +15,7 @@ HEADERS = {"Content-Type": "application/x-www-form-urlencoded"}
 
 def staffed(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HttpRequest], HttpResponse]:
     """Middleware: whoever asks is on the staff."""
-    hooks.staff_access = lambda _request, _poll: StaffAccess(may_act=True)
+    hooks.staff_access = lambda _request, _poll: StaffAccess(may_operate=True)
     return get_response
 
 

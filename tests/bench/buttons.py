@@ -114,12 +114,12 @@ def buttons(here: Hall, clerk: HTTP) -> Iterator[tuple[str, float]]:
     first, second = here.poll.officers.order_by("pk")[:2]
     one = {"officer1": first.pk, "pin1": PIN}
     two = one | {"officer2": second.pk, "pin2": PIN}
-    yield press("open the vote", "officers_act", **two)
+    yield press("open the vote", "officers_action", **two)
     here.cast(*["00"] * VOTERS)
-    yield press("end the vote", "officers_act", **one)
+    yield press("end the vote", "officers_action", **one)
     here.destroy_the_rest()
-    yield press("open the box and count", "officers_act", **two)
-    yield press("certify", "officers_act", **two)
+    yield press("open the box and count", "officers_action", **two)
+    yield press("certify", "officers_action", **two)
     yield press("announce the results", "announce_results", back="run_sheet")
 
 

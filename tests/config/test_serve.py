@@ -18,7 +18,7 @@ from django.db.migrations.recorder import MigrationRecorder
 from pytest_django import Settings
 
 from config.management.commands.serve import (
-    _may_hold_made_up_people,
+    _may_take_demo_data,
     refuse_data_of_a_trial_version,
 )
 from evaluation.roster.models import Congress
@@ -154,11 +154,11 @@ def test_keeps_the_data_opens_to_phones_and_restarts_who_crashes(used_data: Path
 def test_made_up_people_are_never_mixed_with_a_real_office(settings: Settings, tmp_path: Path) -> None:
     settings.DATA_DIR = tmp_path
     office = Congress.objects.create(code="real", name="实有人大", level="town")
-    assert not _may_hold_made_up_people()
+    assert not _may_take_demo_data()
     office.delete()
-    assert _may_hold_made_up_people()
+    assert _may_take_demo_data()
     Congress.objects.create(code="made-up", name="演示人大", level="town")
-    assert _may_hold_made_up_people()  # begun with them: the next start goes on
+    assert _may_take_demo_data()  # begun with them: the next start goes on
 
 
 def test_a_taken_port_is_refused_before_anything_happens(data: Path, sites: list[Site]) -> None:

@@ -35,7 +35,7 @@ def test_plain_bars_are_measured_against_the_largest() -> None:
     assert [row.value for row in drawing.rows] == ["40", "10", "0"]
 
 
-def test_what_is_reached_is_told_with_its_whole() -> None:
+def test_progress_is_shown_with_its_total() -> None:
     drawing = bars_of({"title": "t", "series": ["已", "未"], "whole": True, "rows": [("a", [12, 3]), ("b", [0, 0])]})
     assert [row.value for row in drawing.rows] == ["12/15", "0/0"]
 

@@ -99,7 +99,7 @@ def test_endnotes_count_too() -> None:
     assert lines(data) == ["正文", "尾注"]
 
 
-def test_headers_and_footers_do_not_count_but_are_told() -> None:
+def test_headers_and_footers_do_not_count_but_are_reported() -> None:
     data = docx(
         paragraph("正文"),
         more={"header1": part("hdr", paragraph("某镇人大")), "footer1": part("ftr", paragraph("第一页"))},
@@ -146,7 +146,7 @@ def test_a_field_that_never_ends_hides_nothing() -> None:
     assert lines(docx(paragraph(ended, begun, "仍然可见"))) == ["仍然可见"]
 
 
-def test_hidden_text_does_not_count_but_is_told() -> None:
+def test_hidden_text_does_not_count_but_is_reported() -> None:
     data = docx(paragraph("可见", run("隐藏", "<w:vanish/>"), run("也可见", '<w:vanish w:val="0"/>')))
     assert lines(data) == ["可见也可见"]
     assert special_text(data) == {"hidden_text": "隐藏"}

@@ -28,7 +28,7 @@ def test_every_entry_has_a_meaning_and_lists_have_an_inside(kind: str) -> None:
     assert len({each.name for each in listed}) == len(listed)
 
 
-def test_every_meaning_is_said_in_both_languages() -> None:
+def test_every_meaning_is_given_in_both_languages() -> None:
     def all_of(listed: tuple[PlaceholderHelp, ...]) -> list[PlaceholderHelp]:
         return [each for one in listed for each in (one, *all_of(one.inside))]
 

@@ -53,7 +53,7 @@ def test_the_pages_of_a_voter_in_both_languages(form: str, phone: Opens, desk: O
         opens(language=language).opens(form).opens("/look-up/").opens("/say/NOSUCH/")
 
 
-def test_a_wrong_code_is_told_kindly(db: None, phone: Opens) -> None:
+def test_a_wrong_code_shows_an_explanation(db: None, phone: Opens) -> None:
     phone().opens("/look-up/").writes("查询码", "AAAA").presses("查询").sees("没有找到与此查询码对应的意见")
 
 

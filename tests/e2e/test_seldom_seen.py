@@ -23,7 +23,7 @@ def page_advises_to_hand_in_all(text: str) -> bool:
 
 
 @LANGUAGES
-def test_a_report_over_the_limit_is_told_before_the_button(people: People, phone: Opens, language: str) -> None:
+def test_a_report_over_the_limit_shows_a_warning_before_submission(people: People, phone: Opens, language: str) -> None:
     assessment = make_assessment(make_plan(people.town, "county"), people.deputy_mandate)
     open_report(assessment=assessment, by=people.insider)
     report = DutyReport.objects.get(assessment=assessment)

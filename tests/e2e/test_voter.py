@@ -195,7 +195,7 @@ def test_every_ballot_has_the_same_length(phone: Opens, room: Hall) -> None:
 
 
 @pytest.mark.parametrize("scripted", [True, False])
-def test_a_spent_slip_is_told_so(phone: Opens, room: Hall, *, scripted: bool) -> None:
+def test_a_used_slip_shows_that_it_was_used(phone: Opens, room: Hall, *, scripted: bool) -> None:
     room.cast(room.slips[0], "000")
     voter = phone(scripted=scripted)
     if scripted:  # also to whoever tries again because the network was down

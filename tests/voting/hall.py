@@ -21,7 +21,7 @@ from voting.actions.update_roll import hand_out_ballots, update_roll
 from voting.codes import new_tracker
 from voting.queries.figures import surplus
 from voting.rules import GradingRule
-from voting.specs import Actor, QuestionSpec, RollSpec, Second, VoteRules
+from voting.specs import Actor, QuestionSpec, RollSpec, SecondOfficer, VoteRules
 from voting.states import Attendance, Role
 
 if TYPE_CHECKING:
@@ -56,10 +56,10 @@ class Hall:
     def scrutineer(self) -> Actor:
         return self.officers[Role.SCRUTINEER]
 
-    def second(self, who: Actor | None = None) -> Second:
+    def second(self, who: Actor | None = None) -> SecondOfficer:
         officer = (who or self.scrutineer).officer_id
         assert officer is not None
-        return Second(officer, pin=PIN)
+        return SecondOfficer(officer, pin=PIN)
 
     def enrol(self) -> Hall:
         for name, role in (("韩主持", Role.HOST), ("总监立", Role.CHIEF), ("监一", Role.SCRUTINEER)):

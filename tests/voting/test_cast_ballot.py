@@ -151,7 +151,7 @@ def test_property_18_every_wrong_slip_takes_the_same_path(hall: Callable[..., Ha
     assert Envelope.objects.count() == 1
 
 
-def test_before_opening_and_after_the_end_a_slip_is_told_so(hall: Callable[..., Hall]) -> None:
+def test_before_opening_and_after_the_end_a_slip_is_refused_with_the_reason(hall: Callable[..., Hall]) -> None:
     room = hall().print().hand_out(30)
     with pytest.raises(SlipNotOpen):
         room.cast(room.slips[0], "000")

@@ -12,7 +12,7 @@ from voting.actions.enrol_officer import enrol_officer, identify_officer, renew_
 from voting.actions.open_poll import open_poll
 from voting.errors import AlreadyEnrolled, BadPin, PinLocked, SecondPersonNeeded, WrongPin, WrongRole
 from voting.models import Officer, PollEvent
-from voting.specs import Actor, Second
+from voting.specs import Actor, SecondOfficer
 from voting.states import Role, State
 
 pytestmark = pytest.mark.django_db
@@ -38,7 +38,7 @@ def test_property_16_opening_closing_and_certifying_need_two_people(hall: Callab
     before = room.poll.state
     teller = room.tellers[0]
 
-    def attempt(by: Actor, second: Second) -> None:
+    def attempt(by: Actor, second: SecondOfficer) -> None:
         action(poll=room.poll, by=by, second=second)
 
     with pytest.raises(SecondPersonNeeded):  # alone
@@ -73,8 +73,8 @@ def test_property_16_one_account_is_one_person(hall: Callable[..., Hall]) -> Non
         enrol_officer(poll=room.poll, by=ORGANISER, name="监二", role=Role.CHIEF, pin=PIN)
     same_account = replace(room.host, ref="user:7")
     with pytest.raises(SecondPersonNeeded):
-        open_poll(poll=room.poll, by=same_account, second=Second(enrolled.officer_id, pin=PIN))
-    open_poll(poll=room.poll, by=room.host, second=Second(enrolled.officer_id, pin=PIN))
+        open_poll(poll=room.poll, by=same_account, second=SecondOfficer(enrolled.officer_id, pin=PIN))
+    open_poll(poll=room.poll, by=room.host, second=SecondOfficer(enrolled.officer_id, pin=PIN))
 
 
 def test_property_16_five_wrong_pins_lock_and_a_new_pin_unlocks(hall: Callable[..., Hall]) -> None:

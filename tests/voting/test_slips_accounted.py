@@ -21,7 +21,7 @@ from voting.errors import (
 )
 from voting.queries.figures import printings
 from voting.queries.results import book_bytes, totals_bytes
-from voting.specs import Second
+from voting.specs import SecondOfficer
 from voting.verify import verify
 
 pytestmark = pytest.mark.django_db
@@ -35,7 +35,7 @@ def test_more_slips_need_a_scrutineer_and_a_reason(hall: Make) -> None:
     wishes: dict[str, Any] = {"poll": room.poll, "by": ORGANISER, "count": 3}
     for second, reason, refusal in (
         (room.second(room.tellers[0]), "来人增加", SecondPersonNeeded),
-        (Second(room.scrutineer.officer_id, pin="999998"), "来人增加", WrongPin),
+        (SecondOfficer(room.scrutineer.officer_id, pin="999998"), "来人增加", WrongPin),
         (room.second(), " ", ReasonMissing),
     ):
         with pytest.raises(refusal):

@@ -19,7 +19,7 @@ from voting.models import Credential, PaperEntry, Poll, PollEvent
 from voting.models.ballot import Ballot, Envelope
 from voting.paper import TOTALS, PaperTotals
 from voting.queries.results import OPENED
-from voting.specs import Actor, QuestionSpec, RollSpec, Second, VoteRules
+from voting.specs import Actor, QuestionSpec, RollSpec, SecondOfficer, VoteRules
 from voting.states import CHART, Attendance, Role, Rule, State
 
 
@@ -191,7 +191,7 @@ class Walker:
         arguments_of = self.arguments(name)
         self.trail.append(f"{name} by {by.name}")
         if chart.needs_two:
-            arguments_of["second"] = Second(self.another(by, chart).officer_id, pin=PIN)
+            arguments_of["second"] = SecondOfficer(self.another(by, chart).officer_id, pin=PIN)
         events = PollEvent.objects.filter(poll=self.poll).count()
         try:
             result = ACTIONS[name](poll=self.poll, by=by, **arguments_of)

@@ -38,7 +38,7 @@ from voting.models.ballot import Envelope  # noqa: E402 - Django first
 from voting.queries.figures import turnout  # noqa: E402 - Django first
 from voting.queries.results import book_bytes, totals_bytes  # noqa: E402 - Django first
 from voting.sealing import SignedEnvelope  # noqa: E402 - Django first
-from voting.specs import Actor, Second  # noqa: E402 - Django first
+from voting.specs import Actor, SecondOfficer  # noqa: E402 - Django first
 from voting.states import BEFORE_CLOSING, Role  # noqa: E402 - Django first
 from voting.verify import verify  # noqa: E402 - Django first
 
@@ -59,7 +59,7 @@ def officer(poll: Poll, role: Role) -> Actor:
 
 
 def two_officers(poll: Poll) -> dict[str, Any]:
-    second = Second(officer(poll, Role.SCRUTINEER).officer_id, pin=PIN)
+    second = SecondOfficer(officer(poll, Role.SCRUTINEER).officer_id, pin=PIN)
     return {"poll": poll, "by": officer(poll, Role.CHIEF), "second": second}
 
 

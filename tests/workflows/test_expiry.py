@@ -24,7 +24,7 @@ def test_an_answer_expires_beside_one_that_fails(
     for group in (people.first_group, people.second_group):
         play.meeting_held(town_plan, group)
     for assessment in town_plan.assessments.all():
-        play.told(assessment)
+        play.notified(assessment)
     Todo.objects.filter(kind="outcome.acknowledge").update(expires_on=localdate() - timedelta(days=1))
     Result.objects.get(assessment=ours).delete()
     assert expire_answers() == 1

@@ -90,14 +90,14 @@ def test_who_looks_after_the_program_reads_it_in_sentences(
     assert "已停止处理" in browser.get(reverse("health")).content.decode()
 
 
-def test_the_administrator_is_told_of_each_problem_once_a_day(
+def test_the_administrator_is_notified_of_each_problem_once_a_day(
     people: People, settings: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     settings.DATA_DIR, settings.MAIL_LEAVES = tmp_path, True
     User.objects.update(email="office@example.org")
     morning = timezone.localtime().replace(hour=8, minute=1) + timedelta(days=1)
     assert check_health_every_hour in sweeper._functions
-    monkeypatch.setattr(sweeper, "_functions", [health.swept, check_health_every_hour])
+    monkeypatch.setattr(sweeper, "_functions", [health.record_sweep, check_health_every_hour])
     monkeypatch.setattr(health, "STARTED", (morning + timedelta(hours=1)).timestamp())
 
     def notified_after(hours: int) -> list[str]:
@@ -132,9 +132,9 @@ def test_a_new_web_worker_does_not_hide_a_dead_beat(settings: Settings, monkeypa
     LastRun.objects.create(name="sweep", at=timezone.now() - timedelta(hours=1))
     monkeypatch.setattr(health, "STARTED", timezone.now().timestamp())
     assert "duty_seconds_since_sweep 36" in ask("/metrics")[1]
-    assert "sweep" in [sign.name for sign in health.vital_signs() if sign.well], "a laptop that was just switched on"
+    assert "sweep" in [sign.name for sign in health.health_checks() if sign.well], "a laptop that was just switched on"
     settings.BEHIND_PROXY = True
-    assert "sweep" in [sign.name for sign in health.vital_signs() if not sign.well]
+    assert "sweep" in [sign.name for sign in health.health_checks() if not sign.well]
 
 
 def test_a_key_holder_that_is_down_is_named_and_counted(settings: Settings) -> None:

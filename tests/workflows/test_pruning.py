@@ -19,7 +19,7 @@ from workflows.pruning.runners import delete_what_is_over, prune_every_night
 
 
 @pytest.mark.django_db
-def test_what_was_done_and_said_six_months_ago_is_gone_and_what_waits_is_not(people: People) -> None:
+def test_old_jobs_and_notices_are_deleted_and_waiting_ones_are_not(people: People) -> None:
     announce(congress_id=people.town.pk, to=[people.deputy.user_id], key="old", text="Old.", outward=False)
     done, waits = (jobs.enqueue(kind="test.nothing", key=key, congress_id=None) for key in ("done", "waits"))
     Job.objects.filter(pk=done.pk).update(state=Job.State.DONE)

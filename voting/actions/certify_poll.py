@@ -25,11 +25,11 @@ from voting.transitions import action, log_event
 
 if TYPE_CHECKING:
     from voting.models import Poll
-    from voting.specs import Actor, Second
+    from voting.specs import Actor, SecondOfficer
 
 
 @action
-def certify_poll(*, poll: Poll, by: Actor, second: Second) -> None:
+def certify_poll(*, poll: Poll, by: Actor, second: SecondOfficer) -> None:
     """Two scrutineers sign a new count. Raises Unreconciled, CountChanged."""
     _lock_count(poll)
     ballots = opened_ballots(poll)

@@ -39,7 +39,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
     from voting.envelope import OpenBallot
-    from voting.specs import Actor, Second, VoteRules
+    from voting.specs import Actor, SecondOfficer, VoteRules
 
 REMARK_KEY = 16  # bytes
 
@@ -57,7 +57,7 @@ class _Contents:
 
 @action
 @sensitive_variables()
-def close_poll(*, poll: Poll, by: Actor, second: Second, cards: Sequence[str] = ()) -> None:
+def close_poll(*, poll: Poll, by: Actor, second: SecondOfficer, cards: Sequence[str] = ()) -> None:
     """Open the box. Fewer than k ballots are destroyed unread, and the round is void.
 
     `cards`: the letters of two key cards, where the rules ask for them.

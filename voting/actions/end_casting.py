@@ -10,7 +10,7 @@ from voting.errors import BadCount, NothingMissing
 from voting.models import PaperEntry, Poll
 from voting.paper_errors import MoreAlreadyEntered, NotAllMoved, PaperMiscounted, TooFewInChannel
 from voting.queries.figures import surplus
-from voting.specs import Actor, Second
+from voting.specs import Actor, SecondOfficer
 from voting.states import SlipStatus
 from voting.transitions import action, log_event, require_reason
 
@@ -41,7 +41,7 @@ def recount_paper(*, poll: Poll, by: Actor, paper_issued: int, paper_returned: i
 
 
 @action
-def move_paper(*, poll: Poll, by: Actor, second: Second, count: int, cast: int) -> None:
+def move_paper(*, poll: Poll, by: Actor, second: SecondOfficer, count: int, cast: int) -> None:
     """Two scrutineers have cast `count` paper ballots in all with unused slips, and destroyed the paper.
 
     `cast`: the number of slips that must be used by now. Raises BadCount, NotAllMoved.

@@ -7,13 +7,13 @@ from voting.errors import BatchUnconfirmed, BoxNotEmpty, NothingPrinted
 from voting.key_errors import NoKeyCards
 from voting.models import Poll
 from voting.signatures import is_signed
-from voting.specs import Actor, Second, ZeroReport
+from voting.specs import Actor, SecondOfficer, ZeroReport
 from voting.states import SlipStatus
 from voting.transitions import action, log_event
 
 
 @action
-def open_poll(*, poll: Poll, by: Actor, second: Second) -> ZeroReport:
+def open_poll(*, poll: Poll, by: Actor, second: SecondOfficer) -> ZeroReport:
     """Make the key of the box and the slips usable. Returns the zero report.
 
     Raises BatchUnconfirmed, NothingPrinted, NoKeyCards, FrozenDataChanged, TooFewEntitled, GroupTooSmall, BoxNotEmpty,

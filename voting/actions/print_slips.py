@@ -14,7 +14,7 @@ from voting.models import Credential, Poll, SlipBatch
 from voting.paper_errors import TooFewPaperBallots
 from voting.queries.figures import PRINT_ACTIONS
 from voting.signatures import is_signed, sign
-from voting.specs import Actor, PrintedSlips, Second
+from voting.specs import Actor, PrintedSlips, SecondOfficer
 from voting.states import SlipStatus, State
 from voting.transitions import action, log_event, require_reason
 
@@ -37,7 +37,9 @@ def print_slips(*, poll: Poll, by: Actor, count: int, paper: int = 0) -> Printed
 
 
 @action
-def print_more_slips(*, poll: Poll, by: Actor, second: Second, count: int, paper: int = 0, reason: str) -> PrintedSlips:
+def print_more_slips(
+    *, poll: Poll, by: Actor, second: SecondOfficer, count: int, paper: int = 0, reason: str
+) -> PrintedSlips:
     """Print after the first batch: a scrutineer confirms it, and the reason is on the result sheet.
 
     Raises ReasonMissing and what print_slips raises.
@@ -52,7 +54,7 @@ def is_reprint(poll: Poll, count: int, paper: int) -> bool:
 
 
 def _print(
-    poll: Poll, by: Actor, name: str, count: int, paper: int, *, second: Second | None = None, reason: str = ""
+    poll: Poll, by: Actor, name: str, count: int, paper: int, *, second: SecondOfficer | None = None, reason: str = ""
 ) -> PrintedSlips:
     if not 0 <= count <= MAX_SLIPS or not 0 <= paper <= MAX_SLIPS or count + paper == 0:
         raise BadCount(count=count + paper)

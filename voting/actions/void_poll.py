@@ -16,18 +16,18 @@ from voting.states import SlipStatus, State
 from voting.transitions import action, log_event, require_reason
 
 if TYPE_CHECKING:
-    from voting.specs import Actor, Second
+    from voting.specs import Actor, SecondOfficer
 
 
 @action
-def void_poll(*, poll: Poll, by: Actor, second: Second, reason: str) -> None:
+def void_poll(*, poll: Poll, by: Actor, second: SecondOfficer, reason: str) -> None:
     """Raises ReasonMissing."""
     reason = require_reason(reason)
     lock_slips(poll)
     destroy_unread(poll, by, second, reason)
 
 
-def destroy_unread(poll: Poll, by: Actor, second: Second, reason: str) -> None:
+def destroy_unread(poll: Poll, by: Actor, second: SecondOfficer, reason: str) -> None:
     """Delete all ballots. The calling action has locked the poll and its slips."""
     enable_secure_delete()
     Envelope.objects.filter(poll=poll).delete()

@@ -20,7 +20,7 @@ _MAX_DIGITS = 9
 def get_poll_for_staff(request: HttpRequest, code: str) -> tuple[Poll, StaffAccess]:
     """Raises Http404 for users who may not open this page."""
     poll, access = get_access(request, code)
-    if not (access.may_act or (access.may_view and request.method in ("GET", "HEAD"))):
+    if not (access.may_operate or (access.may_view and request.method in ("GET", "HEAD"))):
         raise Http404
     return poll, access
 

@@ -26,7 +26,7 @@ from voting.forms import PrintForm, SurplusForm
 from voting.presenters.slips import address_errors, entitled_groups, qr, slip_wording
 from voting.queries.figures import new_pins, printings, turnout
 from voting.slips.sheet import stream
-from voting.specs import Second
+from voting.specs import SecondOfficer
 from voting.states import Role, State
 from voting.views.common import get_poll_for_organiser, get_poll_for_staff, parse_number
 
@@ -78,7 +78,7 @@ def _print(poll: Poll, by: Actor, typed: dict[str, Any]) -> PrintedSlips:
     count, paper = typed["count"], typed["paper"]
     if not is_reprint(poll, count, paper):
         return make(poll=poll, by=by, count=count, paper=paper)
-    second = Second(typed.get("witness") or 0, pin=typed.get("pin", ""))
+    second = SecondOfficer(typed.get("witness") or 0, pin=typed.get("pin", ""))
     return make_more(poll=poll, by=by, second=second, count=count, paper=paper, reason=typed.get("reason", ""))
 
 

@@ -17,7 +17,7 @@ KINDS = frozenset({"wecombot", "dingtalk", "feishu", "json", "jsons"})
 ANSWERS_WITHIN = 5  # seconds
 
 
-class Unclear(Exception):  # noqa: N818 - an answer of the outside world
+class NotConfirmed(Exception):  # noqa: N818 - an answer of the outside world
     """The robot did not confirm the message."""
 
 
@@ -47,7 +47,7 @@ def _kind(found: Any) -> str:
 
 
 def send(address: str, text: str, facts: Mapping[str, Any], link: str) -> None:
-    """Send the sentence in Chinese. Raises NotSent when nobody answers there, Unclear when it is not confirmed."""
+    """Send the sentence in Chinese. Raises NotSent when nobody answers there, NotConfirmed without a confirmation."""
     found = robot(address)
     if found is None or not answers(found):
         raise NotSent
@@ -56,7 +56,7 @@ def send(address: str, text: str, facts: Mapping[str, Any], link: str) -> None:
     if link:
         body = f"{body}\n{settings.PUBLIC_URL}{link}"
     if not found.notify(body=body, body_format="text"):
-        raise Unclear
+        raise NotConfirmed
 
 
 def answers(found: Any) -> bool:

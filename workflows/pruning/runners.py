@@ -7,7 +7,7 @@ from django.utils import timezone
 from evaluation.archive.register import prune_papers
 from evaluation.core import jobs
 from evaluation.core.models import Job, Notice
-from evaluation.log.moving import move_old_events
+from evaluation.log.archiving import move_old_events
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
 from evaluation.report.models import ReportVersion

@@ -35,10 +35,10 @@ class Command(migrate.Command):
         executor.recorder.ensure_schema()
         for migration, _backwards in executor.migration_plan(executor.loader.graph.leaf_nodes()):
             if type(migration).__module__.startswith(OURS):
-                self._do_what_models_do_not_say(executor, migration.operations)
+                self._run_custom_operations(executor, migration.operations)
             executor.recorder.record_applied(migration.app_label, migration.name)
 
-    def _do_what_models_do_not_say(self, executor: MigrationExecutor, operations: Any) -> None:
+    def _run_custom_operations(self, executor: MigrationExecutor, operations: Any) -> None:
         with executor.connection.schema_editor() as editor:
             for operation in operations:
                 if isinstance(operation, RunSQL):

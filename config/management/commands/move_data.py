@@ -34,13 +34,13 @@ class Command(BaseCommand):
         folder = options["folder"].resolve()
         with self._opened(folder):
             call_command("migrate", verbosity=0, interactive=False)
-            if full := transfer.occupied("default"):
+            if full := transfer.occupied_tables("default"):
                 raise CommandError(
                     f"The target already holds data ({', '.join(full[:5])}). Nothing was moved. Name an empty database."
                 )
             files = self._copy_files(folder)
             with transaction.atomic():
-                carried = transfer.carry(SOURCE, "default")
+                carried = transfer.copy_rows(SOURCE, "default")
                 self._compare()
         self.stdout.write(f"Moved {carried} rows and {files} files. Counts and digests agree.")
 
@@ -58,7 +58,7 @@ class Command(BaseCommand):
         }  # fmt: skip
         with only_program(folder, otherwise="The laptop's site still runs on this folder. Stop it first (Ctrl-C)."):
             try:
-                if transfer.behind(SOURCE):
+                if transfer.lacks_migrations(SOURCE):
                     raise CommandError(
                         "The laptop's data is of an older version. Start this version on it once (make run), then move."
                     )
@@ -92,7 +92,7 @@ class Command(BaseCommand):
         """Raise CommandError, and so undo everything, unless each table holds the same."""
         wrong: list[str] = []
         for model in transfer.tables():
-            before, after = transfer.summed(model, SOURCE), transfer.summed(model, "default")
+            before, after = transfer.checksum_of(model, SOURCE), transfer.checksum_of(model, "default")
             if before.rows:
                 self.stdout.write(f"{model._meta.db_table:40} {after.rows:9} {after.digest[:16]}")  # noqa: SLF001 - Django documents it
             if before != after:

@@ -25,7 +25,7 @@ class Command(BaseCommand):
 
     def handle(self, *_args: Any, **options: Any) -> None:
         with only_program(settings.DATA_DIR, otherwise="The site runs. Stop it first."):
-            if full := [*transfer.occupied("default"), *backup.stored_files()]:
+            if full := [*transfer.occupied_tables("default"), *backup.stored_files()]:
                 raise CommandError(
                     f"This installation already holds data ({', '.join(full[:5])}). Nothing was changed. Set DATA_DIR "
                     "and DATABASE_URL to an empty folder and an empty database."
@@ -35,7 +35,7 @@ class Command(BaseCommand):
                 backup.restore(options["file"], key.strip())
             except (pyrage.IdentityError, pyrage.DecryptError, OSError, subprocess.CalledProcessError) as error:
                 raise CommandError(f"Nothing was restored: {error}. Check the key and the file.") from error
-            if transfer.behind("default"):  # a backup of an older version
+            if transfer.lacks_migrations("default"):  # a backup of an older version
                 call_command("migrate", verbosity=0, interactive=False)
         self.stdout.write("Everything is restored.")
         if lost := Poll.objects.filter(state=State.OPEN).count():

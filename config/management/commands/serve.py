@@ -67,7 +67,7 @@ class Command(BaseCommand):
         refuse_data_of_a_trial_version()
         call_command("migrate", verbosity=0, interactive=False)
         call_command("collectstatic", verbosity=0, interactive=False, clear=True)
-        if demo and "demo" in get_commands() and _may_hold_made_up_people():
+        if demo and "demo" in get_commands() and _may_take_demo_data():
             # loads what is missing, and names the accounts every time
             call_command("demo", stdout=self.stdout, stderr=self.stderr)
         connections.close_all()
@@ -131,7 +131,7 @@ def environment_of(web: Web) -> dict[str, str]:
     return environment
 
 
-def _may_hold_made_up_people() -> bool:
+def _may_take_demo_data() -> bool:
     """Whether the data is empty, or was begun so: real offices are never mixed with made-up ones."""
     begun = settings.DATA_DIR / "demonstration"
     if not begun.exists() and not Congress.objects.exists():

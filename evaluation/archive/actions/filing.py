@@ -17,7 +17,7 @@ from documents.facts import KINDS
 from documents.libreoffice import find_libreoffice, to_pdf
 from evaluation.archive.catalogue import entries
 from evaluation.archive.contents import content_of
-from evaluation.archive.errors import AnotherPerson, TooEarly
+from evaluation.archive.errors import TooEarly, WitnessNeeded
 from evaluation.archive.models import Destruction, Kit, Paper
 from evaluation.archive.register import filed_papers
 from evaluation.archive.retention import classes_of
@@ -162,11 +162,11 @@ def destroy_material(
     """Destroy the kept papers of one retention class after its period, before a witness; the record stays.
 
     `retention_class` is a key of `documents.bundle.RETAINED`. The sealed bundles hold copies: they are destroyed
-    by hand on the media they lie on, and the record says so. Raises ReasonMissing, AnotherPerson, TooEarly.
+    by hand on the media they lie on, and the record says so. Raises ReasonMissing, WitnessNeeded, TooEarly.
     """
     why = reason_given(reason)
     if witness.user_id == by.user_id or witness.congress_id != plan.congress_id:
-        raise AnotherPerson
+        raise WitnessNeeded
     first = may_be_destroyed_from(classes_of(plan)[retention_class], plan.year)
     if first is None or timezone.localdate().year < first:
         raise TooEarly(until=first - 1 if first else "∞")

@@ -16,14 +16,14 @@ FILE_PAPERS = "archive.file_papers"
 
 @action(FILE_PAPER)
 def ask_for_papers(*, plan: Plan, by: Membership) -> Logged[None]:
-    """Have all papers made and kept. Asked twice it is done once; raises AtWork while the year is being sealed."""
+    """Have all papers made and kept. Asked twice it is done once; raises JobRunning while the year is being sealed."""
     check_idle(plan, except_for=FILE_PAPERS)
     return _enqueue(FILE_PAPERS, plan, plan.congress_id, plan=plan.pk, by=by.pk)
 
 
 @action(ASK_TO_SEAL)
 def ask_for_sealing(*, plan: Plan, by: Membership, cut_off: bool = False) -> Logged[None]:
-    """Have the year sealed. Asked twice it is done once; raises AtWork while papers are made, else as sealing does."""
+    """Have the year sealed. Asked twice it is done once. Raises JobRunning during filing, and what sealing does."""
     check_finished(plan, cut_off=cut_off)
     check_idle(plan, except_for=SEAL.name)
     return _enqueue(SEAL.name, plan, plan.congress_id, plan=plan.pk, by=by.pk, cut_off=cut_off)

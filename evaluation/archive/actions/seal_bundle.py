@@ -10,7 +10,7 @@ from django.utils import timezone
 from documents.bundle import BundleMeta, write_bundle
 from documents.libreoffice import find_libreoffice
 from evaluation.archive.contents import bundle_entries, fonds_of, index_rows
-from evaluation.archive.errors import AtWork, NotFinished, StillRunning
+from evaluation.archive.errors import JobRunning, NotFinished, StillRunning
 from evaluation.archive.models import Bundle, UpwardReport
 from evaluation.archive.papers import addressee_of
 from evaluation.archive.queries import is_running, job_label, last_job
@@ -44,15 +44,15 @@ def check_finished(plan: Plan, *, cut_off: bool) -> None:
 
 
 def check_idle(plan: Plan, except_for: str = "") -> None:
-    """Raise AtWork while a job of another kind goes on for this year: its papers would be missing."""
+    """Raise JobRunning while a job of another kind goes on for this year: its papers would be missing."""
     job = last_job(plan)
     if job and is_running(job) and job.kind != except_for:
-        raise AtWork(work=job_label(job))
+        raise JobRunning(work=job_label(job))
 
 
 @action(CORRECT)
 def correct_bundle(*, bundle: Bundle, reason: str, by: Membership) -> Logged[Bundle]:
-    """Make the second bundle that names the first; the first stays as it is. Raises ReasonMissing, AtWork."""
+    """Make the second bundle that names the first; the first stays as it is. Raises ReasonMissing, JobRunning."""
     why = reason_given(reason)
     check_idle(bundle.plan)
     correction = _write(bundle.plan, by, corrects=bundle, reason=why)

@@ -27,7 +27,7 @@ PLANNED = gettext_noop("New activity: %(title)s, %(when)s, %(place)s")
 ASKED_AGAIN = gettext_noop("Tell us whether you will attend: %(title)s, %(when)s, %(place)s")
 
 
-class What(TypedDict):
+class ActivityFields(TypedDict):
     """An activity's fields. Empty `groups` invites every deputy, unless `mandates` lists individuals."""
 
     kind: str
@@ -42,7 +42,7 @@ class What(TypedDict):
 
 
 @action(PLAN)
-def plan_activity(*, congress: Congress, by: Membership, **what: Unpack[What]) -> Logged[Activity]:
+def plan_activity(*, congress: Congress, by: Membership, **what: Unpack[ActivityFields]) -> Logged[Activity]:
     """Create an activity and its invitations. A group leader can only plan for their own group."""
     group = by.group if by.role == Role.GROUP_LEADER else None
     activity = Activity(congress=congress, made_by=by, group=group)
@@ -57,7 +57,9 @@ def plan_activity(*, congress: Congress, by: Membership, **what: Unpack[What]) -
 
 
 @action(EDIT)
-def edit_activity(*, activity: Activity, by: Membership, lock_version: int, **what: Unpack[What]) -> Logged[Activity]:
+def edit_activity(
+    *, activity: Activity, by: Membership, lock_version: int, **what: Unpack[ActivityFields]
+) -> Logged[Activity]:
     """Edit a planned activity, keeping the replies of deputies who remain invited. Raises ChangedMeanwhile."""
     if activity.lock_version != lock_version:
         raise ChangedMeanwhile
@@ -99,7 +101,7 @@ def half_days(begins_at: datetime, ends_at: datetime) -> int:
     return 2 * (last.date() - first.date()).days + (last.hour >= NOON) - (first.hour >= NOON) + 1
 
 
-def _write(activity: Activity, what: What) -> None:
+def _write(activity: Activity, what: ActivityFields) -> None:
     """Save the activity and update its invitations. Raises NobodyInvited."""
     groups = [activity.group] if activity.group else list(what["groups"])
     for name in ("kind", "title", "place", "begins_at", "ends_at", "notes", "in_plan"):

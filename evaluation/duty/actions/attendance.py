@@ -15,7 +15,7 @@ from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_clauses, join_words
 from evaluation.duty.attendance_sheet import Listed, read_table
 from evaluation.duty.attendance_text import Mark, read_line
-from evaluation.duty.errors import NotBegun, NotUnderstood
+from evaluation.duty.errors import NotStarted, NotUnderstood
 from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.states import THERE, ActivityState, Answer, Presence
 from evaluation.duty.sums import sum_up
@@ -36,7 +36,7 @@ def record_attendance(
 ) -> Logged[Activity]:
     """Record attendance from `marks` (mandate ID → mark). `rest` applies to invitees not yet recorded.
 
-    The activity is marked as held once everyone is recorded. Raises NotBegun.
+    The activity is marked as held once everyone is recorded. Raises NotStarted.
     """
     _check_day(activity)
     complete = _write(activity, marks, rest)
@@ -98,7 +98,7 @@ def sign_in_at_desk(*, activity: Activity, by: Membership, mandate: int) -> Logg
 
 @action(SIGN_IN)
 def sign_in(*, activity: Activity, by: Membership) -> Logged[Attendance]:
-    """Check in a deputy who scanned the QR code at the entrance, even if uninvited. Raises NotBegun."""
+    """Check in a deputy who scanned the QR code at the entrance, even if uninvited. Raises NotStarted."""
     _check_day(activity)
     found = activity.attendances.filter(mandate__deputy=by.deputy_id).first()
     if found is None:
@@ -151,7 +151,7 @@ def resolve_objection(*, attendance: Attendance, by: Membership, there: bool) ->
 
 def _check_day(activity: Activity) -> None:
     if timezone.localdate(activity.begins_at) > timezone.localdate():
-        raise NotBegun(name=activity.title)
+        raise NotStarted(name=activity.title)
 
 
 def _people(activity: Activity) -> dict[str, list[int]]:

@@ -21,7 +21,7 @@ from evaluation.meeting.actions.prepare import (
 )
 from evaluation.meeting.actions.roll import hand_out_slips, take_back_slip
 from evaluation.meeting.actions.run_sheet import close_meeting, do_step, turn_wall, undo_step
-from evaluation.meeting.actions.vote import Agreed, agree_scrutineers, call_vote
+from evaluation.meeting.actions.vote import AgreedOfficer, agree_scrutineers, call_vote
 from evaluation.meeting.actions.vote_steps import (
     OfficerPin,
     PaperCount,
@@ -37,7 +37,7 @@ from evaluation.meeting.actions.word_host import word_host
 from evaluation.meeting.invitees import Invitee
 
 __all__ = [
-    "Agreed",
+    "AgreedOfficer",
     "Invitee",
     "OfficerPin",
     "PaperCount",

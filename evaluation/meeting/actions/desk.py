@@ -11,7 +11,7 @@ from evaluation.core.errors import ReasonMissing
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.meeting.actions.roll import has_drawn, mark_attendance
-from evaluation.meeting.errors import AlreadyThere, HasVoted, SheetErrors
+from evaluation.meeting.errors import AlreadySignedIn, HasVoted, SheetErrors
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.meeting.states import MeetingState, Presence, SignInMethod
 from evaluation.meeting.transitions import RECORD_LEAVE, SIGN_IN, TAKE_BACK_SIGN_IN, TYPE_IN_SHEET
@@ -28,13 +28,13 @@ def sign_in(
     at: datetime | None = None,
     by: Membership,
 ) -> Logged[Attendee]:
-    """Record that somebody is here. Raises AlreadyThere.
+    """Record that somebody is here. Raises AlreadySignedIn.
 
     late  also set by itself once the meeting is under way
     at    when, if typed in afterwards from paper
     """
     if attendee.presence == Presence.PRESENT and attendee.signed_in_at:
-        raise AlreadyThere(name=attendee.name, time=timezone.localtime(attendee.signed_in_at).strftime("%H:%M"))
+        raise AlreadySignedIn(name=attendee.name, time=timezone.localtime(attendee.signed_in_at).strftime("%H:%M"))
     attendee.presence, attendee.leave_reason = Presence.PRESENT, ""
     attendee.signed_in_at, attendee.sign_in_method = at or timezone.now(), method
     attendee.late = late or attendee.meeting.state == MeetingState.UNDER_WAY

@@ -11,7 +11,7 @@ from evaluation.core.wording import join_clauses
 from evaluation.meeting import steps
 from evaluation.meeting.actions.clock import stop_clock
 from evaluation.meeting.checks import unmet
-from evaluation.meeting.errors import StepOutOfTurn, StepUnknown, StepUnmet, UndoDishonest, VoteUnfinished
+from evaluation.meeting.errors import CannotUndo, StepOutOfTurn, StepUnknown, StepUnmet, VoteUnfinished
 from evaluation.meeting.models import Meeting, StepDone
 from evaluation.meeting.queries import attendance_of, open_step, speaking_item, steps_for
 from evaluation.meeting.states import MeetingState
@@ -52,11 +52,11 @@ def do_step(
 
 @action(UNDO_STEP)
 def undo_step(*, meeting: Meeting, step: str, by: Membership) -> Logged[StepDone]:
-    """Take back the last step where that is honest; both stay on record. Raises UndoDishonest, StepUnknown."""
+    """Take back the last step where that is honest; both stay on record. Raises CannotUndo, StepUnknown."""
     named = _named(meeting, step)
     last = meeting.steps_done.filter(undone_at=None).last()
     if last is None or last.step != step or not named.can_be_undone:
-        raise UndoDishonest
+        raise CannotUndo
     last.undone_at, last.undone_by = timezone.now(), by
     last.save(update_fields=["undone_at", "undone_by"])
     if named.kind == steps.SIGN_IN:

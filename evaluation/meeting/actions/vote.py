@@ -38,7 +38,7 @@ VOTE_STEPS = (
 
 
 @dataclass(frozen=True, slots=True)
-class Agreed:
+class AgreedOfficer:
     """Somebody whom the hall agreed to. `no_relative`: the person said so (选举法 art. 43 by analogy)."""
 
     attendee: Attendee
@@ -71,7 +71,9 @@ def call_vote(*, meeting: Meeting, by: Membership) -> Logged[Poll]:
 
 
 @action(AGREE_SCRUTINEERS)
-def agree_scrutineers(*, meeting: Meeting, people: Sequence[Agreed], by: Membership) -> Logged[list[EnrolledOfficer]]:
+def agree_scrutineers(
+    *, meeting: Meeting, people: Sequence[AgreedOfficer], by: Membership
+) -> Logged[list[EnrolledOfficer]]:
     """Enrol the scrutineers and tellers whom the hall agreed to, each with a PIN of one's own for this meeting.
 
     Raises ScrutineersUnfit for somebody who is evaluated, a close relative, or not here; VoteNotCalled.
@@ -169,7 +171,7 @@ def _reopen_steps(meeting: Meeting, by: Membership) -> None:
     done.update(undone_at=timezone.now(), undone_by=by)
 
 
-def _refuse_unfit(person: Agreed) -> None:
+def _refuse_unfit(person: AgreedOfficer) -> None:
     who = {"name": person.attendee.name}
     if person.attendee.reports:
         raise ScrutineersUnfit(error=_("%(name)s is being evaluated.") % who)

@@ -29,7 +29,7 @@ from voting.actions.end_casting import recount_paper as recount
 from voting.actions.enrol_officer import identify_officer
 from voting.actions.open_poll import open_poll
 from voting.models import Poll
-from voting.specs import Actor, PrintedSlips, Second, ZeroReport
+from voting.specs import Actor, PrintedSlips, SecondOfficer, ZeroReport
 from voting.states import State
 
 
@@ -41,8 +41,8 @@ class OfficerPin:
     pin: str = field(repr=False)
 
     @property
-    def second(self) -> Second:
-        return Second(officer_id=self.officer_id, pin=self.pin)
+    def second(self) -> SecondOfficer:
+        return SecondOfficer(officer_id=self.officer_id, pin=self.pin)
 
 
 @dataclass(frozen=True, slots=True)

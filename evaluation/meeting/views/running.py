@@ -14,7 +14,7 @@ from django.views.decorators.http import require_POST, require_safe
 from documents.errors import Refusal
 from evaluation.core.qr import qr
 from evaluation.meeting import actions, steps
-from evaluation.meeting.actions import Agreed
+from evaluation.meeting.actions import AgreedOfficer
 from evaluation.meeting.forms import MOST_ROWS, ScrutineerForm, SkipForm
 from evaluation.meeting.live import timed, version_shown
 from evaluation.meeting.models import Meeting
@@ -30,7 +30,7 @@ from evaluation.meeting.transitions import (
     UNDO_STEP,
 )
 from evaluation.meeting.views.common import meeting_of, person_of
-from evaluation.meeting.views.sheet import OFFICERS_ACT, SHEET, live, officers_form, recount_form
+from evaluation.meeting.views.sheet import OFFICERS_ACTIONS, SHEET, live, officers_form, recount_form
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from voting.codes import grouped
@@ -97,25 +97,25 @@ def agree_scrutineers(request: MemberRequest, code: str) -> HttpResponse:
     if not all(form.is_valid() for form in forms):
         return SHEET.show(request, code, 422, scrutineer_forms=forms)
     typed = [form.cleaned_data for form in forms if form.cleaned_data["attendee"]]
-    people = [Agreed(row["attendee"], Office(row["office"]), row["pin"], row["no_relative"]) for row in typed]
+    people = [AgreedOfficer(row["attendee"], Office(row["office"]), row["pin"], row["no_relative"]) for row in typed]
     do = partial(actions.agree_scrutineers, meeting=meeting, people=people)
     return SHEET.press(request, code, do, scrutineer_forms=forms)
 
 
 @sensitive_post_parameters()
 @require_POST
-def officers_act(request: MemberRequest, code: str) -> HttpResponse:
+def officers_action(request: MemberRequest, code: str) -> HttpResponse:
     """Open, end, count or certify: the step that is open says which; its officers prove to be there."""
     meeting = meeting_of(request, code, DO_STEP)
     due, poll = open_step(meeting), poll_of(meeting)
     kind = due.kind if due else ""
-    if kind not in OFFICERS_ACT or poll is None:
+    if kind not in OFFICERS_ACTIONS or poll is None:
         return redirect("run_sheet", code)
     form = officers_form(poll, kind, request.POST)
     if not form.is_valid():
         return SHEET.show(request, code, 422, officers_form=form)
     try:
-        _let_officers_act(meeting, kind, form, request.membership)
+        _run_officers_action(meeting, kind, form, request.membership)
     except Refusal as refusal:
         if isinstance(refusal, TooFewInChannel):
             form = officers_form(poll, kind, moving=form.paper.moving(refusal.move, refusal.used))
@@ -124,7 +124,7 @@ def officers_act(request: MemberRequest, code: str) -> HttpResponse:
     return redirect("run_sheet", code)
 
 
-def _let_officers_act(meeting: Meeting, kind: str, form: OfficersForm, by: Membership) -> None:
+def _run_officers_action(meeting: Meeting, kind: str, form: OfficersForm, by: Membership) -> None:
     facts: dict[str, object] = {"first": form.keys[0]}
     if form.two:
         facts["second"] = form.keys[1]
@@ -132,7 +132,7 @@ def _let_officers_act(meeting: Meeting, kind: str, form: OfficersForm, by: Membe
         facts["paper"] = form.paper
     if form.cards:
         facts["cards"] = form.cards
-    getattr(actions, OFFICERS_ACT[kind])(meeting=meeting, by=by, **facts)
+    getattr(actions, OFFICERS_ACTIONS[kind])(meeting=meeting, by=by, **facts)
 
 
 @sensitive_post_parameters()

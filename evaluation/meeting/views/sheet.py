@@ -27,7 +27,7 @@ from voting.states import Role as Office
 from voting.states import State
 
 ONE_OFFICER = frozenset({steps.CLOSE_VOTE})
-OFFICERS_ACT = {
+OFFICERS_ACTIONS = {
     steps.OPEN_VOTE: "open_vote",
     steps.CLOSE_VOTE: "end_vote",
     steps.COUNT: "count_vote",
@@ -75,7 +75,7 @@ def _button_url(meeting: Meeting, sheet: Sheet) -> str:
     kind = sheet.now.step.kind
     if meeting.practice:
         name = PRACTISED_BY.get(kind, "do_step")
-    elif kind in OFFICERS_ACT and not sheet.now.ready:
+    elif kind in OFFICERS_ACTIONS and not sheet.now.ready:
         return ""
     else:
         name = OUTCOME_BY.get(kind, "do_step")
@@ -93,7 +93,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     voters = _voters_present(meeting, poll) if kind in {steps.SLIPS, *DRAWING_STILL} else []
     undrawn = [row for row in voters if not row["drawn"]]
     leads = CALL_VOTE.may(request.membership, meeting)
-    confirming = sheet.now is not None and kind in OFFICERS_ACT and not sheet.now.waits
+    confirming = sheet.now is not None and kind in OFFICERS_ACTIONS and not sheet.now.waits
     return {
         **live(meeting, sheet, poll, version),
         "poll": poll,

@@ -23,7 +23,7 @@ def add_opinion(
 ) -> Logged[Opinion]:
     """Write down what was heard about a deputy. No raiser's name is asked for or kept.
 
-    Raises NotCollected, CollectionClosed, ChannelNotInPlan, NothingSaid, TooLong.
+    Raises NotCollected, CollectionClosed, ChannelNotInPlan, EmptyText, TooLong.
     """
     check_collected(assessment)
     check_channel(assessment, channel)

@@ -82,14 +82,14 @@ def _decide(
 ) -> HttpResponse:
     """Accept or return the report, first saving any passage comment still in the form."""
 
-    def act(**given: object) -> DutyReport:
+    def review(**given: object) -> DutyReport:
         if request.POST.get("about_passage", "").strip():
             _add_remark(request, page)
         return do(report=page.report, **given)
 
     return answer(
         request,
-        act,
+        review,
         form,
         template="report/review_report.html",
         facts=lambda: _facts(request, page, refused=True),

@@ -8,7 +8,7 @@ from evaluation.roster.transitions import UNDO_IMPORT
 
 @action(UNDO_IMPORT)
 def undo_import(*, done: RosterImport, by: Membership) -> Logged[None]:
-    """Undo a whole import. Raises BuiltUpon if other data already depends on it."""
+    """Undo a whole import. Raises ImportInUse if other data already depends on it."""
     revert(done)
     done.undone_at = timezone.now()
     done.save(update_fields=["undone_at"])

@@ -7,7 +7,7 @@ values, `deputies` and `voters` read the lines. What is wrong becomes a `Finding
 from evaluation.roster.parsing.findings import Finding, Severity
 from evaluation.roster.parsing.headers import KINDS, Kind
 from evaluation.roster.parsing.rows import AttendanceRow, DeputyRow, Entitlement, VoterRow
-from evaluation.roster.parsing.table import ParsedTable, Wanted, read_table
+from evaluation.roster.parsing.table import ParsedTable, ReadOptions, read_table
 
 __all__ = [
     "KINDS",
@@ -17,8 +17,8 @@ __all__ = [
     "Finding",
     "Kind",
     "ParsedTable",
+    "ReadOptions",
     "Severity",
     "VoterRow",
-    "Wanted",
     "read_table",
 ]

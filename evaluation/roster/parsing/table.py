@@ -56,7 +56,7 @@ class ParsedTable:
 
 
 @dataclass(frozen=True, slots=True)
-class Wanted:
+class ReadOptions:
     """How a file is to be read.
 
     `kind` overrules what the header says; `level` is that of mandates when the table names none; `columns`: what this
@@ -85,9 +85,9 @@ class Wanted:
         return {int(key[7:]) for key, answer in self.answers.items() if key.startswith("person:") and answer == "0"}
 
 
-def read_table(data: bytes, wanted: Wanted | None = None) -> ParsedTable:
+def read_table(data: bytes, wanted: ReadOptions | None = None) -> ParsedTable:
     """Read a file. Raises UnreadableFile for what is no table at all."""
-    wanted, findings = wanted or Wanted(), Findings()
+    wanted, findings = wanted or ReadOptions(), Findings()
     sheets, names = open_sheets(data), {**FIELDS, **wanted.columns}
     parts = list(_parts(sheets, names, wanted, findings))
     if not parts:
@@ -120,7 +120,9 @@ def read_table(data: bytes, wanted: Wanted | None = None) -> ParsedTable:
     )
 
 
-def _parts(sheets: list[Sheet], names: Names, wanted: Wanted, findings: Findings) -> Iterator[tuple[Cells, Header]]:
+def _parts(
+    sheets: list[Sheet], names: Names, wanted: ReadOptions, findings: Findings
+) -> Iterator[tuple[Cells, Header]]:
     """Every list of people in the file. Groups may have separate sheets; long lists may run side by side."""
     number = 0
     for sheet in sheets:
@@ -155,7 +157,7 @@ def _numbered(rows: list[AnyRow]) -> list[AnyRow]:
     return [replace(row, order=place) if isinstance(row, AttendanceRow) else row for place, row in places]
 
 
-def _people(kind: Kind, cells: Cells, header: Header, findings: Findings, wanted: Wanted) -> Sequence[AnyRow]:
+def _people(kind: Kind, cells: Cells, header: Header, findings: Findings, wanted: ReadOptions) -> Sequence[AnyRow]:
     body = Body(cells, header, findings, wanted.typed)
     if hidden := [line.row for line in body.lines if line.row % SHEET in header.hidden]:
         rows = "、".join(str(row % SHEET) for row in hidden)

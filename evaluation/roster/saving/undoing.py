@@ -8,7 +8,7 @@ from django.apps import apps
 from django.core.serializers.json import DjangoJSONEncoder
 from django.db.models import ForeignObjectRel, Model, QuerySet
 
-from evaluation.roster.errors import BuiltUpon
+from evaluation.roster.errors import ImportInUse
 from evaluation.roster.models import (
     Congress,
     Constituency,
@@ -66,13 +66,13 @@ def _fields(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, li
 
 
 def revert(done: RosterImport) -> None:
-    """Delete what the import created and restore what it changed. Raises BuiltUpon if either is not as it left it."""
+    """Delete what the import created and restore what it changed. Raises ImportInUse if either is not as it left it."""
     now = rows_of(done.congress)
     for name, rows in done.changed.items():
         for number, fields in rows.items():
             row = now[name].get(number, {})
             if any(row.get(field) != after for field, (_before, after) in fields.items()):
-                raise BuiltUpon
+                raise ImportInUse
             values = {field: before for field, (before, _after) in fields.items()}
             if COUNTER in row:
                 values[COUNTER] = row[COUNTER] + 1
@@ -81,7 +81,7 @@ def revert(done: RosterImport) -> None:
         created: QuerySet[Model] = QuerySet(model).filter(pk__in=done.created[model.__name__])
         relations = model._meta.get_fields(include_hidden=True)  # noqa: SLF001 - Django documents it
         if any(isinstance(one, ForeignObjectRel) and _refers(one, created) for one in relations):
-            raise BuiltUpon
+            raise ImportInUse
         created.delete()
 
 

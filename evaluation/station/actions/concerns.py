@@ -15,7 +15,7 @@ from evaluation.core.transitions import Logged, action
 from evaluation.opinion.actions.post_opinion import CODE_LETTERS, digest_of
 from evaluation.opinion.rules import LONGEST, looks_like_spam
 from evaluation.roster.models import Department, Mandate, Membership
-from evaluation.station.errors import NothingSaid, TooMany
+from evaluation.station.errors import EmptyText, TooMany
 from evaluation.station.models import Concern, Station
 from evaluation.station.queries import RuleBook, due_on, words_of
 from evaluation.station.states import Channel
@@ -68,11 +68,11 @@ def hear(
     """Record a concern in the voter's own words. `sent_once` is an idempotency key for the form.
 
     Suspected spam and flooding are flagged for review, so that genuine messages are not lost.
-    Raises NothingSaid, TooMany, NoPhotograph.
+    Raises EmptyText, TooMany, NoPhotograph.
     """
     text = clean_text(text, LONGEST)
     if not text:
-        raise NothingSaid
+        raise EmptyText
     if sent_once and (known := station.concerns.filter(sent_once=sent_once).first()):
         return Logged(_slip(known), None)
     today = timezone.localdate()
@@ -201,7 +201,7 @@ def _clock(concern: Concern, *changed: str) -> None:
 
 
 def _required_words(words: str) -> str:
-    """Clean required text that the voter will see. Raises NothingSaid."""
+    """Clean required text that the voter will see. Raises EmptyText."""
     if not words.strip():
-        raise NothingSaid
+        raise EmptyText
     return clean_text(words, 1000)

@@ -22,7 +22,7 @@ from evaluation.station.transitions import ANNOUNCE, CLOSE_DAY, PLAN_ROTA
 from evaluation.suggestion.deadlines import months_after
 
 
-class Every(StrEnum):
+class Interval(StrEnum):
     WEEK = "week"
     TWO_WEEKS = "two_weeks"
     MONTH = "month"
@@ -33,12 +33,12 @@ def days_of(first: date, every: str, times: int) -> Iterator[date]:
     """Yield recurring dates. If `first` is a working day, non-working dates move to the next working day."""
     for number in range(times):
         match every:
-            case Every.WEEK:
+            case Interval.WEEK:
                 day = first + timedelta(weeks=number)
-            case Every.TWO_WEEKS:
+            case Interval.TWO_WEEKS:
                 day = first + timedelta(weeks=2 * number)
             case _:
-                day = months_after(first, number * (2 if every == Every.TWO_MONTHS else 1))
+                day = months_after(first, number * (2 if every == Interval.TWO_MONTHS else 1))
         yield working_days_from(day, 0) if is_working_day(first) else day
 
 

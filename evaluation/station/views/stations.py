@@ -147,7 +147,7 @@ def station_poster_picture(request: MemberRequest, code: str, kind: str) -> Http
     drawn = Poster(
         office=organiser_of(found.congress),
         about=f"{found.name}：有话请对代表说",
-        say=printed_address(request, reverse("meet", args=[code])),
+        opinion_url=printed_address(request, reverse("meet", args=[code])),
         look_up=printed_address(request, reverse("look_up")),
         phone=found.phone or found.congress.phone,
         asked=("您身边有什么事要办？", "代表哪天在站里接待？"),

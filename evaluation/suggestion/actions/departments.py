@@ -13,7 +13,7 @@ from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.models import Membership
 from evaluation.suggestion.actions.notifications import notify, office, signers
-from evaluation.suggestion.actions.numbering import given
+from evaluation.suggestion.actions.numbering import required_reason
 from evaluation.suggestion.actions.searching import update_search_index
 from evaluation.suggestion.deadlines import reply_due, return_due
 from evaluation.suggestion.errors import DayNeeded, DayPast, TooLateToReturn
@@ -51,7 +51,7 @@ def give_back(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[
     occasion = f"given_back:{suggestion.steps.count()}"
     notify(suggestion, office(suggestion), GIVEN_BACK, once=occasion, department=_name(by))
     suggestion.handlings.all().delete()
-    return Logged(suggestion, {"words": f"{_name(by)}：{given(reason)}"})
+    return Logged(suggestion, {"words": f"{_name(by)}：{required_reason(reason)}"})
 
 
 @action(RECORD_CONTACT)
@@ -60,13 +60,13 @@ def record_contact(*, suggestion: Suggestion, by: Membership, text: str, in_pers
     if in_person:
         suggestion.met_on = timezone.localdate()
         suggestion.save(update_fields=["met_on"])
-    return Logged(suggestion, {"words": given(text)})
+    return Logged(suggestion, {"words": required_reason(text)})
 
 
 @action(GIVE_OPINION)
 def give_opinion(*, suggestion: Suggestion, by: Membership, text: str) -> Logged[Suggestion]:
     """Save a supporting unit's opinion for the lead unit to consider in its reply."""
-    suggestion.handlings.filter(department=by.department_id).update(opinion=given(text))
+    suggestion.handlings.filter(department=by.department_id).update(opinion=required_reason(text))
     return Logged(suggestion, {"words": f"{_name(by)}：{text.strip()}"})
 
 
@@ -77,7 +77,7 @@ def ask_for_time(*, suggestion: Suggestion, by: Membership, until: date, reason:
     suggestion.longer_until = until
     suggestion.save(update_fields=["longer_until"])
     notify(suggestion, office(suggestion), ASKS_LONGER, once=f"asks:{until}", department=_name(by))
-    return Logged(suggestion, {"words": f"{date_format(until, 'DATE_FORMAT')}：{given(reason)}"})
+    return Logged(suggestion, {"words": f"{date_format(until, 'DATE_FORMAT')}：{required_reason(reason)}"})
 
 
 @action(ANSWER)
@@ -99,7 +99,7 @@ def answer(
         raise DayNeeded
     _next_turn(suggestion)
     Reply.objects.create(
-        suggestion=suggestion, turn=suggestion.turn, text=given(text), contact=clean_text(contact, 80), by=by,
+        suggestion=suggestion, turn=suggestion.turn, text=required_reason(text), contact=clean_text(contact, 80), by=by,
         due_on=last, document_number=clean_text(document_number, 60),
         answer_class=answer_class, letter=chosen.letter if chosen else "", class_words=chosen.words if chosen else "",
     )  # fmt: skip
@@ -117,7 +117,7 @@ def keep_promise(
     *, suggestion: Suggestion, by: Membership, text: str, photos: "Sequence[File[bytes]]" = ()
 ) -> Logged[Suggestion]:
     """Mark the promise as kept and ask the signers whether the issue is resolved. Raises NoPhotograph."""
-    done = clean_text(given(text), 300)
+    done = clean_text(required_reason(text), 300)
     promise = suggestion.promises.get(outcome=Outcome.OPEN)
     promise.outcome, promise.note = Outcome.KEPT, done
     promise.save(update_fields=["outcome", "note"])
@@ -132,7 +132,7 @@ def move_promise(*, suggestion: Suggestion, by: Membership, reason: str, due_on:
     """Postpone a promise, with a reason. Both due dates stay on record (上海 art. 22, 北京 art. 26)."""
     _check(due_on)
     missed = suggestion.promises.get(outcome=Outcome.OPEN)
-    missed.outcome, missed.note = Outcome.MISSED, clean_text(given(reason), 300)
+    missed.outcome, missed.note = Outcome.MISSED, clean_text(required_reason(reason), 300)
     missed.save(update_fields=["outcome", "note"])
     Promise.objects.create(case=suggestion, text=missed.text, due_on=due_on)
     people = {*signers(suggestion), *office(suggestion)}

@@ -10,7 +10,7 @@ from evaluation.duty import records
 from evaluation.duty.kinds import Kind as DutyKind
 from evaluation.roster.models import Department, Membership
 from evaluation.suggestion.actions.notifications import departments, notify, signers
-from evaluation.suggestion.actions.numbering import given, on_record, take_number
+from evaluation.suggestion.actions.numbering import on_record, required_reason, take_number
 from evaluation.suggestion.actions.raisers import is_supported, source
 from evaluation.suggestion.models import Handling, Suggestion
 from evaluation.suggestion.states import Decision, Kind, State
@@ -34,7 +34,7 @@ def register(
 @action(ADVISE)
 def advise(*, suggestion: Suggestion, by: Membership, text: str) -> Logged[Suggestion]:
     """Save the committee's recommendation to the presidium."""
-    suggestion.handlings.filter(leads=True).update(opinion=given(text))
+    suggestion.handlings.filter(leads=True).update(opinion=required_reason(text))
     return Logged(suggestion, {"words": text.strip()})
 
 
@@ -47,7 +47,7 @@ def decide(
     Raises ReasonMissing.
     """
     if decision == Decision.SUGGESTION:
-        given(reason)
+        required_reason(reason)
         records.take_back(source(one) for one in suggestion.signers.all())
         suggestion.handlings.all().delete()
         suggestion.kind, suggestion.state, suggestion.was_motion = Kind.SUGGESTION, State.SUBMITTED, True
@@ -66,7 +66,7 @@ def decide(
 def conclude(*, suggestion: Suggestion, by: Membership, text: str) -> Logged[Suggestion]:
     """Record the resolution of the congress or its standing committee on the motion."""
     notify(suggestion, signers(suggestion), DECIDED, once="concluded")
-    return Logged(suggestion, {"words": given(text)})
+    return Logged(suggestion, {"words": required_reason(text)})
 
 
 @action(TAKE_NAME_OFF)

@@ -14,7 +14,7 @@ from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.queries import signers_of
 
 
-def given(reason: str) -> str:
+def required_reason(reason: str) -> str:
     """Clean a required reason. Raises ReasonMissing."""
     if not reason.strip():
         raise ReasonMissing

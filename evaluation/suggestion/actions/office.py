@@ -12,7 +12,7 @@ from evaluation.core.wording import join_words
 from evaluation.duty.kinds import Kind
 from evaluation.roster.models import Department, Membership
 from evaluation.suggestion.actions.notifications import departments, notify, signers
-from evaluation.suggestion.actions.numbering import given, on_record, take_number
+from evaluation.suggestion.actions.numbering import on_record, required_reason, take_number
 from evaluation.suggestion.actions.raisers import go_on
 from evaluation.suggestion.actions.searching import update_search_index
 from evaluation.suggestion.deadlines import longest
@@ -38,14 +38,14 @@ from evaluation.suggestion.wording import A_LETTER, AGAIN, EXPLAINED, FOR_YOU, H
 def return_to_change(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
     """Return the suggestion for clarification. Signatures stay valid until the text changes."""
     notify(suggestion, signers(suggestion), RETURNED, once=f"returned:{suggestion.lock_version}")
-    return Logged(suggestion, {"words": given(reason)})
+    return Logged(suggestion, {"words": required_reason(reason)})
 
 
 @action(TREAT_AS_LETTER)
 def treat_as_letter(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
     """Treat an out-of-scope suggestion as a letter, giving the reason (上海 art. 8, 北京 art. 12)."""
     notify(suggestion, signers(suggestion), A_LETTER, once="letter")
-    return Logged(suggestion, {"words": given(reason)})
+    return Logged(suggestion, {"words": required_reason(reason)})
 
 
 @action(ACCEPT)
@@ -86,7 +86,7 @@ def take_back(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[
     suggestion.handlings.all().delete()
     suggestion.extended_to = suggestion.longer_until = None
     suggestion.save(update_fields=["extended_to", "longer_until"])
-    return Logged(suggestion, {"words": given(reason)})
+    return Logged(suggestion, {"words": required_reason(reason)})
 
 
 @action(EXTEND)
@@ -128,11 +128,11 @@ def handle_again(*, suggestion: Suggestion, by: Membership, reason: str) -> Logg
     suggestion.clock_from, suggestion.extended_to, suggestion.longer_until = timezone.localdate(), None, None
     suggestion.save(update_fields=["clock_from", "extended_to", "longer_until"])
     notify(suggestion, departments(suggestion), AGAIN, once=f"again:{suggestion.turn}")
-    return Logged(suggestion, {"words": given(reason)})
+    return Logged(suggestion, {"words": required_reason(reason)})
 
 
 @action(EXPLAIN)
 def explain(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
     """Close the suggestion unresolved and explain the office's findings to the signers (上海 art. 21)."""
     notify(suggestion, signers(suggestion), EXPLAINED, once="explained")
-    return Logged(suggestion, {"words": given(reason)})
+    return Logged(suggestion, {"words": required_reason(reason)})

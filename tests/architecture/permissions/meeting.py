@@ -36,7 +36,7 @@ do_step            POST   409     409     404    403    404    404    409    403
 undo_step          POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 turn_wall          POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 agree_scrutineers  POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
-officers_act       POST   set     set     404    403    404    404    set    403    403    | 404    404    404    | in
+officers_action    POST   set     set     404    403    404    404    set    403    403    | 404    404    404    | in
 hand_out_slips     POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 recount_paper      POST   set     set     404    403    404    404    set    403    403    | 404    404    404    | in
 open_trial         POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
@@ -90,7 +90,7 @@ NAMES = [
     "undo_step",
     "turn_wall",
     "agree_scrutineers",
-    "officers_act",
+    "officers_action",
     "recount_paper",
     "hand_out_slips",
     "take_back_slip",

@@ -101,12 +101,12 @@ def test_pages_of_people_are_not_left_in_the_browser(people: People, signed_in: 
     assert "no-store" not in client.get("/help/").headers.get("Cache-Control", "")
 
 
-def test_a_weakness_has_somebody_to_be_told_to(client: Client, settings: Settings) -> None:
+def test_security_txt_names_a_contact(client: Client, settings: Settings) -> None:
     settings.SECURITY_CONTACT = "mailto:it@npc.example.org"
     assert b"Contact: mailto:it@npc" in client.get("/.well-known/security.txt").content
 
 
-def test_a_new_device_is_told_of_once(people: People) -> None:
+def test_a_new_device_is_reported_once(people: People) -> None:
     browser, typed = Client(), {"username": "heqing", "password": PASSWORD}
     for _ in range(2):
         browser.post("/sign-in/", typed)

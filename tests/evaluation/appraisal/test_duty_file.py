@@ -37,7 +37,7 @@ def test_a_year_holds_what_was_done_and_what_came_of_it(people: People) -> None:
     assert (second.proposals, second.band, second.evaluation.words) == (["修路"], "优秀", "没有记录")
 
 
-def test_a_deputy_reads_the_result_once_told(people: People) -> None:
+def test_a_deputy_reads_the_result_once_notified(people: People) -> None:
     year = timezone.localdate().year
     mandate = people.deputy_mandate
     mandate.term.started_on = date(year, 1, 1)

@@ -29,7 +29,7 @@ from evaluation.archive.actions import (
 from evaluation.archive.catalogue import entries
 from evaluation.archive.contents import bundle_entries
 from evaluation.archive.errors import (
-    AtWork,
+    JobRunning,
     NotFinished,
     Sealed,
     StillRunning,
@@ -238,7 +238,7 @@ def test_sealing_is_never_swallowed_by_work_that_goes_on(
 def test_no_correction_is_sealed_while_papers_are_made(finished: Assessment, people: People) -> None:
     bundle = seal_bundle(plan=finished.plan, by=people.insider)
     ask_for_papers(plan=finished.plan, by=people.insider)
-    with pytest.raises(AtWork):
+    with pytest.raises(JobRunning):
         correct_bundle(bundle=bundle, reason="补正", by=people.insider)
 
 

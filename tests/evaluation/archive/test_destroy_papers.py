@@ -18,8 +18,8 @@ from evaluation.archive.actions import (
     file_papers,
 )
 from evaluation.archive.errors import (
-    AnotherPerson,
     TooEarly,
+    WitnessNeeded,
 )
 from evaluation.archive.models import Destruction, Paper
 from evaluation.core.errors import ReasonMissing
@@ -75,7 +75,7 @@ def test_destruction_waits_for_its_year_and_a_witness(finished: Assessment, peop
         destroy("notice", people.presidium)
     with time_machine.travel(date(2037, 1, 1)):
         for witness in (people.insider, people.stranger):
-            with pytest.raises(AnotherPerson):
+            with pytest.raises(WitnessNeeded):
                 destroy("notice", witness)
         with pytest.raises(ReasonMissing):
             destroy("notice", people.presidium, " ")

@@ -70,7 +70,7 @@ def test_reminders_come_in_the_morning_of_shanghai() -> None:
     ]
 
 
-def test_the_latest_moment_is_the_one_that_is_said() -> None:
+def test_the_latest_moment_is_the_one_shown() -> None:
     when = moments(date(2019, 11, 20), before=(3,), after=(1,))
     assert latest(when, when[0]) == when[0]
     assert latest(when, datetime(2019, 11, 20, 23, tzinfo=SHANGHAI)) == when[1]

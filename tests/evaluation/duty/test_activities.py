@@ -23,7 +23,7 @@ from evaluation.duty.actions import (
     renew_calendar_address,
 )
 from evaluation.duty.actions.activities import half_days
-from evaluation.duty.errors import Begun, NothingPlanned, NotNow
+from evaluation.duty.errors import AlreadyStarted, NothingPlanned, NotNow
 from evaluation.duty.forms import ActivityForm
 from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.papers import work_plan
@@ -92,7 +92,7 @@ def test_leave_is_asked_with_a_reason_and_granted_by_somebody_else(people: Peopl
 
 def test_nobody_answers_after_the_beginning(people: People) -> None:
     activity = make_activity(people.insider, hours=-1)
-    with pytest.raises(Begun):
+    with pytest.raises(AlreadyStarted):
         answer_invitation(attendance=of(activity, "唐小溪"), comes=True, by=people.deputy)
 
 
@@ -134,7 +134,7 @@ def test_the_page_of_an_activity_says_who_came(people: People, signed_in: Callab
 def test_a_cancelled_activity_is_neither_answered_nor_held(people: People) -> None:
     activity = make_activity(people.insider, hours=1)
     cancel_activity(activity=activity, reason="大雪", by=people.insider)
-    with pytest.raises(Begun):
+    with pytest.raises(AlreadyStarted):
         answer_invitation(attendance=of(activity, "唐小溪"), comes=True, by=people.deputy)
     with pytest.raises(NotNow):
         record_sentence(activity=activity, line="全部到会", by=people.insider)

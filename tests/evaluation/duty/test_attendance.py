@@ -14,7 +14,7 @@ from evaluation.duty.actions import (
     sign_in,
 )
 from evaluation.duty.attendance_text import Mark
-from evaluation.duty.errors import NotBegun, NotUnderstood
+from evaluation.duty.errors import NotStarted, NotUnderstood
 from evaluation.duty.states import ActivityState, Answer, Presence
 from evaluation.roster.models import Mandate
 from tests.evaluation.duty.test_activities import of
@@ -22,7 +22,7 @@ from tests.factories import make_activity
 from tests.people import People, make_deputy
 
 
-def test_one_line_puts_down_everybody(people: People) -> None:
+def test_one_line_records_everybody(people: People) -> None:
     activity = make_activity(people.insider, days=-1)
     record_sentence(activity=activity, line="除唐小溪请假、苏映荷缺席外全部到会；温向阳发言", by=people.insider)
     activity.refresh_from_db()
@@ -31,7 +31,7 @@ def test_one_line_puts_down_everybody(people: People) -> None:
     assert (of(activity, "温向阳").presence, of(activity, "温向阳").spoke) == (Presence.PRESENT, True)
 
 
-def test_who_has_leave_is_not_put_down_as_present_with_the_rest(people: People) -> None:
+def test_who_has_leave_is_not_recorded_as_present_with_the_rest(people: People) -> None:
     activity = make_activity(people.insider, days=-1)
     activity.attendances.filter(mandate=people.deputy_mandate).update(answer=Answer.EXCUSED)
     record_sentence(activity=activity, line="全部到会", by=people.insider)
@@ -77,9 +77,9 @@ def test_a_row_that_names_nobody_known_refuses_the_whole_table(people: People) -
 
 def test_nobody_was_there_before_the_day(people: People) -> None:
     activity = make_activity(people.insider, days=2)
-    with pytest.raises(NotBegun):
+    with pytest.raises(NotStarted):
         record_sentence(activity=activity, line="全部到会", by=people.insider)
-    with pytest.raises(NotBegun):
+    with pytest.raises(NotStarted):
         sign_in(activity=activity, by=people.deputy)
 
 

@@ -61,7 +61,7 @@ def test_the_last_evening_of_the_year_counts_and_the_next_morning_does_not(peopl
     assert kinds(people) == [Kind.VOLUNTEERING]
 
 
-def test_another_stage_puts_down_each_thing_once_and_may_correct_it(people: People) -> None:
+def test_another_stage_records_each_thing_once_and_may_correct_it(people: People) -> None:
     for part in (Part.CO_SIGNER, Part.LEAD):
         record(
             mandate=people.deputy_mandate, kind=Kind.SUGGESTION, day=date(2026, 3, 28), title="关于修路的建议",

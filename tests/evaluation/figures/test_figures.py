@@ -12,8 +12,8 @@ from django.utils import timezone
 
 from documents.papers import render
 from evaluation.duty.actions import record_sentence
-from evaluation.figures.counted import CHAPTERS, all_parts
 from evaluation.figures.papers import annual_figures
+from evaluation.figures.statistics import CHAPTERS, all_parts
 from evaluation.roster.models import Deputy, Membership
 from evaluation.roster.queries import system_membership
 from evaluation.station.actions import answer, confirm_solved, hear

@@ -20,9 +20,9 @@ from evaluation.core.chain import digest_of
 from evaluation.core.models import AuditEvent
 from evaluation.core.transitions import Transition
 from evaluation.log.check_log import broken
+from evaluation.log.labels import chinese
 from evaluation.log.models import LogSeal
 from evaluation.log.sealing import broken_seal, lines_of, seal_log
-from evaluation.log.words import chinese
 from evaluation.roster.actions import set_user_active
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import never_by_link

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from django.utils import timezone
 
 from evaluation.meeting.actions import (
-    Agreed,
+    AgreedOfficer,
     OfficerPin,
     agree_scrutineers,
     call_vote,
@@ -133,8 +133,8 @@ class Hall:
     def enrol(self) -> Hall:
         first, second = [person for person in self.voters if not person.reports][-2:]
         people = [
-            Agreed(first, Role.CHIEF, PIN, no_relative=True),
-            Agreed(second, Role.SCRUTINEER, PIN, no_relative=True),
+            AgreedOfficer(first, Role.CHIEF, PIN, no_relative=True),
+            AgreedOfficer(second, Role.SCRUTINEER, PIN, no_relative=True),
         ]
         enrolled = agree_scrutineers(meeting=self.meeting, people=people, by=self.by)
         self.keys = [OfficerPin(officer.officer_id, PIN) for officer in enrolled]

@@ -60,7 +60,7 @@ def test_a_namesake_of_a_reporting_deputy_keeps_the_vote(doubled: Hall) -> None:
     assert (figures.due, figures.reporting, figures.reporting_due) == (7, 2, 0)
 
 
-def test_what_is_said_of_two_lists_holds_for_every_later_meeting(doubled: Hall) -> None:
+def test_an_answer_about_namesakes_applies_to_every_later_meeting(doubled: Hall) -> None:
     one, other = both(doubled)
     resolve_namesakes(attendee=one, other=other, same=True, by=doubled.by)
     member = StandingMember.objects.get(name="苏映荷")

@@ -37,7 +37,7 @@ def test_one_clock_runs_at_a_time(hall: Make) -> None:
     assert "唐小溪" in str(refused.value)
 
 
-def test_pressing_twice_is_told_and_changes_nothing(hall: Make) -> None:
+def test_pressing_twice_is_reported_and_changes_nothing(hall: Make) -> None:
     here = hall().to_speeches()
     with pytest.raises(ClockWrong):
         pause_clock(agenda_item=here.place(), by=here.by)

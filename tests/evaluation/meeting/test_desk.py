@@ -13,7 +13,7 @@ from evaluation.meeting.actions import (
     take_back_sign_in,
     type_in_sheet,
 )
-from evaluation.meeting.errors import AlreadyThere, HasVoted, SheetErrors, StepUnmet, WrongState
+from evaluation.meeting.errors import AlreadySignedIn, HasVoted, SheetErrors, StepUnmet, WrongState
 from evaluation.meeting.models import Attendee
 from evaluation.meeting.queries import attendance_of, find_attendees
 from evaluation.meeting.states import Presence, SignInMethod
@@ -33,7 +33,7 @@ def test_signing_in_is_counted_at_once(hall: Make) -> None:
 def test_nobody_signs_in_twice(hall: Make) -> None:
     here = hall().prepare()
     sign_in(attendee=here.voters[0], by=here.by)
-    with pytest.raises(AlreadyThere):
+    with pytest.raises(AlreadySignedIn):
         sign_in(attendee=here.voters[0], by=here.by)
 
 

@@ -38,7 +38,7 @@ def officers(here: Hall, *, two: bool = False) -> dict[str, object]:
 
 
 def test_two_scrutineers_are_led_through_casting_the_few(here: Hall, signed_in: SignIn) -> None:
-    browser, end = signed_in(here.people.insider), address("officers_act", here.meeting)
+    browser, end = signed_in(here.people.insider), address("officers_action", here.meeting)
     here.cast(*["00"] * 6)
     answer = browser.post(end, {"issued": 2, "returned": 2, "moved": 0, "cast": 0, **officers(here)})
     assert (answer.status_code, here.open_kind) == (409, "close_vote")
@@ -55,7 +55,7 @@ def test_two_scrutineers_are_led_through_casting_the_few(here: Hall, signed_in: 
 
 
 def test_a_page_that_was_lost_asks_for_no_ballot_that_is_cast_already(here: Hall, signed_in: SignIn) -> None:
-    browser, end = signed_in(here.people.insider), address("officers_act", here.meeting)
+    browser, end = signed_in(here.people.insider), address("officers_action", here.meeting)
     here.cast(*["00"] * 6)
     counted = {"issued": 2, "returned": 2, "moved": 0, "cast": 0, **officers(here)}
     browser.post(end, counted)
@@ -67,7 +67,7 @@ def test_a_page_that_was_lost_asks_for_no_ballot_that_is_cast_already(here: Hall
 
 
 def test_a_box_with_too_few_ballots_is_void_and_the_sheet_says_what_to_do(here: Hall, signed_in: SignIn) -> None:
-    browser, press = signed_in(here.people.insider), address("officers_act", here.meeting)
+    browser, press = signed_in(here.people.insider), address("officers_action", here.meeting)
     here.cast("00")
     sheet = address("run_sheet", here.meeting)
     assert "目前收回1张；不足5张的，票箱不打开" in browser.get(sheet).content.decode()
@@ -92,7 +92,7 @@ def test_the_number_of_paper_ballots_is_put_right_before_the_count(hall: Make, s
     open_vote(meeting=here.meeting, first=here.keys[0], second=here.keys[1], by=here.by)
     browser, recount = signed_in(here.people.insider), address("recount_paper", here.meeting)
     counted = {"issued": 6, "returned": 6, "moved": 0, "cast": 0, **officers(here)}
-    browser.post(address("officers_act", here.meeting), counted)
+    browser.post(address("officers_action", here.meeting), counted)
     assert recount in browser.get(address("run_sheet", here.meeting)).content.decode()
     for returned, status in (("", 422), (9, 409), (7, 302)):
         said = {f"recount-{name}": value for name, value in {**counted, "issued": 7, "returned": returned}.items()}

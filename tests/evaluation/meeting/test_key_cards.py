@@ -28,8 +28,8 @@ def test_two_cards_are_typed_where_the_box_is_opened(hall: Make, people: People,
     end_vote(meeting=here.meeting, first=chief, by=here.by)
     here.destroy_the_rest()
     said = {"officer1": chief.officer_id, "pin1": PIN, "officer2": other.officer_id, "pin2": PIN}
-    assert browser.post(address("officers_act", here), said).status_code == 422
-    wrong = browser.post(address("officers_act", here), {**said, "card1": letters[0], "card2": letters[0]})
+    assert browser.post(address("officers_action", here), said).status_code == 422
+    wrong = browser.post(address("officers_action", here), {**said, "card1": letters[0], "card2": letters[0]})
     assert (wrong.status_code, here.poll.state) == (409, State.ENDED)
-    right = browser.post(address("officers_act", here), {**said, "card1": letters[2], "card2": letters[0]})
+    right = browser.post(address("officers_action", here), {**said, "card1": letters[2], "card2": letters[0]})
     assert (right.status_code, here.poll.state) == (302, State.COUNTED)

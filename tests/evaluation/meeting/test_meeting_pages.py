@@ -220,9 +220,9 @@ def test_the_run_sheet_leads_through_the_whole_meeting(hall: Make, people: Peopl
     step("slips")
     officers = list(here.poll.officers.order_by("pk"))
     keys = {"officer1": officers[0].pk, "pin1": PIN, "officer2": officers[1].pk, "pin2": PIN}
-    assert browser.post(address("officers_act", here), {**keys, "pin2": "000001"}).status_code == 409
-    assert browser.post(address("officers_act", here), {"officer1": officers[0].pk}).status_code == 422
-    browser.post(address("officers_act", here), keys)
+    assert browser.post(address("officers_action", here), {**keys, "pin2": "000001"}).status_code == 409
+    assert browser.post(address("officers_action", here), {"officer1": officers[0].pk}).status_code == 422
+    browser.post(address("officers_action", here), keys)
     assert here.open_kind == "close_vote"
     assert browser.get(page).status_code == 200
     assert PIN not in browser.get(page).content.decode()

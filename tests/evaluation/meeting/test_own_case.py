@@ -12,7 +12,7 @@ from django.urls import reverse
 import voting.actions
 from documents.errors import Refusal
 from evaluation.meeting import actions
-from evaluation.meeting.actions import Agreed, agree_scrutineers, set_agenda, sign_in
+from evaluation.meeting.actions import AgreedOfficer, agree_scrutineers, set_agenda, sign_in
 from evaluation.meeting.actions.roll import organiser
 from evaluation.meeting.errors import BeingEvaluated, ScrutineersUnfit
 from evaluation.roster.models import Membership
@@ -99,7 +99,7 @@ def test_a_member_who_reports_keeps_the_vote_and_gets_no_office(hall: Make) -> N
     person = here.call().meeting.attendees.get(deputy=deputy)
     sign_in(attendee=person, by=here.by)
     person.refresh_from_db()
-    agreed, ref = Agreed(person, Office.TELLER, PIN, no_relative=True), f"attendee:{person.pk}"
+    agreed, ref = AgreedOfficer(person, Office.TELLER, PIN, no_relative=True), f"attendee:{person.pk}"
     with pytest.raises(ScrutineersUnfit):
         agree_scrutineers(meeting=here.meeting, people=[agreed], by=here.by)
     with pytest.raises(ConflictOfInterest):

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.meeting.actions import Agreed, PaperCount, agree_scrutineers, count_vote, end_vote, open_vote
+from evaluation.meeting.actions import AgreedOfficer, PaperCount, agree_scrutineers, count_vote, end_vote, open_vote
 from evaluation.meeting.errors import StepUnmet
 from tests.evaluation.meeting.hall import PIN, Hall
 from tests.evaluation.meeting.views import Make, SignedIn, address
@@ -18,7 +18,7 @@ PIN_FIELD = 'name="pin1"'
 def here(hall: Make) -> Hall:
     """Casting has ended; five people voted on paper, and two tellers have typed their ballots, one of them wrongly."""
     here = hall().to_speeches().print_paper(5)
-    tellers = [Agreed(person, Role.TELLER, PIN, no_relative=True) for person in here.voters[:2]]
+    tellers = [AgreedOfficer(person, Role.TELLER, PIN, no_relative=True) for person in here.voters[:2]]
     enrolled = agree_scrutineers(meeting=here.meeting, people=tellers, by=here.by)
     here.speak().hand_out().do("slips")
     open_vote(meeting=here.meeting, first=here.keys[0], second=here.keys[1], by=here.by)

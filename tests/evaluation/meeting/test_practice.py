@@ -19,7 +19,7 @@ from evaluation.meeting.models import Meeting, Remark
 from evaluation.meeting.queries import deputies_without_meeting, remarks_about, visible_to
 from evaluation.meeting.states import RemarkKind
 from evaluation.result.actions import make_results
-from evaluation.result.errors import Practised
+from evaluation.result.errors import PracticeHasNoResult
 from tests.evaluation.meeting.hall import Hall
 from tests.evaluation.meeting.views import Make
 from voting import key_folder
@@ -67,7 +67,7 @@ def test_all_tables_are_the_same_after_a_practice_but_for_the_log(hall: Make, pr
     assert report.trial_counts == ((1, 0, 0, 0, 0), (0, 0, 1, 0, 0))
     with pytest.raises(PracticeOnly):
         close_meeting(meeting=here.meeting, by=here.by)
-    with pytest.raises(Practised):
+    with pytest.raises(PracticeHasNoResult):
         make_results(meeting=here.meeting, by=here.by)
 
     assert end_practice(meeting=here.meeting, by=here.by) == real

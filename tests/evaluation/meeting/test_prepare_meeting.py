@@ -173,7 +173,7 @@ def test_the_hall_s_address_must_be_one_that_phones_can_open(hall: Make, address
         set_hall_address(meeting=here.meeting, address=address, by=here.by)
 
 
-def test_the_vote_is_told_the_hall_s_address(hall: Make) -> None:
+def test_the_poll_gets_the_hall_s_address(hall: Make) -> None:
     here = hall().prepare()
     call_vote(meeting=here.meeting, by=here.by)
     set_hall_address(meeting=here.meeting, address="http://192.168.1.5:8000/some/page", by=here.by)

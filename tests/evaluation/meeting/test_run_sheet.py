@@ -7,7 +7,7 @@ import pytest
 from django.utils import timezone
 
 from evaluation.meeting.actions import (
-    Agreed,
+    AgreedOfficer,
     OfficerPin,
     PaperCount,
     add_remark,
@@ -26,12 +26,12 @@ from evaluation.meeting.actions import (
 )
 from evaluation.meeting.checks import checks_for
 from evaluation.meeting.errors import (
+    CannotUndo,
     EmptyRemark,
     ScrutineersUnfit,
     StepOutOfTurn,
     StepUnknown,
     StepUnmet,
-    UndoDishonest,
     VoteUnfinished,
     WrongAgenda,
 )
@@ -82,7 +82,7 @@ def test_steps_are_done_in_order_and_once(hall: Make) -> None:
 
 def test_the_last_step_is_taken_back_and_both_stay_on_record(hall: Make) -> None:
     here = hall().prepare().call().arrive().do("sign_in", "quorum")
-    with pytest.raises(UndoDishonest):
+    with pytest.raises(CannotUndo):
         undo_step(meeting=here.meeting, step="sign_in", by=here.by)
     undo_step(meeting=here.meeting, step="quorum", by=here.people.teller)
     undo_step(meeting=here.meeting, step="sign_in", by=here.by)
@@ -114,7 +114,7 @@ def test_the_host_welcomes_the_guests_who_have_come(hall: Make) -> None:
 
 def test_an_opened_vote_is_not_undone(hall: Make) -> None:
     here = hall().to_certified("00", "00", "00", "00", "00")
-    with pytest.raises(UndoDishonest):
+    with pytest.raises(CannotUndo):
         undo_step(meeting=here.meeting, step="certify", by=here.by)
 
 
@@ -134,9 +134,9 @@ def test_the_quorum_cannot_be_skipped(hall: Make) -> None:
 def test_who_may_not_be_a_scrutineer(hall: Make, case: str) -> None:
     here = hall().prepare().call().arrive(missing=1)
     person = {
-        "deputy": Agreed(here.meeting.attendees.get(name="唐小溪"), Role.CHIEF, PIN, no_relative=True),
-        "absent": Agreed(here.voters[0], Role.CHIEF, PIN, no_relative=True),
-        "relative": Agreed(here.voters[1], Role.CHIEF, PIN, no_relative=False),
+        "deputy": AgreedOfficer(here.meeting.attendees.get(name="唐小溪"), Role.CHIEF, PIN, no_relative=True),
+        "absent": AgreedOfficer(here.voters[0], Role.CHIEF, PIN, no_relative=True),
+        "relative": AgreedOfficer(here.voters[1], Role.CHIEF, PIN, no_relative=False),
     }[case]
     if case == "deputy":
         sign_in(attendee=person.attendee, by=here.by)
@@ -146,8 +146,8 @@ def test_who_may_not_be_a_scrutineer(hall: Make, case: str) -> None:
 
 def test_everybody_who_may_act_is_named_with_what_it_allows(hall: Make, people: People) -> None:
     here = hall().prepare().call().arrive().do("sign_in", "quorum")
-    one = Agreed(here.voters[-1], Role.CHIEF, PIN, no_relative=True)
-    two = Agreed(here.voters[-2], Role.TELLER, PIN, no_relative=True)
+    one = AgreedOfficer(here.voters[-1], Role.CHIEF, PIN, no_relative=True)
+    two = AgreedOfficer(here.voters[-2], Role.TELLER, PIN, no_relative=True)
     agree_scrutineers(meeting=here.meeting, people=[one, two], by=here.by)
     told = {person.name: person for person in acting_at(here.meeting, here.poll)}
     assert told[two.attendee.name].office == "计票人"
@@ -161,7 +161,7 @@ def test_everybody_who_may_act_is_named_with_what_it_allows(hall: Make, people: 
 
 def test_one_scrutineer_is_not_enough(hall: Make) -> None:
     here = hall().prepare().call().arrive().do("sign_in", "quorum")
-    one = Agreed(here.voters[0], Role.CHIEF, PIN, no_relative=True)
+    one = AgreedOfficer(here.voters[0], Role.CHIEF, PIN, no_relative=True)
     agree_scrutineers(meeting=here.meeting, people=[one], by=here.by)
     with pytest.raises(StepUnmet):
         here.do("scrutineers")

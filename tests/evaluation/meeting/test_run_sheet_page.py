@@ -94,7 +94,7 @@ def test_a_refused_step_comes_back_on_the_sheet(hall: Make, people: People, sign
     assert "meeting/run_sheet.html" not in [template.name for template in stranger.templates]
 
 
-def test_what_the_desk_is_refused_is_said_at_the_desk(hall: Make, people: People, signed_in: SignedIn) -> None:
+def test_a_refusal_at_the_desk_is_shown_at_the_desk(hall: Make, people: People, signed_in: SignedIn) -> None:
     here = hall().to_speeches().hand_out()
     first, browser = here.voters[0], signed_in(people.teller)
     for view, status, said in (("take_back_sign_in", 409, "签到不能撤销"), ("record_leave", 422, "缺少原因")):
@@ -144,7 +144,7 @@ def test_a_wrong_pin_leaves_the_names_chosen(hall: Make, people: People, signed_
     here, browser = hall().to_speeches().speak().hand_out().do("slips"), signed_in(people.insider)
     first, second = (key.officer_id for key in here.keys)
     typed = {"officer1": second, "pin1": "999999", "officer2": first, "pin2": "888888"}
-    answer = browser.post(address("officers_act", here), typed)
+    answer = browser.post(address("officers_action", here), typed)
     page = answer.content.decode()
     assert answer.status_code == 409
     assert answer.context["officers_form"]["officer1"].value() == str(second), "not the first of the list again"
@@ -199,7 +199,7 @@ def test_a_page_that_answered_a_button_is_left_and_not_sent_again(
         return dict(browser.get(path, {"step": "quorum"}, headers=told).headers)
 
     assert asked_from(run)["HX-Refresh"] == "true"
-    after_a_wrong_pin = asked_from(address("officers_act", here))
+    after_a_wrong_pin = asked_from(address("officers_action", here))
     assert after_a_wrong_pin["HX-Redirect"] == run
     assert "HX-Refresh" not in after_a_wrong_pin
 

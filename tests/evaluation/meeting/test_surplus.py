@@ -38,7 +38,7 @@ def sheet_of(here: Hall, browser: Client) -> str:
     return browser.get(reverse("run_sheet", args=[here.meeting.code])).content.decode()
 
 
-def test_nothing_is_said_while_the_figures_fit(here: Hall, signed_in: SignIn) -> None:
+def test_no_warning_is_shown_while_the_figures_fit(here: Hall, signed_in: SignIn) -> None:
     here.cast(*FIVE, "00")
     assert early_discrepancies_of(here.fresh()) == []
     assert WARNING not in sheet_of(here, signed_in(here.people.insider))
@@ -70,7 +70,7 @@ def test_before_the_box_is_opened_the_missing_record_is_made_good(here: Hall, si
     assert WARNING not in sheet_of(here, browser)
     here.destroy_the_rest()
     pins = {"officer1": here.keys[0].officer_id, "pin1": PIN, "officer2": here.keys[1].officer_id, "pin2": PIN}
-    assert browser.post(reverse("officers_act", args=[here.meeting.code]), pins).status_code == 302
+    assert browser.post(reverse("officers_action", args=[here.meeting.code]), pins).status_code == 302
     assert here.open_kind == "certify"
     assert early_discrepancies_of(here.fresh()) == [], "the box is open: from here on the count speaks"
 

@@ -18,7 +18,7 @@ from voting.actions.begin_trial import begin_trial
 from voting.actions.enrol_officer import enrol_officer
 from voting.actions.void_poll import void_poll
 from voting.queries.results import certified_tally
-from voting.specs import Second
+from voting.specs import SecondOfficer
 from voting.states import Role
 
 BALLOTS = ("00", "00", "00", "00", "00", "00", "00")
@@ -26,7 +26,7 @@ BALLOTS = ("00", "00", "00", "00", "00", "00", "00")
 
 def void(here: Hall) -> None:
     chief, second = here.poll.officers.all()
-    void_poll(poll=here.poll, by=chief.actor, second=Second(second.pk, PIN), reason="停电")
+    void_poll(poll=here.poll, by=chief.actor, second=SecondOfficer(second.pk, PIN), reason="停电")
 
 
 def test_a_certified_round_is_not_voided_after_the_meeting_is_closed(hall: Make, signed_in: SignedIn) -> None:

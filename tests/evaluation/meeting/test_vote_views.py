@@ -70,7 +70,7 @@ def test_a_breach_blocks_certification_and_offers_a_new_round(hall: Make, people
     first = here.vote("00", "00", "00", "00", "00").poll
     browser, (chief, other) = signed_in(people.insider), here.keys
     keys = {"officer1": chief.officer_id, "pin1": PIN, "officer2": other.officer_id, "pin2": PIN}
-    refused = browser.post(address("officers_act", here), keys)
+    refused = browser.post(address("officers_action", here), keys)
     page = refused.content.decode()
     assert refused.status_code == 409
     assert "收回票数（5）多于发出票数（4）" in page

@@ -19,8 +19,8 @@ from evaluation.opinion.actions import (
 )
 from evaluation.opinion.errors import (
     ChannelNotInPlan,
+    EmptyText,
     NotCollected,
-    NothingSaid,
     RowErrors,
     TooLong,
     UnknownCode,
@@ -81,7 +81,7 @@ def test_only_in_the_own_group(assessment: Assessment, people: People) -> None:
             heard(assessment, who)
 
 
-@pytest.mark.parametrize(("text", "error"), [("  \n", NothingSaid), ("意" * 2001, TooLong)])
+@pytest.mark.parametrize(("text", "error"), [("  \n", EmptyText), ("意" * 2001, TooLong)])
 def test_words_are_needed_and_no_papers(
     assessment: Assessment, people: People, text: str, error: type[Exception]
 ) -> None:

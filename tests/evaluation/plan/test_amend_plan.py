@@ -24,7 +24,7 @@ def test_an_amendment_is_a_dated_record_of_both(plan: Plan, people: People) -> N
     assert len(schedule_of(plan)) == 7
 
 
-def test_an_amendment_is_told_in_days_as_people_write_them(plan: Plan, people: People) -> None:
+def test_an_amendment_shows_dates_as_people_write_them(plan: Plan, people: People) -> None:
     amend_plan(plan=plan, lock_version=plan.lock_version, reason="台风停工三天", schedule=LATER, by=people.insider)
     (told,) = PlanPage(plan, people.insider).amendments
     assert told["note"] == "撰写述职报告：2026年11月1日 – 2026年11月20日 → 2026年11月1日 – 2026年11月23日"

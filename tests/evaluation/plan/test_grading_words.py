@@ -49,6 +49,6 @@ def test_the_quorum_is_a_phrase() -> None:
 @pytest.mark.parametrize(
     ("share", "words"), [("1/2", "半数"), ("2/3", "三分之二"), ("4/5", "80%"), ("333/1000", "33.3%"), ("2/7", "7分之2")]
 )
-def test_a_share_is_said_exactly(share: str, words: str) -> None:
+def test_a_share_is_worded_exactly(share: str, words: str) -> None:
     with override("zh-hans"):
         assert share_words(Fraction(share)) == words

@@ -71,7 +71,7 @@ def test_two_clerks_meet_on_the_page(draft: Plan, people: People, signed_in: Sig
     assert client.post(f"/plans/{draft.code}/rules/", pressed_again).status_code == 409
 
 
-def test_two_clerks_amend_and_the_second_is_told(plan: Plan, people: People, signed_in: SignedIn) -> None:
+def test_two_clerks_amend_and_the_second_is_refused(plan: Plan, people: People, signed_in: SignedIn) -> None:
     """The form holds every date: laid over the first amendment it would take its dates back."""
     client = signed_in(people.insider)
     typed = as_typed(client, f"/plans/{plan.code}/amend/")
@@ -172,7 +172,7 @@ def test_a_replacement_says_when_nobody_is_left(plan: Plan, people: People, sign
     assert "没有可以接替的代表" in client.get(f"/reporting/{ours.code}/").content.decode()
 
 
-def test_reports_from_before_the_term_are_counted_and_said(draft: Plan, people: People, signed_in: SignedIn) -> None:
+def test_reports_from_before_the_term_are_counted_and_shown(draft: Plan, people: People, signed_in: SignedIn) -> None:
     """A roster whose term was founded with too late a day: whoever reads the coverage can tell."""
     address, client = f"/plans/{draft.code}/deputies/", signed_in(people.insider)
     assert "早于本届开始" not in client.get(address).content.decode()
@@ -192,7 +192,7 @@ def test_an_item_or_grade_that_no_column_holds_is_refused(draft: Plan, people: P
     assert "最多20个字" in client.post(address, shown).content.decode()
 
 
-def test_a_share_that_is_none_is_said_at_its_field(draft: Plan, people: People, signed_in: SignedIn) -> None:
+def test_an_invalid_share_shows_an_error_at_its_field(draft: Plan, people: People, signed_in: SignedIn) -> None:
     client = signed_in(people.insider)
     typed = as_typed(client, f"/plans/{draft.code}/grading/") | {"quorum__share": "half"}
     answer = client.post(f"/plans/{draft.code}/grading/", typed)

@@ -49,7 +49,7 @@ def test_days_gone_by_are_proposed_anew_and_marked(people: People, signed_in: Si
     assert "日期已重新安排" not in client.get(address).content.decode()
 
 
-def test_holidays_and_closed_days_are_said_beside_the_days(people: People, signed_in: SignedIn) -> None:
+def test_holidays_and_closed_days_are_shown_beside_the_dates(people: People, signed_in: SignedIn) -> None:
     draft = create_plan(congress=people.town, scheme="county", year=2026, by=people.insider)
     client, address = signed_in(people.insider), f"/plans/{draft.code}/schedule/"
     days = {"drafting__first": "2026-09-28", "drafting__last": "2026-10-11", "try": "dates"}
@@ -58,7 +58,7 @@ def test_holidays_and_closed_days_are_said_beside_the_days(people: People, signe
     assert "最后一天是星期日，不上班。" in live
 
 
-def test_a_stage_that_ends_before_it_begins_is_said_at_its_days(
+def test_a_stage_that_ends_before_it_begins_shows_an_error_at_its_dates(
     draft: Plan, people: People, signed_in: SignedIn
 ) -> None:
     client, address = signed_in(people.insider), f"/plans/{draft.code}/schedule/"

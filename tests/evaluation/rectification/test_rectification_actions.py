@@ -104,7 +104,7 @@ def test_the_whole_way_to_the_sign_off(item: Item, people: People) -> None:
     close_list(assessment=item.assessment, by=people.colleague)
 
 
-def test_a_second_planner_is_told(item: Item, people: People) -> None:
+def test_a_second_planner_of_a_stale_item_is_refused(item: Item, people: People) -> None:
     planned(item, people)
     with pytest.raises(ChangedMeanwhile):
         plan_item(item=item, measure="另一措施", responsible="何清", due_on=DUE, lock_version=0, by=people.insider)

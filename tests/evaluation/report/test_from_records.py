@@ -7,14 +7,14 @@ import pytest
 from evaluation.duty.kinds import Kind
 from evaluation.plan.schemes import presets
 from evaluation.rectification.models import Item
-from evaluation.report.from_records import BELONGS, LEFT_OPEN, Deed, with_left_open, with_records
-from evaluation.report.left_open import left_open
+from evaluation.report.from_records import BELONGS, LEFT_OPEN, VerifiedRecord, with_left_open, with_records
+from evaluation.report.open_points import left_open
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 
-SESSION = Deed(Kind.SESSION, "人代会", date(2026, 3, 27), "镇人代会")
-SPEECH = Deed(Kind.SPEECH, "审议发言", date(2026, 3, 27), "镇人代会")
-OPINIONS = Deed(Kind.OPINION_COLLECTED, "收集群众意见", date(2026, 5, 6), "柳湾村意见", 12)
+SESSION = VerifiedRecord(Kind.SESSION, "人代会", date(2026, 3, 27), "镇人代会")
+SPEECH = VerifiedRecord(Kind.SPEECH, "审议发言", date(2026, 3, 27), "镇人代会")
+OPINIONS = VerifiedRecord(Kind.OPINION_COLLECTED, "收集群众意见", date(2026, 5, 6), "柳湾村意见", 12)
 TOWN = presets()["town"].content_items
 
 
@@ -57,7 +57,7 @@ def test_problems_and_promises_of_last_year_are_left_open(people: People) -> Non
 
 
 def test_what_no_item_asks_about_is_left_out() -> None:
-    absent = Deed(Kind.ABSENT, "无故缺席", date(2026, 3, 27), "镇人代会")
+    absent = VerifiedRecord(Kind.ABSENT, "无故缺席", date(2026, 3, 27), "镇人代会")
     assert with_records("", TOWN, [absent]) == ""
     assert with_records("", ["其他情况"], [SESSION]) == ""
 
@@ -66,4 +66,4 @@ def test_what_no_item_asks_about_is_left_out() -> None:
 def test_each_sort_of_deed_has_an_item_in_both_schemes(scheme: str) -> None:
     items = presets()[scheme].content_items
     for kinds, _words in BELONGS:
-        assert with_records("", items, [Deed(kinds[0], "次", date(2026, 5, 6), "活动")]), kinds[0]
+        assert with_records("", items, [VerifiedRecord(kinds[0], "次", date(2026, 5, 6), "活动")]), kinds[0]

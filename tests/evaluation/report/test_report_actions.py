@@ -54,7 +54,7 @@ def test_a_draft_is_saved_with_the_version_that_was_seen(report: DutyReport, peo
     assert (saved.text, saved.lock_version, saved.saved_by) == ("初稿", 1, people.deputy)
 
 
-def test_the_second_writer_is_told_and_nothing_is_overwritten(report: DutyReport, people: People) -> None:
+def test_the_second_writer_is_refused_and_nothing_is_overwritten(report: DutyReport, people: People) -> None:
     written(report, people, "代表写的")
     with pytest.raises(EditedElsewhere):
         save_draft(report=report, text="办公室写的", lock_version=0, by=people.insider)

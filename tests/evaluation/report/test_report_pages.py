@@ -78,7 +78,7 @@ def test_over_the_limit_says_by_how_much(report: DutyReport, people: People, sig
     assert "31" in answer.content.decode()
 
 
-def test_over_the_limit_is_said_before_the_button_is_pressed(
+def test_a_text_over_the_limit_is_flagged_before_the_button_is_pressed(
     report: DutyReport, people: People, signed_in: SignIn
 ) -> None:
     deputy, view = signed_in(people.deputy), '<button class="primary">提交报告</button>'

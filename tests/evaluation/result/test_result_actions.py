@@ -44,7 +44,7 @@ from voting.actions.void_poll import void_poll
 from voting.errors import ResultAltered
 from voting.models import Poll
 from voting.queries.results import totals_bytes
-from voting.specs import Second
+from voting.specs import SecondOfficer
 from voting.states import State
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -147,7 +147,7 @@ def test_the_leader_tells_the_deputy_and_the_deputy_takes_note(town: Hall) -> No
         acknowledge_result(result=done, by=town.people.deputy)
 
 
-def test_the_leader_is_told_by_the_substitute_and_never_by_the_own_hand(town: Hall) -> None:
+def test_a_leader_gets_their_own_result_only_from_the_substitute(town: Hall) -> None:
     """Town scheme: the leader is a deputy too; the plan names a substitute."""
     with pytest.raises(NotYourself):
         feed_back(result=of_leader(town), text="很好", by=town.people.colleague)
@@ -246,7 +246,7 @@ def test_who_sees_a_result_kept_for_private_feedback(town: Hall) -> None:
         assert seen(who) == []
 
 
-def test_the_deputy_sees_the_own_result_once_told(town: Hall) -> None:
+def test_the_deputy_sees_the_own_result_once_notified(town: Hall) -> None:
     feed_back(result=of_deputy(town), text="意见如下。", by=town.people.colleague)
     feed_back(result=of_leader(town), text="意见如下。", by=town.people.other_leader)
     assert seen(town.people.deputy) == ["唐小溪"]
@@ -266,7 +266,7 @@ def test_told_results_are_not_exchanged_for_another_round(county: Hall) -> None:
     poll, (first, second) = county.poll, county.keys
     chief = poll.officers.get(pk=first.officer_id).actor
     renewed = renew_pin(poll=poll, by=organiser(county.by), officer_id=second.officer_id)  # the old ones have ended
-    void_poll(poll=poll, by=chief, second=Second(renewed.officer_id, renewed.pin), reason="复核发现多出一票")
+    void_poll(poll=poll, by=chief, second=SecondOfficer(renewed.officer_id, renewed.pin), reason="复核发现多出一票")
     call_vote(meeting=county.meeting, by=county.by)
     county.print().enrol().do("scrutineers", "box").hand_out().do("slips").vote(*GOOD).certify()
     with pytest.raises(AlreadyNotified):

@@ -55,7 +55,7 @@ def test_the_wall_names_the_leader_only_where_leaders_tell(hall: Make, signed_in
     assert ("向代表本人反馈" in wall, "代表小组组长" in wall) == (True, False)
 
 
-def test_a_result_is_told_disputed_answered_and_acknowledged(hall: Make, signed_in: SignedIn) -> None:
+def test_a_result_is_given_disputed_answered_and_acknowledged(hall: Make, signed_in: SignedIn) -> None:
     here = hall("town").to_certified(*["00"] * 6)
     signed_in(here.people.insider).post(reverse("keep_results_private", args=[here.meeting.code]))
     code = here.assessments[0].code

@@ -19,7 +19,7 @@ Make = Callable[..., Hall]
 SignedIn = Callable[..., Client]
 
 
-def test_without_a_rule_the_votes_are_told_and_no_grade(hall: Make, signed_in: SignedIn) -> None:
+def test_without_a_rule_the_votes_are_shown_and_no_grade(hall: Make, signed_in: SignedIn) -> None:
     here = hall("county", grading={}).to_certified("00", "01", "02", "02", "02", "02")
     browser = signed_in(here.people.insider)
     browser.post(reverse("announce_results", args=[here.meeting.code]))

@@ -5,7 +5,7 @@ from dataclasses import asdict
 import pytest
 
 from evaluation.roster.comparing import preview_of
-from evaluation.roster.parsing import Wanted, read_table
+from evaluation.roster.parsing import ReadOptions, read_table
 from evaluation.roster.presenters.preview_data import preview_data
 from tests.evaluation.roster.awful import Truth, awful
 from tests.evaluation.roster.awful_meeting import awful_meeting
@@ -19,7 +19,7 @@ def test_people_are_read_whatever_the_shape_of_the_table(people: People, part: i
     wrong = []
     for seed in range(part, SHAPES, 4):
         data, truth = awful(seed)
-        printed = preview_data(preview_of(people.town, read_table(data, Wanted(level="town"))))
+        printed = preview_data(preview_of(people.town, read_table(data, ReadOptions(level="town"))))
         errors = [finding for finding in printed["findings"] if finding["severity"] == "error"]
         expected = [_printed(person) for person in truth]
         if errors or printed["people"] != expected:

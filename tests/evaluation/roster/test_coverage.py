@@ -32,7 +32,7 @@ def test_the_last_year_takes_all_the_rest_and_says_so() -> None:
     assert (proposal.reported, proposal.size, proposal.by_year) == (2, 6, ((2017, 1), (2018, 1)))
 
 
-def test_a_last_year_within_the_share_is_told_too() -> None:
+def test_a_last_year_within_the_share_is_reported_too() -> None:
     proposal = propose(group(2017, 2018, None), year=2019)
     assert [(caution.code, caution.keys) for caution in proposal.cautions] == [("takes_all_the_rest", (3,))]
 

@@ -34,7 +34,7 @@ class TestCommand:
         assert not Deputy.objects.filter(name="新来人").exists()
 
     @pytest.mark.parametrize(("congress", "name"), [("nowhere", "roster.xlsx"), ("qinghe", "missing.xlsx")])
-    def test_a_wrong_word_is_told(self, people: People, tmp_path: Path, congress: str, name: str) -> None:
+    def test_a_wrong_word_is_reported(self, people: People, tmp_path: Path, congress: str, name: str) -> None:
         (tmp_path / "roster.xlsx").write_bytes(roster(NEW))
         with pytest.raises(CommandError):
             call_command("import_roster", str(tmp_path / name), "--congress", congress)

@@ -81,7 +81,7 @@ def test_an_account_is_made_whole_or_not_at_all(people: People, signed_in: Signe
     assert User.objects.count() == before
 
 
-def test_every_role_is_said_in_a_sentence(people: People, signed_in: SignedIn) -> None:
+def test_every_role_is_explained_in_a_sentence(people: People, signed_in: SignedIn) -> None:
     page = signed_in(people.administrator).get("/people/add/").content.decode()
     for role, sentence in ROLE_SENTENCES.items():
         assert (str(sentence) in page) is (role not in {Role.SYSTEM, Role.DEPARTMENT})  # a department adds its own
@@ -160,7 +160,7 @@ def test_a_sheet_of_cards_lets_everybody_in(people: People, signed_in: SignedIn,
     assert client.post("/enter/", {"code": secrets[0]}).headers["Location"] == "/"
 
 
-def test_whoever_opened_the_site_as_this_computer_is_told_before_cards_are_made(
+def test_whoever_opened_the_site_as_this_computer_is_warned_before_cards_are_made(
     people: People, signed_in: SignedIn, settings: LazySettings
 ) -> None:
     settings.ALLOWED_HOSTS = ["*"]

@@ -5,12 +5,14 @@ import io
 import pytest
 from openpyxl import Workbook
 
-from evaluation.roster.parsing import ParsedTable, Wanted, read_table
+from evaluation.roster.parsing import ParsedTable, ReadOptions, read_table
 from tests.tables import DEPUTY_HEADER, TOWN_ROSTER, Row, csv_of, workbook
 
 
 def roster(*people: Row, **more: str) -> ParsedTable:
-    return read_table(workbook(("镇人大代表名册",), DEPUTY_HEADER, *people), Wanted(level=more.get("home", "town")))
+    return read_table(
+        workbook(("镇人大代表名册",), DEPUTY_HEADER, *people), ReadOptions(level=more.get("home", "town"))
+    )
 
 
 def codes(parsed: ParsedTable) -> list[tuple[str, int, str]]:
@@ -122,7 +124,7 @@ def test_all_errors_are_listed_at_once() -> None:
 )
 def test_without_a_column_the_title_or_the_congress_says_the_level(title: str, home: str, level: str) -> None:
     data = workbook((title,), ("姓名", "性别", "政治面貌"), ("唐小溪", "女", "群众"))
-    assert [row.level for row in read_table(data, Wanted(level=home)).deputies()] == [level]
+    assert [row.level for row in read_table(data, ReadOptions(level=home)).deputies()] == [level]
 
 
 def test_nobody_is_a_deputy_of_nowhere() -> None:
@@ -166,10 +168,10 @@ def test_guests_do_not_vote() -> None:
 def test_the_kind_that_is_asked_for_wins() -> None:
     data = workbook(("姓名", "电话"), ("毛强", "13900000001"))
     assert codes(read_table(data)) == [("kind_unknown", 1, "")]
-    assert read_table(data, Wanted(kind="voters")).voters()[0].name == "毛强"
+    assert read_table(data, ReadOptions(kind="voters")).voters()[0].name == "毛强"
 
 
-def test_unknown_columns_and_further_sheets_are_told() -> None:
+def test_unknown_columns_and_further_sheets_are_reported() -> None:
     book = Workbook()
     first = book.active
     assert first is not None
@@ -224,7 +226,7 @@ def test_a_column_about_groups_is_read_whatever_its_name(word: str) -> None:
 
 def test_a_leader_named_in_a_remark_leads_the_group() -> None:
     table = workbook(("镇人大代表名单",), ("姓名", "小组", "备注"), ("毛强", "一组", "组长"), ("石兰", "一组", "病假"))
-    assert [row.group_role for row in read_table(table, Wanted(kind="deputies", level="town")).deputies()] == [
+    assert [row.group_role for row in read_table(table, ReadOptions(kind="deputies", level="town")).deputies()] == [
         "leader",
         "",
     ]
@@ -238,24 +240,28 @@ def test_a_table_without_people_or_header_is_a_fault() -> None:
 @pytest.mark.parametrize("word", ["单位和职务", "工作单位、职务", "工作单位与职务", "单位 职务", "工作单位及职务"])
 def test_the_column_of_posts_is_read_however_its_words_are_joined(word: str) -> None:
     data = workbook(("姓名", "政治面貌", word), ("唐小溪", "群众", "某中学校长"))
-    assert [row.employer_title for row in read_table(data, Wanted(level="city")).deputies()] == ["某中学校长"]
+    assert [row.employer_title for row in read_table(data, ReadOptions(level="city")).deputies()] == ["某中学校长"]
 
 
 def test_a_remark_that_is_not_understood_is_named() -> None:
     data = workbook(("姓名", "政治面貌", "备注"), ("唐小溪", "群众", "优秀代表"))
-    assert codes(read_table(data, Wanted(level="city"))) == [("level_unsaid", 0, ""), ("column_unread", 1, "备注")]
+    assert codes(read_table(data, ReadOptions(level="city"))) == [("level_unsaid", 0, ""), ("column_unread", 1, "备注")]
 
 
 def test_a_column_that_says_who_votes_is_not_called_unread() -> None:
     data = workbook(("姓名", "职务", "表决情况"), ("唐小溪", "主任", "有表决权"), ("温清溪", "委员", "列席"))
-    assert codes(read_table(data, Wanted(kind="attendance"))) == []
+    assert codes(read_table(data, ReadOptions(kind="attendance"))) == []
 
 
 def test_people_are_grouped_by_the_villages_above_them_where_no_group_is_named() -> None:
     header = ("序号", "姓名", "联系电话")
     people = ((1, "唐小溪", "13900000001"), (2, "李镇", "13900000002"), (1, "毛强", "13900000003"))
     data = workbook(("镇人大代表名册",), header, ("云坪村",), *people[:2], ("柳湾村（1人）",), people[2])
-    assert [row.group for row in read_table(data, Wanted(level="town")).deputies()] == ["云坪村", "云坪村", "柳湾村"]
+    assert [row.group for row in read_table(data, ReadOptions(level="town")).deputies()] == [
+        "云坪村",
+        "云坪村",
+        "柳湾村",
+    ]
 
 
 @pytest.mark.parametrize(
@@ -266,6 +272,6 @@ def test_people_are_grouped_by_the_villages_above_them_where_no_group_is_named()
         ("", ("姓名", "联系电话"), "代表名册"),
     ],
 )
-def test_deputies_are_told_by_any_word_for_them(title: str, header: Row, name: str) -> None:
+def test_deputies_are_recognised_by_any_word_for_them(title: str, header: Row, name: str) -> None:
     data = workbook((title,), header, ("唐小溪", "女", "城关代表团"))
-    assert read_table(data, Wanted(level="town", name=name)).kind == "deputies"
+    assert read_table(data, ReadOptions(level="town", name=name)).kind == "deputies"

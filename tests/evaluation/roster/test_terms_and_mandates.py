@@ -104,7 +104,7 @@ def test_a_mandate_ends_once(people: People) -> None:
         grant_leave(mandate=people.deputy_mandate, reason="病假", by=people.insider)
 
 
-def test_the_second_clerk_is_told(people: People) -> None:
+def test_the_second_clerk_with_a_stale_form_is_refused(people: People) -> None:
     deputy = people.deputy_mandate.deputy
     edit_deputy(deputy=deputy, lock_version=0, facts={"phone": "13911111111"}, by=people.insider)
     with pytest.raises(ChangedMeanwhile):

@@ -6,7 +6,7 @@ from django.utils import timezone
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.roster.actions import undo_import
 from evaluation.roster.errors import (
-    BuiltUpon,
+    ImportInUse,
 )
 from evaluation.roster.models import Mandate, RosterImport, StandingMember
 from evaluation.roster.saving.undoing import rows_of
@@ -31,7 +31,7 @@ def test_an_import_is_undone_as_a_whole(people: People) -> None:
     assert facts_of(people) != before
     undo_import(done=RosterImport.objects.get(), by=people.insider)
     assert facts_of(people) == before
-    with pytest.raises(BuiltUpon):
+    with pytest.raises(ImportInUse):
         undo_import(done=RosterImport.objects.get(), by=people.insider)
 
 
@@ -39,7 +39,7 @@ def test_an_import_on_which_something_rests_is_not_undone(people: People) -> Non
     take(people, roster(TANG, NEW))
     make_assessment(make_plan(people.town), Mandate.objects.get(deputy__name="新来人"))
     before = facts_of(people)
-    with pytest.raises(BuiltUpon):
+    with pytest.raises(ImportInUse):
         undo_import(done=RosterImport.objects.get(), by=people.insider)
     assert facts_of(people) == before
 
@@ -49,6 +49,6 @@ def test_an_import_whose_people_are_due_at_a_meeting_is_not_undone(people: Peopl
     meeting = Meeting.objects.create(plan=make_plan(people.town), title="述职评议会", starts_at=timezone.now())
     member = StandingMember.objects.get()
     Attendee.objects.create(meeting=meeting, name=member.name, member=member, votes=True)
-    with pytest.raises(BuiltUpon):
+    with pytest.raises(ImportInUse):
         undo_import(done=RosterImport.objects.get(), by=people.insider)
     assert StandingMember.objects.exists()

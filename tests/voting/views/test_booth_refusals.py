@@ -109,7 +109,7 @@ def test_no_response_of_the_booth_is_cached(room: Hall) -> None:
         assert not answer.cookies
 
 
-def test_a_slip_of_a_void_round_is_told_so_used_or_not(room: Hall) -> None:
+def test_a_slip_of_a_void_round_is_refused_used_or_not(room: Hall) -> None:
     send(room, room.slips[0])
     void_poll(poll=room.poll, by=room.host, second=room.second(), reason="会场断电")
     for slip in room.slips[:2]:

@@ -28,7 +28,7 @@ KEYS = {"0": "1", "1": "2", "2": "3", "-": "0", "x": "9"}
 @pytest.fixture(autouse=True)
 def _staff_access(monkeypatch: pytest.MonkeyPatch) -> None:
     """Every signed-in user is on the staff."""
-    staff = StaffAccess(organiser=ORGANISER, may_act=True, back=("/", "会议流程"))
+    staff = StaffAccess(organiser=ORGANISER, may_operate=True, back=("/", "会议流程"))
 
     def staff_access(request: HttpRequest, _poll: Poll) -> StaffAccess | None:
         return staff if request.user.is_authenticated else None
@@ -192,7 +192,7 @@ def test_a_discrepancy_is_shown_with_its_rule(hall: Callable[..., Hall], desk: C
 def test_who_certifies_sees_what_was_counted_and_nobody_before(
     hall: Callable[..., Hall], people: People, signed_in: Callable[..., Client], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    reader = StaffAccess(organiser=ORGANISER, may_act=True, may_read_book=True)
+    reader = StaffAccess(organiser=ORGANISER, may_operate=True, may_read_book=True)
     monkeypatch.setattr(hooks, "staff_access", lambda _request, _poll: reader)
     made, client, title = hall().print().hand_out(20).open(), signed_in(people.insider), "待两名监票人核对确认"
     for slip in made.slips[:6]:
@@ -206,7 +206,7 @@ def test_who_certifies_sees_what_was_counted_and_nobody_before(
     assert title in page.content.decode()
     lines = [[count for _heading, count in counts] for _title, counts in page.context["to_confirm"]]
     assert lines == [[6, 0, 0, 0, 0], [0, 6, 0, 0, 0], [0, 0, 0, 6, 0]]
-    monkeypatch.setattr(hooks, "staff_access", lambda _request, _poll: StaffAccess(may_act=True))
+    monkeypatch.setattr(hooks, "staff_access", lambda _request, _poll: StaffAccess(may_operate=True))
     assert title not in client.get(address).content.decode(), "whoever may not read the book"
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from evaluation.plan.models import Assessment
 from evaluation.rectification.queries import left_from_last_year, left_open_before, unresolved
-from evaluation.report.left_open import day_in_words, register_open_points
+from evaluation.report.open_points import day_in_words, register_open_points
 
 
 @register_open_points

@@ -19,6 +19,7 @@ import pyrage
 from django.conf import settings
 from django.core.files import File
 from django.core.files.storage import default_storage
+from django.core.management import CommandError
 from django.db import connection, connections
 
 from config.transfer import referenced_files
@@ -26,6 +27,7 @@ from documents.portable import sync_folder
 
 PUBLIC_KEY = Path(settings.DATA_DIR) / "backup.key"
 LOST_FILES = "lost-files.txt"  # in the data folder: names of missing files that no longer fail a backup
+RESTORING = "restore-unfinished"  # in the data folder: the stored files are those of a restore that failed
 # of the data folder: what makes sessions and personal links valid, and the certificate that phones know
 OWN = ("secret.key", "hall.pem", "hall.key", "demonstration", PUBLIC_KEY.name, LOST_FILES)
 SQLITE, POSTGRES = "db.sqlite3", "db.dump"
@@ -99,8 +101,9 @@ def _add_file(archive: tarfile.TarFile, name: str) -> bool:
     return False
 
 
-def restore(source: Path, key: str) -> None:
-    """Into an empty installation. Nothing is touched before the whole backup has proved to be undamaged."""
+@contextmanager
+def unpacked(source: Path, key: str) -> Iterator[Path]:
+    """The contents of a backup in a temporary folder, once it has proved to be undamaged and to suit this database."""
     identity = pyrage.x25519.Identity.from_str(key)
     with TemporaryDirectory(dir=settings.DATA_DIR) as name, source.open("rb") as file:
         folder = Path(name)
@@ -108,14 +111,37 @@ def restore(source: Path, key: str) -> None:
             with tarfile.open(fileobj=plain, mode="r|gz") as archive:
                 _unpack(archive, folder)
             plain.read()  # to the end, where it is signed
-        _load_database(folder)
-        for path in (folder / "files").rglob("*"):
-            if path.is_file():
-                with path.open("rb") as content:
-                    default_storage.save(path.relative_to(folder / "files").as_posix(), MovableFile(content, str(path)))
-        for path in (folder / name for name in OWN):
-            if path.exists():
-                path.replace(settings.DATA_DIR / path.name)
+        _check_database(folder)
+        yield folder
+
+
+def _check_database(folder: Path) -> None:
+    if connection.vendor == "sqlite":
+        if not (folder / SQLITE).exists():
+            raise CommandError("This is a backup of servers. Nothing was changed. Set DATABASE_URL to a PostgreSQL.")
+    elif (folder / POSTGRES).exists():  # an older pg_restore cannot read it
+        subprocess.run(["pg_restore", "--list", folder / POSTGRES], check=True, stdout=subprocess.DEVNULL)  # noqa: S603, S607 - our own command
+    else:
+        raise CommandError(
+            "This is a backup of one computer (SQLite). Nothing was changed. Restore it on one computer, then move "
+            "the data: docs/operate/move-to-servers.md"
+        )
+
+
+def restore(folder: Path) -> None:
+    """Into an empty installation. The database comes last: until it is there, the restore can be repeated."""
+    (settings.DATA_DIR / RESTORING).touch()
+    for path in (folder / "files").rglob("*"):
+        if path.is_file():
+            name = path.relative_to(folder / "files").as_posix()
+            default_storage.delete(name)  # an earlier attempt may have left a part of it
+            with path.open("rb") as content:
+                default_storage.save(name, MovableFile(content, str(path)))
+    for path in (folder / name for name in OWN):
+        if path.exists():
+            path.replace(settings.DATA_DIR / path.name)
+    _load_database(folder)
+    (settings.DATA_DIR / RESTORING).unlink()
 
 
 def _unpack(archive: tarfile.TarFile, folder: Path) -> None:

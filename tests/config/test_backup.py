@@ -1,18 +1,26 @@
-"""Only a complete backup that is on the disk replaces older ones."""
+"""Only a complete backup that is on the disk replaces older ones, and a restore can be repeated."""
 
 import os
+import re
+import sys
+from collections.abc import Callable
+from io import StringIO
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 from django.core.files.base import ContentFile
 from django.core.files.storage import default_storage
 from django.core.management import CommandError, call_command
+from django.db import connection
 from pytest_django import Settings
 
-from config import backup
+from config import backup, transfer
 from evaluation.core.models import LastRun
 from evaluation.log.models import LogSeal
 from evaluation.roster.models import Congress
+from voting.models import Poll
+from voting.states import State
 
 pytestmark = pytest.mark.django_db
 FILE = "log/january.gz"
@@ -67,3 +75,56 @@ def test_a_backup_is_on_the_disk_before_an_older_one_is_deleted(old: Path, monke
     call_command("back_up", old.parent, keep=1)
     [new] = old.parent.glob("*.age")
     assert written == [(new.stat().st_ino, True), (new.parent.stat().st_ino, True)]
+
+
+def restorable(old: Path, monkeypatch: pytest.MonkeyPatch, database: str) -> Callable[[], None]:
+    """Backs up and empties the site; returns its restore. `database`: the file that stands for the dump."""
+    key = backup.make_key()
+    (old.parent / "secret.key").write_text("old secret")
+    (old.parent / database).touch()
+    monkeypatch.setattr(backup, "_save_database", lambda _folder: old.parent / database)
+    call_command("back_up", old.parent, keep=1)
+    (old.parent / "secret.key").write_text("new secret")
+    default_storage.delete(FILE)
+    monkeypatch.setattr(transfer, "occupied_tables", lambda _alias: [])
+    monkeypatch.setattr(transfer, "lacks_migrations", lambda _alias: False)
+
+    def restore() -> None:
+        monkeypatch.setattr(sys, "stdin", StringIO(key))
+        call_command("restore", *old.parent.glob("*.age"))
+
+    return restore
+
+
+def test_a_backup_of_the_other_database_changes_nothing(old: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    restore = restorable(old, monkeypatch, backup.POSTGRES if connection.vendor == "sqlite" else backup.SQLITE)
+    with pytest.raises(CommandError, match=r"This is a backup of .+ Nothing was changed"):
+        restore()
+    assert Congress.objects.exists()
+    assert not default_storage.exists(FILE)
+
+
+def test_a_restore_that_failed_can_be_repeated_and_lists_the_lost_votes(
+    old: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    def load(_folder: Path) -> None:
+        assert (old.parent / "secret.key").read_text() == "old secret"
+        for state in (State.PRINTED, State.OPEN, State.ENDED):
+            Poll.objects.create(title=f"vote-{state}", state=state, rules={}, public_key="0" * 64)
+
+    def save_a_part(name: str, _content: object) -> None:
+        (old.parent / "files" / name).write_bytes(b"eve")
+        raise ConnectionError
+
+    restore = restorable(old, monkeypatch, backup.SQLITE)
+    monkeypatch.setattr(backup, "_check_database", lambda _folder: None)
+    monkeypatch.setattr(backup, "_load_database", load)
+    with patch.object(default_storage, "save", save_a_part), pytest.raises(CommandError, match="unfinished"):
+        restore()
+    assert not Poll.objects.exists()
+    restore()
+    assert list(backup.stored_files()) == [FILE]
+    assert (old.parent / "files" / FILE).read_bytes() == b"events"
+    assert re.findall(r"vote-(\w+)", capsys.readouterr().out) == [State.OPEN, State.ENDED]
+    with pytest.raises(CommandError, match="already holds data"):
+        restore()

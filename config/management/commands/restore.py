@@ -3,6 +3,7 @@
 import subprocess
 import sys
 from argparse import ArgumentParser
+from contextlib import ExitStack
 from getpass import getpass
 from pathlib import Path
 from typing import Any
@@ -25,18 +26,33 @@ class Command(BaseCommand):
 
     def handle(self, *_args: Any, **options: Any) -> None:
         with only_program(settings.DATA_DIR, otherwise="The site runs. Stop it first."):
-            if full := [*transfer.occupied_tables("default"), *backup.stored_files()]:
+            files = () if (settings.DATA_DIR / backup.RESTORING).exists() else backup.stored_files()
+            if full := [*transfer.occupied_tables("default"), *files]:
                 raise CommandError(
                     f"This installation already holds data ({', '.join(full[:5])}). Nothing was changed. Set DATA_DIR "
                     "and DATABASE_URL to an empty folder and an empty database."
                 )
             key = getpass("Key of the backups: ") if sys.stdin.isatty() else sys.stdin.readline()
-            try:
-                backup.restore(options["file"], key.strip())
-            except (pyrage.IdentityError, pyrage.DecryptError, OSError, subprocess.CalledProcessError) as error:
-                raise CommandError(f"Nothing was restored: {error}. Check the key and the file.") from error
+            _restore(options["file"], key.strip())
             if transfer.lacks_migrations("default"):  # a backup of an older version
                 call_command("migrate", verbosity=0, interactive=False)
         self.stdout.write("Everything is restored.")
-        if lost := Poll.objects.filter(state=State.OPEN).count():
-            self.stdout.write(f"Votes that were open: {lost}. Their keys are in no backup: void them, and vote again.")
+        if lost := Poll.objects.filter(state__in=(State.OPEN, State.ENDED)).order_by("pk"):
+            self.stdout.write("The keys of these votes are in no backup. Void them, and vote again:")
+            for poll in lost:
+                self.stdout.write(f"  {poll.code} {poll.title}")
+
+
+def _restore(file: Path, key: str) -> None:
+    with ExitStack() as stack:
+        try:
+            folder = stack.enter_context(backup.unpacked(file, key))
+        except (pyrage.IdentityError, pyrage.DecryptError, OSError, subprocess.CalledProcessError) as error:
+            raise CommandError(f"Nothing was restored: {error}. Check the key and the file.") from error
+        try:
+            backup.restore(folder)
+        except Exception as error:  # each kind of storage has errors of its own
+            raise CommandError(
+                f"The restore is unfinished: {error}. Check the file storage, the database and the free disk space. "
+                "Then run this command again before anyone uses the site."
+            ) from error

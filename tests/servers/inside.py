@@ -158,6 +158,33 @@ def proxy_holds_a_city(phones: int = 16_000) -> None:
     sys.stdout.write(f"nginx held {phones} connections\n")
 
 
+def make_next_version() -> None:
+    """It has one more migration, one more service, and another site for nginx."""
+    migrations, servers = Path(SOURCE, "evaluation/library/migrations"), Path(SOURCE, "deploy/servers")
+    last = (migrations / "max_migration.txt").read_text().strip()
+    (migrations / "max_migration.txt").write_text("9999_added\n")
+    (migrations / "9999_added.py").write_text(
+        "from django.db import migrations\n"
+        "class Migration(migrations.Migration):\n"
+        f"    dependencies = [('library', '{last}')]\n"
+        "    operations = [migrations.RunSQL('CREATE TABLE added (id integer)')]\n"
+    )
+    (servers / "duty-added.service").write_text(
+        "[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n"
+    )
+    with (servers / "nginx.conf").open("a") as site:
+        site.write("# added\n")
+
+
+def expect_next_version(*, running: bool) -> None:
+    """Its table stays after the way back."""
+    query("SELECT * FROM added")
+    run("systemctl", "is-active", "duty-added", fails=not running)
+    run("systemctl", "is-enabled", "duty-added", fails=not running)
+    if (b"# added" in Path("/etc/nginx/sites-enabled/duty.conf").read_bytes()) != running:
+        sys.exit("nginx has the site of another version")
+
+
 def main() -> None:
     laptop_moves_in()
     if ask() != 200:
@@ -166,14 +193,17 @@ def main() -> None:
     reload_replaces_workers()
     backup_is_restored()
     first = Path("/opt/duty").readlink()
+    make_next_version()
     with asked_meanwhile():
         run("duty", "upgrade", SOURCE)
     if Path("/opt/duty").readlink() == first or not list(Path("/var/backups/duty").iterdir()):
         sys.exit("it was not upgraded, or not backed up before")
+    expect_next_version(running=True)
     with asked_meanwhile():
         run("duty", "back")
     if Path("/opt/duty").readlink() != first:
         sys.exit("it did not go back")
+    expect_next_version(running=False)
     broken_upgrade_is_undone()
     proxy_forgets()
     for unit in ("pages", "vote", "worker", "sender", "sweeper", "beat", "backup.timer"):

@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods
 
+from documents.forms import posted
 from evaluation.plan.actions import hand_over as hand_over_role
 from evaluation.plan.transitions import HAND_OVER
 from evaluation.roster.models import Membership, User
@@ -41,7 +42,7 @@ def hand_over(request: MemberRequest, number: int) -> HttpResponse:
     role = get_object_or_404(Membership.objects.filter(congress=by.congress_id), pk=number)
     HAND_OVER.check(by, role)
     people = users_visible_to(by).filter(is_active=True).exclude(pk=role.user_id).order_by("name")
-    form = SuccessorForm(request.POST if request.method == "POST" else None, people=people)
+    form = SuccessorForm(posted(request), people=people)
     if form.is_valid():
         successor = form.cleaned_data["successor"]
         hand_over_role(membership=role, successor=successor, by=by)

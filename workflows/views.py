@@ -10,6 +10,7 @@ from django.views.decorators.vary import vary_on_headers
 from documents.pictures.chart import picture_of
 from evaluation.core.pictures import as_picture
 from evaluation.core.tables import as_excel, render_list
+from evaluation.core.views import only_for, only_who_may
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import plans_seen_by, running_plan
 from evaluation.plan.states import PlanState
@@ -17,7 +18,6 @@ from evaluation.plan.transitions import REMIND
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 from evaluation.roster.transitions import CREATE_CONGRESS
-from evaluation.roster.views.guard import only_who_may
 from workflows.chart import draw
 from workflows.deployment import unfinished_deployment
 from workflows.flows import CycleFlow
@@ -82,10 +82,9 @@ def plan_of(request: MemberRequest, code: str) -> Plan:
 
 
 @require_safe
+@only_for(*READERS)
 def year(request: MemberRequest) -> HttpResponse:
     """The year that runs now, else the latest; where there is none, the list of plans says what to do."""
-    if request.membership.role not in READERS:
-        raise Http404
     own = plans_seen_by(request.membership).filter(congress=request.membership.congress_id)
     over = own.exclude(state__in=(PlanState.DRAFT, PlanState.CANCELLED)).order_by("-year", "-pk")
     plan = running_plan(request.membership) or over.first()
@@ -94,10 +93,9 @@ def year(request: MemberRequest) -> HttpResponse:
 
 @require_safe
 @vary_on_headers("HX-Request")
+@only_for(*ABOVE)
 def subordinates(request: MemberRequest) -> HttpResponse:
     """What the congresses below have come to, for the office that answers for them."""
-    if request.membership.role not in ABOVE:
-        raise Http404
     if request.htmx:
         progress = progress_of_subordinates(request.membership, with_results=False)
         return render(request, "workflows/subordinates_card.html", {"subordinates": progress})

@@ -12,6 +12,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.forms import posted
 from evaluation.account import second_factor as factor
 from evaluation.account.forms import CodeForm
 from evaluation.account.models import Session
@@ -22,7 +23,6 @@ from evaluation.core.qr import qr
 from evaluation.core.tables import send_excel
 from evaluation.roster.middleware import BY_LINK, SEEN
 from evaluation.roster.requests import MemberRequest, safe_path
-from evaluation.roster.views.guard import posted
 from voting.codes import grouped
 
 

@@ -4,13 +4,14 @@ from functools import partial
 
 from django.contrib import messages
 from django.db.models import Sum
-from django.http import FileResponse, Http404, HttpResponse
+from django.http import FileResponse, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.forms import posted
 from evaluation.appraisal import actions, papers
 from evaluation.appraisal.forms import AllowanceForm, BeginForm, TableFileForm
 from evaluation.appraisal.models import Appraisal, FileKit
@@ -31,14 +32,13 @@ from evaluation.appraisal.transitions import (
 from evaluation.core.papers import send_paper
 from evaluation.core.tables import as_excel, render_list, wants_excel
 from evaluation.core.transitions import allowed
-from evaluation.core.views import answer, posted
+from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.duty.queries import people_in
 from evaluation.points.queries import is_running
 from evaluation.points.wording import number
 from evaluation.roster.queries import mandates_visible_to
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
-from evaluation.roster.views.guard import only_for, only_who_may
 
 READERS = (Role.ORGANISER, Role.PRESIDIUM)  # see all outcomes; deputies see their own in the duty file
 
@@ -155,7 +155,6 @@ def take_earlier_years(request: MemberRequest) -> HttpResponse:
         partial(actions.take_earlier_years, congress=by.congress),
         TableFileForm(request.POST, request.FILES, prefix="earlier"),
         template="appraisal/take_earlier.html",
-        facts={},
         message=_("Past results imported."),
         then=redirect("appraisals"),
     )
@@ -179,10 +178,9 @@ def duty_files_progress(request: MemberRequest) -> HttpResponse:
 
 
 @require_safe
+@only_who_may(MAKE_FILES)
 def duty_files(request: MemberRequest) -> FileResponse:
     """Download the latest zip, or return 404."""
-    if not MAKE_FILES.role_may(request.membership):
-        raise Http404
     kit = get_object_or_404(FileKit, congress=request.membership.congress_id)
     return FileResponse(kit.file.open("rb"), as_attachment=True, filename="代表履职档案.zip")
 

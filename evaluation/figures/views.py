@@ -4,10 +4,10 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from evaluation.core.errors import NotAllowed
 from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.papers import send_paper
 from evaluation.core.tables import statistics_as_excel, wants_excel
+from evaluation.core.views import only_for
 from evaluation.figures.papers import annual_figures
 from evaluation.figures.statistics import CHAPTERS, YEARS, all_parts
 from evaluation.roster.requests import MemberRequest
@@ -16,11 +16,10 @@ from evaluation.suggestion.figures import Figures
 
 
 @require_safe
+@only_for(Role.ORGANISER, Role.PRESIDIUM)
 def figures(request: MemberRequest) -> HttpResponse:
     """Show statistics for `?year=2026&about=stations`. Export with `?format=xlsx`, `?as=word` or `?as=pdf`."""
     by = request.membership
-    if by.role not in {Role.ORGANISER, Role.PRESIDIUM}:
-        raise NotAllowed(role=by.get_role_display())
     this_year = timezone.localdate().year
     years = [this_year - ago for ago in range(YEARS)]
     typed = request.GET.get("year", "")

@@ -10,10 +10,10 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.extraction import extract_text
-from evaluation.core.errors import NotAllowed
+from documents.forms import posted
 from evaluation.core.tables import render_list
 from evaluation.core.transitions import allowed
-from evaluation.core.views import answer, check_form, posted
+from evaluation.core.views import answer, check_form, only_for
 from evaluation.library import actions
 from evaluation.library.forms import TextForm
 from evaluation.library.models import Text
@@ -66,7 +66,6 @@ def add_text(request: MemberRequest) -> HttpResponse:
         partial(_add, congress=by.congress),
         TextForm(posted(request), request.FILES or None),
         template="library/add_text.html",
-        facts={},
         then=lambda added: redirect("text", added.code),
     )
 
@@ -97,11 +96,10 @@ def remove_text(request: MemberRequest, code: str) -> HttpResponse:
 
 
 @require_safe
+@only_for(*LEADING)
 def text_readers(request: MemberRequest, code: str) -> HttpResponse:
     """Who has read it, and who has not."""
     by, found = request.membership, text_of(request.membership, code)
-    if by.role not in LEADING:
-        raise NotAllowed(role=by.get_role_display())
     people = readers_of(found, by)
     facts = {
         "text": found,

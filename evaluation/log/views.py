@@ -12,12 +12,12 @@ from django.views.decorators.http import require_POST, require_safe
 from documents.downloads import download
 from evaluation.core.models import AuditEvent
 from evaluation.core.tables import render_list
+from evaluation.core.views import only_for
 from evaluation.log.packing import pack
 from evaluation.log.sealing import broken_seal
 from evaluation.log.tables import EventsTable
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
-from evaluation.roster.views.guard import only_for
 
 readers = only_for(Role.ADMINISTRATOR, Role.AUDITOR)
 

@@ -12,6 +12,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.errors import Refusal
+from documents.forms import posted
 from documents.names import marked
 from documents.pictures.poster import Poster, draw_poster
 from evaluation.core.pictures import as_picture
@@ -77,7 +78,7 @@ def list_opinions(request: MemberRequest) -> HttpResponse:
 def add_opinion(request: MemberRequest) -> HttpResponse:
     """One opinion after another: deputy, channel, date and place stay filled in for the next one."""
     ADD.permit_role(request.membership)
-    form = OpinionForm(request.POST or None, by=request.membership, initial=request.GET.dict())
+    form = OpinionForm(posted(request), by=request.membership, initial=request.GET.dict())
     refusal = None
     if request.method == "POST" and form.is_valid():
         try:
@@ -278,17 +279,15 @@ def post_opinion(request: HttpRequest, code: str) -> HttpResponse:
     if poster is None or not about:  # the words of somebody who was still writing are shown once more, to be copied
         return render(request, "opinion/poster_closed.html", {"text": request.POST.get("text", "")}, status=410)
     name_office(request, poster.plan.congress)
-    form = PostForm(request.POST or None, about=about)
+    form = PostForm(posted(request), about=about)
     refusal = None
     if request.method == "POST" and form.is_valid():
         try:
-            posted = actions.post_opinion(
-                poster=poster, by=system_membership(poster.plan.congress), **form.cleaned_data
-            )
+            sent = actions.post_opinion(poster=poster, by=system_membership(poster.plan.congress), **form.cleaned_data)
         except Refusal as refused:
             refusal = refused
         else:
-            return render(request, "opinion/posted.html", {"private_code": _spaced(posted.private_code)})
+            return render(request, "opinion/posted.html", {"private_code": _spaced(sent.private_code)})
     facts = {"form": form, "poster": poster, "about": about, "refusal": refusal}
     return render(request, "opinion/post_opinion.html", facts, status=refusal.status if refusal else 200)
 

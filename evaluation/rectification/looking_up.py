@@ -7,6 +7,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
+from documents.forms import posted
 from evaluation.opinion.actions import look_up as opinion_of
 from evaluation.opinion.errors import UnknownCode
 from evaluation.opinion.queries import last_look_up_day
@@ -29,7 +30,7 @@ def look_up(request: HttpRequest) -> HttpResponse:
 
     A station slip's code redirects to its own page, so one form works for both kinds of code.
     """
-    form = LookUpForm(request.POST or None)
+    form = LookUpForm(posted(request))
     if request.method != "POST" or not form.is_valid():
         return render(request, "rectification/look_up.html", {"form": form})
     if slip := slip_of(form.cleaned_data["code"]):

@@ -15,6 +15,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.downloads import download
 from documents.errors import Refusal
+from documents.forms import posted
 from documents.tables import MEDIA_TYPE, Sheet, to_xlsx
 from voting.actions.enrol_officer import identify_officer
 from voting.actions.void_poll import void_poll as void
@@ -124,7 +125,7 @@ def void_poll(request: HttpRequest, code: str) -> HttpResponse:
     poll, access = get_poll_for_staff(request, code)
     if access.void_refusal:
         raise access.void_refusal
-    form = VoidForm(request.POST or None, officers=poll.officers.all())
+    form = VoidForm(posted(request), officers=poll.officers.all())
     facts = {"poll": poll, "access": access, "form": form}
     if not form.is_valid():
         return render(request, "voting/void_poll.html", facts, status=422 if form.is_bound else 200)

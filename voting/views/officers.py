@@ -12,6 +12,7 @@ from django.views.decorators.debug import sensitive_post_parameters, sensitive_v
 from django.views.decorators.http import require_http_methods
 
 from documents.errors import Refusal
+from documents.forms import posted
 from voting.actions.enrol_officer import renew_pin
 from voting.forms import NewPinForm
 from voting.queries.figures import new_pins
@@ -30,7 +31,7 @@ def officers(request: HttpRequest, code: str) -> HttpResponse:
     """The page lists every new PIN that was set, so that none is set secretly."""
     poll, access, by = get_poll_for_organiser(request, code)
     enrolled = list(poll.officers.all())
-    form, refusal = NewPinForm(request.POST if request.method == "POST" else None, officers=enrolled), None
+    form, refusal = NewPinForm(posted(request), officers=enrolled), None
     if form.is_valid():
         try:
             renew_pin(poll=poll, by=by, officer_id=form.cleaned_data["officer"], pin=form.cleaned_data["pin"])

@@ -16,6 +16,7 @@ from django.views.decorators.debug import sensitive_post_parameters, sensitive_v
 from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.errors import Refusal
+from documents.forms import posted
 from voting.actions import correct_paper as correcting
 from voting.actions import enter_paper as entering
 from voting.actions.enrol_officer import identify_officer
@@ -64,7 +65,7 @@ def enter_paper(request: HttpRequest, code: str) -> HttpResponse:
     if by.role is Role.CHIEF:
         return _chief_page(request, poll, access, by)
     number = parse_number(request.GET.get("number", "")) or teller_progress(poll, by.officer_id).next
-    form, refusal = BallotForm(request.POST or None, poll=poll, initial={"number": number}), None
+    form, refusal = BallotForm(posted(request), poll=poll, initial={"number": number}), None
     if form.is_valid():
         try:
             _enter(poll, by, form)
@@ -108,7 +109,7 @@ def enter_totals(request: HttpRequest, code: str) -> HttpResponse:
     by = _officer_at_device(request, poll, Role.TELLER)
     if by is None:
         return redirect("enter_paper", code)
-    form, refusal = TotalsForm(request.POST or None, poll=poll), None
+    form, refusal = TotalsForm(posted(request), poll=poll), None
     if form.is_valid():
         try:
             if has_entered(poll, by.officer_id, TOTALS):
@@ -175,7 +176,7 @@ def correct_paper(request: HttpRequest, code: str) -> HttpResponse:
 
 def _identify(request: HttpRequest, poll: Poll, access: StaffAccess) -> HttpResponse:
     officers = list(poll.officers.filter(role__in=PAPER_ROLES))
-    form, refusal = OfficerForm(request.POST or None, officers=officers), None
+    form, refusal = OfficerForm(posted(request), officers=officers), None
     if form.is_valid():
         try:
             actor = identify_officer(poll=poll, officer_id=form.cleaned_data["officer"], pin=form.cleaned_data["pin"])

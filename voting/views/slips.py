@@ -13,6 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.errors import Refusal
+from documents.forms import posted
 from voting.actions.begin_trial import begin_trial as begin
 from voting.actions.begin_trial import end_trial as end
 from voting.actions.end_casting import destroy_surplus as destroy
@@ -49,7 +50,7 @@ SCRUTINEERS = (Role.CHIEF, Role.SCRUTINEER)
 def print_slips(request: HttpRequest, code: str) -> HttpResponseBase:
     """A POST returns the PDF itself, which is not stored anywhere."""
     poll, access, by = get_poll_for_organiser(request, code)
-    form = _print_form(poll, request.POST or None)
+    form = _print_form(poll, posted(request))
     if not form.is_valid():
         status = 422 if form.is_bound else 200
         return render(request, "voting/print_slips.html", _page(poll, access, form), status=status)

@@ -11,10 +11,11 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from documents.errors import Refusal
+from documents.forms import posted
 from evaluation.core.notices import mark_read
 from evaluation.core.tables import render_list
+from evaluation.core.views import only_who_may
 from evaluation.roster.requests import MemberRequest
-from evaluation.roster.views.guard import only_who_may
 from workflows.notices import actions, transitions
 from workflows.notices.forms import GroupChatForm
 from workflows.notices.presenters import CallLine, NoticeLine, stuck_lines
@@ -100,7 +101,7 @@ def resolve_job(request: MemberRequest, number: int) -> HttpResponse:
 
 @only_who_may(transitions.ADD_CHAT)
 def list_group_chats(request: MemberRequest) -> HttpResponse:
-    form, refusal = GroupChatForm(request.POST or None), None
+    form, refusal = GroupChatForm(posted(request)), None
     if request.method == "POST" and form.is_valid():
         try:
             actions.add_group_chat(congress=request.membership.congress, **form.cleaned_data, by=request.membership)

@@ -3,7 +3,7 @@
 from datetime import date
 
 from django.forms import BaseForm
-from django.http import FileResponse, Http404, HttpResponse
+from django.http import FileResponse, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
@@ -31,6 +31,7 @@ from evaluation.archive.unfinished import unfinished
 from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.tables import as_excel, render_list
 from evaluation.core.transitions import allowed
+from evaluation.core.views import only_for
 from evaluation.core.wording import join_words
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
@@ -162,10 +163,9 @@ def export_filed_papers(request: MemberRequest, code: str) -> HttpResponse:
 
 
 @require_safe
+@only_for(*READERS)
 def retention(request: MemberRequest) -> HttpResponse:
     """Every class of every year; what may be destroyed now comes first, then the oldest year."""
-    if request.membership.role not in READERS:
-        raise Http404
     rows = sorted(
         retained_material(request.membership), key=lambda row: (not row.due, row.plan.year, row.first or 9999)
     )

@@ -8,6 +8,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
+from documents.forms import posted
 from evaluation.archive import actions
 from evaluation.archive.forms import CorrectionForm, DestructionForm, SealForm, UpwardForm
 from evaluation.archive.papers import addressee_of
@@ -15,7 +16,7 @@ from evaluation.archive.queries import bundles_visible_to
 from evaluation.archive.transitions import ASK_TO_SEAL, CORRECT, DESTROY, REPORT
 from evaluation.archive.unfinished import unfinished
 from evaluation.archive.views.reading import archive_facts, plan_of
-from evaluation.core.views import answer, check_form, posted
+from evaluation.core.views import answer, check_form
 from evaluation.roster.requests import MemberRequest
 
 

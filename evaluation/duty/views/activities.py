@@ -10,8 +10,9 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.forms import posted
 from evaluation.core.tables import render_list
-from evaluation.core.views import answer, check_form, posted
+from evaluation.core.views import answer, check_form
 from evaluation.duty import actions
 from evaluation.duty.forms import ActivityForm, ReasonForm
 from evaluation.duty.models import Activity, Attendance
@@ -74,7 +75,6 @@ def plan_activity(request: MemberRequest) -> HttpResponse:
         partial(actions.plan_activity, congress=by.congress),
         ActivityForm(posted(request), member=by),
         template="duty/plan_activity.html",
-        facts={},
         message=_("Activity planned. Everyone invited can see it in their calendar."),
         then=lambda planned: redirect("activity", planned.code),
     )

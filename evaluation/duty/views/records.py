@@ -14,8 +14,9 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.errors import Refusal
+from documents.forms import posted
 from evaluation.core.tables import render_list
-from evaluation.core.views import answer, check_form, posted, year_asked
+from evaluation.core.views import answer, check_form, year_asked
 from evaluation.duty import actions
 from evaluation.duty.forms import CountForm, RecordForm, RefuseForm, RulesForm, WordsForm
 from evaluation.duty.models import DutyRules, Month, Photo, Record, WorkPlan
@@ -129,7 +130,6 @@ def record_rules(request: MemberRequest) -> HttpResponse:
         partial(actions.set_rules, congress=congress),
         RulesForm(posted(request), initial=vars(known)),
         template="duty/record_rules.html",
-        facts={},
         message=_("Entry rules saved."),
         then=redirect("records"),
     )

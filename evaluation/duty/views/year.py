@@ -5,10 +5,9 @@ from django.shortcuts import redirect
 from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
-from evaluation.core.errors import NotAllowed
 from evaluation.core.papers import send_paper
 from evaluation.core.tables import render_list
-from evaluation.core.views import FIRST_YEAR, year_asked
+from evaluation.core.views import FIRST_YEAR, only_for, year_asked
 from evaluation.duty import actions, papers
 from evaluation.duty.models import WorkPlan
 from evaluation.duty.presenters.year import Participation
@@ -55,11 +54,10 @@ def work_plan_paper(request: MemberRequest, year: int) -> HttpResponse:
 
 
 @require_safe
+@only_for(*LEADING)
 def participation(request: MemberRequest) -> HttpResponse:
     """List each deputy's attendance against their invitations, without ranking."""
     by = request.membership
-    if by.role not in LEADING:
-        raise NotAllowed(role=by.get_role_display())
     year = year_asked(request)
     page = Participation(by, year, by_group=request.GET.get("by") == "group")
     facts = {"page": page, "year": year, "last_year": year - 1}

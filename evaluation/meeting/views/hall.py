@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
+from documents.forms import posted
 from evaluation.core.addresses import answers_phones, can_be_switched, own_addresses
 from evaluation.core.qr import qr
 from evaluation.core.views import answer
@@ -24,7 +25,7 @@ from evaluation.roster.requests import MemberRequest
 @require_http_methods(["GET", "POST"])
 def set_hall_address(request: MemberRequest, code: str) -> HttpResponse:
     meeting = meeting_of(request, code, SET_HALL_ADDRESS)
-    form = HallForm(request.POST if request.method == "POST" else None, initial={"address": meeting.hall_address})
+    form = HallForm(posted(request), initial={"address": meeting.hall_address})
     to_printing = request.POST.get("back") == "print_slips" and meeting.poll_code
     return answer(
         request,

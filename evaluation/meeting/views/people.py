@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST
 
+from documents.forms import posted
 from evaluation.core.tables import render_list, wants_excel
 from evaluation.meeting import actions
 from evaluation.meeting.forms import GuestForm
@@ -58,7 +59,7 @@ PEOPLE = Page("attendees", "meeting/attendees.html", _facts)
 @require_http_methods(["GET", "POST"])
 def attendees(request: MemberRequest, code: str) -> HttpResponse:
     """The list: whom the plan names, and people by hand."""
-    meeting, form = meeting_of(request, code, INVITE_ATTENDEES), GuestForm(request.POST or None)
+    meeting, form = meeting_of(request, code, INVITE_ATTENDEES), GuestForm(posted(request))
     if wants_excel(request):
         table = PeopleTable(lines_of(meeting))
         table.title = f"{meeting.title}{_('Attendance')}"

@@ -8,6 +8,7 @@ from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.forms import posted
 from evaluation.core.errors import NotAllowed
 from evaluation.core.tables import render_list
 from evaluation.core.views import answer
@@ -67,7 +68,7 @@ def create_meeting(request: MemberRequest) -> HttpResponse:
     return answer(
         request,
         actions.create_meeting,
-        MeetingForm(request.POST or None, plans=plans, member=member),
+        MeetingForm(posted(request), plans=plans, member=member),
         template="meeting/create_meeting.html",
         facts={"plans": plans},
         then=lambda meeting: redirect("set_agenda", meeting.code),
@@ -80,13 +81,11 @@ def word_host(request: MemberRequest) -> HttpResponse:
     congress = request.membership.congress
     WORD_HOST.permit(request.membership, congress)
     lines = [(kind, str(wording.label), default_sentence(kind)) for kind, wording in WORDING.items()]
-    posted = request.POST if request.method == "POST" else None
     return answer(
         request,
         lambda by, **words: actions.word_host(congress=congress, words=words, by=by),
-        HostWordsForm(posted, lines=lines, own=host_words(congress.pk)),
+        HostWordsForm(posted(request), lines=lines, own=host_words(congress.pk)),
         template="meeting/word_host.html",
-        facts={},
         message=_("Chair's lines saved. The run sheet now uses them."),
         then=redirect("word_host"),
     )
@@ -129,7 +128,7 @@ def set_agenda(request: MemberRequest, code: str) -> HttpResponse:
     """The order as typed or moved; or drawn by lot, and shown to whoever watches."""
     meeting, by_lot = meeting_of(request, code, SET_AGENDA), "lot" in request.POST
     deputies = list(deputies_without_meeting(meeting).order_by("order", "pk"))
-    form = AgendaForm(request.POST or None, deputies=deputies, meeting=meeting)
+    form = AgendaForm(posted(request), deputies=deputies, meeting=meeting)
 
     def save(by: Membership, **_numbers: int) -> None:
         chosen = form.in_order()

@@ -9,8 +9,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from documents.errors import Refusal
+from documents.forms import posted
 from evaluation.core.transitions import allowed
-from evaluation.core.views import answer, posted
+from evaluation.core.views import answer
 from evaluation.plan import actions
 from evaluation.plan.actions.publish_plan import check_complete
 from evaluation.plan.choosing import Choosing
@@ -47,7 +48,6 @@ def create_plan(request: MemberRequest) -> HttpResponse:
         partial(actions.create_plan, congress=congress),
         CreateForm(posted(request), initial=usual),
         template="plan/create_plan.html",
-        facts={},
         then=lambda plan: redirect("write_plan" if "as_text" in request.POST else "edit_grading", plan.code),
     )
 

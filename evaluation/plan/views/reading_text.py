@@ -8,7 +8,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from documents.extraction import extract_text
-from evaluation.core.views import answer, posted
+from documents.forms import posted
+from evaluation.core.views import answer
 from evaluation.plan import actions
 from evaluation.plan.forms.confirming import ConfirmForm, TextForm
 from evaluation.plan.models import Plan, SchemeText
@@ -28,7 +29,6 @@ def read_plan(request: MemberRequest) -> HttpResponse:
         _read,
         form,
         template="plan/read_plan.html",
-        facts={},
         then=lambda plan: redirect("confirm_scheme", plan.code),
     )
 

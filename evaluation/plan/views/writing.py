@@ -4,7 +4,8 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.views.decorators.http import require_http_methods
 
-from evaluation.core.views import answer, posted
+from documents.forms import posted
+from evaluation.core.views import answer
 from evaluation.plan import actions
 from evaluation.plan.forms.writing import WritingForm
 from evaluation.plan.transitions import EDIT

@@ -7,7 +7,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
 from evaluation.core.tables import render_list
-from evaluation.core.views import year_asked
+from evaluation.core.views import only_for, only_who_may, year_asked
 from evaluation.points import actions
 from evaluation.points.presenters.deputy import DeputyPage
 from evaluation.points.queries import is_running, last_job, scores_visible_to, table_of
@@ -17,7 +17,6 @@ from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import mandates_visible_to
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
-from evaluation.roster.views.guard import only_for, only_who_may
 
 READERS = (Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER, Role.DEPUTY)
 

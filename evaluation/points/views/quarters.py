@@ -8,10 +8,11 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.forms import posted
 from evaluation.core.papers import send_paper
 from evaluation.core.tables import render_list
 from evaluation.core.transitions import allowed
-from evaluation.core.views import answer, posted
+from evaluation.core.views import answer, only_who_may
 from evaluation.points import actions
 from evaluation.points.forms import QuarterForm
 from evaluation.points.models import Quarter
@@ -22,7 +23,6 @@ from evaluation.points.states import QuarterState
 from evaluation.points.tables import SheetTable
 from evaluation.points.transitions import PUBLISH, SHOW
 from evaluation.roster.requests import MemberRequest
-from evaluation.roster.views.guard import only_who_may
 
 
 @require_http_methods(["GET", "POST"])

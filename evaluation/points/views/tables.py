@@ -9,8 +9,9 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.forms import posted
 from evaluation.core.transitions import allowed
-from evaluation.core.views import answer, check_form, posted
+from evaluation.core.views import answer, check_form, only_who_may
 from evaluation.points import actions
 from evaluation.points.comparing import compare_ledger, compare_year
 from evaluation.points.forms import AdoptForm, LedgerForm, RulesForm
@@ -26,7 +27,6 @@ from evaluation.points.wording import limits_of, name_of, reason_with_cell, tota
 from evaluation.roster.errors import UnreadableTable
 from evaluation.roster.parsing.sheets import UnreadableFile
 from evaluation.roster.requests import MemberRequest
-from evaluation.roster.views.guard import only_who_may
 
 
 def _table(request: MemberRequest, code: str) -> PointsTable:

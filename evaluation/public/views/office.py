@@ -9,7 +9,8 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
-from evaluation.core.views import answer, check_form, posted
+from documents.forms import posted
+from evaluation.core.views import answer, check_form
 from evaluation.public import actions
 from evaluation.public.forms import ArticleForm, PartsForm, ProfileForm
 from evaluation.public.models import Article, Profile, Site
@@ -50,7 +51,6 @@ def write_article(request: MemberRequest) -> HttpResponse:
         partial(actions.write_article, congress=by.congress),
         ArticleForm(posted(request), congress=by.congress),
         template="public/write_article.html",
-        facts={},
         then=redirect("public_site"),
     )
 

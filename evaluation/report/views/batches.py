@@ -9,7 +9,8 @@ from django.utils.translation import ngettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from evaluation.core.views import answer, check_form, posted
+from documents.forms import posted
+from evaluation.core.views import answer, check_form
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import plans_opened_by
 from evaluation.report import actions

@@ -9,7 +9,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
 from documents.errors import Refusal
-from evaluation.core.views import answer, check_form, posted
+from documents.forms import posted
+from evaluation.core.views import answer, check_form
 from evaluation.report import actions
 from evaluation.report.forms import AcceptForm, ExtensionForm, RemarkForm, ReviewForm
 from evaluation.report.models import DutyReport

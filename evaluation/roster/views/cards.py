@@ -10,7 +10,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.forms import posted
 from evaluation.core.tables import render_list
+from evaluation.core.views import only_who_may
 from evaluation.core.wording import join_words
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.forms.office import CardsForm
@@ -18,7 +20,6 @@ from evaluation.roster.models import DeputyGroup, Membership, PersonalLink, User
 from evaluation.roster.presenters.cards import card_of
 from evaluation.roster.requests import MemberRequest, printed_address
 from evaluation.roster.tables import PersonalLinksTable
-from evaluation.roster.views.guard import only_who_may, posted
 
 A_SHEET = 200  # maximum cards per request; print more group by group
 

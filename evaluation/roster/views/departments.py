@@ -7,13 +7,14 @@ from django.shortcuts import redirect
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods
 
+from documents.forms import posted
 from evaluation.core.tables import render_list
+from evaluation.core.views import only_who_may
 from evaluation.roster import actions, transitions
 from evaluation.roster.forms.departments import DepartmentsForm
 from evaluation.roster.models import Department, Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.tables import DepartmentsTable
-from evaluation.roster.views.guard import only_who_may, posted
 
 
 @require_http_methods(["GET", "POST"])

@@ -8,7 +8,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.forms import posted
 from evaluation.core.tables import as_excel, render_list, wants_excel
+from evaluation.core.views import only_for, only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.forms.deputies import AddDeputyForm, DeputyForm, EndMandateForm, LeaveForm, MoveForm
 from evaluation.roster.models import Deputy, Mandate
@@ -16,7 +18,6 @@ from evaluation.roster.presenters.composition import parts_of
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Level, Role
 from evaluation.roster.tables import DeputiesTable
-from evaluation.roster.views.guard import only_for, only_who_may, posted
 
 
 @require_safe

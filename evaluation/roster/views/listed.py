@@ -6,11 +6,12 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
+from documents.forms import posted
+from evaluation.core.views import only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.forms.listed import FORMS
 from evaluation.roster.models import ListedPerson
 from evaluation.roster.requests import MemberRequest
-from evaluation.roster.views.guard import only_who_may, posted
 
 PAGE_OF = {"committee": "standing_members", "voters": "voter_reps"}
 

@@ -8,7 +8,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.forms import posted
 from evaluation.core.tables import render_list
+from evaluation.core.views import only_for, only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.forms.office import RoleForm, UserAndRoleForm
 from evaluation.roster.forms.settings import OfficeForm
@@ -18,7 +20,6 @@ from evaluation.roster.passwords import initial_password
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import HANDED_OVER, ROLE_SENTENCES, Role
 from evaluation.roster.tables import UsersTable
-from evaluation.roster.views.guard import only_for, only_who_may, posted
 
 
 @require_safe

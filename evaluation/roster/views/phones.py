@@ -4,9 +4,9 @@ from django.http import HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_POST
 
+from evaluation.core.views import only_who_may
 from evaluation.roster import actions, transitions
 from evaluation.roster.requests import MemberRequest, safe_path
-from evaluation.roster.views.guard import only_who_may
 
 
 @require_POST

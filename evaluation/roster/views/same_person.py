@@ -4,9 +4,9 @@ from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_POST, require_safe
 
+from evaluation.core.views import only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.requests import MemberRequest
-from evaluation.roster.views.guard import only_who_may
 
 
 @require_safe

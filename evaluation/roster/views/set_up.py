@@ -9,6 +9,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
+from documents.forms import posted
 from evaluation.roster.actions import change_password
 from evaluation.roster.backend import BACKEND
 from evaluation.roster.forms.set_up import SetUpForm
@@ -30,7 +31,7 @@ def set_up(request: HttpRequest) -> HttpResponse:
     code = request.GET.get("code", "")
     if not (_sits_at_this_computer(request) or is_set_up_code(code)):
         return render(request, "roster/set_up_code.html", {"wrong": bool(code)}, status=403)
-    form = SetUpForm(request.POST if request.method == "POST" else None)
+    form = SetUpForm(posted(request))
     if form.is_valid():
         user, _made = set_up_congress(**form.facts())
         # typed by its owner, so it is no initial password

@@ -16,6 +16,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST
 
+from documents.forms import posted
 from evaluation.roster import actions
 from evaluation.roster.backend import BACKEND
 from evaluation.roster.forms.signing import ChangePasswordForm, CodeForm, SignInForm
@@ -23,7 +24,6 @@ from evaluation.roster.middleware import BY_LINK, CHOSEN, must_change_password
 from evaluation.roster.models import Congress
 from evaluation.roster.queries import link_behind, memberships_of, usual_role
 from evaluation.roster.requests import MemberRequest, name_office, safe_path
-from evaluation.roster.views.guard import posted
 
 OFFICE = "office"  # cookie, for the sign-in page only: the congress of whoever signed in last on this device
 

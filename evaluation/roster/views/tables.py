@@ -9,7 +9,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.forms import posted
 from evaluation.core.tables import as_excel, wants_excel
+from evaluation.core.views import only_who_may
 from evaluation.core.wording import join_clauses
 from evaluation.roster import actions, transitions
 from evaluation.roster.comparing import Preview, preview_of
@@ -19,7 +21,6 @@ from evaluation.roster.models import RosterImport, UploadedTable
 from evaluation.roster.presenters.preview import PreviewPage
 from evaluation.roster.read_for import read_for, read_uploaded
 from evaluation.roster.requests import MemberRequest
-from evaluation.roster.views.guard import only_who_may, posted
 
 if TYPE_CHECKING:
     from documents.tables import Value

@@ -7,7 +7,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
+from documents.forms import posted
 from evaluation.core.tables import render_list
+from evaluation.core.views import only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.forms.office import CloseTermForm, CongressForm, CorrectTermForm, OpenTermForm
 from evaluation.roster.models import Term
@@ -16,7 +18,6 @@ from evaluation.roster.requests import MemberRequest
 from evaluation.roster.setting_up import set_up_subordinate
 from evaluation.roster.states import Level
 from evaluation.roster.tables import CongressesTable, TermsTable
-from evaluation.roster.views.guard import only_who_may, posted
 
 
 @require_safe

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
 from evaluation.core.tables import render_list
+from evaluation.core.views import only_for, only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.diversity import choose
 from evaluation.roster.models import StandingMember, VoterRep
@@ -16,7 +17,6 @@ from evaluation.roster.presenters.voters import dimensions, voter_lines
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 from evaluation.roster.tables import ListedTable, StandingMembersTable, VoterRepsTable
-from evaluation.roster.views.guard import only_for, only_who_may
 
 USUAL = 30  # town scheme 三: 人数一般在30人左右; the plan of the year may say another number
 

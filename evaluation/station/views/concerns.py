@@ -9,10 +9,11 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.forms import posted
 from evaluation.cases.photos import send_photo
 from evaluation.core.moves import possible
 from evaluation.core.tables import render_list
-from evaluation.core.views import answer, check_form, posted
+from evaluation.core.views import answer, check_form
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.station import actions

@@ -7,9 +7,10 @@ from django.shortcuts import redirect
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
+from documents.forms import posted
 from evaluation.core.tables import render_list
 from evaluation.core.transitions import allowed
-from evaluation.core.views import answer, posted
+from evaluation.core.views import answer
 from evaluation.roster.requests import MemberRequest
 from evaluation.station import actions
 from evaluation.station.forms import EquipmentForm

@@ -8,11 +8,12 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.forms import posted
 from documents.pictures.poster import Poster, draw_poster
 from evaluation.core.pictures import as_picture
 from evaluation.core.qr import qr
 from evaluation.core.tables import render_list
-from evaluation.core.views import answer, check_form, posted
+from evaluation.core.views import answer, check_form
 from evaluation.roster.links import grouped
 from evaluation.roster.models import Membership
 from evaluation.roster.office import organiser_of

@@ -13,6 +13,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.calendar import MEDIA_TYPE, Event, to_ics
 from documents.errors import Refusal
+from documents.forms import posted
 from evaluation.core.qr import qr
 from evaluation.roster.links import grouped
 from evaluation.roster.queries import system_membership
@@ -43,7 +44,7 @@ def sender_of(request: HttpRequest) -> str:
 def meet(request: HttpRequest, code: str) -> HttpResponse:
     """The page that the poster's QR code opens: upcoming reception days and the concern form."""
     station = _station(request, code)
-    form = HearForm(request.POST or None, request.FILES or None, station=station, to=request.GET.get("to", ""))
+    form = HearForm(posted(request), request.FILES or None, station=station, to=request.GET.get("to", ""))
     refusal = None
     if form.is_valid():
         by = system_membership(station.congress)

@@ -8,9 +8,10 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
+from documents.forms import posted
 from evaluation.cases.photos import send_photo
 from evaluation.core.tables import render_list
-from evaluation.core.views import answer, check_form, posted
+from evaluation.core.views import answer, check_form
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
@@ -53,7 +54,6 @@ def write_suggestion(request: MemberRequest) -> HttpResponse:
         partial(actions.write, mandate=mandate),
         SuggestionForm(posted(request), request.FILES or None, mandate=mandate),
         template="suggestion/write_suggestion.html",
-        facts={},
         then=lambda new: redirect("suggestion", new.code),
     )
 

@@ -6,10 +6,10 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from evaluation.core.errors import NotAllowed
 from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.papers import send_paper
 from evaluation.core.tables import statistics_as_excel, wants_excel
+from evaluation.core.views import only_for
 from evaluation.roster.requests import MemberRequest
 from evaluation.suggestion.figures import SECTIONS, Figures, Line, years_of
 from evaluation.suggestion.papers import handling_report as paper_of
@@ -17,11 +17,10 @@ from evaluation.suggestion.queries import READERS
 
 
 @require_safe
+@only_for(*READERS)
 def handling_report(request: MemberRequest) -> HttpResponse:
     """Show the statistics for `?year=2026`. Export with `?format=xlsx`, `?as=word` or `?as=pdf`."""
     by = request.membership
-    if by.role not in READERS:
-        raise NotAllowed(role=by.get_role_display())
     years = years_of(by.congress)
     typed = request.GET.get("year", "")
     year = int(typed) if typed in map(str, years) else next(iter(years), timezone.localdate().year)

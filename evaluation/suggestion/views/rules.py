@@ -8,7 +8,8 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
-from evaluation.core.views import answer, posted
+from documents.forms import posted
+from evaluation.core.views import answer
 from evaluation.roster.requests import MemberRequest
 from evaluation.suggestion import actions
 from evaluation.suggestion.forms.rules import RulesForm
@@ -45,7 +46,6 @@ def change_rules(request: MemberRequest) -> HttpResponse:
         partial(actions.set_rules, congress=by.congress),
         RulesForm(posted(request), rules=RuleBook(by.congress_id).on()),
         template="suggestion/change_rules.html",
-        facts={},
         message=_("These rules apply to suggestions assigned from today."),
         then=redirect("handling_rules"),
     )

@@ -62,7 +62,7 @@ record_rules       POST   set     403    403    403    403   403     403    403 
 work_plan          GET    200     200    200    404    404   404     404    200    404   | 200    404   200    | in
 publish_work_plan  POST   set     403    403    403    403   403     403    403    403   | 409    403   409    | in
 work_plan_paper    GET    200     200    200    404    404   404     404    200    404   | 200    404   200    | in
-participation      GET    200     200    200    403    403   403     403    200    403   | 200    403   200    | in
+participation      GET    200     200    200    404    404   404     404    200    404   | 200    404   200    | in
 my_calendar        GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
 my_calendar        POST   set     set    set    set    set   set     set    set    set   | set    set   set    | in
 calendar_file      GET    200

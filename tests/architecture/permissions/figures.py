@@ -2,5 +2,5 @@
 
 TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody
-figures            GET    200     403    403    403    403   403     403    200    403   | 200    403   200    | in
+figures            GET    200     404    404    404    404   404     404    200    404   | 200    404   200    | in
 """

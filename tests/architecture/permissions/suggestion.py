@@ -25,7 +25,7 @@ change_handling_rules POST set    403    403    403    403   403     403    403 
 hand_over_meeting  GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
 hand_over_meeting  POST   set     403    403    403    403   403     403    403    403   | set    403   set    | in
 promises           GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
-handling_report    GET    200     200    200    200    200   403     403    200    403   | 200    200   200    | in
+handling_report    GET    200     200    200    200    200   404     404    200    404   | 200    200   200    | in
 answer_several     GET    403     403    403    403    403   403     403    403    403   | 403    403   403    | in
 answer_several     POST   403     403    403    403    403   403     403    403    403   | 403    403   403    | in
 answer_by_table    GET    403     403    403    403    403   403     403    403    403   | 403    403   403    | in

@@ -1,0 +1,65 @@
+"""How a view answers a form. It stands beside `Refusal`, in the lowest layer, because every layer has forms."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import HttpResponse, HttpResponseBase
+from django.shortcuts import render
+
+from documents.errors import Refusal
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from django.forms import BaseForm
+    from django.http import HttpRequest, QueryDict
+
+    Context = Mapping[str, object]
+
+R = TypeVar("R", bound=HttpResponseBase)
+
+
+def posted(request: HttpRequest) -> QueryDict | None:
+    """The data to bind a form to. An empty POST also binds, so that its errors are shown."""
+    return request.POST if request.method == "POST" else None
+
+
+def answer_form(
+    request: HttpRequest,
+    do: Callable[..., object],
+    form: BaseForm,
+    *,
+    template: str | Callable[[Context], HttpResponse],
+    facts: Context | Callable[[], Context] = dict,
+    name: str = "form",
+    message: str = "",
+    then: HttpResponse | Callable[[Any], R],
+) -> HttpResponse | R:
+    """Validate the form, call `do`, flash `message` and return `then` (or `then(result)` if it is callable).
+
+    Otherwise show the form as it was typed: 200 if unbound, 422 if invalid, or the status of the refusal.
+    do        called with the cleaned data as keywords; may raise a Refusal, or a ValidationError for the form
+    template  its name, or a function that renders a context: `partial(render_list, request, table, "…")`
+    facts     the context, which may include a `refusal`; a callable is evaluated only when rendering
+    name      what the template calls the form
+    """
+    refusal = None
+    if form.is_valid():
+        try:
+            result = do(**form.cleaned_data)
+        except ValidationError as error:
+            form.add_error(None, error)
+        except Refusal as refused:
+            refusal = refused
+        else:
+            if message:
+                messages.success(request, message)
+            return then if isinstance(then, HttpResponse) else then(result)
+    known = facts() if callable(facts) else facts
+    context = {**known, name: form, "refusal": refusal or known.get("refusal")}
+    page = template(context) if callable(template) else render(request, template, context)
+    page.status_code = refusal.status if refusal else 422 if form.is_bound else 200
+    return page

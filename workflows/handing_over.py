@@ -7,12 +7,13 @@ from django.contrib import messages
 from django.core.paginator import Paginator
 from django.db.models import QuerySet
 from django.http import HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods
 
 from documents.forms import posted
+from evaluation.core.views import answer, check_form
 from evaluation.plan.actions import hand_over as hand_over_role
 from evaluation.plan.transitions import HAND_OVER
 from evaluation.roster.models import Membership, User
@@ -40,15 +41,21 @@ def hand_over(request: MemberRequest, number: int) -> HttpResponse:
     by = request.membership
     HAND_OVER.permit_role(by)
     role = get_object_or_404(Membership.objects.filter(congress=by.congress_id), pk=number)
-    HAND_OVER.check(by, role)
+    check_form(request, HAND_OVER, role)
     people = users_visible_to(by).filter(is_active=True).exclude(pk=role.user_id).order_by("name")
-    form = SuccessorForm(posted(request), people=people)
-    if form.is_valid():
-        successor = form.cleaned_data["successor"]
+
+    def hand_to(*, successor: User, by: Membership) -> User:
         hand_over_role(membership=role, successor=successor, by=by)
         names = {"old": role.user.name, "new": successor.name}
         messages.success(request, _("%(new)s has taken over from %(old)s.") % names)
-        return redirect("user", number=successor.pk)
+        return successor
+
     todos = Paginator(todos_of(role), ON_A_PAGE).get_page(request.GET.get("page"))
-    facts = {"form": form, "role": role, "page": todos, "todos": lines(todos)}
-    return render(request, "workflows/hand_over.html", facts, status=422 if form.errors else 200)
+    return answer(
+        request,
+        hand_to,
+        SuccessorForm(posted(request), people=people),
+        template="workflows/hand_over.html",
+        facts=lambda: {"role": role, "page": todos, "todos": lines(todos)},
+        then=lambda successor: redirect("user", number=successor.pk),
+    )

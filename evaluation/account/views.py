@@ -6,13 +6,14 @@ from datetime import datetime
 from hashlib import sha256
 
 from django.contrib import messages
+from django.core.exceptions import ValidationError
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from documents.forms import posted
+from documents.forms import answer_form, posted
 from evaluation.account import second_factor as factor
 from evaluation.account.forms import CodeForm
 from evaluation.account.models import Session
@@ -74,12 +75,12 @@ def my_data(request: MemberRequest) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def ask_code(request: MemberRequest) -> HttpResponse:
-    form = CodeForm(posted(request))
-    if form.is_valid():
-        if factor.accept(request, request.user, form.cleaned_data["code"]):
-            return redirect(safe_path(request, request.GET.get("next", "/")))
-        form.add_error("code", _("This code is not valid. Wait for the next one and enter it."))
-    return render(request, "account/ask_code.html", {"form": form})
+    def accept(*, code: str) -> None:
+        if not factor.accept(request, request.user, code):
+            raise ValidationError({"code": _("This code is not valid. Wait for the next one and enter it.")})
+
+    then = redirect(safe_path(request, request.GET.get("next", "/")))
+    return answer_form(request, accept, CodeForm(posted(request)), template="account/ask_code.html", then=then)
 
 
 @require_http_methods(["GET", "POST"])
@@ -87,15 +88,23 @@ def second_factor(request: MemberRequest) -> HttpResponse:
     """Enrol an authenticator app. Its first code proves that it has the key."""
     if BY_LINK in request.session:
         raise Http404  # whoever finds a card must not lock its owner out
-    form = CodeForm(posted(request))
-    if form.is_valid():
-        if codes := factor.begin(request, request.membership, form.cleaned_data["code"]):
-            return render(request, "account/recovery_codes.html", {"codes": map(grouped, codes)})
-        form.add_error("code", _("Incorrect code. Scan the QR code again, then enter the latest code."))
-    offered = factor.offered(request, request.user)
-    key = offered.config_url.partition("secret=")[2].partition("&")[0]
-    return render(
-        request, "account/second_factor.html", {"form": form, "square": qr(offered.config_url), "key": grouped(key)}
+
+    def begin(*, code: str) -> list[str]:
+        if codes := factor.begin(request, request.membership, code):
+            return codes
+        raise ValidationError({"code": _("Incorrect code. Scan the QR code again, then enter the latest code.")})
+
+    def offer() -> dict[str, object]:
+        address = factor.offered(request, request.user).config_url
+        return {"square": qr(address), "key": grouped(address.partition("secret=")[2].partition("&")[0])}
+
+    return answer_form(
+        request,
+        begin,
+        CodeForm(posted(request)),
+        template="account/second_factor.html",
+        facts=offer,
+        then=lambda codes: render(request, "account/recovery_codes.html", {"codes": map(grouped, codes)}),
     )
 
 

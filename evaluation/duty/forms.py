@@ -141,10 +141,6 @@ class WordsForm(forms.Form):
     words = forms.CharField(label=_("What is wrong?"), max_length=300)
 
 
-class ReasonForm(forms.Form):
-    reason = forms.CharField(label=_("Reason"), max_length=200)
-
-
 class AnswerForm(forms.Form):
     comes = forms.TypedChoiceField(choices=[("yes", ""), ("no", "")], coerce=lambda value: value == "yes")
     reason = forms.CharField(label=_("Reason"), max_length=200, required=False)

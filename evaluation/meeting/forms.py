@@ -216,10 +216,6 @@ class HallForm(forms.Form):
     address = forms.CharField(label=_("Hall network address"), max_length=200, required=False)
 
 
-class ReasonForm(forms.Form):
-    reason = forms.CharField(label=_("Reason"), max_length=200)
-
-
 class HostWordsForm(forms.Form):
     """A field for every kind of step; above it the default sentence."""
 

@@ -80,6 +80,7 @@ class YearOver(Refusal):
 
 class UnknownCode(Refusal):
     code = "opinion.unknown_code"
+    status = 404
     what = _("No opinion matches this code.")
     why = _("The look-up code is incorrect or has expired.")
     now = _("Enter the code exactly as shown when you submitted your opinion. No one else can look it up.")

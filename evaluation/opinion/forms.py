@@ -7,6 +7,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from documents.names import marked
+from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import collectable, collecting
 from evaluation.opinion.rules import LONGEST
 from evaluation.opinion.states import Channel
@@ -100,16 +101,15 @@ class PostForm(forms.Form):
 
 class TopicForm(forms.Form):
     title = forms.CharField(label=_("Summarise as"), max_length=200)
-    opinions = forms.TypedMultipleChoiceField(coerce=int)
+    opinions = forms.ModelMultipleChoiceField(
+        Opinion.objects.none(),
+        label=_("Opinions collected"),
+        error_messages={"required": _("Tick similar opinions and summarise them in one sentence.")},
+    )
 
     def __init__(self, *args: object, assessment: Assessment, **kwargs: object) -> None:
         super().__init__(*args, **kwargs)  # type: ignore[arg-type]  # Django's own signature
-        self.fields["opinions"].choices = [(pk, pk) for pk in assessment.opinions.values_list("pk", flat=True)]  # type: ignore[attr-defined]
+        self.fields["opinions"].queryset = assessment.opinions.all()  # type: ignore[attr-defined]
 
-
-class SetAsideForm(forms.Form):
-    reason = forms.CharField(label=_("Reason"), max_length=200)
-
-
-class ReopenForm(forms.Form):
-    reason = forms.CharField(label=_("Reason"), max_length=200)
+    def clean_opinions(self) -> list[Opinion]:
+        return list(self.cleaned_data["opinions"])

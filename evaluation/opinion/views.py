@@ -1,7 +1,10 @@
-from typing import cast
+from collections.abc import Mapping
+from functools import partial
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_not_required
+from django.core.exceptions import ValidationError
+from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.db.models import F
 from django.http import HttpRequest, HttpResponse
@@ -11,15 +14,15 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from documents.errors import Refusal
-from documents.forms import posted
+from documents.forms import answer_form, posted
 from documents.names import marked
 from documents.pictures.poster import Poster, draw_poster
+from evaluation.core.forms import ReasonForm
 from evaluation.core.pictures import as_picture
 from evaluation.core.tables import as_excel, looked_for, render_list, wants_excel
+from evaluation.core.views import answer
 from evaluation.opinion import actions
-from evaluation.opinion.errors import RowErrors
-from evaluation.opinion.forms import ListForm, OpinionForm, PostForm, ReopenForm, SetAsideForm, TopicForm
+from evaluation.opinion.forms import ListForm, OpinionForm, PostForm, TopicForm
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.presenters import OpinionsPage
 from evaluation.opinion.queries import (
@@ -36,10 +39,11 @@ from evaluation.opinion.queries import (
 )
 from evaluation.opinion.sheet import read_rows
 from evaluation.opinion.tables import OpinionsTable, SummaryTable
-from evaluation.opinion.transitions import ADD
+from evaluation.opinion.transitions import ADD, SET_ASIDE
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import schedule_of
 from evaluation.plan.states import Stage
+from evaluation.roster.models import Membership
 from evaluation.roster.office import organiser_of
 from evaluation.roster.parsing.sheets import UnreadableFile
 from evaluation.roster.queries import system_membership
@@ -78,20 +82,20 @@ def list_opinions(request: MemberRequest) -> HttpResponse:
 def add_opinion(request: MemberRequest) -> HttpResponse:
     """One opinion after another: deputy, channel, date and place stay filled in for the next one."""
     ADD.permit_role(request.membership)
-    form = OpinionForm(posted(request), by=request.membership, initial=request.GET.dict())
-    refusal = None
-    if request.method == "POST" and form.is_valid():
-        try:
-            opinion = actions.add_opinion(by=request.membership, **form.cleaned_data)
-        except Refusal as refused:
-            refusal = refused
-        else:
-            messages.success(request, _("Opinion recorded. Add another?"))
-            query = f"?assessment={opinion.assessment_id}&channel={opinion.channel}&heard_on={opinion.heard_on}"
-            return redirect(f"{request.path}{query}&place={opinion.place}")
-    is_open = request.method == "POST" or collectable(request.membership).exists()
-    facts = {"form": form, "refusal": refusal, "is_open": is_open}
-    return render(request, "opinion/add_opinion.html", facts, status=refusal.status if refusal else 200)
+
+    def next_one(last: Opinion) -> HttpResponse:
+        same = {"channel": last.channel, "heard_on": last.heard_on, "place": last.place}
+        return redirect(reverse("add_opinion", query={"assessment": last.assessment_id, **same}))
+
+    return answer(
+        request,
+        actions.add_opinion,
+        OpinionForm(posted(request), by=request.membership, initial=request.GET.dict()),
+        template="opinion/add_opinion.html",
+        facts={"is_open": request.method == "POST" or collectable(request.membership).exists()},
+        message=_("Opinion recorded. Add another?"),
+        then=next_one,
+    )
 
 
 @require_http_methods(["GET", "POST"])
@@ -102,29 +106,29 @@ def import_opinions(request: MemberRequest) -> HttpResponse:
     about = within_reach if request.method == "POST" else collectable
     plans = Plan.objects.filter(pk__in=about(request.membership).values("plan"))
     plan = get_object_or_404(plans, code=request.GET["plan"]) if "plan" in request.GET else plans.first()
-    form = ListForm(request.POST, request.FILES) if request.method == "POST" else ListForm()
-    refusal: Refusal | None = None
-    if plan and request.method == "POST" and form.is_valid():
-        try:
-            rows = read_rows(form.cleaned_data["file"].read())
-        except UnreadableFile:
-            rows = None
-        if rows is None:
-            form.add_error("file", _("This file has no table with the columns 代表, 方式, 日期 and 意见."))
-        else:
-            try:
-                made = actions.import_opinions(plan=plan, rows=rows, by=request.membership)
-            except RowErrors as refused:
-                refusal = refused
-            else:
-                messages.success(
-                    request,
-                    _("Opinions imported: %(made)s. Already recorded: %(known)s.")
-                    % {"made": len(made), "known": len(rows) - len(made)},
-                )
-                return redirect("list_opinions")
-    facts = {"form": form, "refusal": refusal, "plan": plan, "plans": plans}
-    return render(request, "opinion/import_opinions.html", facts, status=422 if refusal or form.errors else 200)
+    form = ListForm(posted(request), request.FILES or None)
+    return answer(
+        request,
+        partial(_import_file, request, plan=plan),
+        form,
+        template="opinion/import_opinions.html",
+        facts={"plan": plan, "plans": plans},
+        then=redirect("list_opinions"),
+    )
+
+
+def _import_file(request: MemberRequest, *, plan: Plan | None, file: UploadedFile, by: Membership) -> None:
+    if plan is None:
+        raise ValidationError(_("No plan is currently collecting opinions."))
+    try:
+        rows = read_rows(file.read())
+    except UnreadableFile:
+        rows = None
+    if rows is None:
+        raise ValidationError({"file": _("This file has no table with the columns 代表, 方式, 日期 and 意见.")})
+    made = actions.import_opinions(plan=plan, rows=rows, by=by)
+    counts = {"made": len(made), "known": len(rows) - len(made)}
+    messages.success(request, _("Opinions imported: %(made)s. Already recorded: %(known)s.") % counts)
 
 
 def _assessment(request: MemberRequest, code: str) -> Assessment:
@@ -135,10 +139,15 @@ def _assessment(request: MemberRequest, code: str) -> Assessment:
 
 @require_safe
 def moderate_opinions(request: MemberRequest, code: str) -> HttpResponse:
-    page = OpinionsPage(_assessment(request, code))
+    return _moderation_page(request, _assessment(request, code), {})
+
+
+def _moderation_page(request: MemberRequest, assessment: Assessment, facts: Mapping[str, object]) -> HttpResponse:
+    page = OpinionsPage(assessment)
     table = SummaryTable(page.summary)
     table.title = _("Opinions about %(name)s") % {"name": page.deputy.distinct_name}
-    return render_list(request, table, "opinion/moderate_opinions.html", {"page": page})
+    facts = {"page": page, **facts}
+    return render_list(request, table, "opinion/moderate_opinions.html", facts, excel=request.method != "POST")
 
 
 @require_safe
@@ -167,33 +176,40 @@ def keep_opinion(request: MemberRequest, number: int) -> HttpResponse:
 @require_POST
 def set_aside_opinion(request: MemberRequest, number: int) -> HttpResponse:
     opinion = _opinion(request, number)
-    form = SetAsideForm(request.POST)
-    if form.is_valid():
-        actions.set_aside_opinion(opinion=opinion, reason=form.cleaned_data["reason"], by=request.membership)
-        messages.success(request, _("Opinion set aside. It stays on record."))
-    else:
-        messages.error(request, _("Give a reason in one sentence."))
-    return redirect("moderate_opinions", opinion.assessment.code)
+    SET_ASIDE.permit(request.membership, opinion)
+    assessment = _assessment(request, opinion.assessment.code)
+    return answer(
+        request,
+        partial(actions.set_aside_opinion, opinion=opinion),
+        ReasonForm(request.POST, auto_id=f"%s-{number}"),
+        template=partial(_moderation_page, request, assessment),
+        facts={"refused_opinion": opinion},
+        message=_("Opinion set aside. It stays on record."),
+        then=redirect("moderate_opinions", assessment.code),
+    )
 
 
 @require_POST
 def gather_topic(request: MemberRequest, code: str) -> HttpResponse:
     assessment = _assessment(request, code)
-    form = TopicForm(request.POST, assessment=assessment)
-    if form.is_valid():
-        chosen = assessment.opinions.filter(pk__in=form.cleaned_data["opinions"])
-        title = cast("str", form.cleaned_data["title"])
-        if request.POST.get("then") == "set_aside":
-            with transaction.atomic():  # all that were ticked, or none
-                for opinion in chosen:
-                    actions.set_aside_opinion(opinion=opinion, reason=title, by=request.membership)
-            messages.success(request, _("Opinion set aside. It stays on record."))
-        else:
-            actions.gather_topic(assessment=assessment, title=title, opinions=list(chosen), by=request.membership)
-            messages.success(request, _("Opinions merged into one summary entry."))
-    else:
-        messages.error(request, _("Tick similar opinions and summarise them in one sentence."))
-    return redirect("moderate_opinions", code)
+    sets_aside = request.POST.get("then") == "set_aside"
+
+    @transaction.atomic  # all that were ticked, or none
+    def set_aside(*, title: str, opinions: list[Opinion], by: Membership) -> None:
+        for opinion in opinions:
+            actions.set_aside_opinion(opinion=opinion, reason=title, by=by)
+
+    return answer(
+        request,
+        set_aside if sets_aside else partial(actions.gather_topic, assessment=assessment),
+        TopicForm(request.POST, assessment=assessment, auto_id="%s-loose"),
+        template=partial(_moderation_page, request, assessment),
+        name="topic",
+        message=_("Opinion set aside. It stays on record.")
+        if sets_aside
+        else _("Opinions merged into one summary entry."),
+        then=redirect("moderate_opinions", code),
+    )
 
 
 @require_POST
@@ -260,14 +276,15 @@ def close_collections(request: MemberRequest) -> HttpResponse:
 @require_POST
 def reopen_collection(request: MemberRequest, code: str) -> HttpResponse:
     assessment = _assessment(request, code)
-    form = ReopenForm(request.POST)
-    if form.is_valid():
-        reason = form.cleaned_data["reason"]
-        actions.reopen_collection(assessment=assessment, reason=reason, by=request.membership)
-        messages.success(request, _("Collection reopened. Both actions are on record."))
-    else:
-        messages.error(request, _("Give a reason in one sentence."))
-    return redirect("moderate_opinions", code)
+    return answer(
+        request,
+        partial(actions.reopen_collection, assessment=assessment),
+        ReasonForm(request.POST),
+        template=partial(_moderation_page, request, assessment),
+        name="reopen",
+        message=_("Collection reopened. Both actions are on record."),
+        then=redirect("moderate_opinions", code),
+    )
 
 
 @login_not_required
@@ -279,17 +296,14 @@ def post_opinion(request: HttpRequest, code: str) -> HttpResponse:
     if poster is None or not about:  # the words of somebody who was still writing are shown once more, to be copied
         return render(request, "opinion/poster_closed.html", {"text": request.POST.get("text", "")}, status=410)
     name_office(request, poster.plan.congress)
-    form = PostForm(posted(request), about=about)
-    refusal = None
-    if request.method == "POST" and form.is_valid():
-        try:
-            sent = actions.post_opinion(poster=poster, by=system_membership(poster.plan.congress), **form.cleaned_data)
-        except Refusal as refused:
-            refusal = refused
-        else:
-            return render(request, "opinion/posted.html", {"private_code": _spaced(sent.private_code)})
-    facts = {"form": form, "poster": poster, "about": about, "refusal": refusal}
-    return render(request, "opinion/post_opinion.html", facts, status=refusal.status if refusal else 200)
+    return answer_form(
+        request,
+        lambda **typed: actions.post_opinion(poster=poster, by=system_membership(poster.plan.congress), **typed),
+        PostForm(posted(request), about=about),
+        template="opinion/post_opinion.html",
+        facts={"poster": poster, "about": about},
+        then=lambda sent: render(request, "opinion/posted.html", {"private_code": _spaced(sent.private_code)}),
+    )
 
 
 def _spaced(code: str) -> str:

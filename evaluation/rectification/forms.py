@@ -44,10 +44,6 @@ class WordsForm(forms.Form):
     words = forms.CharField(label=_("Written details"), widget=forms.Textarea(attrs={"rows": 3}))
 
 
-class ReopenForm(forms.Form):
-    reason = forms.CharField(label=_("Reason"), max_length=200)
-
-
 class LookUpForm(forms.Form):
     code = forms.CharField(
         label=_("Look-up code"),

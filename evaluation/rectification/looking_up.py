@@ -1,5 +1,7 @@
 """Public pages where a voter tracks an opinion by its look-up code, without an account."""
 
+from functools import partial
+
 from django.contrib.auth.decorators import login_not_required
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -7,9 +9,10 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
-from documents.forms import posted
+from documents.forms import answer_form, posted
 from evaluation.opinion.actions import look_up as opinion_of
 from evaluation.opinion.errors import UnknownCode
+from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import last_look_up_day
 from evaluation.rectification import actions
 from evaluation.rectification.forms import LookUpForm, ResolvedForm
@@ -19,6 +22,8 @@ from evaluation.roster.queries import system_membership
 from evaluation.roster.requests import name_office
 from evaluation.station.queries import slip_of
 from evaluation.suggestion.presenters import public_history
+
+LOOK_UP, LOOKED_UP = "rectification/look_up.html", "rectification/looked_up.html"
 
 
 @login_not_required
@@ -30,12 +35,13 @@ def look_up(request: HttpRequest) -> HttpResponse:
 
     A station slip's code redirects to its own page, so one form works for both kinds of code.
     """
-    form = LookUpForm(posted(request))
-    if request.method != "POST" or not form.is_valid():
-        return render(request, "rectification/look_up.html", {"form": form})
-    if slip := slip_of(form.cleaned_data["code"]):
-        return redirect("slip", slip)
-    return _shown(request, form.cleaned_data["code"], form)
+
+    def find(*, code: str) -> HttpResponse:
+        if slip := slip_of(code):
+            return redirect("slip", slip)
+        return render(request, LOOKED_UP, _progress(request, opinion_of(code), code))
+
+    return answer_form(request, find, LookUpForm(posted(request)), template=LOOK_UP, then=lambda page: page)
 
 
 @login_not_required
@@ -43,37 +49,33 @@ def look_up(request: HttpRequest) -> HttpResponse:
 @sensitive_post_parameters("code")
 @require_http_methods(["POST"])
 def confirm_resolved(request: HttpRequest) -> HttpResponse:
-    form = ResolvedForm(request.POST)
-    if form.is_valid():
-        try:
-            opinion = opinion_of(form.cleaned_data["code"])
-        except UnknownCode as refusal:
-            return render(request, "rectification/look_up.html", {"form": LookUpForm(), "refusal": refusal}, status=404)
-        actions.confirm_resolved(by=system_membership(opinion.assessment.plan.congress), **form.cleaned_data)
-        return _shown(
-            request, form.cleaned_data["code"], form, resolved=ResolvedForm(initial=form.cleaned_data), answered=True
-        )
-    return _shown(request, request.POST.get("code", ""), form, resolved=form)
-
-
-def _shown(
-    request: HttpRequest, code: str, form: LookUpForm, *, resolved: ResolvedForm | None = None, answered: bool = False
-) -> HttpResponse:
-    """Render the opinion and its items. `answered`: the voter just said whether it is resolved."""
+    code, form = request.POST.get("code", ""), ResolvedForm(request.POST)
     try:
         opinion = opinion_of(code)
     except UnknownCode as refusal:
-        return render(request, "rectification/look_up.html", {"form": form, "refusal": refusal}, status=404)
+        return render(request, LOOK_UP, {"form": LookUpForm(), "refusal": refusal}, status=refusal.status)
+    facts = _progress(request, opinion, code)
+    return answer_form(
+        request,
+        partial(actions.confirm_resolved, by=system_membership(opinion.assessment.plan.congress)),
+        form,
+        template=LOOKED_UP,
+        facts=facts,
+        name="resolved",
+        then=lambda _opinion: render(request, LOOKED_UP, facts | {"resolved": form, "answered": True}),
+    )
+
+
+def _progress(request: HttpRequest, opinion: Opinion, code: str) -> dict[str, object]:
+    """The template context: the opinion and its items."""
     name_office(request, opinion.assessment.plan.congress)
-    facts = {
+    return {
         "opinion": opinion,
         "last_day": last_look_up_day(opinion),
         "items": [
             (item, list(history_of(item, outside=True)), public_history(item.taken_up_as)) for item in items_of(opinion)
         ],
-        "resolved": resolved or ResolvedForm(initial={"code": code}),
-        "answered": answered,
+        "resolved": ResolvedForm(initial={"code": code}),
         "is_open": is_followed(opinion),
         "code": code,
     }
-    return render(request, "rectification/looked_up.html", facts)

@@ -11,6 +11,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
+from evaluation.core.forms import ReasonForm
 from evaluation.core.models import Todo
 from evaluation.core.tables import render_list
 from evaluation.core.transitions import Transition
@@ -22,7 +23,6 @@ from evaluation.rectification.forms import (
     MeasureForm,
     ProblemForm,
     ProgressForm,
-    ReopenForm,
     SuggestForm,
     WordsForm,
 )
@@ -33,6 +33,7 @@ from evaluation.rectification.raised import candidates
 from evaluation.rectification.tables import ItemsTable
 from evaluation.rectification.todos import CLOSE
 from evaluation.rectification.transitions import (
+    ADD,
     CLOSE_LIST,
     HAND_IN,
     PLAN,
@@ -97,23 +98,30 @@ def _item_context(page: ItemPage) -> dict[str, object]:
 
 @require_safe
 def list_of(request: MemberRequest, code: str) -> HttpResponse:
-    page = ListPage(assessment_of(request.membership, code), request.membership)
-    return render(request, "rectification/list_of.html", {"page": page, "form": ProblemForm()})
+    return render(
+        request, "rectification/list_of.html", _list_context(request, assessment_of(request.membership, code))
+    )
+
+
+def _list_context(request: MemberRequest, assessment: Assessment) -> dict[str, object]:
+    return {"page": ListPage(assessment, request.membership), "form": ProblemForm()}
 
 
 @require_POST
 def add_item(request: MemberRequest, code: str) -> HttpResponse:
     """Add a problem to the list, either typed in or picked from the opinions and comments."""
     assessment = assessment_of(request.membership, code)
-    form = ProblemForm(request.POST)
-    if not form.is_valid():
-        page = ListPage(assessment, request.membership)
-        return render(request, "rectification/list_of.html", {"page": page, "form": form}, status=422)
+    ADD.permit(request.membership, assessment)
     known = {found.key: found.origin for found in candidates(assessment)}
-    raised = known.get(request.POST.get("raised", ""))
-    actions.add_item(assessment=assessment, problem=form.cleaned_data["problem"], raised=raised, by=request.membership)
-    messages.success(request, _("Problem added to the list."))
-    return redirect("list_of_items", code)
+    return answer(
+        request,
+        partial(actions.add_item, assessment=assessment, raised=known.get(request.POST.get("raised", ""))),
+        ProblemForm(request.POST),
+        template="rectification/list_of.html",
+        facts=partial(_list_context, request, assessment),
+        message=_("Problem added to the list."),
+        then=redirect("list_of_items", code),
+    )
 
 
 def lists_to_close(by: Membership) -> QuerySet[Assessment]:
@@ -146,13 +154,16 @@ def close_list(request: MemberRequest, code: str) -> HttpResponse:
 def reopen_list(request: MemberRequest, code: str) -> HttpResponse:
     assessment = assessment_of(request.membership, code)
     REOPEN_LIST.permit(request.membership, assessment)
-    form = ReopenForm(request.POST)
-    if form.is_valid():
-        actions.reopen_list(assessment=assessment, reason=form.cleaned_data["reason"], by=request.membership)
-        messages.success(request, _("List reopened. Both actions are on record."))
-    else:
-        messages.error(request, _("Give a reason in one sentence."))
-    return redirect("list_of_items", code)
+    return answer(
+        request,
+        partial(actions.reopen_list, assessment=assessment),
+        ReasonForm(request.POST),
+        template="rectification/list_of.html",
+        facts=partial(_list_context, request, assessment),
+        name="reopen",
+        message=_("List reopened. Both actions are on record."),
+        then=redirect("list_of_items", code),
+    )
 
 
 @require_safe

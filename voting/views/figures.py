@@ -4,18 +4,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 from django.views.decorators.cache import never_cache
-from django.views.decorators.debug import sensitive_post_parameters
+from django.views.decorators.debug import sensitive_post_parameters, sensitive_variables
 from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.downloads import download
-from documents.errors import Refusal
-from documents.forms import posted
+from documents.forms import answer_form, posted
 from documents.tables import MEDIA_TYPE, Sheet, to_xlsx
 from voting.actions.enrol_officer import identify_officer
 from voting.actions.void_poll import void_poll as void
@@ -119,6 +117,7 @@ def zero_report(request: HttpRequest, code: str) -> HttpResponse:
 
 @never_cache
 @sensitive_post_parameters()
+@sensitive_variables()
 @require_http_methods(["GET", "HEAD", "POST"])
 def void_poll(request: HttpRequest, code: str) -> HttpResponse:
     """Two officers void the round with their PINs."""
@@ -126,17 +125,20 @@ def void_poll(request: HttpRequest, code: str) -> HttpResponse:
     if access.void_refusal:
         raise access.void_refusal
     form = VoidForm(posted(request), officers=poll.officers.all())
-    facts = {"poll": poll, "access": access, "form": form}
-    if not form.is_valid():
-        return render(request, "voting/void_poll.html", facts, status=422 if form.is_bound else 200)
-    typed = form.cleaned_data
-    try:
-        by = identify_officer(poll=poll, officer_id=typed["first"], pin=typed["first_pin"])
-        void(poll=poll, by=by, second=form.second_person, reason=typed["reason"])
-    except Refusal as refusal:
-        return render(request, "voting/void_poll.html", {**facts, "refusal": refusal}, status=refusal.status)
-    messages.success(request, _("This round is void and stays on record. Prepare a new round on the run sheet."))
-    return redirect("reconciliation", code)
+
+    def confirm(*, first: int, first_pin: str, reason: str, **_second: object) -> None:
+        by = identify_officer(poll=poll, officer_id=first, pin=first_pin)
+        void(poll=poll, by=by, second=form.second_person, reason=reason)
+
+    return answer_form(
+        request,
+        confirm,
+        form,
+        template="voting/void_poll.html",
+        facts={"poll": poll, "access": access},
+        message=_("This round is void and stays on record. Prepare a new round on the run sheet."),
+        then=redirect("reconciliation", code),
+    )
 
 
 @never_cache

@@ -6,22 +6,22 @@ officer for this vote only.
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
-from django.contrib import messages
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters, sensitive_variables
 from django.views.decorators.http import require_http_methods, require_POST
 
-from documents.errors import Refusal
-from documents.forms import posted
+from documents.forms import answer_form, posted
 from voting.actions import correct_paper as correcting
 from voting.actions import enter_paper as entering
 from voting.actions.enrol_officer import identify_officer
 from voting.forms import BallotForm, CorrectForm, OfficerForm, ResolveForm, TotalsForm
 from voting.paper import TOTALS, Difference, PaperTotals, differences
+from voting.paper_errors import NothingToResolve
 from voting.paper_marks import bundle_position, mark_keys, mark_labels, strokes
 from voting.queries.figures import turnout
 from voting.queries.tellers import has_entered, teller_progress, unresolved_entries
@@ -65,26 +65,23 @@ def enter_paper(request: HttpRequest, code: str) -> HttpResponse:
     if by.role is Role.CHIEF:
         return _chief_page(request, poll, access, by)
     number = parse_number(request.GET.get("number", "")) or teller_progress(poll, by.officer_id).next
-    form, refusal = BallotForm(posted(request), poll=poll, initial={"number": number}), None
-    if form.is_valid():
-        try:
-            _enter(poll, by, form)
-        except Refusal as error:
-            refusal = error
-        else:
-            return redirect("enter_paper", code)
+    form = BallotForm(posted(request), poll=poll, initial={"number": number})
     is_done = not request.GET.get("number") and not form.is_bound and _has_entered_all(poll, by, number)
     open_entries = unresolved_entries(poll) if is_done else None
     facts = {
-        **_common_facts(poll, access, by),
-        "form": form,
         "position": bundle_position(number),
-        "refusal": refusal,
         "is_done": is_done,
         "differing": open_entries and open_entries.differing,
         "both_done": open_entries and not open_entries.once,
     }
-    return render(request, "voting/enter_paper.html", facts, status=_status(form, refusal))
+    return answer_form(
+        request,
+        lambda number, **_marks: _enter(poll, by, number, form.marks),
+        form,
+        template="voting/enter_paper.html",
+        facts=lambda: _common_facts(poll, access, by) | facts,
+        then=redirect("enter_paper", code),
+    )
 
 
 def _has_entered_all(poll: Poll, by: Actor, next_number: int) -> bool:
@@ -92,12 +89,11 @@ def _has_entered_all(poll: Poll, by: Actor, next_number: int) -> bool:
 
 
 @sensitive_variables()
-def _enter(poll: Poll, by: Actor, form: BallotForm) -> None:
-    number = form.cleaned_data["number"]
+def _enter(poll: Poll, by: Actor, number: int, marks: str) -> None:
     if has_entered(poll, by.officer_id, number):
-        entering.retype_paper(poll=poll, by=by, number=number, content=form.marks)
+        entering.retype_paper(poll=poll, by=by, number=number, content=marks)
     else:
-        entering.enter_paper(poll=poll, by=by, number=number, marks=form.marks)
+        entering.enter_paper(poll=poll, by=by, number=number, marks=marks)
 
 
 @never_cache
@@ -109,20 +105,23 @@ def enter_totals(request: HttpRequest, code: str) -> HttpResponse:
     by = _officer_at_device(request, poll, Role.TELLER)
     if by is None:
         return redirect("enter_paper", code)
-    form, refusal = TotalsForm(posted(request), poll=poll), None
-    if form.is_valid():
-        try:
-            if has_entered(poll, by.officer_id, TOTALS):
-                entering.retype_paper(poll=poll, by=by, number=TOTALS, content=form.totals)
-            else:
-                entering.enter_totals(poll=poll, by=by, totals=form.totals)
-        except Refusal as error:
-            refusal = error
+    form = TotalsForm(posted(request), poll=poll)
+
+    def enter(**_counts: int) -> None:
+        if has_entered(poll, by.officer_id, TOTALS):
+            entering.retype_paper(poll=poll, by=by, number=TOTALS, content=form.totals)
         else:
-            messages.success(request, _("Totals entered. The other teller must enter them too."))
-            return redirect("enter_paper", code)
-    facts = {**_common_facts(poll, access, by), "form": form, "refusal": refusal}
-    return render(request, "voting/enter_totals.html", facts, status=_status(form, refusal))
+            entering.enter_totals(poll=poll, by=by, totals=form.totals)
+
+    return answer_form(
+        request,
+        enter,
+        form,
+        template="voting/enter_totals.html",
+        facts=partial(_common_facts, poll, access, by),
+        message=_("Totals entered. The other teller must enter them too."),
+        then=redirect("enter_paper", code),
+    )
 
 
 @require_POST
@@ -142,19 +141,27 @@ def resolve_paper(request: HttpRequest, code: str) -> HttpResponse:
     if by is None:
         return redirect("enter_paper", code)
     form = ResolveForm(request.POST, poll=poll)
-    found = {difference.number: difference for difference in differences(poll)}
-    if not form.is_valid() or form.cleaned_data["number"] not in found:
-        return render(request, "voting/resolve_paper.html", _differences_facts(poll, access, by, form), status=422)
-    typed, difference = form.cleaned_data, found[form.cleaned_data["number"]]
-    entries = {"first": difference.first, "second": difference.second}
-    content: str | PaperTotals = entries.get(typed["take"], typed["marks"])
-    if difference.number == TOTALS and typed["take"] in entries:
-        content = PaperTotals.from_text(entries[typed["take"]])
-    entering.resolve_paper_difference(
-        poll=poll, by=by, number=difference.number, content=content, reason=typed["reason"]
+    return answer_form(
+        request,
+        partial(_resolve, poll, by),
+        form,
+        template="voting/resolve_paper.html",
+        facts=partial(_differences_facts, poll, access, by, form),
+        message=_("Difference resolved and recorded."),
+        then=redirect("enter_paper", code),
     )
-    messages.success(request, _("Difference resolved and recorded."))
-    return redirect("enter_paper", code)
+
+
+@sensitive_variables()
+def _resolve(poll: Poll, by: Actor, *, number: int, take: str, marks: str, reason: str) -> None:
+    difference = next((one for one in differences(poll) if one.number == number), None)
+    if difference is None:
+        raise NothingToResolve
+    entries = {"first": difference.first, "second": difference.second}
+    content: str | PaperTotals = entries.get(take, marks)
+    if number == TOTALS and take in entries:
+        content = PaperTotals.from_text(entries[take])
+    entering.resolve_paper_difference(poll=poll, by=by, number=number, content=content, reason=reason)
 
 
 @require_POST
@@ -165,32 +172,32 @@ def correct_paper(request: HttpRequest, code: str) -> HttpResponse:
     by = _officer_at_device(request, poll, Role.CHIEF)
     if by is None:
         return redirect("enter_paper", code)
-    form = CorrectForm(request.POST, poll=poll)
-    if not form.is_valid():
-        facts = {**_common_facts(poll, access, by), "correct_form": form}
-        return render(request, "voting/resolve_paper.html", facts, status=422)
-    correcting.correct_paper(poll=poll, by=by, **form.cleaned_data)
-    messages.success(request, _("Entry corrected and recorded. Count again on the run sheet."))
-    return redirect("enter_paper", code)
+    return answer_form(
+        request,
+        partial(correcting.correct_paper, poll=poll, by=by),
+        CorrectForm(request.POST, poll=poll),
+        template="voting/resolve_paper.html",
+        facts=partial(_common_facts, poll, access, by),
+        name="correct_form",
+        message=_("Entry corrected and recorded. Count again on the run sheet."),
+        then=redirect("enter_paper", code),
+    )
 
 
 def _identify(request: HttpRequest, poll: Poll, access: StaffAccess) -> HttpResponse:
     officers = list(poll.officers.filter(role__in=PAPER_ROLES))
-    form, refusal = OfficerForm(posted(request), officers=officers), None
-    if form.is_valid():
-        try:
-            actor = identify_officer(poll=poll, officer_id=form.cleaned_data["officer"], pin=form.cleaned_data["pin"])
-        except Refusal as error:
-            refusal = error
-        else:
-            request.session[_session_key(poll)] = actor.officer_id
-            return redirect("enter_paper", poll.code)
-    facts = {"poll": poll, "access": access, "form": form, "officers": officers, "refusal": refusal}
-    return render(request, "voting/who_types.html", facts, status=_status(form, refusal))
 
+    def sign_in(*, officer: int, pin: str) -> None:
+        request.session[_session_key(poll)] = identify_officer(poll=poll, officer_id=officer, pin=pin).officer_id
 
-def _status(form: BallotForm | TotalsForm | OfficerForm, refusal: Refusal | None) -> int:
-    return refusal.status if refusal else 422 if form.errors else 200
+    return answer_form(
+        request,
+        sign_in,
+        OfficerForm(posted(request), officers=officers),
+        template="voting/who_types.html",
+        facts={"poll": poll, "access": access, "officers": officers},
+        then=redirect("enter_paper", poll.code),
+    )
 
 
 def _chief_page(request: HttpRequest, poll: Poll, access: StaffAccess, by: Actor) -> HttpResponse:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from django.contrib import messages
+from django.db import transaction
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -12,8 +13,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from documents.errors import Refusal
-from documents.forms import posted
+from documents.forms import answer_form, posted
 from voting.actions.begin_trial import begin_trial as begin
 from voting.actions.begin_trial import end_trial as end
 from voting.actions.end_casting import destroy_surplus as destroy
@@ -50,22 +50,25 @@ SCRUTINEERS = (Role.CHIEF, Role.SCRUTINEER)
 def print_slips(request: HttpRequest, code: str) -> HttpResponseBase:
     """A POST returns the PDF itself, which is not stored anywhere."""
     poll, access, by = get_poll_for_organiser(request, code)
-    form = _print_form(poll, posted(request))
-    if not form.is_valid():
-        status = 422 if form.is_bound else 200
-        return render(request, "voting/print_slips.html", _page(poll, access, form), status=status)
-    typed = form.cleaned_data
-    try:
+
+    def print_batch(**typed: Any) -> HttpResponseBase:
         if access.print_refusal:
             raise access.print_refusal
         printed = _print(poll, by, typed)
-    except Refusal as refusal:
-        facts = {**_page(poll, access, form), "refusal": refusal}
-        return render(request, "voting/print_slips.html", facts, status=409)
-    if not typed["count"]:
+        if typed["count"]:
+            return _pdf(poll, by, printed, slip_wording(poll), "slips")
         messages.success(request, _("Paper ballots recorded: %(count)s.") % {"count": typed["paper"]})
         return redirect("print_slips", code)
-    return _pdf(poll, by, printed, slip_wording(poll), "slips")
+
+    form = _print_form(poll, posted(request))
+    return answer_form(
+        request,
+        print_batch,
+        form,
+        template="voting/print_slips.html",
+        facts=lambda: _page(poll, access, form),
+        then=lambda sent: sent,
+    )
 
 
 def _print_form(poll: Poll, data: QueryDict | None = None) -> PrintForm:
@@ -110,18 +113,31 @@ def void_batch(request: HttpRequest, code: str) -> HttpResponse:
 @require_POST
 def destroy_surplus(request: HttpRequest, code: str) -> HttpResponse:
     poll, access, by = get_poll_for_organiser(request, code)
-    form = SurplusForm(request.POST)
-    if not form.is_valid():
-        facts = {**_page(poll, access, _print_form(poll)), "surplus_form": form}
-        return render(request, "voting/print_slips.html", facts, status=422)
-    typed = form.cleaned_data
-    if typed["count"]:
-        destroy(poll=poll, by=by, count=typed["count"])
-        messages.success(request, _("Spares recorded as destroyed."))
-    if typed["reason"]:
-        explain_missing_slips(poll=poll, by=by, reason=typed["reason"])
-        messages.success(request, _("Reason recorded."))
-    return redirect("print_slips", code)
+
+    def record(*, count: int | None, reason: str) -> None:
+        with transaction.atomic():  # or a form that came back for its reason would be counted twice
+            if count:
+                destroy(poll=poll, by=by, count=count)
+            if reason:
+                explain_missing_slips(poll=poll, by=by, reason=reason)
+        if count:
+            messages.success(request, _("Spares recorded as destroyed."))
+        if reason:
+            messages.success(request, _("Reason recorded."))
+
+    def facts() -> dict[str, object]:
+        poll.refresh_from_db()
+        return _page(poll, access, _print_form(poll))
+
+    return answer_form(
+        request,
+        record,
+        SurplusForm(request.POST),
+        template="voting/print_slips.html",
+        facts=facts,
+        name="surplus_form",
+        then=redirect("print_slips", code),
+    )
 
 
 @require_POST

@@ -1,5 +1,6 @@
 """Views of notices: one's own, the list of calls, stuck work, the robots of groups."""
 
+from functools import partial
 from itertools import groupby
 
 from django.contrib import messages
@@ -10,11 +11,10 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
-from documents.errors import Refusal
 from documents.forms import posted
 from evaluation.core.notices import mark_read
 from evaluation.core.tables import render_list
-from evaluation.core.views import only_who_may
+from evaluation.core.views import answer, only_who_may
 from evaluation.roster.requests import MemberRequest
 from workflows.notices import actions, transitions
 from workflows.notices.forms import GroupChatForm
@@ -101,17 +101,14 @@ def resolve_job(request: MemberRequest, number: int) -> HttpResponse:
 
 @only_who_may(transitions.ADD_CHAT)
 def list_group_chats(request: MemberRequest) -> HttpResponse:
-    form, refusal = GroupChatForm(posted(request)), None
-    if request.method == "POST" and form.is_valid():
-        try:
-            actions.add_group_chat(congress=request.membership.congress, **form.cleaned_data, by=request.membership)
-        except Refusal as found:
-            refusal = found
-        else:
-            return redirect("list_group_chats")
-    facts = {"chats": group_chats(request.membership), "form": form, "refusal": refusal}
-    status = 409 if refusal else 422 if form.is_bound else 200
-    return render(request, "notices/list_group_chats.html", facts, status=status)
+    return answer(
+        request,
+        partial(actions.add_group_chat, congress=request.membership.congress),
+        GroupChatForm(posted(request)),
+        template="notices/list_group_chats.html",
+        facts={"chats": group_chats(request.membership)},
+        then=redirect("list_group_chats"),
+    )
 
 
 @require_POST

@@ -11,10 +11,11 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms import posted
+from evaluation.core.forms import ReasonForm
 from evaluation.core.tables import render_list
 from evaluation.core.views import answer, check_form
 from evaluation.duty import actions
-from evaluation.duty.forms import ActivityForm, ReasonForm
+from evaluation.duty.forms import ActivityForm
 from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.presenters.activities import ActivityPage, InvitationPage, headline
 from evaluation.duty.presenters.month import MonthPage

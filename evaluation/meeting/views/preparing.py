@@ -10,10 +10,11 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms import posted
 from evaluation.core.errors import NotAllowed
+from evaluation.core.forms import ReasonForm
 from evaluation.core.tables import render_list
 from evaluation.core.views import answer
 from evaluation.meeting import actions
-from evaluation.meeting.forms import AgendaForm, HostWordsForm, MeetingForm, ReasonForm
+from evaluation.meeting.forms import AgendaForm, HostWordsForm, MeetingForm
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.checklist import checklist_of, headline
 from evaluation.meeting.presenters.meeting import facts_of

@@ -1,6 +1,8 @@
 """Views for reading, drafting, testing and adopting points tables."""
 
+from collections.abc import Callable
 from functools import partial
+from typing import TypeVar
 
 from django.contrib import messages
 from django.http import HttpResponse
@@ -27,6 +29,8 @@ from evaluation.points.wording import limits_of, name_of, reason_with_cell, tota
 from evaluation.roster.errors import UnreadableTable
 from evaluation.roster.parsing.sheets import UnreadableFile
 from evaluation.roster.requests import MemberRequest
+
+T = TypeVar("T")
 
 
 def _table(request: MemberRequest, code: str) -> PointsTable:
@@ -87,6 +91,15 @@ def edit_points(request: MemberRequest, code: str) -> HttpResponse:
     )
 
 
+def _read(form: LedgerForm, read: Callable[[bytes], T]) -> T | None:
+    """What `read` makes of the ledger. None if none was sent, or if the form now says what is wrong with it."""
+    try:
+        return read(form.cleaned_data["data"]) if form.is_valid() else None
+    except UnreadableFile as wrong:
+        form.add_error("table", str(UnreadableTable(wrong.reason)))
+        return None
+
+
 @require_http_methods(["GET", "POST"])
 @only_who_may(EDIT)
 def try_points(request: MemberRequest, code: str) -> HttpResponse:
@@ -102,11 +115,8 @@ def try_points(request: MemberRequest, code: str) -> HttpResponse:
         "year": year - 1,
         "may_adopt": allowed(request.membership, ADOPT, table),
     }
-    if request.method == "POST" and form.is_valid():
-        try:
-            moves, findings = compare_ledger(form.cleaned_data["data"], table.rules, old)
-        except UnreadableFile as wrong:
-            raise UnreadableTable(wrong.reason) from wrong
+    if compared := _read(form, lambda data: compare_ledger(data, table.rules, old)):
+        moves, findings = compared
         facts["findings"] = [reason_with_cell(finding) for finding in findings]
     else:
         moves, facts["left_out"] = compare_year(table.congress, year - 1, table.rules, old)
@@ -123,11 +133,7 @@ def points_of_groups(request: MemberRequest) -> HttpResponse:
     tables = {key: table for key, table in presets().items() if table.subject != "deputy"}
     rules = tables.get(request.GET.get("by", ""), next(iter(tables.values())))
     form, findings, outcomes = LedgerForm(posted(request), request.FILES or None), [], []
-    if form.is_bound and form.is_valid():
-        try:
-            ledger = read_ledger(form.cleaned_data["data"], rules)
-        except UnreadableFile as wrong:
-            raise UnreadableTable(wrong.reason) from wrong
+    if ledger := _read(form, lambda data: read_ledger(data, rules)):
         findings = [reason_with_cell(finding) for finding in ledger.findings]
         outcomes = [] if findings else replay(rules, ledger.people)
     facts = {

@@ -1,5 +1,7 @@
 """Bulk upload views: upload files, confirm uncertain matches, save the reports."""
 
+from functools import partial
+
 from django.contrib import messages
 from django.core.files.uploadedfile import UploadedFile
 from django.http import HttpResponse
@@ -60,14 +62,14 @@ def report_batch(request: MemberRequest, code: str, number: int) -> HttpResponse
     page = BatchPage(batch)
     if not page.is_read:
         return render(request, "report/batch_progress.html", {"plan": plan, "page": page})
-    form = OwnersForm(posted(request), page=page)
-    if not form.is_valid():
-        facts = {"plan": plan, "page": page, "form": form}
-        return render(request, "report/report_batch.html", facts, status=422 if form.is_bound else 200)
-    hand_in = request.POST.get("then") == "hand_in"
-    taken = actions.take_batch(batch=batch, by=request.membership, hand_in=hand_in, **form.cleaned_data)
-    _show_summary(request, taken)
-    return redirect("list_reports")
+    return answer(
+        request,
+        partial(actions.take_batch, batch=batch, hand_in=request.POST.get("then") == "hand_in"),
+        OwnersForm(posted(request), page=page),
+        template="report/report_batch.html",
+        facts={"plan": plan, "page": page},
+        then=partial(_show_summary, request),
+    )
 
 
 @require_safe
@@ -77,7 +79,7 @@ def batch_progress(request: MemberRequest, code: str, number: int) -> HttpRespon
     return render(request, "report/batch_job.html", {"page": BatchPage(batch)})
 
 
-def _show_summary(request: MemberRequest, taken: list[TakenFile]) -> None:
+def _show_summary(request: MemberRequest, taken: list[TakenFile]) -> HttpResponse:
     saved, handed_in = sum(one.saved for one in taken), sum(one.handed_in for one in taken)
     message = ngettext("%(count)s report saved.", "%(count)s reports saved.", saved) % {"count": saved}
     if handed_in:
@@ -88,3 +90,4 @@ def _show_summary(request: MemberRequest, taken: list[TakenFile]) -> None:
         if one.refusal is not None:
             deputy = one.report.assessment.mandate.deputy.distinct_name
             messages.warning(request, _("%(name)s: %(reason)s") % {"name": deputy, "reason": one.refusal})
+    return redirect("list_reports")

@@ -40,7 +40,7 @@ class DeputyForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
 
 class AddDeputyForm(forms.Form):
     name = forms.CharField(label=_("Name"), max_length=60)
-    level = forms.ChoiceField(label=_("Level"), choices=Level.choices)
+    level = forms.TypedChoiceField(label=_("Level"), choices=Level.choices, coerce=Level)
     started_on = forms.DateField(label=_("Elected on"), widget=DATE)
     namesake = forms.BooleanField(
         label=_("Different person with the same name"),

@@ -28,7 +28,7 @@ class UserForm(forms.Form):
 class RoleForm(forms.Form):
     """A role and the fields it requires. Each role is shown with its description."""
 
-    role = forms.ChoiceField(label=_("Role"), widget=forms.RadioSelect)
+    role = forms.TypedChoiceField(label=_("Role"), coerce=Role, widget=forms.RadioSelect)
     group = forms.ModelChoiceField(
         DeputyGroup.objects.none(),
         label=_("Group"),
@@ -136,7 +136,7 @@ class CongressForm(forms.Form):
         label=_("Code"), max_length=30, help_text=_("Keep it short. Use letters, numbers and hyphens.")
     )
     name = forms.CharField(label=_("Full name"), max_length=80)
-    level = forms.ChoiceField(label=_("Level"), choices=Level.choices, initial=Level.COUNTY)
+    level = forms.TypedChoiceField(label=_("Level"), choices=Level.choices, coerce=Level, initial=Level.COUNTY)
     term = forms.IntegerField(label=_("Current term number"), min_value=1, max_value=99)
     since = forms.DateField(label=_("Term start date"), widget=DATE)
     username = forms.CharField(

@@ -1,8 +1,10 @@
 """Views of the personal cards."""
 
 from datetime import datetime
+from functools import partial
 
 from django.contrib import messages
+from django.core.exceptions import ValidationError
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -12,7 +14,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms import posted
 from evaluation.core.tables import render_list
-from evaluation.core.views import only_who_may
+from evaluation.core.views import answer, only_who_may
 from evaluation.core.wording import join_words
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.forms.office import CardsForm
@@ -21,6 +23,7 @@ from evaluation.roster.presenters.cards import card_of
 from evaluation.roster.requests import MemberRequest, printed_address
 from evaluation.roster.tables import PersonalLinksTable
 
+ASK_FOR_CARDS = "roster/make_personal_links.html"
 A_SHEET = 200  # maximum cards per request; print more group by group
 
 
@@ -39,26 +42,34 @@ def personal_links(request: MemberRequest) -> HttpResponse:
 @only_who_may(transitions.MAKE_LINK)
 def make_personal_links(request: MemberRequest) -> HttpResponse:
     """Create a sheet of cards. Their secrets appear only in this response."""
-    by = request.membership
-    form = CardsForm(posted(request), by=by)
-    if request.method != "POST" or not form.is_valid():
-        return render(request, "roster/make_personal_links.html", {"form": form})
-    people = _people(by, form.cleaned_data["role"], form.cleaned_data["group"])
+    form = CardsForm(posted(request), by=request.membership)
+    return answer(request, partial(_make_cards, request, form), form, template=ASK_FOR_CARDS, then=lambda page: page)
+
+
+def _make_cards(
+    request: MemberRequest,
+    form: CardsForm,
+    *,
+    role: str,
+    group: DeputyGroup | None,
+    until: datetime,
+    anew: bool,
+    by: Membership,
+) -> HttpResponse:
+    """The sheet, or first the question whether cards that are still valid are to end."""
+    people = _people(by, role, group)
     valid = {
         link.user_id: link
         for link in queries.valid_links().filter(congress=by.congress).select_related("user", "congress")
     }
     holders = [valid[user.pk] for user in people if user.pk in valid]
-    anew = form.cleaned_data["anew"]
     wanted = people if anew else [user for user in people if user.pk not in valid]
     if not wanted:
-        form.add_error(None, _nobody(holders))
-        return render(request, "roster/make_personal_links.html", {"form": form})
+        raise ValidationError(_nobody(holders))
     asked = ",".join(str(link.pk) for link in holders)  # whose cards were named: another choice is asked about again
     if anew and request.POST.get("sure", "") != asked:
-        facts = {"form": form, "ending": _names(holders), "asked": asked}
-        return render(request, "roster/make_personal_links.html", facts)
-    return _sheet(request, wanted[:A_SHEET], form.cleaned_data["until"], holders, anew=anew)
+        return render(request, ASK_FOR_CARDS, {"form": form, "ending": _names(holders), "asked": asked})
+    return _sheet(request, wanted[:A_SHEET], until, holders, anew=anew)
 
 
 def _nobody(holders: list[PersonalLink]) -> str:

@@ -1,5 +1,7 @@
 """The departments that answer suggestions, and their people."""
 
+from functools import partial
+
 from django.contrib import messages
 from django.db.models import Prefetch
 from django.http import HttpResponse
@@ -9,8 +11,9 @@ from django.views.decorators.http import require_http_methods
 
 from documents.forms import posted
 from evaluation.core.tables import render_list
-from evaluation.core.views import only_who_may
+from evaluation.core.views import answer, only_who_may
 from evaluation.roster import actions, transitions
+from evaluation.roster.actions import Contact
 from evaluation.roster.forms.departments import DepartmentsForm
 from evaluation.roster.models import Department, Membership
 from evaluation.roster.requests import MemberRequest
@@ -21,13 +24,13 @@ from evaluation.roster.tables import DepartmentsTable
 @only_who_may(transitions.ADD_DEPARTMENTS)
 def departments(request: MemberRequest) -> HttpResponse:
     """The list, and a field into which a whole table can be pasted."""
-    by = request.membership
-    form = DepartmentsForm(posted(request))
-    if request.method == "POST" and form.is_valid():
-        new = actions.add_departments(congress=by.congress, contacts=form.cleaned_data["lines"], by=by)
-        messages.success(request, ngettext("%d person was added.", "%d people were added.", len(new)) % len(new))
-        return redirect("departments")
     running = Membership.objects.filter(ended_at=None).select_related("user")
-    found = Department.objects.filter(congress=by.congress_id).order_by("name")
+    found = Department.objects.filter(congress=request.membership.congress_id).order_by("name")
     table = DepartmentsTable(found.prefetch_related(Prefetch("memberships", running, "people")))
-    return render_list(request, table, "roster/departments.html", {"form": form}, excel=request.method == "GET")
+
+    def add(*, lines: list[Contact], by: Membership) -> None:
+        new = actions.add_departments(congress=by.congress, contacts=lines, by=by)
+        messages.success(request, ngettext("%d person was added.", "%d people were added.", len(new)) % len(new))
+
+    page = partial(render_list, request, table, "roster/departments.html", excel=request.method == "GET")
+    return answer(request, add, DepartmentsForm(posted(request)), template=page, then=redirect("departments"))

@@ -1,5 +1,8 @@
 """Views of the deputies: the list, one person, changes by hand."""
 
+from copy import copy
+from functools import partial
+
 from django.contrib import messages
 from django.db.models import F
 from django.http import HttpResponse
@@ -10,13 +13,13 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms import posted
 from evaluation.core.tables import as_excel, render_list, wants_excel
-from evaluation.core.views import only_for, only_who_may
+from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.forms.deputies import AddDeputyForm, DeputyForm, EndMandateForm, LeaveForm, MoveForm
 from evaluation.roster.models import Deputy, Mandate
 from evaluation.roster.presenters.composition import parts_of
 from evaluation.roster.requests import MemberRequest
-from evaluation.roster.states import Level, Role
+from evaluation.roster.states import Role
 from evaluation.roster.tables import DeputiesTable
 
 
@@ -73,32 +76,32 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
 @only_who_may(transitions.EDIT_DEPUTY)
 def edit_deputy(request: MemberRequest, number: int) -> HttpResponse:
     person = _person(request, number)
-    form = DeputyForm(posted(request), instance=Deputy.objects.get(pk=person.pk))
-    if request.method == "POST" and form.is_valid():
-        facts = {name: form.cleaned_data[name] for name in form.cleaned_data if name != "lock_version"}
-        lock_version = form.cleaned_data["lock_version"]
-        actions.edit_deputy(deputy=person, lock_version=lock_version, facts=facts, by=request.membership)
-        messages.success(request, _("Changes saved."))
-        return redirect("deputy", number=number)
-    return render(request, "roster/edit_deputy.html", {"form": form, "person": person})
+    return answer(
+        request,
+        lambda by, lock_version, **facts: actions.edit_deputy(
+            deputy=person, lock_version=lock_version, facts=facts, by=by
+        ),
+        DeputyForm(posted(request), instance=copy(person)),
+        template="roster/edit_deputy.html",
+        facts={"person": person},
+        message=_("Changes saved."),
+        then=redirect("deputy", number=number),
+    )
 
 
 @require_http_methods(["GET", "POST"])
 @only_who_may(transitions.ADD_DEPUTY)
 def add_deputy(request: MemberRequest) -> HttpResponse:
-    form = AddDeputyForm(posted(request), initial={"level": request.membership.congress.level})
-    if request.method == "POST" and form.is_valid():
-        mandate = actions.add_deputy(
-            congress=request.membership.congress,
-            name=form.cleaned_data["name"],
-            level=Level(form.cleaned_data["level"]),
-            started_on=form.cleaned_data["started_on"],
-            namesake=form.cleaned_data["namesake"],
-            by=request.membership,
-        )
+    congress = request.membership.congress
+
+    def added(mandate: Mandate) -> HttpResponse:
         messages.success(request, _("%(name)s added to the roster.") % {"name": mandate.deputy.name})
         return redirect("edit_deputy", number=mandate.deputy_id)
-    return render(request, "roster/add_deputy.html", {"form": form})
+
+    form = AddDeputyForm(posted(request), initial={"level": congress.level})
+    return answer(
+        request, partial(actions.add_deputy, congress=congress), form, template="roster/add_deputy.html", then=added
+    )
 
 
 @require_http_methods(["GET", "POST"])
@@ -106,12 +109,15 @@ def add_deputy(request: MemberRequest) -> HttpResponse:
 def grant_leave(request: MemberRequest, number: int) -> HttpResponse:
     mandate = _mandate(request, number)
     known = {"reason": mandate.leave_reason, "until": mandate.leave_until}
-    form = LeaveForm(posted(request), initial=known)
-    if request.method == "POST" and form.is_valid():
-        actions.grant_leave(mandate=mandate, by=request.membership, **form.cleaned_data)
-        messages.success(request, _("Leave recorded. The next proposed list will take it into account."))
-        return redirect("deputy", number=mandate.deputy_id)
-    return render(request, "roster/grant_leave.html", {"form": form, "mandate": mandate})
+    return answer(
+        request,
+        partial(actions.grant_leave, mandate=mandate),
+        LeaveForm(posted(request), initial=known),
+        template="roster/grant_leave.html",
+        facts={"mandate": mandate},
+        message=_("Leave recorded. The next proposed list will take it into account."),
+        then=redirect("deputy", number=mandate.deputy_id),
+    )
 
 
 @require_http_methods(["GET", "POST"])
@@ -120,12 +126,15 @@ def move_mandate(request: MemberRequest, number: int) -> HttpResponse:
     """Another group, constituency or role in the group."""
     mandate = _mandate(request, number)
     known = {"group": mandate.group_id, "group_role": mandate.group_role, "constituency": mandate.constituency_id}
-    form = MoveForm(posted(request), congress=request.membership.congress, initial=known)
-    if request.method == "POST" and form.is_valid():
-        actions.move_mandate(mandate=mandate, by=request.membership, **form.cleaned_data)
-        messages.success(request, _("Changes saved."))
-        return redirect("deputy", number=mandate.deputy_id)
-    return render(request, "roster/move_mandate.html", {"form": form, "mandate": mandate})
+    return answer(
+        request,
+        partial(actions.move_mandate, mandate=mandate),
+        MoveForm(posted(request), congress=request.membership.congress, initial=known),
+        template="roster/move_mandate.html",
+        facts={"mandate": mandate},
+        message=_("Changes saved."),
+        then=redirect("deputy", number=mandate.deputy_id),
+    )
 
 
 @require_POST
@@ -141,12 +150,15 @@ def resume_mandate(request: MemberRequest, number: int) -> HttpResponse:
 @only_who_may(transitions.END_MANDATE)
 def end_mandate(request: MemberRequest, number: int) -> HttpResponse:
     mandate = _mandate(request, number)
-    form = EndMandateForm(posted(request))
-    if request.method == "POST" and form.is_valid():
-        actions.end_mandate(mandate=mandate, by=request.membership, **form.cleaned_data)
-        messages.success(request, _("%(name)s's mandate has ended.") % {"name": mandate.deputy.name})
-        return redirect("deputy", number=mandate.deputy_id)
-    return render(request, "roster/end_mandate.html", {"form": form, "mandate": mandate})
+    return answer(
+        request,
+        partial(actions.end_mandate, mandate=mandate),
+        EndMandateForm(posted(request)),
+        template="roster/end_mandate.html",
+        facts={"mandate": mandate},
+        message=_("%(name)s's mandate has ended.") % {"name": mandate.deputy.name},
+        then=redirect("deputy", number=mandate.deputy_id),
+    )
 
 
 @require_safe

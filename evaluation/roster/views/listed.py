@@ -1,13 +1,12 @@
 """People on the committee's list and voter representatives, changed by hand."""
 
-from django.contrib import messages
 from django.http import Http404, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.forms import posted
-from evaluation.core.views import only_who_may
+from evaluation.core.views import answer, only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.forms.listed import FORMS
 from evaluation.roster.models import ListedPerson
@@ -20,13 +19,15 @@ PAGE_OF = {"committee": "standing_members", "voters": "voter_reps"}
 @only_who_may(transitions.EDIT_LISTED_PERSON)
 def edit_listed_person(request: MemberRequest, listed: str, number: int) -> HttpResponse:
     person = _person(request, listed, number)
-    form = FORMS[listed](posted(request), instance=_person(request, listed, number))
-    if request.method == "POST" and form.is_valid():
-        actions.edit_listed_person(person=person, facts=form.cleaned_data, by=request.membership)
-        messages.success(request, _("Changes saved."))
-        return redirect(PAGE_OF[listed])
-    facts = {"form": form, "person": person, "listed": listed, "back": PAGE_OF[listed]}
-    return render(request, "roster/edit_listed_person.html", facts)
+    return answer(
+        request,
+        lambda by, **facts: actions.edit_listed_person(person=person, facts=facts, by=by),
+        FORMS[listed](posted(request), instance=_person(request, listed, number)),
+        template="roster/edit_listed_person.html",
+        facts={"person": person, "listed": listed, "back": PAGE_OF[listed]},
+        message=_("Changes saved."),
+        then=redirect(PAGE_OF[listed]),
+    )
 
 
 @require_POST

@@ -1,5 +1,8 @@
 """Views of the office: what can be set, and the people who sign in."""
 
+from copy import copy
+from functools import partial
+
 from django.contrib import messages
 from django.db.models import Prefetch
 from django.http import HttpResponse
@@ -10,7 +13,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms import posted
 from evaluation.core.tables import render_list
-from evaluation.core.views import only_for, only_who_may
+from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.forms.office import RoleForm, UserAndRoleForm
 from evaluation.roster.forms.settings import OfficeForm
@@ -36,13 +39,15 @@ def settings(request: MemberRequest) -> HttpResponse:
 def set_office(request: MemberRequest) -> HttpResponse:
     """What papers call the office, and how it is reached."""
     congress = request.membership.congress
-    form = OfficeForm(posted(request), instance=congress)
-    if request.method == "POST" and form.is_valid():
-        actions.set_office(congress=congress, by=request.membership, **form.cleaned_data)
-        messages.success(request, _("Saved. New documents will use these details."))
-        return redirect("set_office")
-    facts = {"form": form, "organiser": organiser_of(congress), "signature": signature_of(congress)}
-    return render(request, "roster/set_office.html", facts)
+    return answer(
+        request,
+        partial(actions.set_office, congress=congress),
+        OfficeForm(posted(request), instance=copy(congress)),  # validation writes into the instance
+        template="roster/set_office.html",
+        facts={"organiser": organiser_of(congress), "signature": signature_of(congress)},
+        message=_("Saved. New documents will use these details."),
+        then=redirect("set_office"),
+    )
 
 
 @require_safe
@@ -64,24 +69,14 @@ def users(request: MemberRequest) -> HttpResponse:
 @only_who_may(transitions.CREATE_USER)
 def create_user(request: MemberRequest) -> HttpResponse:
     """An account with its first role; the initial password is shown once."""
-    by = request.membership
-    form = UserAndRoleForm(posted(request), by=by)
-    if request.method == "POST" and form.is_valid():
-        facts = form.cleaned_data
-        password = initial_password()
-        user, _role = actions.create_member(
-            congress=by.congress,
-            username=facts["username"],
-            name=facts["name"],
-            phone=facts["phone"],
-            password=password,
-            role=Role(facts["role"]),
-            group=facts["group"],
-            deputy=facts["deputy"],
-            by=by,
-        )
-        return render(request, "roster/initial_password.html", {"person": user, "password": password})
-    return render(request, "roster/create_user.html", {"form": form})
+    by, password = request.membership, initial_password()
+    return answer(
+        request,
+        partial(actions.create_member, congress=by.congress, password=password),
+        UserAndRoleForm(posted(request), by=by),
+        template="roster/create_user.html",
+        then=lambda made: render(request, "roster/initial_password.html", {"person": made[0], "password": password}),
+    )
 
 
 @require_safe
@@ -104,22 +99,16 @@ def user(request: MemberRequest, number: int) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 @only_who_may(transitions.GRANT_ROLE)
 def grant_role(request: MemberRequest, number: int) -> HttpResponse:
-    person = _person(request, number)
-    form = RoleForm(posted(request), by=request.membership)
-    if request.method == "POST" and form.is_valid():
-        facts = form.cleaned_data
-        actions.grant_role(
-            user=person,
-            congress=request.membership.congress,
-            role=Role(facts["role"]),
-            group=facts["group"],
-            deputy=facts["deputy"],
-            by=request.membership,
-        )
-        messages.success(request, _("%(name)s now has this role.") % {"name": person.name})
-        return redirect("user", number=number)
-    name = queries.names_of_users(request.membership.congress)[person.pk]
-    return render(request, "roster/grant_role.html", {"form": form, "person": person, "name": name})
+    by, person = request.membership, _person(request, number)
+    return answer(
+        request,
+        partial(actions.grant_role, user=person, congress=by.congress),
+        RoleForm(posted(request), by=by),
+        template="roster/grant_role.html",
+        facts=lambda: {"person": person, "name": queries.names_of_users(by.congress)[person.pk]},
+        message=_("%(name)s now has this role.") % {"name": person.name},
+        then=redirect("user", number=number),
+    )
 
 
 @require_POST

@@ -9,7 +9,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
-from documents.forms import posted
+from documents.forms import answer_form, posted
 from evaluation.roster.actions import change_password
 from evaluation.roster.backend import BACKEND
 from evaluation.roster.forms.set_up import SetUpForm
@@ -32,13 +32,14 @@ def set_up(request: HttpRequest) -> HttpResponse:
     if not (_sits_at_this_computer(request) or is_set_up_code(code)):
         return render(request, "roster/set_up_code.html", {"wrong": bool(code)}, status=403)
     form = SetUpForm(posted(request))
-    if form.is_valid():
+
+    def begin(*, password: str, **_others: object) -> None:
         user, _made = set_up_congress(**form.facts())
         # typed by its owner, so it is no initial password
-        change_password(user=user, password=form.cleaned_data["password"], by=user.memberships.earliest("pk"))
+        change_password(user=user, password=password, by=user.memberships.earliest("pk"))
         login(request, user, backend=BACKEND)
-        return redirect("/")
-    return render(request, "roster/set_up.html", {"form": form}, status=422 if form.is_bound else 200)
+
+    return answer_form(request, begin, form, template="roster/set_up.html", then=redirect("/"))
 
 
 def _sits_at_this_computer(request: HttpRequest) -> bool:

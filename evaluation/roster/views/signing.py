@@ -3,7 +3,6 @@
 from datetime import timedelta
 
 from django.conf import settings
-from django.contrib import messages
 from django.contrib.auth import login, logout, update_session_auth_hash
 from django.contrib.auth.decorators import login_not_required
 from django.contrib.auth.forms import AuthenticationForm
@@ -16,12 +15,13 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST
 
-from documents.forms import posted
+from documents.forms import answer_form, posted
+from evaluation.core.views import answer
 from evaluation.roster import actions
 from evaluation.roster.backend import BACKEND
 from evaluation.roster.forms.signing import ChangePasswordForm, CodeForm, SignInForm
 from evaluation.roster.middleware import BY_LINK, CHOSEN, must_change_password
-from evaluation.roster.models import Congress
+from evaluation.roster.models import Congress, Membership
 from evaluation.roster.queries import link_behind, memberships_of, usual_role
 from evaluation.roster.requests import MemberRequest, name_office, safe_path
 
@@ -74,14 +74,19 @@ def sign_out(request: MemberRequest) -> HttpResponse:
 @never_cache
 @require_http_methods(["GET", "POST"])
 def change_password(request: MemberRequest) -> HttpResponse:
-    form = ChangePasswordForm(posted(request), request=request)
-    if request.method == "POST" and form.is_valid():
-        actions.change_password(user=request.user, password=form.cleaned_data["new"], by=request.membership)
+    def change(*, new: str, by: Membership, **_others: str) -> None:
+        actions.change_password(user=request.user, password=new, by=by)
         update_session_auth_hash(request, request.user)
-        messages.success(request, _("Password changed."))
-        return HttpResponseRedirect("/")
-    forced = must_change_password(request, request.user)
-    return render(request, "roster/change_password.html", {"form": form, "forced": forced})
+
+    return answer(
+        request,
+        change,
+        ChangePasswordForm(posted(request), request=request),
+        template="roster/change_password.html",
+        facts={"forced": must_change_password(request, request.user)},
+        message=_("Password changed."),
+        then=redirect("/"),
+    )
 
 
 @require_POST
@@ -107,11 +112,11 @@ def enter(request: HttpRequest) -> HttpResponse:
 
     The secret stands behind the # of the address, which no browser sends and no server writes into its log.
     """
-    form = CodeForm(posted(request))
-    if request.method == "POST" and form.is_valid():
-        link, mine = link_behind(form.cleaned_data["code"])
+
+    def sign_in(*, code: str) -> None:
+        link, mine = link_behind(code)
         actions.enter_by_link(link=link, by=mine)
         login(request, link.user, backend=BACKEND)
         request.session.update({BY_LINK: link.pk, CHOSEN: mine.pk})
-        return HttpResponseRedirect("/")
-    return render(request, "roster/enter.html", {"form": form})
+
+    return answer_form(request, sign_in, CodeForm(posted(request)), template="roster/enter.html", then=redirect("/"))

@@ -3,6 +3,7 @@
 from typing import TYPE_CHECKING
 
 from django.contrib import messages
+from django.core.exceptions import ValidationError
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
@@ -11,13 +12,13 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms import posted
 from evaluation.core.tables import as_excel, wants_excel
-from evaluation.core.views import only_who_may
+from evaluation.core.views import answer, only_who_may
 from evaluation.core.wording import join_clauses
 from evaluation.roster import actions, transitions
 from evaluation.roster.comparing import Preview, preview_of
 from evaluation.roster.errors import PreviewStale, UnreadableTable
 from evaluation.roster.forms.tables import KINDS, TableForm, answers_in, columns_in
-from evaluation.roster.models import RosterImport, UploadedTable
+from evaluation.roster.models import Membership, RosterImport, UploadedTable
 from evaluation.roster.presenters.preview import PreviewPage
 from evaluation.roster.read_for import read_for, read_uploaded
 from evaluation.roster.requests import MemberRequest
@@ -32,24 +33,21 @@ LIST_OF = {"deputies": "deputies", "voters": "voter_reps", "attendance": "standi
 @require_http_methods(["GET", "POST"])
 @only_who_may(transitions.IMPORT)
 def import_roster(request: MemberRequest) -> HttpResponse:
-    form = TableForm(posted(request), request.FILES or None)
-    if request.method == "POST" and form.is_valid():
-        congress = request.membership.congress
+    def store(*, file_name: str, data: bytes, by: Membership, **_typed: object) -> UploadedTable:
         try:
-            read_for(congress, form.cleaned_data["data"])
+            read_for(by.congress, data)
         except UnreadableTable as refusal:
-            form.add_error("table", " ".join(refusal.sentences()))
-        else:
-            table = actions.store_table(
-                congress=congress,
-                file_name=form.cleaned_data["file_name"],
-                data=form.cleaned_data["data"],
-                by=request.membership,
-            )
-            return redirect("preview_table", number=table.pk)
-    status = 422 if form.errors else 200
-    done = RosterImport.objects.filter(congress=request.membership.congress).select_related("by__user")
-    return render(request, "roster/import_roster.html", {"form": form, "imports": done}, status=status)
+            raise ValidationError({"table": str(refusal)}) from refusal
+        return actions.store_table(congress=by.congress, file_name=file_name, data=data, by=by)
+
+    return answer(
+        request,
+        store,
+        TableForm(posted(request), request.FILES or None),
+        template="roster/import_roster.html",
+        facts={"imports": RosterImport.objects.filter(congress=request.membership.congress).select_related("by__user")},
+        then=lambda table: redirect("preview_table", number=table.pk),
+    )
 
 
 @never_cache

@@ -1,6 +1,7 @@
 """Views for voters, who have no account: the station's public page and concern tracking."""
 
 import hmac
+from typing import Any
 
 from django.conf import settings
 from django.contrib.auth.decorators import login_not_required
@@ -12,8 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.calendar import MEDIA_TYPE, Event, to_ics
-from documents.errors import Refusal
-from documents.forms import posted
+from documents.forms import answer_form, posted
 from evaluation.core.qr import qr
 from evaluation.roster.links import grouped
 from evaluation.roster.queries import system_membership
@@ -44,22 +44,22 @@ def sender_of(request: HttpRequest) -> str:
 def meet(request: HttpRequest, code: str) -> HttpResponse:
     """The page that the poster's QR code opens: upcoming reception days and the concern form."""
     station = _station(request, code)
-    form = HearForm(posted(request), request.FILES or None, station=station, to=request.GET.get("to", ""))
-    refusal = None
-    if form.is_valid():
+
+    def hear(**typed: Any) -> HttpResponse:
         by = system_membership(station.congress)
-        facts = form.cleaned_data | {"channel": Channel.WEB, "sender": sender_of(request)}
-        try:
-            slip = actions.hear(station=station, by=by, **facts)
-        except Refusal as refused:
-            refusal = refused
-        else:
-            address = request.build_absolute_uri(reverse("slip", args=[slip.code]))
-            facts = {"concern": slip.concern, "code": grouped(slip.code), "address": address, "picture": qr(address)}
-            return render(request, "station/sent.html", facts)
-    status = refusal.status if refusal else 422 if form.is_bound else 200
-    facts = {"station": station, "rota": Rota(station, public=True), "form": form, "refusal": refusal}
-    return render(request, "station/meet.html", facts, status=status)
+        slip = actions.hear(station=station, by=by, channel=Channel.WEB, sender=sender_of(request), **typed)
+        address = request.build_absolute_uri(reverse("slip", args=[slip.code]))
+        facts = {"concern": slip.concern, "code": grouped(slip.code), "address": address, "picture": qr(address)}
+        return render(request, "station/sent.html", facts)
+
+    return answer_form(
+        request,
+        hear,
+        HearForm(posted(request), request.FILES or None, station=station, to=request.GET.get("to", "")),
+        template="station/meet.html",
+        facts=lambda: {"station": station, "rota": Rota(station, public=True)},
+        then=lambda sent: sent,
+    )
 
 
 @login_not_required

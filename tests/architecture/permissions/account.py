@@ -12,10 +12,10 @@ account            GET    200     200    200    200    200   200     200    200 
 my_data            POST   200     200    200    200    200   200     200    200    200   | 200    200   200    | in
 end_session        POST   set     set    set    set    set   set     set    set    set   | set    set   set    | in
 second_factor      GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
-second_factor      POST   200     200    200    200    200   200     200    200    200   | 200    200   200    | in
+second_factor      POST   422     422    422    422    422   422     422    422    422   | 422    422   422    | in
 stop_second_factor POST   set     set    set    set    set   set     set    set    set   | set    set   set    | in
 ask_code           GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
-ask_code           POST   200     200    200    200    200   200     200    200    200   | 200    200   200    | in
+ask_code           POST   422     422    422    422    422   422     422    422    422   | 422    422   422    | in
 """
 
 

@@ -5,6 +5,7 @@ from typing import Any
 
 from evaluation.meeting.actions import create_meeting, set_agenda
 from evaluation.meeting.models import Attendee, Remark
+from evaluation.plan.models import Assessment
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 
@@ -13,9 +14,9 @@ TABLE = """
 # name            method insider leader o_lead deputy o_dep  collect teller presid admin  | strang s_dep superi | nobody
 meeting            GET    200     200     404    200    404    404    200    200    200    | 404    404    404    | in
 set_agenda         GET    200     200     404    403    404    404    403    403    403    | 404    404    404    | in
-set_agenda         POST   200     200     404    403    404    404    403    403    403    | 404    404    404    | in
+set_agenda         POST   422     422     404    403    404    404    403    403    403    | 404    404    404    | in
 attendees          GET    200     200     404    403    404    404    403    403    403    | 404    404    404    | in
-attendees          POST   200     200     404    403    404    404    403    403    403    | 404    404    404    | in
+attendees          POST   422     422     404    403    404    404    403    403    403    | 404    404    404    | in
 fill_attendees     POST   set     set     404    403    404    404    403    403    403    | 404    404    404    | in
 make_ready         POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
 reopen_meeting     POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
@@ -62,7 +63,7 @@ word_host          GET    200     403     403    403    403    403    403    403
 word_host          POST   set     403     403    403    403    403    403    403    403    | set    403    set    | in
 meetings           GET    200     200     200    200    200    200    200    200    200    | 200    200    200    | in
 create_meeting     GET    200     200     200    403    403    403    403    403    403    | 200    403    200    | in
-create_meeting     POST   200     200     200    403    403    403    403    403    403    | 200    403    200    | in
+create_meeting     POST   422     422     422    403    403    403    403    403    403    | 422    403    422    | in
 """
 
 NAMES = [
@@ -133,6 +134,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
 def posted(people: People) -> dict[str, dict[str, Any]]:
     person = {"person": Attendee.objects.get(name="卢采风").code}
     return {
+        "set_agenda": {Assessment.objects.get().code: 0},
         "record_leave": {**person, "reason": "出差"},
         "take_back_sign_in": person,
         "take_back_slip": person,

@@ -12,12 +12,12 @@ TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody
 list_opinions      GET    200     200    200    403    403   200     403    403    403   | 200    403   200    | in
 add_opinion        GET    200     200    200    403    403   200     403    403    403   | 200    403   200    | in
-add_opinion        POST   set     set    200    403    403   set     403    403    403   | 200    403   200    | in
+add_opinion        POST   set     set    422    403    403   set     403    403    403   | 422    403   422    | in
 import_opinions    GET    200     200    200    403    403   200     403    403    403   | 200    403   200    | in
 import_opinions    POST   422     422    422    403    403   422     403    403    403   | 422    403   422    | in
 my_opinions        GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
 moderate_opinions      GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
-gather_topic       POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
+gather_topic       POST   422     422    404    404    404   404     404    404    404   | 404    404   404    | in
 make_poster        POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
 close_collection   POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
 close_collections  POST   set     set    set    403    403   set     403    403    403   | set    403   set    | in
@@ -27,7 +27,7 @@ set_aside_opinion  POST   set     set    404    404    404   403     404    404 
 poster             GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
 poster_picture     GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
 post_opinion       GET    200
-post_opinion       POST   200
+post_opinion       POST   422
 """
 
 

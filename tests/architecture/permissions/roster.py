@@ -26,9 +26,9 @@ sign_in            GET    set     set    set    set    set   set     set    set 
 sign_in            POST   set     set    set    set    set   set     set    set    set   | set    set   set    | 200
 sign_out           POST   in
 enter              GET    200
-enter              POST   200
+enter              POST   422
 change_password    GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
-change_password    POST   200     200    200    200    200   200     200    200    200   | 200    200   200    | in
+change_password    POST   422     422    422    422    422   422     422    422    422   | 422    422   422    | in
 switch_membership  POST   404     404    404    404    404   404     404    404    404   | 404    404   404    | in
 open_to_phones     POST   200     200    200    404    404   404     404    404    200   | 200    404   200    | in
 no_role            GET    403     403    403    403    403   403     403    403    403   | 403    403   403    | in
@@ -36,16 +36,16 @@ no_role            POST   403     403    403    403    403   403     403    403 
 deputies           GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
 deputy             GET    200     200    404    200    404   200     404    200    200   | 404    404   404    | in
 edit_deputy        GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
-edit_deputy        POST   200     404    404    404    404   404     404    404    200   | 404    404   404    | in
+edit_deputy        POST   422     404    404    404    404   404     404    404    422   | 404    404   404    | in
 add_deputy         GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
-add_deputy         POST   200     404    404    404    404   404     404    404    200   | 200    404   200    | in
+add_deputy         POST   422     404    404    404    404   404     404    404    422   | 422    404   422    | in
 grant_leave        GET    200     200    404    404    404   404     404    404    200   | 404    404   404    | in
 grant_leave        POST   set     set    404    404    404   404     404    404    set   | 404    404   404    | in
 move_mandate       GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
-move_mandate       POST   200     404    404    404    404   404     404    404    200   | 404    404   404    | in
+move_mandate       POST   422     404    404    404    404   404     404    404    422   | 404    404   404    | in
 resume_mandate     POST   409     404    404    404    404   404     404    404    409   | 404    404   404    | in
 end_mandate        GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
-end_mandate        POST   200     404    404    404    404   404     404    404    200   | 404    404   404    | in
+end_mandate        POST   422     404    404    404    404   404     404    404    422   | 404    404   404    | in
 composition        GET    200     404    404    404    404   404     404    200    200   | 200    404   200    | in
 voter_reps         GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
 choose_voters      GET    200     200    404    404    404   404     404    404    200   | 404    404   404    | in
@@ -59,7 +59,7 @@ preview_table      GET    200     404    404    404    404   404     404    404 
 confirm_table      POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 answer_table       POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 edit_listed_person GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
-edit_listed_person POST   200     404    404    404    404   404     404    404    200   | 404    404   404    | in
+edit_listed_person POST   422     404    404    404    404   404     404    404    422   | 404    404   404    | in
 set_listed_person  POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
 discard_table      POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 undo_import        POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
@@ -68,10 +68,10 @@ set_office         GET    200     404    404    404    404   404     404    404 
 set_office         POST   set     404    404    404    404   404     404    404    set   | set    404   set    | in
 users              GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
 create_user        GET    404     404    404    404    404   404     404    404    200   | 404    404   404    | in
-create_user        POST   404     404    404    404    404   404     404    404    200   | 404    404   404    | in
+create_user        POST   404     404    404    404    404   404     404    404    422   | 404    404   404    | in
 user               GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
 grant_role         GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
-grant_role         POST   200     404    404    404    404   404     404    404    200   | 404    404   404    | in
+grant_role         POST   422     404    404    404    404   404     404    404    422   | 404    404   404    | in
 reset_password     POST   404     404    404    404    404   404     404    404    200   | 404    404   404    | in
 set_user_active    POST   404     404    404    404    404   404     404    404    set   | 404    404   404    | in
 erase_user         POST   404     404    404    404    404   404     404    404    409   | 404    404   404    | in
@@ -85,12 +85,12 @@ close_term         GET    200     404    404    404    404   404     404    404 
 close_term         POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
 congresses         GET    404     404    404    404    404   404     404    404    200   | 404    404   404    | in
 create_congress    GET    404     404    404    404    404   404     404    404    200   | 404    404   404    | in
-create_congress    POST   404     404    404    404    404   404     404    404    200   | 404    404   404    | in
+create_congress    POST   404     404    404    404    404   404     404    404    422   | 404    404   404    | in
 personal_links     GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
 departments        GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
-departments        POST   200     404    404    404    404   404     404    404    200   | 200    404   200    | in
+departments        POST   422     404    404    404    404   404     404    404    422   | 422    404   422    | in
 make_personal_links GET   200     404    404    404    404   404     404    404    200   | 200    404   200    | in
-make_personal_links POST  200     404    404    404    404   404     404    404    200   | 200    404   200    | in
+make_personal_links POST  422     404    404    404    404   404     404    404    422   | 422    404   422    | in
 revoke_personal_link POST set     404    404    404    404   404     404    404    set   | 404    404   404    | in
 enrol_deputies     POST   set     404    404    404    404   404     404    404    set   | set    404   set    | in
 enrol_voters       POST   set     set    set    404    404   404     404    404    set   | set    404   set    | in

@@ -37,7 +37,7 @@ paper_ballot       GET    200     404    404    404    404   404     200    404 
 begin_trial        POST   200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 end_trial          POST   409     404    404    404    404   404     404    404    404   | 404    404   404    | in
 enter_paper        GET    200     404    404    404    404   404     200    404    404   | 404    404   404    | in
-enter_paper        POST   200     404    404    404    404   404     200    404    404   | 404    404   404    | in
+enter_paper        POST   422     404    404    404    404   404     422    404    404   | 404    404   404    | in
 enter_totals       GET    set     404    404    404    404   404     set    404    404   | 404    404   404    | in
 enter_totals       POST   set     404    404    404    404   404     set    404    404   | 404    404   404    | in
 leave_desk         POST   set     404    404    404    404   404     set    404    404   | 404    404   404    | in

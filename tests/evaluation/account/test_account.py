@@ -135,4 +135,4 @@ def test_guesses_from_many_addresses_lock_strangers_out(people: People, client: 
 def test_nobody_guesses_on_where_somebody_is_signed_in(people: People, signed_in: SignedIn) -> None:
     browser = signed_in(people.insider)
     answers = [browser.post("/password/", {"old": f"guess {n}"}).status_code for n in range(6)]
-    assert (answers[0], answers[-1]) == (200, 429)
+    assert (answers[0], answers[-1]) == (422, 429)

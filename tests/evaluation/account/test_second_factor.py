@@ -30,7 +30,7 @@ def recovery(people: People, signed_in: SignedIn) -> list[str]:
     browser = signed_in(people.insider)
     browser.get("/account/second-factor/")
     key = browser.session["new_key"]
-    assert code_of(key) == "000000" or browser.post("/account/second-factor/", {"code": "000000"}).status_code == 200
+    assert code_of(key) == "000000" or browser.post("/account/second-factor/", {"code": "000000"}).status_code == 422
     shown = browser.post("/account/second-factor/", {"code": code_of(key)}).content.decode()
     assert browser.get("/account/").status_code == 200  # this browser has given a code
     return re.findall(r"<code>([\w ]+)</code>", shown)
@@ -90,7 +90,7 @@ def test_a_recovery_code_counts_once(people: People, recovery: list[str]) -> Non
     assert len(recovery) == 8
     first, second = entered(people), entered(people)
     assert first.post("/sign-in/code/", {"code": recovery[0]}).status_code == 302
-    assert second.post("/sign-in/code/", {"code": recovery[0]}).status_code == 200
+    assert second.post("/sign-in/code/", {"code": recovery[0]}).status_code == 422
     assert second.get("/").headers["Location"] == "/sign-in/code/"
 
 

@@ -95,6 +95,8 @@ def test_the_box_stays_shut_until_every_printed_slip_is_accounted_for(here: Hall
     page = sheet_of(here, browser)
     assert "印制10张：发出6张，当众销毁0张；还有4张没有去向" in page
     assert PIN_FIELD not in page
+    nothing_to_explain = browser.post(slips, {"count": 4, "reason": "找不到"})
+    assert 'value="找不到"' in nothing_to_explain.text, "and none of the four is recorded"
     browser.post(slips, {"count": 3})
     assert "还有1张没有去向" in sheet_of(here, browser)
     with pytest.raises(StepUnmet):

@@ -206,7 +206,7 @@ def test_moderating(assessment: Assessment, people: People, signed_in: SignIn) -
     assert "还有意见尚未核实" in page, "said before the collection is closed over it"
     browser.post(reverse("gather_topic", args=[assessment.code]), {"title": "路灯", "opinions": [o.pk for o in alike]})
     browser.post(reverse("set_aside_opinion", args=[held.pk]), {"reason": "广告"})
-    assert browser.post(reverse("set_aside_opinion", args=[held.pk]), {"reason": ""}).status_code == 302
+    assert browser.post(reverse("set_aside_opinion", args=[held.pk]), {"reason": ""}).status_code == 422
     told = signed_in(people.deputy).get(reverse("my_opinions")).content.decode()
     assert "路灯" in told
     assert "柳湾" not in told
@@ -249,3 +249,22 @@ def test_a_leader_does_not_moderate_the_own_opinions(people: People, signed_in: 
     assert signed_in(people.insider).get(reverse("moderate_opinions", args=[own.code])).status_code == 200
     for who in (people.deputy, people.collector, people.presidium, people.stranger, people.superior):
         assert signed_in(who).get(reverse("moderate_opinions", args=[own.code])).status_code == 404
+
+
+def test_refused_moderation_keeps_what_was_typed_and_ticked(
+    assessment: Assessment, people: People, signed_in: SignIn
+) -> None:
+    opinion, browser = heard(assessment, people.collector, "路灯坏了"), signed_in(people.colleague)
+    gather = reverse("gather_topic", args=[assessment.code])
+    unticked = browser.post(gather, {"title": "照明不足"})
+    assert unticked.status_code == 422
+    assert 'value="照明不足"' in unticked.text
+    assert f'value="{opinion.pk}" checked' in browser.post(gather, {"opinions": [opinion.pk]}).text
+    still_open = browser.post(reverse("reopen_collection", args=[assessment.code]), {"reason": "误点"})
+    assert still_open.status_code == 409
+    assert 'value="误点"' in still_open.text
+
+
+def test_the_place_stays_whole_for_the_next_opinion(assessment: Assessment, people: People, signed_in: SignIn) -> None:
+    typed = {"assessment": assessment.pk, "channel": "visit", "heard_on": localdate(), "text": "好", "place": "3#楼"}
+    assert 'value="3#楼"' in signed_in(people.collector).post(reverse("add_opinion"), typed, follow=True).text

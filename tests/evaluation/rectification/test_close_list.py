@@ -143,3 +143,11 @@ def test_lists_without_work_are_closed_in_one_step(people: People, signed_in: Si
     refresh(Assessment, [done.pk, waiting.pk])
     signed_in(people.insider).post(reverse("close_lists"))
     assert [row.assessment for row in ListClosing.objects.all()] == [done]
+
+
+def test_a_problem_that_comes_too_late_stays_in_its_form(
+    assessment: Assessment, people: People, signed_in: SignIn
+) -> None:
+    refused = signed_in(people.deputy).post(reverse("add_item", args=[assessment.code]), {"problem": "走访偏少"})
+    assert refused.status_code == 409
+    assert "走访偏少" in refused.text

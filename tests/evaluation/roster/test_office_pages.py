@@ -106,7 +106,7 @@ def test_an_organiser_makes_no_organiser(people: People, signed_in: SignedIn) ->
     with pytest.raises(NotAllowed):
         grant_role(user=people.teller.user, congress=people.town, role=Role.ORGANISER, by=people.insider)
     answer = signed_in(people.insider).post(f"/people/{people.teller.user_id}/role/", {"role": "organiser"})
-    assert answer.status_code == 200
+    assert answer.status_code == 422
     assert not people.teller.user.memberships.filter(role=Role.ORGANISER).exists()
 
 
@@ -171,7 +171,7 @@ def test_whoever_opened_the_site_as_this_computer_is_warned_before_cards_are_mad
 
 def test_no_card_for_a_day_that_has_passed_or_for_nobody(people: People, signed_in: SignedIn) -> None:
     client = signed_in(people.insider)
-    assert client.post("/cards/make/", {"role": "deputy", "until": "2020-01-01"}).status_code == 200
+    assert client.post("/cards/make/", {"role": "deputy", "until": "2020-01-01"}).status_code == 422
     Membership.objects.filter(role=Role.PRESIDIUM).update(ended_at=timezone.now())
     client.post("/cards/make/", {"role": "presidium", "until": "2099-01-01"})
     assert not PersonalLink.objects.exists()

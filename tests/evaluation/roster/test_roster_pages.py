@@ -206,9 +206,12 @@ def test_facts_are_changed_by_hand_and_never_over_somebody_elses(people: People,
     assert client.post(address, posted).status_code == 302
     deputy = Deputy.objects.get(name="唐小溪")
     assert (deputy.birth_month, deputy.phone) == ("1985-03", "13911111111")
-    assert client.post(address, {**posted, "phone": "13922222222"}).status_code == 409
-    assert client.post(address, {**posted, "name": "#1"}).status_code == 200
-    assert client.post(address, {**posted, "birth_month": "春天"}).status_code == 200
+    refused = client.post(address, {**posted, "phone": "13922222222"})
+    assert refused.status_code == 409
+    assert 'name="phone" value="13922222222"' in refused.text
+    assert "查看最新信息" in refused.text
+    assert client.post(address, {**posted, "name": "#1"}).status_code == 422
+    assert client.post(address, {**posted, "birth_month": "春天"}).status_code == 422
 
 
 def test_leave_and_the_end_of_a_mandate_are_noted(people: People, signed_in: SignedIn) -> None:

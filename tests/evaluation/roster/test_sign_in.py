@@ -58,7 +58,7 @@ def test_an_initial_password_must_be_changed_first(people: People, signed_in: Si
     ],
 )
 def test_a_password_is_not_changed_by_mistake(people: People, signed_in: SignedIn, typed: dict[str, str]) -> None:
-    assert signed_in(people.insider).post("/password/", typed).status_code == 200
+    assert signed_in(people.insider).post("/password/", typed).status_code == 422
     people.insider.user.refresh_from_db()
     assert people.insider.user.check_password(PASSWORD)
 
@@ -136,5 +136,5 @@ def test_the_last_five_passwords_are_refused(people: People, signed_in: SignedIn
 
     for old, new in pairwise(passwords):
         assert change(old, new) == 302
-    assert change(passwords[-1], passwords[1]) == 200, "five changes ago"
+    assert change(passwords[-1], passwords[1]) == 422, "five changes ago"
     assert change(passwords[-1], passwords[0]) == 302, "six changes ago"

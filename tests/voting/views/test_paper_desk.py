@@ -286,3 +286,10 @@ def test_an_officer_who_is_locked_out_gets_a_new_pin_on_record(
 
 def test_other_users_get_404(room: Hall) -> None:
     assert Client().get(f"/votes/{room.poll.code}/paper/").status_code == 302
+
+
+def test_a_refused_correction_keeps_its_reason(desk: Callable[[str], Client], room: Hall) -> None:
+    address = reverse("correct_paper", args=[room.poll.code])
+    too_early = desk("总监立").post(address, {"was": "111", "should_be": "222", "reason": "看原票"})
+    assert too_early.status_code == 409
+    assert 'value="看原票"' in too_early.text

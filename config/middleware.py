@@ -1,6 +1,7 @@
 """Middleware: addresses behind a proxy, refusals as pages, the content security policy."""
 
 import logging
+import re
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from http import HTTPStatus
@@ -45,7 +46,7 @@ def _address(seen: str) -> str:
     return ""
 
 
-SECRETS = ("password", "pin", "code", "token", "secret")
+SECRETS = {"password", "pin", "code", "token", "secret", "csrfmiddlewaretoken"}  # as words in the name of a field
 SHORTEST_SHOWN_AGAIN = 20  # signs: what is shorter is typed again faster than copied
 
 
@@ -134,7 +135,7 @@ def refused(request: HttpRequest, refusal: Refusal) -> HttpResponse:
 def _typed(request: HttpRequest) -> Iterator[str]:
     for name, value in request.POST.items():
         words = str(value)
-        secret = any(word in name.lower() for word in SECRETS)
+        secret = SECRETS.intersection(re.findall("[a-z]+", name.lower()))
         if len(words) >= SHORTEST_SHOWN_AGAIN and not secret:
             yield words
 

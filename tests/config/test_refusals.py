@@ -65,6 +65,15 @@ def test_a_refusal_becomes_a_page_that_keeps_what_was_typed(client: Client) -> N
 
 @pytest.mark.urls(__name__)
 @pytest.mark.django_db
+def test_only_a_whole_word_in_its_name_makes_a_field_secret(client: Client) -> None:
+    secrets = dict.fromkeys(("pin1", "s0-pin", "password_again", "csrfmiddlewaretoken"), "a secret of many signs")
+    page = client.post("/refuse/", {"opinion": TYPED, **secrets}).text
+    assert TYPED in page
+    assert "a secret of many signs" not in page
+
+
+@pytest.mark.urls(__name__)
+@pytest.mark.django_db
 def test_what_the_database_cannot_hold_is_refused_and_no_fault_of_the_server(client: Client) -> None:
     """As PostgreSQL answers a text that is too long, or a search with a zero byte."""
     answer = client.post("/overflow/", {"text": TYPED})

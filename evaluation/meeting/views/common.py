@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from django.forms import BaseForm, Form
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import NoReverseMatch, reverse
 
 from evaluation.core.views import answer
 from evaluation.meeting.models import Attendee, Meeting
@@ -61,11 +60,3 @@ class Page:
             message=message,
             then=then or redirect(self.name, code),
         )
-
-
-def link(name: str, *args: object) -> str:
-    """The address of a page of another layer; "" while it has none."""
-    try:
-        return reverse(name, args=args)
-    except NoReverseMatch:
-        return ""

@@ -5,11 +5,11 @@ from random import SystemRandom
 
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms import posted
-from evaluation.core.errors import NotAllowed
 from evaluation.core.forms import ReasonForm
 from evaluation.core.tables import render_list
 from evaluation.core.views import answer
@@ -34,7 +34,6 @@ from evaluation.meeting.transitions import (
     DO_STEP,
     END_PRACTICE,
     FILL_ATTENDEES,
-    LEADERS,
     MAKE_READY,
     REOPEN,
     SET_AGENDA,
@@ -44,7 +43,7 @@ from evaluation.meeting.transitions import (
     being_evaluated,
     is_evaluated,
 )
-from evaluation.meeting.views.common import Page, link, meeting_of
+from evaluation.meeting.views.common import Page, meeting_of
 from evaluation.meeting.views.sheet import SHEET, pressed_there
 from evaluation.meeting.wording import WORDING, default_sentence
 from evaluation.plan.states import PlanState
@@ -56,15 +55,14 @@ from evaluation.roster.requests import MemberRequest
 def meetings(request: MemberRequest) -> HttpResponse:
     member = request.membership
     table = MeetingsTable(visible_to(member).order_by("-starts_at", "-pk"))
-    facts = {"may_create": member.role in LEADERS, "may_word": WORD_HOST.may(member, member.congress)}
+    facts = {"may_create": CREATE.role_may(member), "may_word": WORD_HOST.may(member, member.congress)}
     return render_list(request, table, "meeting/meetings.html", facts)
 
 
 @require_http_methods(["GET", "POST"])
 def create_meeting(request: MemberRequest) -> HttpResponse:
     member = request.membership
-    if member.role not in LEADERS:
-        raise NotAllowed(role=member.get_role_display())
+    CREATE.permit_role(member)
     plans = CREATE.open_to(member)
     return answer(
         request,
@@ -105,9 +103,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "facts": facts_of(meeting),
         "agenda": agenda_of(meeting),
         "namesakes": unresolved_namesakes(meeting) if leads else [],
-        "print_url": link("print_slips", meeting.poll_code) if prints else "",
-        "results_url": link("results", meeting.code),
-        "reports_url": link("list_reports"),
+        "print_url": reverse("print_slips", args=[meeting.poll_code]) if prints else "",
         "leads": leads,
         "helps": leads or DO_STEP.may(member, meeting),
         "cancel_form": ReasonForm(),

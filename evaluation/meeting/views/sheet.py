@@ -18,7 +18,7 @@ from evaluation.meeting.presenters.announcement import announcement_of
 from evaluation.meeting.presenters.run_sheet import Sheet, sheet_of
 from evaluation.meeting.queries import attendance_of, cast_and_issued, early_discrepancies_of, poll_of
 from evaluation.meeting.transitions import CALL_VOTE
-from evaluation.meeting.views.common import Page, link
+from evaluation.meeting.views.common import Page
 from evaluation.roster.requests import MemberRequest
 from voting.models import Poll
 from voting.queries.figures import printings
@@ -79,7 +79,7 @@ def _button_url(meeting: Meeting, sheet: Sheet) -> str:
         return ""
     else:
         name = OUTCOME_BY.get(kind, "do_step")
-    return link(name, meeting.code) or reverse("do_step", args=[meeting.code])
+    return reverse(name, args=[meeting.code])
 
 
 def _is_ahead(meeting: Meeting) -> bool:
@@ -149,7 +149,7 @@ def _result_sheet(meeting: Meeting, poll: Poll | None) -> str:
     """The address of 测评结果报告单, once there are results."""
     if poll is None or poll.state != State.ANNOUNCED or meeting.practice:
         return ""
-    return link("paper", meeting.plan.code, f"result_sheet-{meeting.code}")
+    return reverse("paper", args=[meeting.plan.code, f"result_sheet-{meeting.code}"])
 
 
 def _to_confirm(poll: Poll | None, kind: str) -> list[QuestionLine]:
@@ -160,7 +160,7 @@ def _to_confirm(poll: Poll | None, kind: str) -> list[QuestionLine]:
 def _links(poll_code: str) -> dict[str, str]:
     """Pages of the vote's own layer."""
     names = ("print_slips", "enter_paper", "vote", "void_poll", "reconciliation", "zero_report", "officers")
-    return {name: address for name in names if (address := link(name, poll_code))}
+    return {name: reverse(name, args=[poll_code]) for name in names}
 
 
 def _scrutineer_forms(meeting: Meeting, kind: str, poll: Poll | None) -> list[ScrutineerForm]:

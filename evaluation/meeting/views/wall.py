@@ -10,6 +10,7 @@ from django.contrib.auth.decorators import login_not_required
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.template.loader import render_to_string
+from django.urls import reverse
 from django.utils.translation import get_language
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
@@ -18,7 +19,6 @@ from evaluation.core.qr import qr
 from evaluation.meeting.live import timed, version_of, version_shown
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.wall import heading_of, scene_of
-from evaluation.meeting.views.common import link
 from evaluation.roster.requests import name_office
 
 
@@ -65,7 +65,9 @@ def _meeting(code: str) -> Meeting:
 def _scene(meeting: Meeting) -> dict[str, object]:
     version = version_shown(meeting)  # first: a ballot that comes in between is shown, and asked for once more
     scene = scene_of(meeting)
-    address = scene.vote_address and scene.vote_address + (link("vote", meeting.poll_code) or "/")
+    address = (
+        scene.vote_address and meeting.poll_code and scene.vote_address + reverse("vote", args=[meeting.poll_code])
+    )
     return {
         "meeting": meeting,
         "heading": heading_of(meeting),

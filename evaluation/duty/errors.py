@@ -15,7 +15,7 @@ class NotNow(Refusal):
 class AlreadyStarted(Refusal):
     code = "duty.already_started"
     what = _("Your reply was not saved.")
-    why = _("“%(name)s” has already started.")
+    why = _("The activity has already started or was cancelled.")
     now = _("Phone the office if something has come up.")
 
 

@@ -4,10 +4,12 @@ from functools import partial
 from typing import cast
 
 from django.db.models import Model, Q, QuerySet
+from django.utils import timezone
 
 from evaluation.core import todos
 from evaluation.core.transitions import Condition, Facts, Transition
 from evaluation.duty.errors import (
+    AlreadyStarted,
     AttendanceNotRecorded,
     NoLeaveAsked,
     NothingObjected,
@@ -44,6 +46,14 @@ def attendances() -> QuerySet[Attendance]:
     return Attendance.objects.select_related("activity__congress", "mandate__deputy")
 
 
+class BeforeStart(Transition[Attendance]):
+    """Possible until the activity starts or is cancelled. `needs` cannot say so, as the time moves on."""
+
+    def conditions(self, by: Membership) -> list[Condition]:
+        ahead = Q(activity__state=PLANNED, activity__begins_at__gt=timezone.now())
+        return [*super().conditions(by), Condition(ahead, AlreadyStarted)]
+
+
 of_held = partial(Transition, rows=activities, who=holder, not_now=NotNow)
 
 PLAN = Transition("duty.plan_activity", rows=Congress.objects.all, who=planner)
@@ -57,7 +67,7 @@ MARK_HELD = of_held("duty.mark_held", within={PLANNED}, to=HELD)  # once everyon
 SIGN_IN = of_held("duty.sign_in", within={PLANNED}, who=staff(Role.DEPUTY))
 
 # Attendance changes log no audit events, because there are millions of rows.
-ANSWER = Transition("duty.answer_invitation", rows=attendances, who=own)
+ANSWER = BeforeStart("duty.answer_invitation", rows=attendances, who=own)
 DECIDE_LEAVE = Transition(
     "duty.decide_leave", rows=attendances, who=of_activity(holder), never=oneself,
     needs=[Condition(Q(answer=Answer.LEAVE_ASKED), NoLeaveAsked)],

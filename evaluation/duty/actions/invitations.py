@@ -1,13 +1,10 @@
 """Replying to invitations and deciding leave requests."""
 
-from django.utils import timezone
-
 from evaluation.core.errors import ReasonMissing
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
-from evaluation.duty.errors import AlreadyStarted
 from evaluation.duty.models import Attendance
-from evaluation.duty.states import ActivityState, Answer
+from evaluation.duty.states import Answer
 from evaluation.duty.transitions import ANSWER, DECIDE_LEAVE
 from evaluation.roster.models import Membership
 
@@ -15,9 +12,6 @@ from evaluation.roster.models import Membership
 @action(ANSWER)
 def answer_invitation(*, attendance: Attendance, by: Membership, comes: bool, reason: str = "") -> Logged[Attendance]:
     """Accept an invitation, or request leave with a reason. Raises AlreadyStarted, ReasonMissing."""
-    activity = attendance.activity
-    if activity.state != ActivityState.PLANNED or activity.begins_at <= timezone.now():
-        raise AlreadyStarted(name=activity.title)
     if not comes and not reason.strip():
         raise ReasonMissing
     attendance.answer = Answer.COMING if comes else Answer.LEAVE_ASKED

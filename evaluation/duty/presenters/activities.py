@@ -10,7 +10,7 @@ from evaluation.core.wording import join_words
 from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.queries import sums_of
 from evaluation.duty.states import ActivityState, Answer
-from evaluation.duty.transitions import CANCEL, DECIDE_LEAVE, EDIT, RECORD_ATTENDANCE, REMIND, RESOLVE_OBJECTION
+from evaluation.duty.transitions import ANSWER, CANCEL, DECIDE_LEAVE, EDIT, RECORD_ATTENDANCE, REMIND, RESOLVE_OBJECTION
 from evaluation.roster.models import Membership
 
 
@@ -111,16 +111,16 @@ class ActivityPage:
 class InvitationPage:
     """The activity page for an invited deputy."""
 
-    def __init__(self, attendance: Attendance) -> None:
-        self.attendance, self.activity = attendance, attendance.activity
+    def __init__(self, attendance: Attendance, by: Membership) -> None:
+        self.attendance, self.activity, self.by = attendance, attendance.activity, by
 
     @property
     def facts(self) -> list[tuple[str, object]]:
         return facts_of(self.activity)
 
-    @property
+    @cached_property
     def open(self) -> bool:
-        return self.activity.state == ActivityState.PLANNED and self.activity.begins_at > timezone.now()
+        return allowed(self.by, ANSWER, self.attendance)
 
     @property
     def held(self) -> bool:

@@ -63,7 +63,7 @@ def activity(request: MemberRequest, code: str) -> HttpResponse:
     found, by = activity_of(request.membership, code), request.membership
     if by.role == Role.DEPUTY:
         own = Attendance.objects.select_related("activity").get(activity=found, mandate__deputy=by.deputy_id)
-        return render(request, "duty/invitation.html", {"page": InvitationPage(own)})
+        return render(request, "duty/invitation.html", {"page": InvitationPage(own, by)})
     return render_list(request, PeopleTable(people_of(found)), "duty/activity.html", {"page": ActivityPage(found, by)})
 
 

@@ -58,7 +58,7 @@ def _answer_as_invited(
         partial(action, attendance=own),
         form,
         template="duty/invitation.html",
-        facts={"page": InvitationPage(own)},
+        facts={"page": InvitationPage(own, request.membership)},
         message=message,
         then=redirect(safe_path(request, there)) if there else redirect("activity", code),
     )

@@ -9,6 +9,7 @@ from django.test import Client
 from openpyxl import load_workbook
 from pytest_django import DjangoAssertNumQueries
 
+from evaluation.core.errors import ChangedMeanwhile
 from evaluation.roster.actions import choose_voters, import_roster
 from evaluation.roster.errors import NotAllowed
 from evaluation.roster.models import Deputy, Mandate, Membership, StandingMember, UploadedTable, VoterRep
@@ -209,7 +210,7 @@ def test_facts_are_changed_by_hand_and_never_over_somebody_elses(people: People,
     refused = client.post(address, {**posted, "phone": "13922222222"})
     assert refused.status_code == 409
     assert 'name="phone" value="13922222222"' in refused.text
-    assert "查看最新信息" in refused.text
+    assert str(ChangedMeanwhile.why) in refused.text
     assert client.post(address, {**posted, "name": "#1"}).status_code == 422
     assert client.post(address, {**posted, "birth_month": "春天"}).status_code == 422
 

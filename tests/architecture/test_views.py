@@ -12,7 +12,7 @@ BY_HAND = {
     "evaluation/duty/views/records.py": {"_pass": BULK},
     "evaluation/meeting/views/running.py": {
         "agree_scrutineers": "a form for each row",
-        "officers_act": "one refusal changes the form",
+        "officers_action": "one refusal changes the form",
     },
     "evaluation/plan/views/editing.py": {"publish_plan": "shows what is missing instead of a form"},
     "evaluation/points/views/tables.py": {"_read": "a calculation; nothing is done"},

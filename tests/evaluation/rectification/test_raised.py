@@ -75,6 +75,8 @@ def test_a_voter_follows_an_item_into_the_next_year(item: Item, people: People) 
     Plan.objects.update(state="finished")
     with pytest.raises(YearOver):
         confirm_resolved(code=CODE, resolved=False, by=people.insider)
+    too_late = Client().post(reverse("confirm_resolved"), {"code": CODE, "resolved": "no", "note": "还是黑的"})
+    assert (too_late.status_code, "还是黑的" in too_late.text) == (409, True)
     following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
     (new,) = carry_over_items(assessments=[following], by=people.insider)
     Item.objects.filter(pk=new.pk).update(measure="开春换灯")

@@ -15,11 +15,12 @@ from operator import and_
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, ParamSpec, TypeVar, cast
 
+from django.core.exceptions import ObjectDoesNotExist
 from django.db import transaction
 from django.db.models import BooleanField, ExpressionWrapper, Model, Q, QuerySet
 
 from evaluation.core.audit import log_event
-from evaluation.core.errors import NotAllowed, NotYourself
+from evaluation.core.errors import DeletedMeanwhile, NotAllowed, NotYourself
 
 if TYPE_CHECKING:
     from documents.errors import Refusal
@@ -221,7 +222,10 @@ def action(transition: Transition[M]) -> Callable[[Callable[P, Logged[R]]], Call
             given = cast("dict[str, Any]", kwargs)
             by = given["by"]
             with transaction.atomic():
-                row, changed = transition.lock(by, given[subject.name])
+                try:
+                    row, changed = transition.lock(by, given[subject.name])
+                except ObjectDoesNotExist:
+                    raise DeletedMeanwhile from None
                 given[subject.name] = changed
                 result, facts, about = function(*args, **kwargs)
                 if transition.to is not None:

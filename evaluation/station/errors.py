@@ -12,6 +12,14 @@ class NotNow(Refusal):
     now = _("Reload the page to see its current status.")
 
 
+class NameTaken(Refusal):
+    code = "station.name_taken"
+    status = 422
+    what = _("The station was not saved.")
+    why = _("There is already a station called “%(name)s”.")
+    now = _("Enter a different name, or edit that station.")
+
+
 class NobodyAssigned(Refusal):
     code = "station.nobody_assigned"
     status = 422

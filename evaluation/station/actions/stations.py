@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.models import Congress, Mandate, Membership
+from evaluation.station.errors import NameTaken
 from evaluation.station.models import Equipment, LocalRules, Station
 from evaluation.station.rules import Rules
 from evaluation.station.transitions import ADD, EDIT, EQUIP, SET_RULES
@@ -51,6 +52,8 @@ def declare_equipment(*, station: Station, by: Membership, year: int, lines: Col
 
 
 def _save(station: Station, facts: Facts) -> Station:
+    if station.congress.stations.filter(name=facts["name"]).exclude(pk=station.pk).exists():
+        raise NameTaken(name=facts["name"])
     for name in ("name", "address", "phone", "hours", "keeper"):
         setattr(station, name, facts[name])
     station.save()

@@ -7,7 +7,7 @@ from evaluation.duty.models import Decision
 from evaluation.duty.states import RecordState
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import deputies_behind
-from evaluation.roster.relations import staff
+from evaluation.roster.relations import staff, while_in_office
 from evaluation.roster.states import Role
 
 planner = staff(Role.ORGANISER, Role.GROUP_LEADER, congress="pk")
@@ -18,6 +18,11 @@ def holder(by: Membership) -> Q:
     if by.role == Role.GROUP_LEADER:
         return Q(group=by.group_id or 0)
     return staff(Role.ORGANISER)(by)
+
+
+def deputy_of_congress(by: Membership) -> Q:
+    """Match the activities of a deputy's congress, while the deputy has a mandate to attend with."""
+    return Q(congress=by.congress_id) & while_in_office(by) if by.role == Role.DEPUTY else NOBODY
 
 
 def of_activity(relation: Relation) -> Relation:

@@ -3,7 +3,7 @@
 from functools import partial
 from typing import cast
 
-from django.db.models import Model, Q, QuerySet
+from django.db.models import Exists, Model, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from evaluation.core import todos
@@ -18,11 +18,12 @@ from evaluation.duty.errors import (
     RecordNotNow,
     SecondPerson,
 )
-from evaluation.duty.models import Activity, Attendance, Month, Record
+from evaluation.duty.models import Activity, Attendance, Decision, Month, Record
 from evaluation.duty.relations import (
     adder,
     checker,
     decided_before,
+    deputy_of_congress,
     holder,
     of_activity,
     oneself,
@@ -64,7 +65,7 @@ REMIND = of_held("duty.remind_invited", within={PLANNED})
 CANCEL = of_held("duty.cancel_activity", within={PLANNED}, to=CANCELLED)
 RECORD_ATTENDANCE = of_held("duty.record_attendance", within={PLANNED, HELD})
 MARK_HELD = of_held("duty.mark_held", within={PLANNED}, to=HELD)  # once everyone's attendance is recorded
-SIGN_IN = of_held("duty.sign_in", within={PLANNED}, who=staff(Role.DEPUTY))
+SIGN_IN = of_held("duty.sign_in", within={PLANNED}, who=deputy_of_congress)
 
 # Attendance changes log no audit events, because there are millions of rows.
 ANSWER = BeforeStart("duty.answer_invitation", rows=attendances, who=own)
@@ -105,6 +106,7 @@ class SecondReview(OfRecord):
 
 
 CLAIMED, CHECKED, VERIFIED, NOT_COUNTED, DISPUTED, WITHDRAWN = RecordState
+OBJECTIONS = Decision.objects.filter(record=OuterRef("pk"), state_after=DISPUTED)
 of_record = partial(OfRecord, rows=records, not_now=RecordNotNow)
 second_look = partial(SecondReview, rows=records, not_now=RecordNotNow, who=rechecker, never=oneself)
 
@@ -120,5 +122,5 @@ VERIFY = second_look("duty.verify_record", within={CHECKED, DISPUTED}, to=VERIFI
 REJECT = second_look("duty.reject_record", within={CHECKED, DISPUTED}, to=NOT_COUNTED)
 OBJECT = of_record(
     "duty.object_to_record", who=own, within={VERIFIED, NOT_COUNTED}, to=DISPUTED,
-    needs=[Condition(~Q(decisions__state_after=DISPUTED), ObjectedBefore)],
+    needs=[Condition(~Q(Exists(OBJECTIONS)), ObjectedBefore)],
 )  # fmt: skip

@@ -5,7 +5,7 @@ from functools import partial
 from django.db.models import Q
 
 from evaluation.cases.transitions import OfCase
-from evaluation.core.transitions import Condition, Transition
+from evaluation.core.transitions import NOBODY, Condition, Transition
 from evaluation.plan import relations
 from evaluation.plan.queries import assessments
 from evaluation.plan.transitions import YEAR, in_open_year
@@ -13,6 +13,7 @@ from evaluation.rectification.errors import NotNow
 from evaluation.rectification.queries import items
 from evaluation.rectification.states import WITH_THE_DEPUTY, ItemState
 from evaluation.roster.models import Membership
+from evaluation.roster.states import Role
 
 OPEN, UNDER_WAY, HANDED_IN, RETURNED, CLOSED, CARRIED_OVER = ItemState
 
@@ -20,6 +21,11 @@ OPEN, UNDER_WAY, HANDED_IN, RETURNED, CLOSED, CARRIED_OVER = ItemState
 def raiser(by: Membership) -> Q:
     """Who may add an item: the deputy, the reviewer or the office."""
     return relations.writer(by) | relations.reviewer(by)
+
+
+def sitting_deputy(by: Membership) -> Q:
+    """Who may write a suggestion: the deputy, until the mandate ends."""
+    return relations.deputy(by) & Q(mandate__ended_on=None) if by.role == Role.DEPUTY else NOBODY
 
 
 of_item = partial(OfCase, rows=items, not_now=NotNow, needs=YEAR, locks=["assessment__plan"])
@@ -31,7 +37,7 @@ PLAN = working("rectification.plan_item", within=set(WITH_THE_DEPUTY))  # the ac
 SUGGEST = working(
     "rectification.suggest_item",
     within=set(WITH_THE_DEPUTY),
-    who=relations.of(relations.deputy),
+    who=relations.of(sitting_deputy),
     needs=[*YEAR, Condition(Q(taken_up_as=None), NotNow)],
 )
 REPORT = working("rectification.report_progress", within={UNDER_WAY, RETURNED})

@@ -1,9 +1,9 @@
 """A user's relations to the roster. Each relation is a Q over the rows being checked."""
 
-from django.db.models import OuterRef, Q, Subquery
+from django.db.models import Exists, OuterRef, Q, Subquery
 
 from evaluation.core.transitions import NOBODY, Relation
-from evaluation.roster.models import Membership, User
+from evaluation.roster.models import Mandate, Membership, User
 from evaluation.roster.states import GUARDED_ROLES, OFFICE_ROLES, Role
 
 
@@ -13,6 +13,11 @@ def staff(*roles: Role, congress: str = "congress") -> Relation:
     `congress`: where the row has it.
     """
     return lambda by: Q(**{congress: by.congress_id}) if by.role in {Role.SYSTEM, *roles} else NOBODY
+
+
+def while_in_office(by: Membership) -> Q:
+    """True of every row while the member has a running mandate."""
+    return Q(Exists(Mandate.objects.filter(deputy=by.deputy_id, ended_on=None)))
 
 
 def office_or_leader(*, congress: str = "congress", group: str = "group") -> Relation:

@@ -4,6 +4,7 @@ from django.db.models import Q, QuerySet
 
 from evaluation.core.transitions import NOBODY, Relation
 from evaluation.roster.models import Membership
+from evaluation.roster.relations import while_in_office
 from evaluation.roster.states import Role
 from evaluation.station.models import Station
 
@@ -29,7 +30,8 @@ def at_station(*roles: Role, field: str = "station") -> Relation:
 
 
 def assigned_deputy(by: Membership) -> Q:
-    return at_station(Role.DEPUTY)(by) if by.role == Role.DEPUTY else NOBODY
+    """Match the concerns of a deputy's stations, while the deputy has a mandate."""
+    return at_station(Role.DEPUTY)(by) & while_in_office(by) if by.role == Role.DEPUTY else NOBODY
 
 
 def handler(by: Membership) -> Q:

@@ -8,7 +8,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
-from evaluation.core.errors import NotAllowed, ReasonMissing
+from evaluation.core.errors import ReasonMissing
 from evaluation.core.notices import announce
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
@@ -102,9 +102,7 @@ def sign_in(*, activity: Activity, by: Membership) -> Logged[Attendance]:
     _check_day(activity)
     found = activity.attendances.filter(mandate__deputy=by.deputy_id).first()
     if found is None:
-        mandate = Mandate.objects.filter(deputy=by.deputy_id, ended_on=None).first()
-        if mandate is None:
-            raise NotAllowed(role=by.get_role_display())
+        mandate = Mandate.objects.filter(deputy=by.deputy_id, ended_on=None)[0]
         found = Attendance(activity=activity, mandate=mandate, invited=False)
     if found.presence not in THERE:
         found.presence = Presence.PRESENT

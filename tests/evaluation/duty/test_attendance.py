@@ -5,6 +5,7 @@ import pytest
 from documents.tables import Sheet, to_xlsx
 from evaluation.core.asks import asked_of
 from evaluation.core.models import Notice
+from evaluation.core.transitions import who_may
 from evaluation.duty.actions import (
     import_attendance,
     object_to_attendance,
@@ -16,7 +17,9 @@ from evaluation.duty.actions import (
 from evaluation.duty.attendance_text import Mark
 from evaluation.duty.errors import NotStarted, NotUnderstood
 from evaluation.duty.states import ActivityState, Answer, Presence
+from evaluation.duty.transitions import SIGN_IN
 from evaluation.roster.models import Mandate
+from evaluation.roster.queries import system_membership
 from tests.evaluation.duty.test_activities import of
 from tests.factories import make_activity
 from tests.people import People, make_deputy
@@ -81,6 +84,13 @@ def test_nobody_was_there_before_the_day(people: People) -> None:
         record_sentence(activity=activity, line="全部到会", by=people.insider)
     with pytest.raises(NotStarted):
         sign_in(activity=activity, by=people.deputy)
+
+
+def test_only_a_deputy_with_a_mandate_may_check_in(people: People) -> None:
+    activity = make_activity(people.insider, hours=-1)
+    Mandate.objects.filter(pk=people.other_mandate.pk).update(ended_on=people.term.started_on)
+    accounts = [people.deputy, people.other_deputy, system_membership(people.town)]
+    assert who_may(accounts, SIGN_IN, activity) == [people.deputy]
 
 
 def test_who_signs_in_at_the_entrance_is_there_invited_or_not(people: People) -> None:

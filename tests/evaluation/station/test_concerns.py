@@ -14,11 +14,11 @@ from pytest_django import Settings
 from evaluation.cases.feedback import VoterFeedback, voter_feedback
 from evaluation.core.asks import asked_of
 from evaluation.core.errors import NotAllowed
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import system_membership
 from evaluation.station import actions
 from evaluation.station.actions.concerns import LOOK_TWICE, TOO_MANY
-from evaluation.station.errors import NotNow, TooMany, UnknownSlip
+from evaluation.station.errors import NameTaken, NotNow, TooMany, UnknownSlip
 from evaluation.station.models import Concern, Station
 from evaluation.station.queries import RuleBook, concern_of_slip, concerns_visible_to, due_on
 from evaluation.station.states import State
@@ -103,6 +103,18 @@ def test_a_deputy_makes_a_suggestion_of_it(people: People, station: Station) -> 
     assert "提交" in Client().get(reverse("slip", args=[slip.code])).content.decode()
     actions.reopen(concern=slip.concern, words="路还是黑的", by=system_membership(people.town))
     assert voter_feedback(suggestion) == [VoterFeedback(is_solved=False, words="路还是黑的")]
+
+
+def test_deputy_whose_mandate_has_ended_makes_no_suggestion_of_it(people: People, station: Station) -> None:
+    concern = heard(station, people.insider).concern
+    Mandate.objects.update(ended_on=concern.made_on)
+    with pytest.raises(NotAllowed):
+        actions.take_up(concern=concern, title="关于修复路灯的建议", proposal="请更换。", by=people.deputy)
+
+
+def test_second_station_of_the_same_name_is_refused(people: People, station: Station) -> None:
+    with pytest.raises(NameTaken):
+        make_station(people.insider, name=station.name)
 
 
 def test_a_flood_is_marked_and_then_stopped(people: People, station: Station) -> None:

@@ -5,9 +5,11 @@ from collections.abc import Callable
 from django.test import Client
 from django.urls import reverse
 
+from evaluation.core.transitions import allowed
 from evaluation.opinion.actions import make_poster, post_opinion
 from evaluation.rectification.actions import add_item, suggest_item
-from evaluation.roster.models import Membership
+from evaluation.rectification.transitions import SUGGEST
+from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import system_membership
 from evaluation.suggestion import actions
 from evaluation.suggestion.presenters import public_history
@@ -53,3 +55,10 @@ def test_a_voter_reads_nothing_confidential(people: People) -> None:
     assert [step["note"] for step in public_history(one)] == ["", "涉及个人信息"]
     one.is_confidential = True
     assert [step["note"] for step in public_history(one)] == ["", ""]
+
+
+def test_deputy_whose_mandate_has_ended_is_not_offered_to_make_a_suggestion_of_an_item(people: People) -> None:
+    about = make_assessment(make_plan(people.town), people.deputy_mandate)
+    item = add_item(assessment=about, problem="路灯坏了", by=people.insider)
+    Mandate.objects.update(ended_on=people.term.started_on)
+    assert not allowed(people.deputy, SUGGEST, item)

@@ -1,81 +1,93 @@
-"""Everybody tries every action of every stage at random, also two people at the same moment."""
+"""Every transition of every module is tried in every state, at random, and by two people at the same moment.
 
-import inspect
-import random
-import threading
-from collections.abc import Callable
-from typing import Any
+The actions are found by themselves. `tests/walker/world.py` has their rows, `arguments.py` their other arguments.
+"""
+
+import os
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from django.db import connection, transaction
+from django.db import transaction
 from django.db.models import Model
 
-from documents.errors import Refusal
-from evaluation.core.errors import NotAllowed
-from evaluation.core.models import AuditEvent
-from evaluation.core.transitions import Transition, allowed
+from evaluation.core.transitions import allowed
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
 from evaluation.rectification.actions import carry_over_items
 from evaluation.rectification.models import Item
 from evaluation.rectification.states import ItemState
 from evaluation.rectification.transitions import CARRY_OVER
-from evaluation.report.models import DutyReport
-from evaluation.report.states import ReportState
-from evaluation.roster.models import Membership
-from tests.architecture.test_closed_years import CLOSED, STAGES, actions_of, given, told
-from tests.evaluation.report.test_report_transitions import ALL, DO, GIVEN, everybody, make_report
+from tests.evaluation.report.test_report_transitions import everybody
 from tests.factories import make_assessment, make_plan
 from tests.people import People
+from tests.replay import replayed
+from tests.walker.race import Race, close_connections
+from tests.walker.walker import Sweep, Walker, actions_by_model, all_transitions, name_of, states_of, transition_of
+from tests.walker.world import Cast, World
 
-Action = Callable[..., object]
-
-
-def with_transition() -> list[tuple[str, str, Action, Transition[Any]]]:
-    """Stage, name, function and transition of every action that has one."""
-    actions = [(stage, name, action) for stage in STAGES for name, action in actions_of(stage)]
-    return [(*found, vars(found[2])["transition"]) for found in actions if "transition" in vars(found[2])]
-
-
-def refusals_of(transition: Transition[Any], by: Membership) -> tuple[type[Refusal], ...]:
-    """What the transition itself refuses with; everything else is refused by the action."""
-    return (NotAllowed, *(condition.refusal for condition in transition.conditions(by)))
-
-
-def answer_of(action: Action, **arguments: Any) -> Refusal | None:
-    try:
-        action(**arguments)
-    except Refusal as refusal:
-        return refusal
-    return None
+MODELS = sorted(actions_by_model(), key=lambda model: model.__name__)
+SEED = os.environ.get("WALK_SEED", "0")
+# transitions that no `@action` has, and where they are tried
+WITHOUT_ACTION = {
+    "opinion.make_poster": "the second one of this name, which `make_poster` checks for a poster about one deputy",
+    "rectification.carry_over_item": "moves many rows at once: see the last test",
+}
 
 
-def gone(known: dict[str, Any]) -> bool:
-    rows = [row for row in known.values() if isinstance(row, Model)]
-    return not all(type(row)._base_manager.filter(pk=row.pk).exists() for row in rows)
+@pytest.fixture
+@replayed
+def cast(people: People) -> Cast:
+    return Cast(people)
+
+
+def test_every_transition_has_an_action_that_is_tried() -> None:
+    tried = {id(transition_of(action)) for actions in actions_by_model().values() for action in actions}
+    assert {one.name for one in all_transitions() if id(one) not in tried} == set(WITHOUT_ACTION)
 
 
 @pytest.mark.once
-@pytest.mark.parametrize("seed", range(2))
-def test_what_is_offered_can_be_done_and_nothing_else(people: People, seed: int) -> None:
-    chance = random.Random(seed)  # noqa: S311 - a walk, no secret
-    known, tried, done = given(people), with_transition(), set()
-    for _ in range(250):
-        stage, name, action, transition = chance.choice(tried)
-        by = chance.choice(list(everybody(people).values()))
-        rows = {key: known.get(key) for key in ("attendee", *inspect.signature(action).parameters)}
-        known |= {key: type(row)._base_manager.get(pk=row.pk) for key, row in rows.items() if isinstance(row, Model)}
-        row = known[next(iter(inspect.signature(action).parameters))]
-        offered, state = allowed(by, transition, row), getattr(row, "state", None)
-        with transaction.atomic():
-            answer = answer_of(action, **told(stage, name, action, known) | {"by": by})
-            # the others are tried in an open year, on the same rows
-            transaction.set_rollback(transition.to in CLOSED or (answer is None and gone(known)))
-        refused_by_rule = isinstance(answer, refusals_of(transition, by))
-        assert refused_by_rule != offered, f"{name} by {by} while {state}: offered is {offered}, the answer: {answer}"
-        if answer is None:
-            done.add(name)
-    assert len(done) > 5
+@pytest.mark.parametrize("model", MODELS)
+def test_in_every_state_what_is_offered_can_be_done_and_nothing_else(cast: Cast, model: type[Model]) -> None:
+    sweep = Sweep(World(cast), model, seed=os.environ["TEST_NOW"])  # other people try it in each run
+    assert sweep.rows, f"add a property that returns a {model.__name__} to tests/walker/world.py"
+    missing = {name_of(action): names for action in sweep.actions if (names := sweep.arguments.missing(action))}
+    assert not missing, "add these arguments to tests/walker/arguments.py"
+    sweep.run()
+    never = {name_of(action): sweep.refusals.get(action) for action in sweep.actions if action not in sweep.done}
+    assert not never, "add a row to tests/walker/world.py, or arguments to arguments.py, with which these succeed"
+
+
+@pytest.mark.once
+def test_in_any_order_what_is_offered_can_be_done_and_nothing_else(cast: Cast) -> None:
+    """Nothing is undone here, so that each action meets what those of other modules have left."""
+    world = World(cast)
+    rows = {model: list(world.rows(model)) for model in MODELS}
+    walker = Walker(world, SEED)
+    walker.wander(rows)
+    assert len(walker.done) > 50
+
+
+@pytest.mark.django_db(transaction=True)
+def test_two_people_at_once_leave_a_history_that_one_after_the_other_could_have_made(cast: Cast) -> None:
+    with ThreadPoolExecutor(2) as threads:
+        try:
+            for model in filter(states_of, MODELS):
+                world = World(cast)  # a year of its own
+                row = next(world.rows(model))
+                assert Race(world, f"{SEED} {model.__name__}").run(row, 4, threads), f"no race for a {model.__name__}"
+        finally:
+            close_connections(threads)
+
+
+@pytest.mark.once
+def test_buttons_found_in_one_query_follow_no_relation_to_many(cast: Cast) -> None:
+    """There a condition would be asked of one related row, where `allowed` asks it of all. Use a subquery."""
+    roles = {by.role: by for by in reversed(cast.everybody)}.values()
+    for transition in all_transitions():
+        flags = {by.role: transition.flag(by) for by in roles if transition.role_may(by)}
+        joins = transition.rows().annotate(**{f"as_{role}": flag for role, flag in flags.items()}).query.alias_map
+        fields = [getattr(join, "join_field", None) for join in joins.values()]
+        assert not [one for one in fields if one and one.one_to_many], transition.name
 
 
 @pytest.mark.once
@@ -97,38 +109,3 @@ def test_what_is_offered_is_carried_over_and_nothing_else(people: People, state:
             able.add(by)
     assert (people.insider in able) == (state not in {ItemState.CLOSED, ItemState.CARRIED_OVER})
     assert not able & {people.colleague, people.stranger}  # the item is about the former
-
-
-@pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("seed", range(8))
-def test_two_people_at_once_leave_a_history_that_one_after_the_other_could_have_made(people: People, seed: int) -> None:
-    chance = random.Random(seed)  # noqa: S311 - a walk, no secret
-    report = make_report(people, state=chance.choice([ReportState.SUBMITTED, ReportState.RETURNED]))
-    first_state, last = report.state, AuditEvent.objects.latest("pk").pk
-    barrier = threading.Barrier(2)
-
-    def act(name: str, by: Membership) -> None:
-        try:
-            facts = GIVEN[name](DutyReport.objects.get(pk=report.pk))
-            barrier.wait()
-            DO[name](report=report, by=by, **facts)
-        except Refusal:
-            pass
-        finally:
-            connection.close()
-
-    names = chance.sample(["SUBMIT", "WITHDRAW", "ACCEPT", "RETURN"], 2)
-    threads = [threading.Thread(target=act, args=(name, people.insider)) for name in names]
-    for thread in threads:
-        thread.start()
-    for thread in threads:
-        thread.join()
-
-    state: str = first_state
-    by_name = {transition.name: transition for transition in ALL.values()}
-    for event in AuditEvent.objects.filter(pk__gt=last, target_type="report.dutyreport"):
-        transition = by_name[event.action]
-        assert state in transition.within, f"{event.action} while {state}"
-        state = transition.to or state
-    report.refresh_from_db()
-    assert report.state == state

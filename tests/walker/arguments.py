@@ -1,0 +1,177 @@
+"""What the walker passes to an action besides its row and `by`."""
+
+import inspect
+from collections.abc import Callable
+from datetime import time, timedelta
+from functools import cache
+from typing import Any
+
+from django.db.models import Model
+from django.utils import timezone
+
+from documents.templates import default_file
+from evaluation.appraisal import actions as appraisal
+from evaluation.archive import actions as archive
+from evaluation.duty import actions as duty
+from evaluation.library import actions as library
+from evaluation.meeting import actions as meeting
+from evaluation.meeting.models import AgendaItem, Attendee, Remark
+from evaluation.meeting.queries import open_step
+from evaluation.plan import actions as plan
+from evaluation.points import actions as points
+from evaluation.points.schemes import presets as points_presets
+from evaluation.public import actions as public
+from evaluation.report import actions as report
+from evaluation.roster import actions as roster
+from evaluation.roster.models import Mandate, VoterRep
+from evaluation.roster.read_for import read_for
+from evaluation.station import actions as station
+from evaluation.station.rules import Rules
+from evaluation.suggestion import actions as suggestion
+from evaluation.suggestion.schemes import presets as suggestion_presets
+from tests.evaluation.roster.taking import TANG
+from tests.evaluation.roster.taking import roster as roster_file
+from tests.tables import workbook
+from tests.walker.world import World
+from voting.states import Role
+from workflows.notices import actions as notices
+
+Action = Callable[..., object]
+SCHEME = "述职报告不超过2000字，述职不超过10分钟。测评分满意、基本满意、不满意三个等次。测评结果当场宣布。"
+
+
+class Arguments:
+    """A value that is callable is given the row. An argument that has no value here is some text."""
+
+    def __init__(self, world: World) -> None:
+        self.by_name, self.by_action = _by_name(world), _by_action(world)
+
+    def of(self, action: Action, row: Model) -> dict[str, Any]:
+        subject, *others = _required(action)
+        values = {one.name: self.by_name.get(one.name, "初稿") for one in others}
+        values[subject.name] = row if type(row).__name__ in str(subject.annotation) else self.by_name[subject.name]
+        values |= self.by_action.get(action, {})
+        return {name: value(row) if callable(value) else value for name, value in values.items()}
+
+    def missing(self, action: Action) -> list[str]:
+        known = self.by_name | self.by_action.get(action, {})
+        others = _required(action)[1:]
+        return [one.name for one in others if one.name not in known and one.annotation not in {str, "str"}]
+
+
+@cache
+def _required(action: Action) -> list[inspect.Parameter]:
+    parameters = inspect.signature(action).parameters.values()
+    return [one for one in parameters if one.name != "by" and one.default is one.empty and one.kind is one.KEYWORD_ONLY]
+
+
+def _by_name(world: World) -> dict[str, Any]:
+    people, today, now = world.people, world.today, timezone.now()
+    soon = today + timedelta(days=100)
+    return {
+        # what belongs to the row is unsaved if it has none, which is enough to be refused
+        "attendee": lambda row: row.attendees.filter(votes=True).last() or Attendee(meeting=row),
+        "agenda_item": lambda row: row.deputies.first() or AgendaItem(meeting=row),
+        "remark": lambda row: (
+            Remark.objects.filter(agenda_item__meeting=row).first() or Remark(agenda_item=AgendaItem(meeting=row))
+        ),
+        "person": lambda row: VoterRep.objects.filter(congress=row).first() or VoterRep(congress=row),
+        "deputy": people.deputy_mandate.deputy, "user": people.deputy.user,
+        "mandates": [people.deputy_mandate], "group": people.second_group, "constituency": people.constituency,
+        "successor": people.teller.user, "witness": people.administrator, "reviewer": people.other_leader,
+        "lead": world.cast.lead_unit.department,
+        "lock_version": lambda row: row.lock_version, "number": lambda row: row.pk, "year": today.year, "page": 1,
+        "day": today, "heard_on": today, "decided_on": today, "ended_on": today, "started_on": today,
+        "due_on": soon, "until": soon, "check_until": soon, "starts_at": now, "expires_at": now + timedelta(days=9),
+        "scheme": "town", "level": "town", "channel": "visit", "series": "十五届人大三次会议", "role": "teller",
+        "group_role": "member", "process": "satisfied", "result": "satisfied", "decision": "agenda",
+        "supervision": "chair", "retention_class": "notice", "address": "http://10.0.0.2", "field": "name",
+        "data": b"x", "file_name": "x.docx", "files": [("x.docx", b"x")],
+        "sheet": {}, "marks": {}, "answers": {}, "facts": {}, "parameters": {}, "opinions": [], "passed_on": [],
+        "problems": [], "lines": [], "todos": [], "parts": ["news"], "content_items": ["履职情况"], "schedule": None,
+        "comes": True, "granted": True, "there": True, "one_check": True, "reminds": True, "resolved": True,
+        "opened": False, "active": False, "votes": False, "same": False, "shows_post": True, "is_confidential": False,
+    }  # fmt: skip
+
+
+def _by_action(world: World) -> dict[Action, dict[str, Any]]:
+    people, today, now = world.people, world.today, timezone.now()
+    activity = {
+        "kind": "training", "title": "培训", "place": "代表之家", "begins_at": now, "ends_at": now + timedelta(hours=1),
+        "notes": "", "in_plan": True, "groups": [],
+    }  # fmt: skip
+    article = {"kind": "news", "title": "会议召开", "text": "今日召开。", "is_public": True}
+    text = {"title": "关于路灯的建议", "situation": "路灯坏了。", "proposal": "请更换。", "wished": "", "others": []}
+    desk = {"name": "新联络站", "address": "村委会", "phone": "", "hours": "", "keeper": None, "deputies": ()}
+    letter = {"key": "hand_over-20260330"}
+    template = {"kind": "mobilisation_notice"}
+    return {
+        appraisal.begin_appraisal: {"scheme": "rongchang"},
+        appraisal.take_earlier_years: {"data": workbook(("姓名", "年度", "得分"), ("唐小溪", 2018, 80))},
+        appraisal.take_ratings: {"data": workbook(("姓名", "主席团评分"), ("唐小溪", 90))},
+        archive.issue_letter: letter | {"number": 1},
+        archive.file_paper: {"kind": "agenda"},
+        archive.prepare_letter: letter,
+        archive.take_template: template | {"data": default_file(template["kind"])},
+        archive.withdraw_letter: {"plan": lambda _row: world.plan, "key": "mobilisation"},
+        duty.add_record: {"kind": "visit_voters"},
+        duty.edit_activity: activity,
+        duty.plan_activity: activity,
+        duty.refuse_record: {"reason": "own_job"},
+        duty.reject_record: {"reason": "own_job"},
+        duty.sign_in_at_desk: {"mandate": people.deputy_mandate.pk},
+        library.add_text: {"shelf": "law", "text": "办法\n第一条 内容"},
+        meeting.add_remark: {"kind": "question"},
+        meeting.agree_scrutineers: {
+            "people": lambda row: [
+                meeting.AgreedOfficer(one, Role.CHIEF, "271828", no_relative=True) for one in row.attendees.all()[:1]
+            ]
+        },
+        meeting.do_step: {"step": lambda row: getattr(open_step(row), "key", "sign_in")},
+        meeting.invite_attendees: {"people": [meeting.Invitee("来宾")]},
+        meeting.set_agenda: {"assessments": lambda row: row.plan.assessments.all()},
+        meeting.resolve_namesakes: {"other": lambda row: row.attendees.last()},
+        meeting.type_in_sheet: {"rows": [meeting.SheetRow("选民02")]},
+        meeting.undo_step: {"step": "sign_in"},
+        meeting.word_host: {"words": {}},
+        notices.add_group_chat: {
+            "address": "https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=693a91f6-7000-4bc4-97a0-0ec2aaaa5aaa"
+        },
+        plan.amend_plan: {"parameters": {"objection_days": {"value": 9}}},
+        plan.publish_plan: {"reason": "其余代表明年述职"},
+        plan.read_plan: {"text": SCHEME},
+        plan.replace_assessment: {"mandate": Mandate.objects.get(deputy=people.other_leader.deputy_id)},
+        points.draw_up_table: {"rules": points_presets()["default"]},
+        points.edit_table: {"rules": points_presets()["default"]},
+        points.show_quarter: {"year": 2026, "number": 1},
+        public.edit_article: article,
+        public.write_article: article,
+        report.remove_remark: {"remark": 0},
+        report.resolve_remark: {"remark": 0},
+        roster.add_departments: {"contacts": [roster.Contact("水利局", "江河")]},
+        roster.choose_voters: {"chosen": [people.voter_rep]},
+        roster.create_congress: {"code": "xinzhen"},
+        roster.import_roster: {"parsed": read_for(people.town, roster_file(TANG))},
+        roster.grant_role: {"user": world.cast.auditor.user},
+        roster.make_personal_link: {"user": lambda row: row.memberships.filter(role="deputy").earliest("pk").user},
+        roster.open_term: {"number": 16},
+        roster.set_office: {"contact": "何清"},
+        station.add_station: desk,
+        station.edit_station: desk,
+        station.pass_on: {"department": world.cast.lead_unit.department},
+        station.plan_rota: {
+            "first": today,
+            "every": "week",
+            "times": 1,
+            "begins": time(9),
+            "ends": time(11),
+            "people": 1,
+        },
+        station.set_rules: {"rules": Rules()},
+        suggestion.answer: {"promise": "更换路灯", "due_on": today + timedelta(days=100)},
+        suggestion.edit: text,
+        suggestion.hand_over: {"others": [world.cast.supporting_unit.department]},
+        suggestion.merge: {"into": lambda _row: world.suggestion_in_hand.pk},
+        suggestion.set_rules: {"rules": suggestion_presets()["shanghai"]},
+        suggestion.write: text,
+    }

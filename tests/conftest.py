@@ -8,9 +8,11 @@ import pytest
 from django.contrib.contenttypes.models import ContentType
 from django.core.management.color import Style
 from django.core.management.commands import flush
+from django.db import connections
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.utils import translation
 from django.utils.translation.reloader import translation_file_changed
+from pytest_django import DjangoDbBlocker
 
 from config.catalogues import compile_all
 from config.stack import reserve_stack
@@ -72,6 +74,13 @@ def _but_types(style: Style, connection: BaseDatabaseWrapper, **more: bool) -> l
     # PostgreSQL makes a new file for each table that it truncates: fifty times slower than to delete a few rows
     deleting = [f"DELETE FROM {connection.ops.quote_name(table)}" for table in emptied]  # noqa: S608 - our own names
     return ["SET session_replication_role = replica", *deleting, "SET session_replication_role = DEFAULT"]
+
+
+@pytest.fixture(scope="session")
+def django_db_setup(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> None:
+    """Django asks SQLite once whether it knows JSON: not in whichever test happens to count its queries first."""
+    with django_db_blocker.unblock():
+        assert connections["default"].features.supports_json_field
 
 
 @pytest.fixture(autouse=True)

@@ -46,7 +46,7 @@ def test_a_fault_in_one_office_stops_no_other_and_is_not_hidden(people: People) 
 @pytest.mark.django_db
 def test_a_log_that_cannot_be_sealed_leaves_no_other_unsealed(people: People) -> None:
     seal_every_day()
-    with patch("workflows.account.runners.seal_log", autospec=True, side_effect=chain([KeyError], repeat(0))) as sealed:
+    with patch("workflows.account.runners.seal_log", side_effect=chain([KeyError], repeat(0))) as sealed:
         run_due()
     assert sealed.call_count == Congress.objects.count() > 1
     assert Job.objects.get().state == Job.State.WAITING

@@ -9,12 +9,13 @@ from time import monotonic
 from typing import Any, TypeVar
 
 from django.db import DatabaseError, connection
+from django.db.models import Model
 
 from evaluation.core.models import Job
 from workflows.jobs import claim
 
 logger = logging.getLogger(__name__)
-T = TypeVar("T")
+M = TypeVar("M", bound=Model)
 PROGRESS_EVERY = 0.5  # minimum seconds between progress writes
 
 
@@ -37,14 +38,14 @@ class Work:
             claim.report(self.job, done, of)
 
 
-def for_each(rows: Sequence[T], step: Callable[[T], object], work: Work | None = None) -> None:
+def for_each(rows: Sequence[M], step: Callable[[M], object], work: Work | None = None) -> None:
     """Do the step for all rows, even if some fail; then raise the last error, so that the job is tried again."""
     failure = None
     for done, row in enumerate(rows, 1):
         try:
             step(row)
         except Exception as error:
-            logger.exception("%s failed for row %s", step.__name__, getattr(row, "pk", done))
+            logger.exception("a job failed for %s %s", type(row).__name__, row.pk)
             failure = error
         if work:
             work.progress(done, len(rows))

@@ -74,7 +74,7 @@ def test_two_people_at_once_leave_a_history_that_one_after_the_other_could_have_
             for model in filter(states_of, MODELS):
                 world = World(cast)  # a year of its own
                 row = next(world.rows(model))
-                assert Race(world, f"{SEED} {model.__name__}").run(row, 4, threads), f"no race for a {model.__name__}"
+                assert Race(world, f"{SEED} {model.__name__}").run(row, 3, threads), f"no race for a {model.__name__}"
         finally:
             close_connections(threads)
 

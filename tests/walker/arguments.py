@@ -16,7 +16,6 @@ from evaluation.duty import actions as duty
 from evaluation.library import actions as library
 from evaluation.meeting import actions as meeting
 from evaluation.meeting.models import AgendaItem, Attendee, Remark
-from evaluation.meeting.queries import open_step
 from evaluation.plan import actions as plan
 from evaluation.points import actions as points
 from evaluation.points.schemes import presets as points_presets
@@ -127,7 +126,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
                 meeting.AgreedOfficer(one, Role.CHIEF, "271828", no_relative=True) for one in row.attendees.all()[:1]
             ]
         },
-        meeting.do_step: {"step": lambda row: getattr(open_step(row), "key", "sign_in")},
+        meeting.do_step: {"step": "sign_in"},
         meeting.invite_attendees: {"people": [meeting.Invitee("来宾")]},
         meeting.set_agenda: {"assessments": lambda row: row.plan.assessments.all()},
         meeting.resolve_namesakes: {"other": lambda row: row.attendees.last()},

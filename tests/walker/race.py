@@ -38,8 +38,8 @@ class Race(Walker):
     def run(self, row: Model, rounds: int, threads: ThreadPoolExecutor) -> int:
         """Race from state to state. Return in how many races the order mattered."""
         mattered = 0
-        for _round in range(rounds):
-            if not (moves := self.choose(row)):
+        for left in reversed(range(rounds)):
+            if not (moves := self.choose(row, to_go_on=left > 0)):
                 break
             mattered += self.race(row, moves, threads)
             row.refresh_from_db()
@@ -72,21 +72,22 @@ class Race(Walker):
         assert found in possible, f"{[name_of(action) for action, _by in moves]} while {state_of(row)}"
         return possible[0] != possible[1]
 
-    def choose(self, row: Model) -> list[Move]:
+    def choose(self, row: Model, *, to_go_on: bool) -> list[Move]:
         """Two moves that are offered now, by two people if two may. The first one changes the state."""
-        actions = [one for one in self.shuffled(actions_by_model()[type(row)]) if is_within(one, row)]
-        people = self.shuffled(self.everybody)
-        first = next((move for move in _offered(actions, row, people) if self.changes_state(move, row)), None)
-        if first is None:
-            return []
-        others = [by for by in people if by != first[1]]
-        # the same action twice, or one that the first rules out, is where a missing lock shows
-        rivals = [one for one in self.shuffled(actions) if one is first[0] or transition_of(one).to]
-        return [first, next(_offered(rivals, row, others), first)]
-
-    def changes_state(self, move: Move, row: Model) -> bool:
-        with undone():
-            return self.attempt(move[0], row, move[1], offered=True) and state_of(reload(row)) != state_of(row)
+        every, people = actions_by_model()[type(row)], self.shuffled(self.everybody)
+        actions = [one for one in self.shuffled(every) if is_within(one, row)]
+        if to_go_on:  # moves into a final state come last
+            onward = {None, *(state for one in map(transition_of, every) if one.to for state in one.within)}
+            actions.sort(key=lambda one: transition_of(one).to not in onward)
+        for action, by in _offered(actions, row, people):
+            with undone():
+                after = reload(row) if self.attempt(action, row, by, offered=True) else None
+            if after and state_of(after) != state_of(row):
+                # a missing lock shows where the first move rules out the second
+                rivals = [one for one in actions if transition_of(one).to and not is_within(one, after)]
+                others = [one for one in people if one != by]
+                return [(action, by), next(_offered([*rivals, action], row, others), (action, by))]
+        return []
 
 
 def _offered(actions: list[Action], row: Model, people: list[Membership]) -> Iterator[Move]:

@@ -64,7 +64,7 @@ def test_in_any_order_what_is_offered_can_be_done_and_nothing_else(cast: Cast) -
     rows = {model: list(world.rows(model)) for model in MODELS}
     walker = Walker(world, SEED)
     walker.wander(rows)
-    assert len(walker.done) > 50
+    assert len(walker.done) > 70, "else an early step has left little to do: try another SEED"
 
 
 @pytest.mark.django_db(transaction=True)

@@ -36,7 +36,7 @@ class History(NamedTuple):
 
 class Race(Walker):
     def run(self, row: Model, rounds: int, threads: ThreadPoolExecutor) -> int:
-        """Race from state to state. Return in how many races the order mattered."""
+        """Race from state to state. Return how many races had two different possible histories."""
         mattered = 0
         for left in reversed(range(rounds)):
             if not (moves := self.choose(row, to_go_on=left > 0)):

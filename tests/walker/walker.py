@@ -188,7 +188,8 @@ class Sweep(Walker):
         for action in self.actions:
             if is_new or (action not in self.done and is_within(action, row)):
                 for by, offered in self.choose(action, row):
-                    self.step(action, row, by, offered=offered)
+                    if is_new or offered:
+                        self.step(action, row, by, offered=offered)
 
     def step(self, action: Action, row: Model, by: Membership, *, offered: bool) -> None:
         with undone():

@@ -2,13 +2,14 @@ from django.contrib.auth.decorators import login_not_required
 from django.urls import URLPattern, URLResolver, include, path
 
 from config import views
+from config.routing import ByFirstWord
 
 handler400 = "config.views.bad_request"
 handler403 = "config.views.forbidden"
 handler404 = "config.views.not_found"
 handler500 = "config.views.server_error"
 
-urlpatterns: list[URLPattern | URLResolver] = [
+pages: list[URLPattern | URLResolver] = [
     path(".well-known/security.txt", login_not_required(views.security_txt), name="security_txt"),
     path("components/", login_not_required(views.components), name="components"),
     path("find/", views.find, name="find"),
@@ -39,3 +40,4 @@ urlpatterns: list[URLPattern | URLResolver] = [
     path("", include("evaluation.public.urls")),
     path("", include("voting.urls")),
 ]
+urlpatterns = [ByFirstWord(pages)]

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.db import transaction
+from django.db import connection, transaction
 from django.db.models import Model, QuerySet, Value
 from django.db.models.functions import JSONArray
 from django.utils import timezone
@@ -158,7 +158,7 @@ def refresh(model: type[Model], ids: Iterable[int]) -> bool:
     """
     name, subject_ids = model._meta.label_lower, list(ids)  # noqa: SLF001 - Django documents it
     # a query of its own: after waiting for a lock, rows joined to the locked one would be those of before
-    if _subjects[name].lock:
+    if _subjects[name].lock and connection.features.has_select_for_update:
         rows = model._base_manager.select_for_update(no_key=True).filter(pk__in=subject_ids)  # noqa: SLF001
         list(rows.order_by("pk").values_list("pk"))
     new = {todo.key: todo for todo in wanted(model, subject_ids)}

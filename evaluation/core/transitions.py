@@ -16,7 +16,7 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, ParamSpec, TypeVar, cast
 
 from django.core.exceptions import ObjectDoesNotExist
-from django.db import transaction
+from django.db import connection, transaction
 from django.db.models import BooleanField, ExpressionWrapper, Model, Q, QuerySet
 
 from evaluation.core.audit import log_event
@@ -142,13 +142,11 @@ class Transition(Generic[M]):
     def lock(self, by: Membership, subject: Model) -> tuple[M, Model]:
         """Lock the row and check all conditions. Return the reloaded (row, subject), or raise the refusal."""
         same = self.rows().filter(pk=self.row_of(subject).pk).order_by()
-        # PostgreSQL locks in the order listed; using the same order everywhere prevents deadlocks
-        locking = same.select_for_update(of=(*self.locks, "self"), no_key=True)
-        if not self.locks:
-            row = locking.get()
-            self.check(by, row)
-            return row, row
-        locking.select_related(None).select_related(*self.locks).only(*(f"{one}__id" for one in self.locks)).get()
+        if connection.features.has_select_for_update:  # SQLite's transaction has locked everything already
+            # PostgreSQL locks in the order listed; using the same order everywhere prevents deadlocks
+            locking = same.select_for_update(of=(*self.locks, "self"), no_key=True).select_related(None)
+            locking = locking.select_related(*self.locks) if self.locks else locking
+            locking.prefetch_related(None).only("pk", *(f"{one}__id" for one in self.locks)).get()
         # joined data may be stale after waiting for the locks, so read the row only now, while checking it
         conditions = self.conditions(by)
         passed = same.filter(*(condition.holds for condition in conditions))

@@ -68,7 +68,7 @@ def action(function: Callable[P, R]) -> Callable[P, R]:
             if rule.leads_to is not None and locked.state == before:  # closing may void the poll instead
                 locked.state = rule.leads_to
             locked.save()
-        poll.refresh_from_db()
+        vars(poll).update(vars(locked))
         return result
 
     return wrapper

@@ -1,3 +1,5 @@
+from functools import cache
+
 from django.db import models
 from django.db.models import Exists, OuterRef, Q
 from django.utils.functional import cached_property
@@ -85,6 +87,7 @@ class AgendaItem(models.Model):
         return self.assessment.mandate.deputy
 
 
+@cache  # slow to build, and every list of people needs it
 def on_agenda() -> Exists:
     """Whether somebody on the list stands on the agenda of that very meeting."""
     agenda = AgendaItem.objects.filter(meeting=OuterRef("meeting"))

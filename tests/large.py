@@ -1,14 +1,15 @@
 """Large congresses and whole cities with years behind them, made with few statements: for tests and benches."""
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from datetime import date, time, timedelta
 from functools import partial
 from http import HTTPStatus
-from typing import Any, cast
+from typing import Any
 from urllib.parse import urljoin
 
 from django.db import connection, transaction
+from django.db.models import Model
 from django.test import Client
 from django.urls import resolve
 from django.utils import timezone
@@ -40,6 +41,7 @@ BELOW = ("county0", "town0-0")  # whose pages are measured beside the city's
 SEARCHES = ("q=路灯", "q=走访")  # found in every opinion, and in every item
 OPINIONS, EVENTS = 3, 25  # about one deputy in one year
 UNDER_WAY = ("submitted", "drafting")  # half of this year's reports wait for the office
+REPORT = "一年来走访选民。" * 40
 SURNAMES, GIVEN = "沈钟吕武姚朱张邵魏孙袁黎", "文青梅兰远德安宁和平春华"
 
 
@@ -176,66 +178,70 @@ def fill(congress: Congress, term: Term, by: Membership, count: int = 1147, year
 
 def _year(congress: Congress, mandates: list[Mandate], year: int, by: Membership) -> Plan:
     plan = make_plan(congress, year=year)
-    assessments = Assessment.objects.bulk_create(
-        Assessment(plan=plan, mandate=mandate, group=mandate.group, order=order)
-        for order, mandate in enumerate(mandates, 1)
+    ids = _alike(
+        Assessment(plan=plan),
+        mandate_id=[one.pk for one in mandates],
+        group_id=[one.group_id for one in mandates],
+        order=range(1, len(mandates) + 1),
     )
     over = year < THIS_YEAR
-    reports = DutyReport.objects.bulk_create(
-        DutyReport(
-            assessment=a,
-            state="accepted" if over else UNDER_WAY[a.order % 2],
-            draft="一年来走访选民。" * 40,
-            saved_by=by,
-        )
-        for a in assessments
+    states = ["accepted" if over else UNDER_WAY[order % 2] for order in range(1, len(ids) + 1)]
+    reports = _alike(DutyReport(draft=REPORT, saved_by=by), assessment_id=ids, state=states)
+    _alike(
+        ReportVersion(text_in_row=REPORT, number=1, words_low=320, words_high=320, saved_by=by, submitted=True),
+        report_id=[report for report, state in zip(reports, states, strict=True) if state != "drafting"],
     )
-    facts: dict[str, Any] = {"number": 1, "words_low": 320, "words_high": 320, "saved_by": by, "submitted": True}
-    ReportVersion.objects.bulk_create(
-        ReportVersion(report=r, text_in_row=r.text, **facts) for r in reports if r.state != "drafting"
-    )
-    day = date(year, 11, 8)
-    Opinion.objects.bulk_create(
-        Opinion(assessment=a, channel="visit", heard_on=day, text="路灯坏了没人修", tags=["民生"])
-        for a in assessments * OPINIONS
-    )
-    cases = Case.objects.bulk_create(Case(congress=congress, title="走访偏少") for _ in assessments)
-    facts = {"source": "opinion", "problem": "走访偏少", "due_on": date(year, 12, 10)}
-    items = [
-        Item(case_ptr=case, assessment=a, state="closed" if over else "open", **facts)
-        for case, a in zip(cases, assessments, strict=True)
-    ]
-    # `bulk_create` refuses a model that has a parent
-    cast("Any", Item.objects.all())._batched_insert(items, Item._meta.local_fields, None)
+    opinion = Opinion(channel="visit", heard_on=date(year, 11, 8), text="路灯坏了没人修", tags=["民生"])
+    _alike(opinion, assessment_id=ids * OPINIONS)
+    cases = _alike(Case(title="走访偏少"), congress_id=[congress.pk] * len(ids))
+    item = Item(source="opinion", problem="走访偏少", due_on=date(year, 12, 10), state="closed" if over else "open")
+    _alike(item, case_ptr_id=cases, assessment_id=ids)
     if over:
-        _finish(plan, assessments)
+        _finish(plan, ids, [one.group_id for one in mandates])
     return plan
 
 
-def _finish(plan: Plan, assessments: list[Assessment]) -> None:
+def _finish(plan: Plan, assessments: list[int], groups: list[int | None]) -> None:
     facts = {"plan": plan, "title": "述职评议会", "starts_at": f"{plan.year}-11-28T01:00:00Z", "state": "closed"}
-    groups = dict.fromkeys(a.group_id for a in assessments)
-    meetings = {one.group_id: one for one in Meeting.objects.bulk_create(Meeting(group_id=g, **facts) for g in groups)}
-    AgendaItem.objects.bulk_create(
-        AgendaItem(meeting=meetings[a.group_id], assessment=a, order=n) for n, a in enumerate(assessments, 1)
-    )
+    held = Meeting.objects.bulk_create(Meeting(group_id=group, **facts) for group in dict.fromkeys(groups))
+    meetings = {one.group_id: one.pk for one in held}
+    places = range(1, len(assessments) + 1)
+    _alike(AgendaItem(), meeting_id=[meetings[group] for group in groups], assessment_id=assessments, order=places)
     figures = {"due": 30, "present": 29, "issued": 29, "returned": 29, "valid": 29, "invalid": 0}
-    results = Result.objects.bulk_create(
-        Result(
-            assessment=a,
-            state="acknowledged",
-            poll_code=f"S{plan.year}",
-            book_digest="0" * 64,
-            grade="优秀",
-            notified_at=f"{plan.year}-11-29T01:00:00Z",
-            **figures,
-        )
-        for a in assessments
+    result = Result(
+        state="acknowledged",
+        poll_code=f"S{plan.year}",
+        book_digest="0" * 64,
+        grade="优秀",
+        notified_at=f"{plan.year}-11-29T01:00:00Z",
+        **figures,
     )
-    GradeCount.objects.bulk_create(
-        GradeCount(result=r, order=order, grade=grade, count=count)
-        for r in results
-        for order, (grade, count) in enumerate([("优秀", 20), ("称职", 9), ("基本称职", 0), ("不称职", 0)], 1)
-    )
+    results = _alike(result, assessment_id=assessments)
+    for order, (grade, count) in enumerate([("优秀", 20), ("称职", 9), ("基本称职", 0), ("不称职", 0)], 1):
+        _alike(GradeCount(order=order, grade=grade, count=count), result_id=results)
     plan.state = PlanState.FINISHED
     plan.save(update_fields=["state"])
+
+
+def _alike(sample: Model, **differing: Sequence[object]) -> list[int]:
+    """Insert rows like `sample` but for these columns, each with a code of its own; return their IDs.
+
+    `bulk_create` prepares every value of every row anew, which takes most of the time.
+    """
+    table, quote = sample._meta, connection.ops.quote_name
+    count, columns = len(next(iter(differing.values()))), {}
+    for field in table.concrete_fields:
+        if field.model is not type(sample) or field is table.auto_field:
+            continue
+        if field.attname in differing:
+            values = differing[field.attname]
+        elif field.unique and field.has_default():
+            values = [field.get_default() for _ in range(count)]
+        else:
+            values = [field.get_db_prep_save(field.pre_save(sample, add=True), connection)] * count
+        columns[quote(str(field.column))] = values
+    marks = ", ".join(["%s"] * len(columns))
+    with connection.cursor() as cursor:
+        sql = f"INSERT INTO {quote(table.db_table)} ({', '.join(columns)}) VALUES ({marks})"  # noqa: S608 - our own names
+        cursor.executemany(sql, list(zip(*columns.values(), strict=True)))
+    return sorted(type(sample)._base_manager.order_by("-pk").values_list("pk", flat=True)[:count])

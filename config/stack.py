@@ -13,8 +13,8 @@ from django.http import HttpRequest, HttpResponse
 F = TypeVar("F", bound=Callable[..., object])
 
 
-def reserve_stack(function: F) -> F:
-    function.__code__ = function.__code__.replace(co_stacksize=2**15)
+def reserve_stack(function: F, words: int = 2**15) -> F:
+    function.__code__ = function.__code__.replace(co_stacksize=words)
     return function
 
 

@@ -18,7 +18,7 @@ from config.catalogues import compile_all
 from config.stack import reserve_stack
 
 # the day of the run; the people and a rehearsed year are fixtures of every test
-pytest_plugins = ["tests.clock.plugin", "tests.people", "tests.year", "tests.second_database"]
+pytest_plugins = ["tests.clock.plugin", "tests.people", "tests.year", "tests.second_database", "tests.shortcuts"]
 
 
 LONGEST = ("test_every_page", "test_whole_year")
@@ -56,7 +56,8 @@ def pytest_configure(config: pytest.Config) -> None:
     if first and compile_all():
         translation_file_changed(None, Path("django.mo"))  # Django may have read the old ones by now
     vars(flush).update(sql_flush=_but_types, emit_post_migrate_signal=lambda *_facts, **_more: None)
-    reserve_stack(vars(pytest.CallInfo)["from_call"].__func__)  # which calls every test and fixture
+    # it calls every test and fixture; what each request reserves for itself fits into the room that is left
+    reserve_stack(vars(pytest.CallInfo)["from_call"].__func__, words=2**17)
 
 
 def pytest_collection_finish() -> None:

@@ -21,6 +21,7 @@ import importlib
 import pickle
 import time
 from collections.abc import Iterator
+from copy import deepcopy
 from functools import cache
 from pathlib import Path
 from types import ModuleType
@@ -28,6 +29,7 @@ from typing import Any
 
 import pytest
 from django.conf import settings
+from django.contrib.sessions.backends.db import SessionStore
 from django.db import transaction
 from django.test import Client
 from django.urls import URLPattern, URLResolver, get_resolver, reverse
@@ -60,6 +62,7 @@ COLUMNS = (
 CLOSED = ("404", "405")
 MIGHTY = ("insider", "administrator", "nobody")  # what is closed to these is closed to all
 STAGES = sorted(path.stem for path in HERE.glob("*.py"))
+SESSIONS: dict[str | None, dict[str, Any]] = {}  # as they were saved, by key
 NOT_YET = set((HERE / "not_yet.txt").read_text().split())
 
 
@@ -105,7 +108,9 @@ def test_every_address_has_a_name_and_a_line() -> None:
 
 @pytest.fixture
 def accounts_read_once(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Every probe begins on the same rows, so it gets a copy of the account and roles that the first one read."""
+    """Every probe begins on the same rows, so it gets a copy of the session, account and roles as they stand there."""
+    load = SessionStore.load
+    monkeypatch.setattr(SessionStore, "load", lambda self: deepcopy(SESSIONS.get(self.session_key)) or load(self))
     read = Accounts().get_user
     kept = cache(lambda user_id: pickle.dumps(read(user_id)))
     monkeypatch.setattr(Accounts, "get_user", lambda _self, user_id: pickle.loads(kept(user_id)))  # noqa: S301 - our own
@@ -192,6 +197,7 @@ def _signed_in(who: Membership) -> str:
     session["membership"] = who.pk
     session[SEEN] = int(time.time())  # or every probe would write it
     session.save()
+    SESSIONS[session.session_key] = dict(session.items())
     return str(session.session_key)
 
 

@@ -2,6 +2,7 @@
 
 import io
 from collections.abc import Iterator
+from functools import lru_cache
 
 import docx
 from docx.oxml.ns import qn
@@ -13,7 +14,12 @@ TEXTPATH = "{urn:schemas-microsoft-com:vml}textpath"
 
 def lines_of(data: bytes) -> list[str]:
     """Paragraphs and table rows in order; cells parted by |, empty lines dropped."""
-    return [line for line in _lines(data) if line.strip(" |")]
+    return list(_read(data))
+
+
+@lru_cache(maxsize=256)  # the same bytes say the same, and the papers of a year are compared again and again
+def _read(data: bytes) -> tuple[str, ...]:
+    return tuple(line for line in _lines(data) if line.strip(" |"))
 
 
 def _lines(data: bytes) -> Iterator[str]:

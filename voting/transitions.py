@@ -68,7 +68,7 @@ def action(function: Callable[P, R]) -> Callable[P, R]:
             if rule.leads_to is not None and locked.state == before:  # closing may void the poll instead
                 locked.state = rule.leads_to
             locked.save()
-        vars(poll).update(vars(locked))
+        vars(poll).update(vars(locked))  # as it was saved just now
         return result
 
     return wrapper

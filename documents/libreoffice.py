@@ -23,20 +23,23 @@ _DOCX_TIMEOUT: Final = OFFICE_SECONDS + 30
 _FOR_ARCHIVES: Final = (
     '{"SelectPdfVersion":{"type":"long","value":"2"},"UseTaggedPDF":{"type":"boolean","value":"true"}}'
 )
-_SAFE_SETTINGS: Final = (
+_SETTINGS: Final = (
     ("Office.Common/Security/Scripting", "DisableMacrosExecution", "true"),
     ("Office.Common/Security/Scripting", "MacroSecurityLevel", "3"),
     ("Office.Common/Security/Scripting", "BlockUntrustedRefererLinks", "true"),
     ("Office.Common/Security/Scripting", "DisableActiveContent", "true"),
     ("Office.Writer/Content/Update", "Link", "0"),
     ("Office.Common/Misc", "UseLocking", "false"),
+    # no first start, at which it copies samples and tests its graphics: that takes twice as long as a conversion
+    ("Setup/Office", "ooSetupInstCompleted", "true"),
+    ("Setup/Product", "ooSetupLastVersion", "999.0"),
 )
-_SAFE_PROFILE: Final = (
+_PROFILE: Final = (
     '<?xml version="1.0" encoding="UTF-8"?><oor:items xmlns:oor="http://openoffice.org/2001/registry">'
     + "".join(
         f'<item oor:path="/org.openoffice.{path}"><prop oor:name="{name}" oor:op="fuse">'
         f"<value>{value}</value></prop></item>"
-        for path, name, value in _SAFE_SETTINGS
+        for path, name, value in _SETTINGS
     )
     + "</oor:items>"
 )
@@ -92,7 +95,7 @@ def to_pdf(
 def _convert_to_pdf(program: str, folder: Path, sources: Sequence[Path], on_progress: Callable[[int], object]) -> None:
     process = subprocess.Popen(  # noqa: S603 - our own program, our own file names
         [
-            *isolated(), program, _profile(folder), "--headless", "--norestore",
+            *isolated(), program, new_profile(folder), "--headless", "--norestore",
             "--convert-to", f"pdf:writer_pdf_Export:{_FOR_ARCHIVES}", "--outdir", str(folder), *map(str, sources),
         ],
         cwd=folder,
@@ -123,8 +126,14 @@ def _has_ended(process: subprocess.Popen[bytes]) -> bool:
     return True
 
 
-def _profile(folder: Path) -> str:
-    """A user profile for one conversion, so that it can run beside others and beside an open LibreOffice."""
+def new_profile(folder: Path) -> str:
+    """Make a user profile in the folder, and return the option that names it.
+
+    With a profile of its own a conversion can run beside others and beside an open LibreOffice.
+    """
+    settings = folder / "profile" / "user" / "registrymodifications.xcu"
+    settings.parent.mkdir(parents=True, exist_ok=True)
+    settings.write_text(_PROFILE)
     return f"-env:UserInstallation={(folder / 'profile').as_uri()}"
 
 
@@ -146,12 +155,9 @@ def to_docx(data: bytes, kind: str) -> bytes:
         folder = Path(name)
         source = folder / f"source.{kind}"
         source.write_bytes(data)
-        settings = folder / "profile" / "user" / "registrymodifications.xcu"
-        settings.parent.mkdir(parents=True)
-        settings.write_text(_SAFE_PROFILE)
         command = [
             sys.executable, "-m", "documents.sandbox.limits", str(OFFICE_MEMORY), str(OFFICE_SECONDS),
-            *isolated(), program, _profile(folder), "--headless", "--norestore", "--nolockcheck", "--nodefault",
+            *isolated(), program, new_profile(folder), "--headless", "--norestore", "--nolockcheck", "--nodefault",
             "--convert-to", "docx:MS Word 2007 XML", "--outdir", str(folder / "result"), str(source),
         ]  # fmt: skip
         run(command, stdin=b"", seconds=_DOCX_TIMEOUT, home=folder)

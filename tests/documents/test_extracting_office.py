@@ -3,7 +3,6 @@
 import io
 import json
 import socket
-import subprocess
 import sys
 from pathlib import Path
 from types import SimpleNamespace
@@ -16,6 +15,7 @@ from documents.extraction import extract_text, reader
 from documents.wordcount import __main__ as counting
 from tests.documents.compoundfiles import compound
 from tests.documents.wordfiles import docx, paragraph, run
+from tests.office import save_as
 from tests.once import once
 
 CELL = f"<w:tr><w:tc>{paragraph('表内')}</w:tc></w:tr>"
@@ -29,19 +29,8 @@ REPORT = docx(
 
 def _convert(folder: Path) -> None:
     (folder / "report.docx").write_bytes(REPORT)
-    program = libreoffice.find_libreoffice()
-    assert program is not None
     for ending in ("doc", "odt"):
-        subprocess.run(
-            [
-                program,
-                "--headless",
-                f"-env:UserInstallation={(folder / 'profile').as_uri()}",
-                *("--convert-to", ending, "--outdir", str(folder), str(folder / "report.docx")),
-            ],
-            check=True,
-            capture_output=True,
-        )
+        save_as(ending, folder / "report.docx", into=folder)
 
 
 @pytest.fixture(scope="session")

@@ -73,13 +73,15 @@ def printed(tmp_path_factory: pytest.TempPathFactory) -> Printed:
 
 
 def spots(page: pypdf.PageObject) -> list[Spot]:
-    found: list[Spot] = []
+    """Read once and kept with the page: several tests ask, and reading is slow."""
+    found: list[Spot] = vars(page).setdefault("spots", [])
 
     def visit(text: str, _cm: object, matrix: list[float], _font: object, _size: object) -> None:
         if text.strip():
             found.append(Spot(matrix[4], matrix[5], text.strip("\n")))
 
-    page.extract_text(visitor_text=visit)
+    if not found:
+        page.extract_text(visitor_text=visit)
     return found
 
 

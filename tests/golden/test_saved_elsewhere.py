@@ -1,35 +1,22 @@
 """A template that another word processor has opened and saved still works: every one, through LibreOffice."""
 
-import os
-import subprocess
 from pathlib import Path
 
 import pytest
 
 from documents.facts import PAPERS
-from documents.libreoffice import find_libreoffice
 from documents.papers import render
 from documents.samples import SCHEMES, sample
 from documents.templates import compile_template, default_file, find_errors
 from tests.golden.reading_back import lines_of
+from tests.office import save_as
 from tests.once import once
 
 
 def _save(room: Path) -> None:
-    program = find_libreoffice()
-    assert program, "LibreOffice is needed to test what it saves"
-    files = []
     for kind in PAPERS:
-        files.append(room / f"{kind}.docx")
-        files[-1].write_bytes(default_file(kind))
-    command = [program, f"-env:UserInstallation={(room / 'profile').as_uri()}", "--headless"]
-    subprocess.run(
-        [*command, "--convert-to", "docx", "--outdir", str(room / "out"), *map(str, files)],
-        env={**os.environ, "HOME": str(room)},
-        check=True,
-        timeout=300,
-        capture_output=True,
-    )
+        (room / f"{kind}.docx").write_bytes(default_file(kind))
+    save_as("docx", *room.glob("*.docx"), into=room / "out")
 
 
 @pytest.fixture(scope="session")

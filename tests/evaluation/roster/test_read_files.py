@@ -1,15 +1,14 @@
 """Which files are read as tables, and which are refused."""
 
 import io
-import subprocess
 import zipfile
 from pathlib import Path
 
 import pytest
 
-from documents.libreoffice import find_libreoffice
 from evaluation.roster.parsing import read_table
 from evaluation.roster.parsing.sheets import UnreadableFile
+from tests.office import save_as
 from tests.tables import TOWN_ROSTER, workbook
 
 
@@ -52,18 +51,7 @@ def test_what_is_no_table_is_refused(data: bytes, reason: str) -> None:
 @pytest.mark.parametrize("ending", ["xls", "ods"])
 def test_tables_of_other_programs_are_read_alike(ending: str, tmp_path: Path) -> None:
     (tmp_path / "list.xlsx").write_bytes(workbook(*TOWN_ROSTER))
-    profile, program = (tmp_path / "profile").as_uri(), find_libreoffice()
-    assert program is not None
-    line = [
-        program,
-        "--headless",
-        f"-env:UserInstallation={profile}",
-        "--convert-to",
-        ending,
-        "--outdir",
-        str(tmp_path),
-    ]
-    subprocess.run([*line, str(tmp_path / "list.xlsx")], check=True, capture_output=True)
+    save_as(ending, tmp_path / "list.xlsx", into=tmp_path)
     read = read_table((tmp_path / f"list.{ending}").read_bytes())
     assert read.rows == read_table((tmp_path / "list.xlsx").read_bytes()).rows
     assert len(read.rows) == 3

@@ -1,5 +1,4 @@
 #!/usr/bin/env python3
-import gc
 import os
 import sys
 
@@ -8,4 +7,3 @@ if __name__ == "__main__":
     from django.core.management import execute_from_command_line
 
     execute_from_command_line(sys.argv)
-    gc.freeze()  # or Python would spend half a second on taking every module apart

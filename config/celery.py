@@ -1,4 +1,4 @@
-"""The Celery application: `celery -A config worker`, `celery -A config beat`.
+"""The Celery application: `celery -A config worker`. Its clock is config/beat.py.
 
 `folder://` is the broker without a server; see config/folder_broker.py.
 """

@@ -11,7 +11,7 @@ from django.core.management import CommandError
 
 from documents.portable import locked
 
-CELERY = (sys.executable, "-m", "celery", "--quiet", "-A", "config")
+CELERY = (sys.executable, "-m", "celery", "--quiet", "-A")
 THREADS = 16  # of all processes of the web server together
 
 
@@ -42,13 +42,13 @@ class Web:
 
 def worker(queues: str = "sweep,jobs,bulk,outgoing") -> list[str]:
     """Threads: the work waits for files and other programs, and one process is enough for SQLite."""
-    line = [*CELERY, "worker", "--pool", "threads", "--concurrency", "4", "--queues", queues]
+    line = [*CELERY, "config", "worker", "--pool", "threads", "--concurrency", "4", "--queues", queues]
     return [*line, "--without-gossip", "--without-mingle", "--without-heartbeat", "--loglevel", "WARNING"]
 
 
 def beat() -> list[str]:
     """One is enough; a second one only causes more sweeps."""
-    return [*CELERY, "beat", "--pidfile", "", "--loglevel", "WARNING"]
+    return [*CELERY, "config.beat", "beat", "--pidfile", "", "--loglevel", "WARNING"]
 
 
 def is_used(folder: Path) -> bool:

@@ -14,6 +14,7 @@ from pathlib import Path
 
 import pytest
 
+from config import programs
 from config.supervisor import Process
 from tests.once import with_tables
 from tests.throwaway import Postgres, Redis
@@ -37,11 +38,11 @@ class Installation:
         for name in ("DATABASE_URL", "CELERY_BROKER_URL"):
             self.environment.pop(name, None)
         self.environment |= environment
-        celery = [sys.executable, "-m", "celery", "--quiet", "-A", "tests.workflows.labour"]
+        celery = [sys.executable, "-m", "celery", "--quiet", "--skip-checks", "-A", "tests.workflows.labour"]
         self.worker = Process(
             "worker", [*celery, "worker", "-P", "threads", "-Q", "sweep,jobs,bulk,outgoing", "-l", "ERROR"]
         )
-        self.beat = Process("beat", [*celery, "beat", "--pidfile", "", "-l", "ERROR"])
+        self.beat = Process("beat", programs.beat())
 
     def python(self, *arguments: str) -> str:
         """Run a command of the installation; return what it prints."""
@@ -100,7 +101,7 @@ def wait_for(what: Callable[[], bool], seconds: float = 90) -> None:
     deadline = time.monotonic() + seconds
     while not what():
         assert time.monotonic() < deadline, "it did not happen in time"
-        time.sleep(0.05)
+        time.sleep(0.25)  # each look opens the database anew
 
 
 @pytest.fixture(
@@ -117,7 +118,7 @@ def installation(
             environment["CELERY_BROKER_URL"] = servers.enter_context(Redis()).url()
         made = Installation(tmp_path, **environment)
         if environment:
-            made.python("manage.py", "migrate", "-v", "0")
+            made.python("manage.py", "migrate", "-v", "0", "--skip-checks")
         else:
             with_tables(tmp_path_factory, tmp_path)
         servers.callback(made.stop)

@@ -29,12 +29,13 @@ def once(factory: pytest.TempPathFactory, name: str, make: Callable[[Path], obje
 
 
 def with_tables(factory: pytest.TempPathFactory, data: Path) -> Path:
-    """Put an empty database with all its tables into the data folder: `migrate` takes ten seconds each time."""
+    """Put an empty database with all its tables into the data folder: `migrate` takes two seconds each time."""
 
     def migrate(folder: Path) -> None:
         environment = {name: value for name, value in os.environ.items() if name not in OF_A_SERVER}
         environment |= {"DATA_DIR": str(folder), "DJANGO_SETTINGS_MODULE": "config.settings"}
-        subprocess.run([sys.executable, "manage.py", "migrate", "-v", "0"], cwd=ROOT, env=environment, check=True)
+        command = [sys.executable, "manage.py", "migrate", "-v", "0", "--skip-checks"]
+        subprocess.run(command, cwd=ROOT, env=environment, check=True)
 
     data.mkdir(exist_ok=True)
     shutil.copy(once(factory, "with-tables", migrate) / "db.sqlite3", data)

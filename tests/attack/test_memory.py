@@ -8,6 +8,7 @@ import socket
 import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
+from itertools import groupby
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -25,6 +26,7 @@ from voting.codes import new_tracker
 
 VOTERS = 8
 PAPER = 5
+UNUSED = bytes(2**16)  # most of the memory: stacks of threads, and what is kept in reserve
 FORM = "application/x-www-form-urlencoded"
 
 
@@ -63,11 +65,10 @@ def memory_of(process: Path) -> Iterator[bytes]:
             place, rights, *_rest = line.split()
             start, end = (int(address, 16) for address in place.split("-"))
             if rights.startswith("rw"):
-                try:
-                    memory.seek(start)
-                    yield memory.read(end - start)
-                except (OSError, ValueError):  # pages of the kernel
-                    continue
+                with suppress(OSError, OverflowError):  # pages of the kernel
+                    places = range(start, end, len(UNUSED))
+                    pieces = (os.pread(memory.fileno(), min(len(UNUSED), end - at), at) for at in places)
+                    yield from (b"".join(stretch) for unused, stretch in groupby(pieces, UNUSED.__eq__) if not unused)
 
 
 @pytest.mark.django_db

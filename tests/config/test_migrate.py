@@ -11,11 +11,18 @@ import pytest
 
 from tests.once import OF_A_SERVER, ROOT, with_tables
 
+# After each step Django makes the classes of all related models anew, which is nine tenths of its time. Here it makes
+# those of the changed model only: were that too little, the tables would differ.
 STEP_BY_STEP = """
 import django
 django.setup()
 from django.core.management import call_command
 from django.core.management.commands.migrate import Command
+from django.db.migrations.state import ProjectState
+def changed_only(state, app, name, delay=False):
+    links = [(app, f"{name}_{field}") for field in state.models[app, name].fields]  # of many to many
+    return {(app, name), *links}
+ProjectState._find_reload_model = changed_only
 call_command(Command(), verbosity=0)
 """
 

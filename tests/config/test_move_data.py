@@ -13,6 +13,7 @@ from pathlib import Path
 import psycopg
 import pyrage
 import pytest
+from django.core.management import CommandError, call_command
 
 from tests.once import with_tables
 from tests.throwaway import Postgres
@@ -42,9 +43,11 @@ print(Deputy.objects.count(), user.name, user.check_password("Qinghe-2026-rain")
 """
 COUNT = "SELECT count(*) FROM roster_deputy"
 GO_ON = """
-import django; django.setup()
-from evaluation.roster.models import Deputy
 Deputy.objects.create(congress=Deputy.objects.first().congress, name="新代表")  # the keys go on where they stopped
+"""
+AGAIN = """
+from django.core.management import execute_from_command_line
+execute_from_command_line()
 """
 
 
@@ -78,8 +81,9 @@ def comes_back(data: Path, other: Path, url: str = "", other_url: str = "") -> N
 @pytest.fixture(scope="module")
 def laptop(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = with_tables(tmp_path_factory, tmp_path_factory.mktemp("laptop"))
-    made = python(folder, "-c", LIVED_IN)
+    made = python(folder, "-c", LIVED_IN + LOOK)
     assert made.returncode == 0, made.stderr
+    (folder / "seen").write_text(made.stdout)
     (folder / "keys").mkdir(mode=0o700)
     (folder / "keys" / "box").write_text("a key")
     (folder / "keys" / "box").chmod(0o600)
@@ -109,17 +113,14 @@ def test_everything_arrives_and_goes_on_and_comes_back_from_a_backup(laptop: Pat
     assert moved.returncode == 0, moved.stderr
     assert "Counts and digests agree." in moved.stdout
 
-    before = python(laptop, "-c", LOOK).stdout
-    after = python(city, "-c", LOOK, url=target)
+    before = (laptop / "seen").read_text()
+    after = python(city, "-c", LOOK + GO_ON + AGAIN, "move_data", "--skip-checks", "--from", str(laptop), url=target)
     assert after.stdout == before, after.stderr
     assert before.startswith("1204 苗青 True")
-    assert python(city, "-c", GO_ON, url=target).returncode == 0
+    assert after.returncode != 0
+    assert "already holds data" in after.stderr
     assert (city / "keys" / "box").stat().st_mode & 0o777 == 0o600
     assert (city / "secret.key").read_text() == (laptop / "secret.key").read_text()
-
-    again = python(city, "manage.py", "move_data", "--from", str(laptop), url=target)
-    assert again.returncode != 0
-    assert "already holds data" in again.stderr
 
     with psycopg.connect(target.replace("postgres:", "postgresql:"), autocommit=True) as server:
         server.execute("CREATE DATABASE anew")
@@ -131,8 +132,5 @@ def test_everything_arrives_and_goes_on_and_comes_back_from_a_backup(laptop: Pat
 
 
 def test_a_wrong_folder_is_refused(tmp_path: Path) -> None:
-    refused = python(
-        tmp_path / "city", "manage.py", "move_data", "--from", str(tmp_path), url=f"sqlite:///{tmp_path / 'x.sqlite3'}"
-    )
-    assert refused.returncode != 0
-    assert "There is no" in refused.stderr
+    with pytest.raises(CommandError, match="There is no"):
+        call_command("move_data", "--from", str(tmp_path))

@@ -8,11 +8,11 @@ import subprocess
 import sys
 import time
 import urllib.request
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
 import pytest
-from django.core.management import CommandError
+from django.core.management import CommandError, call_command
 from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 from pytest_django import Settings
@@ -23,21 +23,23 @@ from config.management.commands.serve import (
 )
 from evaluation.roster.models import Congress
 from tests.once import with_tables
-from tests.throwaway import answers, free_port
+from tests.throwaway import answers, children, free_port
 
 ROOT = Path(__file__).resolve().parents[2]
 WITHIN = 240  # seconds; a slow machine starts slowly
+# the web server starts one process for each core, and each takes seconds
+ON_ONE_CORE = ("-c", "import os, runpy; os.cpu_count = lambda: 1; runpy.run_path('manage.py', run_name='__main__')")
 
 
 class Site:
-    def __init__(self, data: Path, port: int, **more: str) -> None:
+    def __init__(self, data: Path, port: int, program: Sequence[str] = ("manage.py",), **more: str) -> None:
         self.port = port
         environment = os.environ | {"DATA_DIR": str(data), "PORT": str(port), "DEMO": "no"}
         environment |= {"DJANGO_SETTINGS_MODULE": "config.settings", **more}
         for name in ("DATABASE_URL", "CELERY_BROKER_URL"):
             environment.pop(name, None)
         self.process = subprocess.Popen(
-            [sys.executable, "manage.py", "serve"],
+            [sys.executable, *program, "serve"],
             env=environment, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
         )  # fmt: skip
         self.said = ""
@@ -55,8 +57,7 @@ class Site:
         return self.said
 
     def children(self) -> list[int]:
-        found = subprocess.run(["pgrep", "-P", str(self.process.pid)], check=False, capture_output=True, text=True)
-        return [int(pid) for pid in found.stdout.split()]
+        return sorted(children(self.process.pid))
 
 
 @pytest.fixture
@@ -95,7 +96,7 @@ def wait_until(comes_true: Callable[[], object]) -> None:
     deadline = time.monotonic() + WITHIN
     while not comes_true():
         assert time.monotonic() < deadline
-        time.sleep(0.1)
+        time.sleep(0.25)
 
 
 def alive(pid: int) -> bool:
@@ -106,17 +107,16 @@ def alive(pid: int) -> bool:
     return True
 
 
-def test_serves_alone_and_stops_at_ctrl_c(data: Path, sites: list[Site]) -> None:
+def test_serves_alone_and_stops_at_ctrl_c(data: Path, sites: list[Site], settings: Settings) -> None:
     site = Site(data, free_port())
     sites.append(site)
     site.wait_until_it_serves()
     family = site.children()
     assert len(family) == 3  # web, worker, beat
 
-    second = Site(data, free_port())
-    sites.append(second)
-    assert "Another copy already runs" in second.rest()
-    assert second.process.returncode != 0
+    settings.DATA_DIR = data
+    with pytest.raises(CommandError, match="Another copy already runs"):
+        call_command("serve", port=free_port())
 
     site.process.send_signal(signal.SIGINT)
     assert f"http://127.0.0.1:{site.port}" in site.rest()
@@ -129,7 +129,7 @@ def test_keeps_the_data_opens_to_phones_and_restarts_who_crashes(used_data: Path
     rows = sqlite3.connect(used_data / "db.sqlite3", isolation_level=None)
     rows.execute("INSERT INTO auth_group (name) VALUES ('青禾')")
     (used_data / "open-to-phones").touch()  # 127.0.0.2 stands for every address that is not 127.0.0.1
-    site = Site(used_data, free_port())
+    site = Site(used_data, free_port(), ON_ONE_CORE)
     sites.append(site)
     site.wait_until_it_serves()
     assert answers(site.port, "127.0.0.2")
@@ -161,15 +161,11 @@ def test_made_up_people_are_never_mixed_with_a_real_office(settings: Settings, t
     assert _may_take_demo_data()  # begun with them: the next start goes on
 
 
-def test_a_taken_port_is_refused_before_anything_happens(data: Path, sites: list[Site]) -> None:
-    with socket.socket() as taken:
-        taken.bind(("127.0.0.1", 0))
-        taken.listen()
-        site = Site(data, taken.getsockname()[1])
-        sites.append(site)
-        assert "Choose another port" in site.rest()
-    assert site.process.returncode != 0
-    assert not (data / "db.sqlite3").exists()
+def test_a_taken_port_is_refused_before_anything_happens(settings: Settings, tmp_path: Path) -> None:
+    """The database is closed to this test: it would fail if the command went there."""
+    settings.DATA_DIR = tmp_path
+    with socket.create_server(("127.0.0.1", 0)) as taken, pytest.raises(CommandError, match="Choose another port"):
+        call_command("serve", host="127.0.0.1", port=taken.getsockname()[1])
 
 
 @pytest.mark.parametrize("name", ["install-on-one-computer.md", "install-on-one-computer.zh-CN.md"])

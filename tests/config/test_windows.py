@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.config.test_serve import Site
+from tests.config.test_serve import ON_ONE_CORE, Site
 from tests.once import with_tables
 from tests.throwaway import free_port
 
@@ -16,10 +16,13 @@ ROOT = Path(__file__).resolve().parents[2]
 WINDOWS = {"PYTHONPATH": str(ROOT / "tests" / "windows")}
 
 
+def on_windows(code: str) -> str:
+    """What it prints."""
+    return subprocess.check_output([sys.executable, "-c", code], env=os.environ | WINDOWS, text=True).strip()
+
+
 def test_the_windows_half_is_what_runs() -> None:
-    asked = "from documents import portable; print(portable.UNIX)"
-    answer = subprocess.run([sys.executable, "-c", asked], env=os.environ | WINDOWS, capture_output=True, check=True)
-    assert answer.stdout.strip() == b"False"
+    assert on_windows("from documents import portable; print(portable.UNIX)") == "False"
 
 
 def test_a_small_vote_runs_to_its_end() -> None:
@@ -36,11 +39,10 @@ def test_the_site_starts_keeps_others_off_its_data_and_stops(
     tmp_path: Path, tmp_path_factory: pytest.TempPathFactory
 ) -> None:
     data = with_tables(tmp_path_factory, tmp_path / "var")
-    site = Site(data, free_port(), **WINDOWS)
+    site = Site(data, free_port(), ON_ONE_CORE, **WINDOWS)
     try:
         site.wait_until_it_serves()
-        second = Site(data, free_port(), **WINDOWS)
-        assert "Another copy already runs" in second.rest()
+        assert on_windows(f"from config.programs import Path, is_used; print(is_used(Path('{data}')))") == "True"
         site.process.send_signal(signal.SIGINT)
         assert "Stopped. The data is kept." in site.rest()
     finally:

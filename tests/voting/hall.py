@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
+from django.apps import apps
 from django.db import connection
-from django.db.migrations.executor import MigrationExecutor
 
 from voting.actions.cast_ballot import cast_ballot
 from voting.actions.certify_poll import announce_result, certify_poll
@@ -135,9 +135,10 @@ def more_than_half(base: Base) -> GradingRule:
 
 
 def make_tables() -> None:
-    """Create only the tables of the vote, which takes a tenth of the time of all migrations."""
-    executor = MigrationExecutor(connection)
-    executor.migrate(executor.loader.graph.leaf_nodes("voting"))
+    """Create only the tables of the vote, from the models, as `migrate` does in an empty database."""
+    with connection.schema_editor() as editor:
+        for model in apps.get_app_config("voting").get_models():
+            editor.create_model(model)
 
 
 def make_poll(

@@ -141,7 +141,7 @@ LOCALE_PATHS = [BASE_DIR / "documents" / "locale"]
 
 STATIC_URL = "/static/"
 STATIC_ROOT = DATA_DIR / "static"
-STATICFILES_FINDERS = ["config.static.OwnFilesFinder"]
+STATICFILES_FINDERS = ["config.static.OwnFilesFinder", "config.static.JoinedStylesFinder"]
 STORAGES = {
     "default": file_storage(env),
     "staticfiles": {"BACKEND": "config.static.HashedFiles"},

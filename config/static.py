@@ -2,12 +2,21 @@
 
 from collections.abc import Iterable
 from functools import cache
+from pathlib import Path
 from typing import Any
 
-from django.contrib.staticfiles.finders import AppDirectoriesFinder
+from django.conf import settings
+from django.contrib.staticfiles.finders import AppDirectoriesFinder, BaseFinder
+from django.core.files.storage import FileSystemStorage
 from whitenoise.storage import CompressedManifestStaticFilesStorage
 
 UNUSED = {"viewflow"}  # 77 MB of an interface that is replaced; its stray files break the manifest
+# in the order of the cascade
+STYLES = (
+    "values", "base", "layout", "page", "buttons", "menu", "forms", "notices", "cards", "lists", "tables", "drawings",
+    "steps", "time", "sheets", "print",
+)  # fmt: skip
+ALL_STYLES = "config/ui.css"
 
 
 class OwnFilesFinder(AppDirectoriesFinder):
@@ -19,8 +28,31 @@ class OwnFilesFinder(AppDirectoriesFinder):
         self.storages = {name: self.storages[name] for name in self.apps if name in self.storages}
 
 
+class JoinedStylesFinder(BaseFinder):
+    """The sheets of all components as one file, so that a page asks for one instead of sixteen."""
+
+    def find(self, path: str, find_all: bool = False, **_more: Any) -> Any:  # noqa: FBT001, FBT002 - Django's signature
+        if path != ALL_STYLES:
+            return []
+        found = self._joined().path(path)
+        return [found] if find_all else found
+
+    def list(self, ignore_patterns: Iterable[str] | None) -> Iterable[tuple[str, FileSystemStorage]]:  # noqa: ARG002
+        return [(ALL_STYLES, self._joined())]
+
+    def _joined(self) -> FileSystemStorage:
+        parts = Path(__file__).parent / "static" / "config" / "ui"
+        joined = b"\n".join((parts / f"{name}.css").read_bytes() for name in STYLES)
+        storage = FileSystemStorage(Path(settings.STATIC_ROOT) / "joined")
+        file = Path(storage.path(ALL_STYLES))
+        if not file.exists() or file.read_bytes() != joined:
+            file.parent.mkdir(parents=True, exist_ok=True)
+            file.write_bytes(joined)
+        return storage
+
+
 class HashedFiles(CompressedManifestStaticFilesStorage):  # type: ignore[misc]  # the library has no types
-    """Works out each address once: every page names twenty-five of them."""
+    """Works out each address once: every page names ten of them."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -19,6 +19,7 @@ from django.urls import reverse
 from django.utils.html import format_html, format_html_join, strip_tags
 from django.utils.safestring import SafeString, mark_safe
 
+from config.static import ALL_STYLES
 from config.ui import dates, guides, navigation, rows, sizes
 from config.ui import office as offices
 from config.ui import tally as tallies
@@ -31,18 +32,13 @@ from evaluation.roster.models import Congress
 register = template.Library()
 
 FEW_ROWS = 10  # are seen at once, without a search
-# in the order of the cascade
-STYLES = (
-    "values", "base", "layout", "page", "buttons", "menu", "forms", "notices", "cards", "lists", "tables", "drawings",
-    "steps", "time", "sheets", "print",
-)  # fmt: skip
 
 
 @register.simple_tag
 def ui_styles(*only: str) -> SafeString:
     """Links to the style sheets; a page that must be light names the `only` ones it needs."""
-    links = ((static(f"config/ui/{name}.css"),) for name in only or STYLES)
-    return format_html_join("\n    ", '<link rel="stylesheet" href="{}">', links)
+    sheets = [f"config/ui/{name}.css" for name in only] or [ALL_STYLES]
+    return format_html_join("\n    ", '<link rel="stylesheet" href="{}">', ((static(sheet),) for sheet in sheets))
 
 
 @register.filter

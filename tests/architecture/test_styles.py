@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-from config.templatetags.ui import STYLES
+from config.static import STYLES
 from tests.architecture.test_templates import CLASS, LOGIC, ROOT, STATIC, TEMPLATES
 
 SHEETS = {

@@ -19,6 +19,11 @@
     return String(Math.floor(whole / 60)).padStart(2, "0") + ":" + String(whole % 60).padStart(2, "0");
   };
 
+  // the same words written again would be laid out and painted again
+  const write = (element, words) => {
+    if (element && element.textContent !== words) element.textContent = words;
+  };
+
   const tick = () => {
     for (const clock of document.querySelectorAll("[data-clock]")) {
       if (offset === null) learn(clock.dataset.now);
@@ -29,12 +34,11 @@
       const left = limit - spoken;
       const over = limit > 0 && left < 0;
       const warns = limit > 0 && left >= 0 && left <= Number(clock.dataset.warn);
-      clock.querySelector("[data-hands]").textContent = hands(limit > 0 ? left : spoken);
+      write(clock.querySelector("[data-hands]"), hands(limit > 0 ? left : spoken));
       clock.classList.toggle("over", over);
       clock.classList.toggle("warns", warns);
-      const words = clock.querySelector("[data-words]");
       const say = over ? clock.dataset.overWords : warns ? clock.dataset.warnWords : clock.dataset.leftWords;
-      if (words && words.textContent !== say) words.textContent = say;
+      write(clock.querySelector("[data-words]"), say);
     }
   };
 

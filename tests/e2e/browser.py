@@ -1,13 +1,14 @@
 """A person at a browser: what they open and press, and what must be true of every page that they pass.
 
-Every page is checked as it is passed: axe-core finds nothing (WCAG 2.2 AA; where a page has something that no page
-before had, since it takes longer than everything else), nothing is wider than the screen, text is 18 px and more, what
+Every page is checked as it is passed: axe-core finds nothing (WCAG 2.2 AA; in and around each kind of element that no
+page before had, since it takes longer than all else), nothing is wider than the screen, text is 18 px and more, what
 is pressed is 48 px high, the HTML is under 100 KB, no request leaves the installation, and the console is silent.
 """
 
 import json
 import os
 import re
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -38,6 +39,8 @@ ARGUMENTS = [
     # a page lives for a second: optimising its scripts and collecting their garbage does not pay
     "--js-flags=--no-opt --no-maglev --no-flush-bytecode --min-semi-space-size=32 --single-threaded-gc",
 ]
+# Without memory for pixels a page is laid out and can be pressed as ever, but hardly painted.
+UNPAINTED = "--force-gpu-mem-available-mb=1"
 # As a script of the window it is sent and compiled once, not for each page.
 AXE = f"window.loadAxe = function () {{ {Axe().axe_script}\n}}; null"
 WCAG = {
@@ -46,20 +49,12 @@ WCAG = {
     "preload": False,  # our pages have no media, and their style sheets are read anyway
     "iframes": False,
 }
-# A sticky bar passes over every field in turn, and axe-core takes the sliver beside it for the size of the field.
-# So bars are judged in their own place in the page; `scroll-padding` keeps the focused field clear of them.
-VIOLATIONS = """async (options) => {
-  if (!window.axe) loadAxe();
-  const bars = [...document.querySelectorAll("main *")].filter((one) => getComputedStyle(one).position === "sticky");
-  for (const bar of bars) bar.style.position = "static";
-  const { violations } = await axe.run(options); // to hand over all that passed takes longer than to check it
-  for (const bar of bars) bar.style.position = "";
-  return violations;
-}"""
-SIZES, SHAPE = ((Path(__file__).parent / name).read_text(encoding="utf-8") for name in ("sizes.js", "shape.js"))
+SIZES, SHAPE, VIOLATIONS = (
+    (Path(__file__).parent / name).read_text(encoding="utf-8") for name in ("sizes.js", "shape.js", "violations.js")
+)
 WEIGHT = "new TextEncoder().encode('<!DOCTYPE html>' + document.documentElement.outerHTML).length"
 # One question, and one text as its answer: Playwright packs and unpacks each element of a list, twice.
-MEASURES = f"JSON.stringify([{WEIGHT}, ({SHAPE})(), ({SIZES})()])"
+MEASURES = f"JSON.stringify([{WEIGHT}, [...new Set(({SHAPE})().values())], ({SIZES})()])"
 LARGEST_PAGE = 100 * 1024  # bytes of HTML
 REFUSALS = (400, 403, 404, 409, 410, 422, 429)  # answers that are pages too
 HERE = ("127.0.0.1", "localhost")
@@ -79,12 +74,14 @@ def _count(line: str) -> None:
         file.write(f"{line}\n")
 
 
-def barriers(page: Page) -> list[str]:
-    """What axe-core finds on the page that is open."""
+def barriers(page: Page, known: Iterable[str] = ()) -> list[str]:
+    """What axe-core finds on the page that is open, but for the parts in which all kinds of elements are `known`."""
     if not page.evaluate("'loadAxe' in window"):
         page.add_init_script(AXE)
         page.evaluate(AXE)
-    violations = page.evaluate(VIOLATIONS, WCAG)
+    violations = page.evaluate(
+        f"(asked) => ({VIOLATIONS})(({SHAPE})(), ...JSON.parse(asked))", json.dumps([[*known], WCAG])
+    )
     return [
         f"{violation['id']}: {violation['help']}: {node['html'][:200]} ({node.get('failureSummary', '')})"
         for violation in violations
@@ -100,10 +97,10 @@ class WithoutBarriers:
         self.known: set[str] = set()
         file.touch()
 
-    def __ge__(self, kinds: set[str]) -> bool:
+    def among(self, kinds: set[str]) -> set[str]:
         if not kinds <= self.known:
             self.known = set(self.file.read_text(encoding="utf-8").split("\0"))
-        return kinds <= self.known
+        return kinds & self.known
 
     def add(self, kinds: set[str]) -> None:
         with self.file.open("a", encoding="utf-8") as file:
@@ -225,10 +222,10 @@ class Visitor:
         if not self.scripted:
             return self  # axe-core is a script itself; the same pages pass the checks below with JavaScript
         parts = set(kinds)
-        known = self.clean >= parts
-        found = [*(() if known else barriers(self.page)), *ill_sized]
+        known = self.clean.among(parts)
+        found = [*(() if known == parts else barriers(self.page, known)), *ill_sized]
         assert not found, f"{self.page.url}:\n" + "\n".join(found)
-        if not known:
+        if known != parts:
             self.clean.add(parts)
         return self
 

@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, expect, sync_playwright
 from pytest_django.live_server_helper import LiveServer
 
 from evaluation.roster.models import Membership
-from tests.e2e.browser import ARGUMENTS, CHROMIUM, COUNTS, Visitor, WithoutBarriers
+from tests.e2e.browser import ARGUMENTS, CHROMIUM, COUNTS, PICTURES, UNPAINTED, Visitor, WithoutBarriers
 from tests.e2e.profiles import Profiles
 from tests.once import once
 
@@ -33,10 +33,18 @@ expect.set_options(timeout=30_000)
 
 
 class Opens(Protocol):
-    """Opens a window for somebody (or for nobody), perhaps in English or without JavaScript."""
+    """Opens a window for somebody (or for nobody), perhaps in English or without JavaScript.
+
+    What a `first_visit` weighs and leaves behind is seen in a browser that was never here.
+    """
 
     def __call__(
-        self, who: Membership | None = None, *, language: str = "zh-hans", scripted: bool = True
+        self,
+        who: Membership | None = None,
+        *,
+        language: str = "zh-hans",
+        scripted: bool = True,
+        first_visit: bool = False,
     ) -> Visitor: ...
 
 
@@ -47,9 +55,12 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 
 @pytest.fixture(scope="session")
-def chromium() -> Iterator[Browser]:
+def chromium(request: pytest.FixtureRequest) -> Iterator[Browser]:
+    pictured = PICTURES or any(item.path.stem == "screenshots" for item in request.session.items)
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=CHROMIUM, args=ARGUMENTS)
+        browser = playwright.chromium.launch(
+            executable_path=CHROMIUM, args=ARGUMENTS if pictured else [*ARGUMENTS, UNPAINTED]
+        )
         yield browser
         browser.close()
 
@@ -75,12 +86,16 @@ def window(
     closing = ExitStack()
 
     def opens(
-        shape: dict[str, Any], who: Membership | None = None, *, language: str = "zh-hans", scripted: bool = True
+        shape: dict[str, Any],
+        who: Membership | None = None,
+        *,
+        language: str = "zh-hans",
+        scripted: bool = True,
+        first_visit: bool = False,
     ) -> Visitor:
         # contrast is that of the colours at rest, not of one on its way into another
         still: dict[str, Any] = {"reduced_motion": "reduce", "service_workers": "block"}
-        # what a voter's first visit weighs and leaves behind is seen in a browser that was never here
-        profile: Callable[..., Any] = profiles.lend if who and not COUNTS else profiles.browser.new_context
+        profile: Callable[..., Any] = profiles.browser.new_context if first_visit or COUNTS else profiles.lend
         context = closing.enter_context(profile(**shape, **still, java_script_enabled=scripted))
         cookies = {"django_language": language}
         if who is not None:

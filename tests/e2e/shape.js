@@ -1,4 +1,5 @@
 // What axe-core could find fault with, without words, numbers and repetition: each kind of element in its place.
+// Returns the kind of every element, and that of the page as a whole under `null`.
 () => {
   const plain = (element) => {
     const attributes = [...element.attributes]
@@ -9,12 +10,12 @@
   };
   const ids = [...document.querySelectorAll("[id]")].map((element) => element.id);
   const screen = `${innerWidth} ${document.documentElement.dataset.text}`;
-  const parts = new Set([`${ids.length - new Set(ids).size} ids twice`]);
+  const parts = new Map([[null, `${ids.length - new Set(ids).size} ids twice`]]);
   const kinds = new Map(); // parents come before their children
   for (const element of document.querySelectorAll("*")) {
     kinds.set(element, plain(element));
     const place = [element.parentElement?.parentElement, element.parentElement, element];
-    parts.add([screen, ...place.map((one) => kinds.get(one))].join(">"));
+    parts.set(element, [screen, ...place.map((one) => kinds.get(one))].join(">"));
   }
-  return [...parts];
+  return parts;
 }

@@ -58,5 +58,5 @@ def test_a_wrong_code_shows_an_explanation(db: None, phone: Opens) -> None:
 
 
 def test_the_first_page_of_a_voter_is_light(form: str, phone: Opens) -> None:
-    voter = phone().opens(form)
+    voter = phone(first_visit=True).opens(form)
     assert voter.bytes < 60 * 1024, f"{voter.bytes} bytes"

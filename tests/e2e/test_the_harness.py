@@ -29,6 +29,13 @@ def test_a_planted_fault_is_found(desk: Opens, fault: str) -> None:
         visitor.looks()
 
 
+def test_a_fault_of_the_whole_page_is_found_though_all_else_is_known(desk: Opens) -> None:
+    visitor = desk().opens("/components/")
+    visitor.page.evaluate("document.title = ''")
+    with pytest.raises(AssertionError, match="document-title"):
+        visitor.looks()
+
+
 def test_a_request_to_another_host_is_found(desk: Opens) -> None:
     visitor = desk().opens("/components/")
     visitor.page.evaluate(

@@ -77,7 +77,7 @@ def test_twelve_people_take_thirteen_taps(phone: Opens, live_server: object) -> 
 
 
 def test_one_tap_each_reviewed_and_counted(phone: Opens, room: Hall) -> None:
-    voter = scans(phone(), room, room.slips[0]).sees("去选代表1")
+    voter = scans(phone(first_visit=True), room, room.slips[0]).sees("去选代表1")
     assert voter.bytes < FIRST_PAGE
     assert room.slips[0] not in voter.page.url
     chooses_each(voter, "满意", "满意", "基本满意")

@@ -1,12 +1,13 @@
 """One clerk leads a meeting on one laptop; scrutineers confirm beside the clerk, and the wall follows by itself."""
 
 import re
+import time
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from django.conf import LazySettings
-from playwright.sync_api import Locator, Route, expect
+from playwright.sync_api import Dialog, Locator, Route, expect
 from pytest_django.live_server_helper import LiveServer
 
 from evaluation.meeting.actions import end_trial_vote, end_vote, open_vote, take_back_slip
@@ -175,6 +176,17 @@ def fits(wall: Visitor) -> None:
         assert wall.page.evaluate(FITS), f"something is cut off at {width} × {height}"
 
 
+def sleeps(visitor: Visitor, seconds: int) -> None:
+    """Nothing of a page runs behind an alert, as in a tab that sleeps; Chromium's own freezing sometimes never ends."""
+
+    def wakes(alert: Dialog) -> None:
+        time.sleep(seconds)
+        alert.accept()
+
+    visitor.page.once("dialog", wakes)
+    assert visitor.page.evaluate("{ const began = Date.now(); alert(); Date.now() - began }") >= seconds * 1000
+
+
 def test_from_the_sign_in_to_the_result(here: Hall, people: People, desk: Opens, phone: Opens) -> None:
     here.arrive()
     clerk = desk(people.insider).opens(f"/meetings/{here.meeting.code}/run/")
@@ -198,8 +210,7 @@ def test_from_the_sign_in_to_the_result(here: Hall, people: People, desk: Opens,
     # its tab and the speaker's telephone fall asleep and wake up: the figure is right again at the first stroke
     speaker = phone(people.deputy).opens(f"/wall/{here.meeting.code}/clock/").sees("唐小溪")
     for asleep in (wall, speaker):
-        # nothing of the page runs meanwhile, as in a tab that sleeps; Chromium's own freezing sometimes never ends
-        asleep.page.evaluate("for (const end = Date.now() + 3000; Date.now() < end; );")
+        sleeps(asleep, 3)
         asleep.page.wait_for_timeout(1_000)  # the first stroke after waking up
         assert abs(seconds_on(hands_of(asleep)) - seconds_on(hands_of(clerk))) <= 2
     speaker.page.close()

@@ -143,8 +143,8 @@ class Visitor:
         address = self.home + path if path.startswith("/") else path
         try:
             self.page.goto(address)
-        except Error as aborted:  # the page that the last press led to came at this very moment
-            if "ERR_ABORTED" not in str(aborted):
+        except Error as aborted:  # the page went on by itself, or by the last press, at this very moment
+            if not re.search("ERR_ABORTED|interrupted by another navigation", str(aborted)):
                 raise
             self.page.wait_for_load_state("load")
             self.page.goto(address)

@@ -22,7 +22,7 @@ SEED = 7
 OFFICES = (
     ("county", "yunlan", "云岚县人大常委会", Level.COUNTY, "meeting", 1, "cycle.meeting", 10_000),
     ("town", "qinghe", "青禾镇人大", Level.TOWN, "drafting", 4, "cycle.ready", 14),
-    ("town", "baishi", "白石镇人大", Level.TOWN, "rectification", 3, "rectification.sign_off", 10_000),
+    ("town", "baishi", "白石镇人大", Level.TOWN, "rectification", 6, "rectification.sign_off", 10_000),
 )
 
 

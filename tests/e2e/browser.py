@@ -39,8 +39,6 @@ ARGUMENTS = [
     # a page lives for a second: optimising its scripts and collecting their garbage does not pay
     "--js-flags=--no-opt --no-maglev --no-flush-bytecode --min-semi-space-size=32 --single-threaded-gc",
 ]
-# Without memory for pixels a page is laid out and can be pressed as ever, but hardly painted.
-UNPAINTED = "--force-gpu-mem-available-mb=1"
 # As a script of the window it is sent and compiled once, not for each page.
 AXE = f"window.loadAxe = function () {{ {Axe().axe_script}\n}}; null"
 WCAG = {

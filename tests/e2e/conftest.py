@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, expect, sync_playwright
 from pytest_django.live_server_helper import LiveServer
 
 from evaluation.roster.models import Membership
-from tests.e2e.browser import ARGUMENTS, CHROMIUM, COUNTS, PICTURES, UNPAINTED, Visitor, WithoutBarriers
+from tests.e2e.browser import ARGUMENTS, CHROMIUM, COUNTS, Visitor, WithoutBarriers
 from tests.e2e.profiles import Profiles
 from tests.once import once
 
@@ -55,12 +55,9 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 
 @pytest.fixture(scope="session")
-def chromium(request: pytest.FixtureRequest) -> Iterator[Browser]:
-    pictured = PICTURES or any(item.path.stem == "screenshots" for item in request.session.items)
+def chromium() -> Iterator[Browser]:
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(
-            executable_path=CHROMIUM, args=ARGUMENTS if pictured else [*ARGUMENTS, UNPAINTED]
-        )
+        browser = playwright.chromium.launch(executable_path=CHROMIUM, args=ARGUMENTS)
         yield browser
         browser.close()
 

@@ -1,36 +1,32 @@
+"""Collecting and moderating opinions."""
+
 from collections.abc import Mapping
 from functools import partial
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_not_required
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.db.models import F
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from documents.forms import answer_form, posted
+from documents.forms import posted
 from documents.names import marked
-from documents.pictures.poster import Poster, draw_poster
 from evaluation.core.forms import ReasonForm
-from evaluation.core.pictures import as_picture
 from evaluation.core.tables import as_excel, looked_for, render_list, wants_excel
 from evaluation.core.views import answer
 from evaluation.opinion import actions
-from evaluation.opinion.forms import ListForm, OpinionForm, PostForm, TopicForm
+from evaluation.opinion.forms import ListForm, OpinionForm, TopicForm
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.presenters import OpinionsPage
 from evaluation.opinion.queries import (
     closable,
     collectable,
     collecting,
-    open_about,
-    open_poster,
     reviewed_by,
     summaries,
     visible_to,
@@ -41,13 +37,9 @@ from evaluation.opinion.sheet import read_rows
 from evaluation.opinion.tables import OpinionsTable, SummaryTable
 from evaluation.opinion.transitions import ADD, SET_ASIDE
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import schedule_of
-from evaluation.plan.states import Stage
 from evaluation.roster.models import Membership
-from evaluation.roster.office import organiser_of
 from evaluation.roster.parsing.sheets import UnreadableFile
-from evaluation.roster.queries import system_membership
-from evaluation.roster.requests import MemberRequest, name_office, printed_address
+from evaluation.roster.requests import MemberRequest
 
 NAMED = 50  # deputies above the list of opinions; the search finds the others
 
@@ -131,7 +123,7 @@ def _import_file(request: MemberRequest, *, plan: Plan | None, file: UploadedFil
     messages.success(request, _("Opinions imported: %(made)s. Already recorded: %(known)s.") % counts)
 
 
-def _assessment(request: MemberRequest, code: str) -> Assessment:
+def reviewed_assessment(request: MemberRequest, code: str) -> Assessment:
     """A deputy whom the current user reviews, or 404."""
     found = reviewed_by(request.membership)
     return get_object_or_404(found.select_related("plan", "mandate__deputy"), code=code)
@@ -139,7 +131,7 @@ def _assessment(request: MemberRequest, code: str) -> Assessment:
 
 @require_safe
 def moderate_opinions(request: MemberRequest, code: str) -> HttpResponse:
-    return _moderation_page(request, _assessment(request, code), {})
+    return _moderation_page(request, reviewed_assessment(request, code), {})
 
 
 def _moderation_page(request: MemberRequest, assessment: Assessment, facts: Mapping[str, object]) -> HttpResponse:
@@ -177,7 +169,7 @@ def keep_opinion(request: MemberRequest, number: int) -> HttpResponse:
 def set_aside_opinion(request: MemberRequest, number: int) -> HttpResponse:
     opinion = _opinion(request, number)
     SET_ASIDE.permit(request.membership, opinion)
-    assessment = _assessment(request, opinion.assessment.code)
+    assessment = reviewed_assessment(request, opinion.assessment.code)
     return answer(
         request,
         partial(actions.set_aside_opinion, opinion=opinion),
@@ -191,7 +183,7 @@ def set_aside_opinion(request: MemberRequest, number: int) -> HttpResponse:
 
 @require_POST
 def gather_topic(request: MemberRequest, code: str) -> HttpResponse:
-    assessment = _assessment(request, code)
+    assessment = reviewed_assessment(request, code)
     sets_aside = request.POST.get("then") == "set_aside"
 
     @transaction.atomic  # all that were ticked, or none
@@ -213,50 +205,8 @@ def gather_topic(request: MemberRequest, code: str) -> HttpResponse:
 
 
 @require_POST
-def make_poster(request: MemberRequest, code: str) -> HttpResponse:
-    assessment = _assessment(request, code)
-    poster = assessment.posters.filter(closed_at=None).first() or actions.make_poster(
-        plan=assessment.plan, assessment=assessment, by=request.membership
-    )
-    return redirect("poster", poster.code)
-
-
-def _about_poster(request: MemberRequest, code: str) -> Assessment:
-    codes = Assessment.objects.filter(posters__code=code).values_list("code", flat=True)
-    return _assessment(request, codes.first() or "")
-
-
-@require_safe
-def poster(request: MemberRequest, code: str) -> HttpResponse:
-    """The sheet to pin up, as it comes out of the printer."""
-    assessment, takes = _about_poster(request, code), open_poster(code)
-    facts = {
-        "assessment": assessment,
-        "code": code,
-        "is_over": takes is None or not open_about(takes),
-    }
-    return render(request, "opinion/poster.html", facts)
-
-
-@require_safe
-def poster_picture(request: MemberRequest, code: str, kind: str) -> HttpResponse:
-    assessment, takes = _about_poster(request, code), open_poster(code)
-    congress, days = assessment.plan.congress, schedule_of(assessment.plan).get(Stage.OPINIONS)
-    drawn = Poster(
-        office=organiser_of(congress),
-        about=f"{assessment.mandate.deputy.distinct_name}代表今年述职，请您说句话",
-        opinion_url=printed_address(request, reverse("post_opinion", args=[code])),
-        look_up=printed_address(request, reverse("look_up")),
-        until=f"{days[1].month}月{days[1].day}日" if days else "",
-        phone=congress.phone,
-        over=takes is None or not open_about(takes),
-    )
-    return as_picture(draw_poster(drawn), kind)
-
-
-@require_POST
 def close_collection(request: MemberRequest, code: str) -> HttpResponse:
-    actions.close_collection(assessment=_assessment(request, code), by=request.membership)
+    actions.close_collection(assessment=reviewed_assessment(request, code), by=request.membership)
     return redirect("moderate_opinions", code)  # the page itself says that it is closed, when and by whom
 
 
@@ -275,7 +225,7 @@ def close_collections(request: MemberRequest) -> HttpResponse:
 
 @require_POST
 def reopen_collection(request: MemberRequest, code: str) -> HttpResponse:
-    assessment = _assessment(request, code)
+    assessment = reviewed_assessment(request, code)
     return answer(
         request,
         partial(actions.reopen_collection, assessment=assessment),
@@ -285,27 +235,3 @@ def reopen_collection(request: MemberRequest, code: str) -> HttpResponse:
         message=_("Collection reopened. Both actions are on record."),
         then=redirect("moderate_opinions", code),
     )
-
-
-@login_not_required
-@never_cache
-@require_http_methods(["GET", "POST"])
-def post_opinion(request: HttpRequest, code: str) -> HttpResponse:
-    poster = open_poster(code)
-    about = open_about(poster) if poster else []
-    if poster is None or not about:  # the words of somebody who was still writing are shown once more, to be copied
-        return render(request, "opinion/poster_closed.html", {"text": request.POST.get("text", "")}, status=410)
-    name_office(request, poster.plan.congress)
-    return answer_form(
-        request,
-        lambda **typed: actions.post_opinion(poster=poster, by=system_membership(poster.plan.congress), **typed),
-        PostForm(posted(request), about=about),
-        template="opinion/post_opinion.html",
-        facts={"poster": poster, "about": about},
-        then=lambda sent: render(request, "opinion/posted.html", {"private_code": _spaced(sent.private_code)}),
-    )
-
-
-def _spaced(code: str) -> str:
-    """Groups of four, as people copy and read aloud."""
-    return " ".join(code[start : start + 4] for start in range(0, len(code), 4))

@@ -108,6 +108,8 @@ def pages_of(browser: Client) -> Iterator[str]:
         answer = browser.get(path)
         if answer.status_code == HTTPStatus.FOUND:
             waiting.append(answer["Location"])
+            if resolve(answer["Location"].partition("?")[0]).view_name == "list_file":  # a worker makes it
+                yield path
         elif answer.status_code == HTTPStatus.OK and "html" in answer["Content-Type"]:
             yield path
             waiting += re.findall(r'<a [^>]*href="(/[^"#]*/)"', answer.text)

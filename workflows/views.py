@@ -8,6 +8,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from django.views.decorators.vary import vary_on_headers
 
 from documents.pictures.chart import picture_of
+from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.pictures import as_picture
 from evaluation.core.tables import as_excel, render_list
 from evaluation.core.views import only_for, only_who_may
@@ -171,4 +172,6 @@ def export_results(request: MemberRequest, code: str) -> HttpResponse:
     plan = plan_of(request, code)
     if plan.congress_id != request.membership.congress_id:
         raise Http404
-    return as_excel(_("Results for %(year)s") % {"year": plan.year}, *results_table(plan, request.membership))
+    title = _("Results for %(year)s") % {"year": plan.year}
+    later = leave_to_worker(request, title, plan.assessments.all())
+    return later or as_excel(title, *results_table(plan, request.membership))

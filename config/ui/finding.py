@@ -18,7 +18,7 @@ from config.ui.guides import grouped_guides
 from config.ui.navigation import menu_of
 from evaluation.cases.models import CaseText
 from evaluation.core.search import matching
-from evaluation.core.tables import LONGEST, by_name
+from evaluation.core.tables import LONGEST, by_name, word_filter
 from evaluation.core.wording import join_words
 from evaluation.duty.queries import activities_visible_to
 from evaluation.library.models import TextWords
@@ -101,13 +101,13 @@ KINDS: tuple[tuple[Promise, str, Rows, Callable[[Any], Hit]], ...] = (
     (
         _("Opinions collected"),
         "list_opinions",
-        lambda by, typed: opinions_visible_to(by).filter(text__icontains=typed).order_by(*NEWEST),
+        lambda by, typed: opinions_visible_to(by).filter(word_filter("text__icontains", typed)).order_by(*NEWEST),
         _opinion,
     ),
     (
         _("Rectification"),
         "list_items",
-        lambda by, typed: items_visible_to(by).filter(problem__icontains=typed).order_by(*NEWEST),
+        lambda by, typed: items_visible_to(by).filter(word_filter("problem__icontains", typed)).order_by(*NEWEST),
         _titled("item", lambda row: f"{row.assessment.mandate.deputy.distinct_name} · {_state(row)}"),
     ),
     (

@@ -29,6 +29,7 @@ from evaluation.appraisal.transitions import (
     TAKE_RATINGS,
     WORK_OUT,
 )
+from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.papers import send_paper
 from evaluation.core.tables import as_excel, render_list, wants_excel
 from evaluation.core.transitions import allowed
@@ -191,7 +192,8 @@ def term_change(request: MemberRequest) -> HttpResponse:
     """Show the end-of-term checklist. `?format=xlsx` exports the open items."""
     page = TermChange(request.membership)
     if wants_excel(request):
-        return as_excel(_("End-of-term handover list"), *page.sheet())
+        title = _("End-of-term handover list")
+        return leave_to_worker(request, title, sum(page.counts.values())) or as_excel(title, *page.sheet())
     kit = FileKit.objects.filter(congress=request.membership.congress_id).first()
     return render(request, "appraisal/term_change.html", {"page": page, "kit": kit})
 

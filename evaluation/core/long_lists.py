@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from uuid import uuid4
 
+from django.db.models import QuerySet
 from django.shortcuts import redirect
 from django.utils import translation
 
@@ -12,17 +13,19 @@ from evaluation.core import jobs
 from evaluation.core.models import Job
 
 if TYPE_CHECKING:
+    from collections.abc import Sized
+
     from django.http import HttpRequest, HttpResponse
 
 
 MAKE_LIST = "lists.make_file"
-AT_ONCE = 500  # most rows exported within the request: the roster of a city's congress still comes with one click
+AT_ONCE = 120  # most rows exported within the request: a town's lists come with one click, in the time of a page
 
 
-def leave_to_worker(request: HttpRequest, title: str, count: int) -> HttpResponse | None:
+def leave_to_worker(request: HttpRequest, title: str, rows: Sized | int) -> HttpResponse | None:
     """Queue the export and redirect to its progress page. None in the worker, or if it reads few rows."""
     by = getattr(request, "membership", None)
-    if by is None or hasattr(request, "on_progress") or count <= AT_ONCE:
+    if by is None or hasattr(request, "on_progress") or _count(rows) <= AT_ONCE:
         return None
     facts = {
         "by": by.pk,
@@ -35,3 +38,10 @@ def leave_to_worker(request: HttpRequest, title: str, count: int) -> HttpRespons
         kind=MAKE_LIST, key=f"list:{uuid4().hex}", congress_id=by.congress_id, facts=facts
     )
     return redirect("list_file", job.pk)
+
+
+def _count(rows: Sized | int) -> int:
+    """Only as far as the limit, and without reading a row: ten years of a city are thousands."""
+    if isinstance(rows, QuerySet):
+        return rows.order_by().values("pk")[: AT_ONCE + 1].count()
+    return rows if isinstance(rows, int) else len(rows)

@@ -143,7 +143,7 @@ class Table(django_tables2.Table):
     def search_filter(self, typed: str) -> Q:
         """The rows that `?q=` asks for."""
         words = {typed, "".join(typed.split())}  # some write 唐 小溪
-        return reduce(or_, (Q(**{lookup: word}) for lookup in self.search for word in words))
+        return reduce(or_, (word_filter(lookup, word) for lookup in self.search for word in words))
 
     @cached_property
     def cell_context(self) -> Context:
@@ -155,6 +155,11 @@ class Table(django_tables2.Table):
     @property
     def is_sortable(self) -> bool:
         return any(column.orderable for column in self.columns)
+
+
+def word_filter(lookup: str, word: str) -> Q:
+    """Chinese has no capitals. For `icontains` PostgreSQL would still put every row into capitals, which is slow."""
+    return Q(**{lookup.replace("__icontains", "__contains") if word.lower() == word.upper() else lookup: word})
 
 
 def by_name(path: str = "") -> tuple[str, ...]:
@@ -198,7 +203,7 @@ def render_list(
     if "sort" in request.GET:
         table.order_by = request.GET["sort"]
     if excel and wants_excel(request):
-        return leave_to_worker(request, str(table.title), len(table.data)) or _file_of(request, table)
+        return leave_to_worker(request, str(table.title), table.data.data) or _file_of(request, table)
     numbers = _numbers(table, table.data.data, request.GET.get("page", ""), searched=bool(typed))
     table.paginator = Paginator(table.rows, table.per_page)
     table.page = table.paginator.get_page(request.GET.get("page"))

@@ -41,7 +41,7 @@ def queries_of(visit: Callable[[], Any]) -> int:
     visit()  # the first one of a minute writes the session
     with CaptureQueriesContext(connection) as asked:
         answer = visit()
-    assert answer.status_code == 200, answer.status_code
+    assert answer.status_code == 200 or answer["Location"].startswith("/lists/"), answer.status_code
     return len(asked)  # now: the next request forgets them
 
 

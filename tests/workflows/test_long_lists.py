@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from datetime import timedelta
 from io import BytesIO
+from unittest.mock import patch
 
 import pytest
 import time_machine
@@ -15,6 +16,7 @@ from openpyxl import load_workbook
 from evaluation.core import long_lists
 from evaluation.core.models import Job, Notice
 from evaluation.report.actions import open_report
+from evaluation.report.models import DutyReport
 from evaluation.roster.models import Membership
 from tests.factories import make_assessment, make_plan
 from tests.people import People
@@ -36,7 +38,8 @@ def test_a_notice_brings_the_file_of_a_long_list(
     browser = signed_in(people.insider)
     at_once = cells(browser.get(ADDRESS).content)
     monkeypatch.setattr(long_lists, "AT_ONCE", 0)
-    page = browser.get(ADDRESS).headers["Location"]
+    with patch.object(DutyReport, "from_db", side_effect=AssertionError("only the worker reads the rows")):
+        page = browser.get(ADDRESS).headers["Location"]
     assert browser.get(ADDRESS).headers["Location"] == page  # pressed twice, made once
     assert "做好后会通知您" in browser.get(page).content.decode()
 
@@ -62,8 +65,10 @@ def test_a_worker_sums_up_a_large_year(
     people: People, signed_in: Callable[[Membership], Client], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     browser, code = signed_in(people.insider), make_plan(people.town).code
-    addresses = [reverse(name, query={"format": "xlsx"}) for name in ("figures", "handling_report")]
-    addresses += [reverse(name, args=[code]) for name in ("export_archive_index", "export_filed_papers")]
+    addresses = [reverse(name, query={"format": "xlsx"}) for name in ("figures", "handling_report", "term_change")]
+    addresses += [
+        reverse(name, args=[code]) for name in ("export_archive_index", "export_filed_papers", "export_results")
+    ]
     at_once = [browser.get(address).content for address in addresses]
     monkeypatch.setattr(long_lists, "AT_ONCE", -1)
     pages = [browser.get(address).headers["Location"] for address in addresses]

@@ -1,12 +1,13 @@
 """One search over everything that the reader may see: people, cases, opinions, activities, pages and help."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import reduce
 from operator import or_
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Q, QuerySet, Value
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.functional import Promise
@@ -135,20 +136,30 @@ def find(request: HttpRequest, by: Membership | None, typed: str) -> Iterator[Gr
     pages = [page for area in menu.main for page in area.pages] + menu.personal
     open_to = {page.url for page in pages}
     yield from _group(_("Pages"), (Hit(str(page.label), page.url) for page in pages if holds(page.label)))
-    for label, name, rows, hit in KINDS:
-        if by and reverse(name) in open_to:
-            found = [hit(row) for row in _first(rows(by, typed))]
-            yield from _group(label, found, reverse(name, query={"q": typed}))
+    searches = {name: rows(by, typed) for _label, name, rows, _hit in KINDS if by and reverse(name) in open_to}
+    found = dict(_first_rows(searches))
+    for label, name, _rows, hit in KINDS:
+        if name in found:
+            yield from _group(label, map(hit, found[name]), reverse(name, query={"q": typed}))
     guides = [guide for _label, group in grouped_guides() for guide in group]
     hits = (Hit(one.title, reverse("guide", args=[one.name])) for one in guides if holds(one.title + one.text))
     yield from _group(_("Help"), hits)
 
 
-def _first(rows: QuerySet[Any]) -> QuerySet[Any]:
-    """Pick the ids in a subquery, so that related tables are joined to these few rows and not to every match."""
-    found: QuerySet[Any] = rows.model.objects.filter(pk__in=rows.values("pk")[: MOST + 1])
-    found = found.order_by(*rows.query.order_by) if rows.query.order_by else found
-    return found.select_related(*JOINED[rows.model]) if rows.model in JOINED else found
+def _first_rows(searches: Mapping[str, QuerySet[Any]]) -> Iterator[tuple[str, QuerySet[Any]]]:
+    """One query finds the ids of all kinds. Most kinds have none, and their rows are not asked for."""
+    firsts = [
+        rows.model.objects.filter(pk__in=rows.values("pk")[: MOST + 1]).order_by().values_list(Value(name), "pk")
+        for name, rows in searches.items()
+    ]
+    ids = defaultdict(list)
+    for name, pk in firsts[0].union(*firsts[1:], all=True) if firsts else ():
+        ids[name].append(pk)
+    for name, rows in searches.items():
+        if name in ids:
+            found = rows.model.objects.filter(pk__in=ids[name])
+            found = found.order_by(*rows.query.order_by) if rows.query.order_by else found
+            yield name, found.select_related(*JOINED[rows.model]) if rows.model in JOINED else found
 
 
 def _group(label: Promise, hits: Iterable[Hit], more: str = "") -> Iterator[Group]:

@@ -97,7 +97,7 @@ class HomePage:
             by_kind[todo.kind].append(todo)
         return set() if self.lists_all else {todo for alike in by_kind.values() for todo in alike[OF_A_KIND:]}
 
-    @property
+    @cached_property
     def names_roles(self) -> bool:
         """Whether a to-do says in which role it is done: only where that differs."""
         return any(line.member != self.who for line in self.todos)
@@ -143,7 +143,7 @@ class HomePage:
         items = Item.objects.filter(assessment__plan=OuterRef("pk"), escalated_at__isnull=False)
         subordinates = Congress.objects.filter(parent=OuterRef("congress"))
         plans = open_plans(*self.mine).annotate(has_escalations=Exists(items), has_subordinates=Exists(subordinates))
-        return list(with_waiting_facts(plans, self.who).prefetch_related("schedule"))
+        return list(with_waiting_facts(plans, self.who).select_related(None).prefetch_related("schedule"))
 
     @cached_property
     def plans(self) -> list[Plan]:

@@ -10,6 +10,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import cache
 from typing import Any
 
 from django.db import connection, transaction
@@ -133,13 +134,15 @@ def labels_of(todos: Sequence[Todo]) -> list[tuple[str, str]]:
         ids[todo.subject_type].append(todo.subject_id)
     if not ids:
         return []
-    first, *others = (
-        subject.rows().filter(pk__in=ids[name]).order_by().values_list(Value(name), "pk", JSONArray(*subject.shown))
-        for name, subject in _subjects.items()
-        if name in ids
-    )
+    first, *others = (_label_query(name).filter(pk__in=ids[name]) for name in _subjects if name in ids)
     labels = {(name, pk): _subjects[name].label(*values) for name, pk, values in first.union(*others, all=True)}
     return [labels[todo.subject_type, todo.subject_id] for todo in todos]
+
+
+@cache  # the query, never its answer: it is slow to build
+def _label_query(name: str) -> QuerySet[Any, tuple[str, int, Any]]:
+    subject = _subjects[name]
+    return subject.rows().order_by().values_list(Value(name), "pk", JSONArray(*subject.shown))
 
 
 def wanted(model: type[Model], ids: Iterable[int]) -> list[Todo]:

@@ -101,7 +101,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "checklist": checklist,
         "headline": headline(meeting, checklist.left) if checklist else "",
         "facts": facts_of(meeting),
-        "agenda": agenda_of(meeting),
+        "agenda": agenda_of(meeting).select_related(None).select_related("assessment__mandate__deputy"),
         "namesakes": unresolved_namesakes(meeting) if leads else [],
         "print_url": reverse("print_slips", args=[meeting.poll_code]) if prints else "",
         "leads": leads,

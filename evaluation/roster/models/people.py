@@ -56,6 +56,10 @@ class Membership(models.Model):
     def __str__(self) -> str:
         return f"{self.user} · {self.get_role_display()} · {self.congress}"
 
+    def get_role_display(self) -> str:
+        """Every page names a role. Django's own method translates the labels of all roles to find one."""
+        return str(Role(self.role).label)
+
 
 class PersonalLink(models.Model):
     """A printed link or QR with which a person signs in until the cycle ends; a GET consumes nothing."""

@@ -136,6 +136,8 @@ def more_than_half(base: Base) -> GradingRule:
 
 def make_tables() -> None:
     """Create only the tables of the vote, from the models, as `migrate` does in an empty database."""
+    if "voting_poll" in connection.introspection.table_names():
+        return  # a second machine on the same database
     with connection.schema_editor() as editor:
         for model in apps.get_app_config("voting").get_models():
             editor.create_model(model)

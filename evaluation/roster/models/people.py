@@ -56,7 +56,7 @@ class Membership(models.Model):
     def __str__(self) -> str:
         return f"{self.user} · {self.get_role_display()} · {self.congress}"
 
-    def get_role_display(self) -> str:
+    def get_role_display(self) -> str:  # type: ignore[no-redef]  # Django allows it, its stubs do not
         """Every page names a role. Django's own method translates the labels of all roles to find one."""
         return str(Role(self.role).label)
 

@@ -23,9 +23,7 @@ pytestmark = pytest.mark.faults
 MANAGE = (sys.executable, "manage.py")
 SET_UP = """
 from django.core.files.storage import default_storage
-from django.core.management import call_command
 from tests.people import make_people
-call_command("migrate", verbosity=0)
 default_storage.bucket.create()
 print(make_people().insider.user.username)
 """
@@ -74,6 +72,8 @@ def machines(first: Postgres, ending: ExitStack, tmp_path: Path, monkeypatch: py
     monkeypatch.setenv("KEY_HOLDERS", ",".join(f"127.0.0.1:{port}" for port in ports))
     monkeypatch.setenv("KEY_HOLDERS_CERTIFICATE", str(make_certificate(tmp_path)))
     monkeypatch.setattr(os, "cpu_count", lambda: 1)  # one web worker each
+    whole_site = os.environ | {"DATABASE_URL": first.url(), "DJANGO_SETTINGS_MODULE": "config.settings"}
+    subprocess.run([*MANAGE, "migrate", "-v0", "--skip-checks"], env=whole_site, check=True)
     both = [ending.enter_context(Machine()) for _ in ports]
     for machine, port in zip(both, ports, strict=True):
         machine.start(tmp_path / str(port), first, port)

@@ -137,7 +137,7 @@ def more_than_half(base: Base) -> GradingRule:
 def make_tables() -> None:
     """Create only the tables of the vote, from the models, as `migrate` does in an empty database."""
     if "voting_poll" in connection.introspection.table_names():
-        return  # a second machine on the same database
+        return  # the database of a whole site
     with connection.schema_editor() as editor:
         for model in apps.get_app_config("voting").get_models():
             editor.create_model(model)

@@ -7,7 +7,7 @@ something of a new name gets it from `given`.
 import importlib
 import inspect
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from copy import copy
 from datetime import date
 from typing import Any
@@ -31,6 +31,7 @@ from evaluation.roster.queries import system_membership
 from tests.architecture.test_permissions import COLUMNS, _poll, _post, browser_of, table_of
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import People
+from tests.walker.walker import writes
 from voting.states import Role
 
 STAGES = ("plan", "report", "opinion", "meeting", "result", "rectification", "archive")
@@ -73,20 +74,6 @@ def rows_of_the_year() -> dict[str, list[Any]]:
     tables = [model._meta.db_table for model in models if model.__name__ not in OF_THE_CONGRESS]
     with connection.cursor() as cursor:  # read after every attempt: the ORM would take ten times as long
         return {table: cursor.execute(f'SELECT * FROM "{table}" ORDER BY 1').fetchall() for table in tables}  # noqa: S608 - our own names
-
-
-@contextmanager
-def writes() -> Iterator[list[str]]:
-    """The statements that may change a row: only after one of them it is worth reading every table."""
-    written: list[str] = []
-
-    def note(execute: Callable[..., object], sql: str, *others: object) -> object:
-        if not sql.startswith(("SELECT", "SAVEPOINT", "RELEASE", "ROLLBACK")):
-            written.append(sql)
-        return execute(sql, *others)
-
-    with connection.execute_wrapper(note):
-        yield written
 
 
 def given(people: People) -> dict[str, Any]:

@@ -1,7 +1,4 @@
 from django.apps import AppConfig
-from django.db.backends.signals import connection_created
-
-from config.databases import enlarge_statement_cache
 
 
 class ConfigConfig(AppConfig):
@@ -9,5 +6,3 @@ class ConfigConfig(AppConfig):
 
     def ready(self) -> None:
         from config import checks  # noqa: F401, PLC0415 - registers itself, once the models are there
-
-        connection_created.connect(enlarge_statement_cache)

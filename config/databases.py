@@ -5,7 +5,6 @@ from typing import Any
 
 import environ
 
-PREPARED = 500  # statements a connection; the driver's 100 are those of a dozen pages
 # Without these a machine that is off or cut off keeps a request for many minutes. Slow queries are not affected.
 TIMEOUTS = {
     "connect_timeout": 5,  # seconds for each host
@@ -22,6 +21,7 @@ def database(env: environ.Env, data: Path) -> dict[str, Any]:
     chosen["CONN_MAX_AGE"] = None  # a connection for each request costs nine tenths of the speed
     chosen["ATOMIC_REQUESTS"] = False  # side effects belong in on_commit
     if "sqlite" in chosen["ENGINE"]:
+        chosen["ENGINE"] = "config.backends.sqlite3"
         chosen["OPTIONS"] = {
             "transaction_mode": "IMMEDIATE",  # DEFERRED with a SELECT first fails when two write
             "timeout": env.int("DATABASE_WAIT_SECONDS", default=20),
@@ -30,6 +30,7 @@ def database(env: environ.Env, data: Path) -> dict[str, Any]:
             "init_command": "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA cache_size=-32000;",
         }
     elif "postgresql" in chosen["ENGINE"]:
+        chosen["ENGINE"] = "config.backends.postgresql"
         chosen["OPTIONS"] = TIMEOUTS | chosen.get("OPTIONS", {})
         # a restarted database is noticed at the next request, not by its failure
         chosen["CONN_HEALTH_CHECKS"] = True
@@ -49,9 +50,3 @@ def direct_database(env: environ.Env) -> dict[str, Any]:
         return {}
     chosen: dict[str, Any] = env.db("DATABASE_DIRECT_URL")
     return chosen | {"OPTIONS": TIMEOUTS | chosen.get("OPTIONS", {})}
-
-
-def enlarge_statement_cache(connection: Any, **_signal: object) -> None:
-    """For every new connection. PostgreSQL takes longer to plan most queries of a page than to run them."""
-    if connection.vendor == "postgresql":
-        connection.connection.prepared_max = PREPARED

@@ -38,7 +38,7 @@ from workflows.flows import CycleFlow
 YEARS, THIS_YEAR = 10, 2026
 DEPUTIES = {Level.CITY: 400, Level.COUNTY: 250, Level.TOWN: 47}
 BELOW = ("county0", "town0-0")  # whose pages are measured beside the city's
-SEARCHES = ("q=路灯", "q=走访")  # found in every opinion, and in every item
+SEARCHES = ("q=路灯", "q=走访", "q=无此")  # found in every opinion, in every item, and nowhere
 OPINIONS, EVENTS = 3, 25  # about one deputy in one year
 UNDER_WAY = ("submitted", "drafting")  # half of this year's reports wait for the office
 REPORT = "一年来走访选民。" * 40

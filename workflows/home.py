@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Value
+from django.db.models import Exists, Expression, OuterRef, Q, QuerySet, Value
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
@@ -15,18 +15,19 @@ from django.utils.translation import ngettext, pgettext
 from documents.names import marked
 from evaluation.core.asks import Reply, asked_of
 from evaluation.core.models import Todo
-from evaluation.core.tables import name_of
-from evaluation.plan.models import Plan
+from evaluation.core.prepared import prepared
+from evaluation.core.tables import name_of, number_of
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import open_plans
 from evaluation.plan.states import PlanState
 from evaluation.plan.todos import period_of
-from evaluation.plan.transitions import CHOOSE
+from evaluation.plan.transitions import CHOOSE, REMIND
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import escalated_to
 from evaluation.roster.models import Congress, DeputyGroup, Membership
 from evaluation.roster.states import Role
-from workflows.inbox import SOON, Line, collections_of, lines, todos_of
-from workflows.waiting import Waiting, todos_seen_by, waiting_for, with_waiting_facts
+from workflows.inbox import SOON, Line, asked_for, collections_of, lines
+from workflows.waiting import Waiting, awaited_by, todos_seen_by, waiting_for
 from workflows.year import Year, stages_asked
 from workflows.year_charts import YearCharts
 
@@ -70,14 +71,8 @@ class HomePage:
     @cached_property
     def _own(self) -> list[Any]:
         """The to-dos of all my roles, the earliest first. Named tuples, since there may be hundreds."""
-        first, *others = (
-            todos_of(one)
-            .order_by()
-            .annotate(asked=Value(one.pk))
-            .values_list("asked", "group__name", *READ, named=True)
-            for one in self.mine
-        )
-        return sorted(first.union(*others, all=True), key=lambda row: (row.due_on or date.max, row.id))
+        rows = _todos(asked=tuple((one.pk, asked_for(one)) for one in self.mine))
+        return sorted(rows, key=lambda row: (row.due_on or date.max, row.id))
 
     @cached_property
     def _listed(self) -> list[tuple[int, Line]]:
@@ -140,10 +135,8 @@ class HomePage:
 
     @cached_property
     def _open(self) -> list[Plan]:
-        items = Item.objects.filter(assessment__plan=OuterRef("pk"), escalated_at__isnull=False)
-        subordinates = Congress.objects.filter(parent=OuterRef("congress"))
-        plans = open_plans(*self.mine).annotate(has_escalations=Exists(items), has_subordinates=Exists(subordinates))
-        return list(with_waiting_facts(plans, self.who).select_related(None).prefetch_related("schedule"))
+        congresses = frozenset(one.congress_id for one in self.mine)
+        return _plans(congresses=congresses, reminds=REMIND.flag(self.who), awaited=awaited_by(self.who))
 
     @cached_property
     def plans(self) -> list[Plan]:
@@ -256,3 +249,24 @@ class HomePage:
             )
             for asked, line in self._listed if asked == who.pk
         ]  # fmt: skip
+
+
+@prepared
+def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> QuerySet[Plan]:
+    """Each with `reminds`, whether the reader may, and `asked`, how many reports the reader waits for in all."""
+    items = Item.objects.filter(assessment__plan=OuterRef("pk"), escalated_at__isnull=False)
+    plans = open_plans(congresses).select_related(None).prefetch_related("schedule")
+    return plans.annotate(
+        has_escalations=Exists(items),
+        has_subordinates=Exists(Congress.objects.filter(parent=OuterRef("congress"))),
+        reminds=reminds,
+        asked=number_of(Assessment.objects.filter(awaited), "plan"),
+    )
+
+
+@prepared
+def _todos(*, asked: tuple[tuple[int, Q], ...]) -> QuerySet[Todo, Any]:
+    """`asked`: the ID of each membership, and its to-dos."""
+    todos, columns = Todo.objects.order_by(), ("asked", "group__name", *READ)
+    first, *rest = (todos.filter(own).annotate(asked=Value(pk)).values_list(*columns, named=True) for pk, own in asked)
+    return first.union(*rest, all=True)

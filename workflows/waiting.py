@@ -8,16 +8,16 @@ from functools import reduce
 from operator import or_
 from typing import Any
 
-from django.db.models import BooleanField, ExpressionWrapper, Min, Q, QuerySet, Value
+from django.db.models import BooleanField, ExpressionWrapper, Min, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from evaluation.core.models import Todo
-from evaluation.core.tables import number_of
+from evaluation.core.prepared import prepared, subquery
 from evaluation.core.todos import WRITTEN, title_of
+from evaluation.core.transitions import NOBODY
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import Participation
 from evaluation.plan.todos import period_of
-from evaluation.plan.transitions import REMIND
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from workflows.reminding.people import Person, addressee_of, people_behind
@@ -52,14 +52,12 @@ class Waiting:
         return self.awaited - len(self.shown)
 
 
-def with_waiting_facts(plans: QuerySet[Plan], who: Membership) -> QuerySet[Plan]:
-    """Each with `reminds`, whether `who` may, and `asked`, how many reports they wait for in all."""
-    plans = plans.annotate(reminds=REMIND.flag(who))
+def awaited_by(who: Membership) -> Q:
+    """The deputies for whose reports `who` waits."""
     if who.role == Role.DEPUTY:
-        return plans.annotate(asked=Value(0))
-    asked = Assessment.objects.filter(participation=Participation.ACTIVE)
-    asked = asked.filter(group=who.group_id) if who.role == Role.GROUP_LEADER else asked
-    return plans.annotate(asked=number_of(asked, "plan"))
+        return NOBODY
+    taking_part = Q(participation=Participation.ACTIVE)
+    return taking_part & Q(group=who.group_id) if who.role == Role.GROUP_LEADER else taking_part
 
 
 def todos_seen_by(mine: Iterable[Membership], under_way: Iterable[Plan]) -> list[Any]:
@@ -67,15 +65,19 @@ def todos_seen_by(mine: Iterable[Membership], under_way: Iterable[Plan]) -> list
 
     Those that concern the person behind `mine` are `seen`. Of the others one of each kind says where the year stands.
     """
-    todos = Todo.objects.filter(period__in=[period_of(plan) for plan in under_way])
+    return _todos(periods=tuple(map(period_of, under_way)), seen=reduce(or_, map(_seen, mine)))
+
+
+@prepared
+def _todos(*, periods: tuple[str, ...], seen: Q) -> QuerySet[Todo, Any]:
+    todos = Todo.objects.filter(period__in=periods)
     of_each_kind = todos.order_by().values("period", "kind").annotate(first=Min("pk")).values("first")
-    seen = reduce(or_, map(_seen, mine))
     found = todos.filter(seen | Q(pk__in=of_each_kind)).annotate(seen=ExpressionWrapper(seen, BooleanField()))
-    return list(found.values_list("pk", "period", "kind", "congress_id", "seen", *WRITTEN, named=True))
+    return found.values_list("pk", "period", "kind", "congress_id", "seen", *WRITTEN, named=True)
 
 
 def waiting_for(who: Membership, todos: Iterable[Todo], under_way: Iterable[Plan]) -> list[Waiting]:
-    """These to-dos of other people, by sort. The plans are `with_waiting_facts`."""
+    """These to-dos of other people, by sort. The plans know `asked` and `reminds`."""
     plans: dict[str, Any] = {period_of(plan): plan for plan in under_way}
     sorts: dict[tuple[str, tuple[str, ...]], list[Todo]] = defaultdict(list)
     for todo in todos:
@@ -106,6 +108,6 @@ def _seen(who: Membership) -> Q:
     if who.role == Role.GROUP_LEADER:
         return Q(congress=who.congress_id, group=who.group_id)
     if who.role == Role.DEPUTY:
-        about = Assessment.objects.filter(mandate__deputy=who.deputy_id)
-        return Q(subject_type="plan.assessment", subject_id__in=about.values("pk"))
-    return Q(pk__in=[])
+        about = subquery(Assessment, Q(mandate__deputy=who.deputy_id))
+        return Q(subject_type="plan.assessment", subject_id__in=about)
+    return NOBODY

@@ -2,12 +2,15 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import reduce
 from operator import or_
 from typing import Any
 
-from django.db.models import Q, QuerySet, Value
+from django.core.exceptions import EmptyResultSet
+from django.db import connection
+from django.db.models import Q, QuerySet
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.functional import Promise
@@ -59,7 +62,7 @@ class Group:
 
 def _deputies(by: Membership, typed: str) -> QuerySet[Mandate]:
     asked = reduce(or_, (Q(**{lookup: typed}) for lookup in DEPUTY))
-    return listed_mandates(by, latest_term(by)).filter(asked)
+    return listed_mandates(by, latest_term(by)).filter(asked, deputy__congress=by.congress_id)  # not the whole city
 
 
 def _deputy(row: Mandate) -> Hit:
@@ -148,13 +151,17 @@ def find(request: HttpRequest, by: Membership | None, typed: str) -> Iterator[Gr
 
 def _first_rows(searches: Mapping[str, QuerySet[Any]]) -> Iterator[tuple[str, QuerySet[Any]]]:
     """One query finds the ids of all kinds. Most kinds have none, and their rows are not asked for."""
-    firsts = [
-        rows.model.objects.filter(pk__in=rows.values("pk")[: MOST + 1]).order_by().values_list(Value(name), "pk")
-        for name, rows in searches.items()
-    ]
-    ids = defaultdict(list)
-    for name, pk in firsts[0].union(*firsts[1:], all=True) if firsts else ():
-        ids[name].append(pk)
+    parts, values = list[str](), list[Any]()
+    for number, rows in enumerate(searches.values()):
+        with suppress(EmptyResultSet):
+            sql, own = rows.values_list("pk")[: MOST + 1].query.sql_with_params()
+            parts.append(f"SELECT {number}, pk FROM ({sql}) AS hits")  # noqa: S608 - SQLite unites no slices
+            values += own
+    ids, names = defaultdict(list), list(searches)
+    if parts:
+        with connection.cursor() as cursor:
+            for number, pk in cursor.execute(" UNION ALL ".join(parts), values).fetchall():
+                ids[names[number]].append(pk)
     for name, rows in searches.items():
         if name in ids:
             found = rows.model.objects.filter(pk__in=ids[name])

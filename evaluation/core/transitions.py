@@ -21,6 +21,7 @@ from django.db.models import BooleanField, ExpressionWrapper, Model, Q, QuerySet
 
 from evaluation.core.audit import log_event
 from evaluation.core.errors import DeletedMeanwhile, NotAllowed, NotYourself
+from evaluation.core.prepared import prepared
 
 if TYPE_CHECKING:
     from documents.errors import Refusal
@@ -32,6 +33,7 @@ R = TypeVar("R")
 T = TypeVar("T")
 
 Relation = Callable[["Membership"], Q]  # selects the rows that a membership is related to
+Rows = Callable[[], QuerySet[M]]
 Facts = Mapping[str, str | int | bool | None]
 
 NOBODY = Q(pk__in=[])
@@ -70,7 +72,7 @@ class Transition(Generic[M]):
     """The rules for one action on one model.
 
     name      the name in the audit log: "<stage>.<action>"
-    rows      returns the base queryset
+    rows      returns the base queryset, always the same
     who       who may do it; `never` excludes people even if `who` matches
     within    the allowed source states (empty: any); other states raise `not_now`
     to        the target state; None leaves it unchanged
@@ -80,7 +82,7 @@ class Transition(Generic[M]):
 
     name: str
     _: KW_ONLY
-    rows: Callable[[], QuerySet[M]]
+    rows: Rows[M]
     who: Relation
     never: Relation = lambda _by: NOBODY
     within: Collection[str] = ()
@@ -106,21 +108,25 @@ class Transition(Generic[M]):
 
     def open_to(self, by: Membership) -> QuerySet[M]:
         """The rows to which `by` may do this now."""
-        return self.rows().filter(*(condition.holds for condition in self.conditions(by)))
+        return self.rows().filter(*_holds(self.conditions(by)))
 
     def flag(self, by: Membership) -> ExpressionWrapper[Q]:
         """An expression for `annotate`: whether `by` may do this now. Saves a query per row."""
-        return _all_of(self.conditions(by))
+        return _all_of(_holds(self.conditions(by)))
 
     def check(self, by: Membership, row: M) -> None:
         """Check permission, `needs` and state; raise the refusal for the first that fails."""
         conditions = self.conditions(by)
-        if not self.rows().filter(*(condition.holds for condition in conditions), pk=row.pk).exists():
+        if not self.meets(row, conditions):
             self._refuse(by, row, conditions)
 
     def may(self, by: Membership, row: M) -> bool:
         """Whether `by` has permission, in any state."""
-        return self.rows().filter(*(condition.holds for condition in self.people(by)), pk=row.pk).exists()
+        return self.meets(row, self.people(by))
+
+    def meets(self, row: M, conditions: Sequence[Condition]) -> bool:
+        """Whether the row, as it is in the database now, meets all of them."""
+        return bool(_exists(row.pk, rows=self.rows, holds=_holds(conditions)))
 
     def role_may(self, by: Membership) -> bool:
         """Whether this membership could have permission for any row at all."""
@@ -141,16 +147,13 @@ class Transition(Generic[M]):
 
     def lock(self, by: Membership, subject: Model) -> tuple[M, Model]:
         """Lock the row and check all conditions. Return the reloaded (row, subject), or raise the refusal."""
-        same = self.rows().filter(pk=self.row_of(subject).pk).order_by()
+        pk = self.row_of(subject).pk
         if connection.features.has_select_for_update:  # SQLite's transaction has locked everything already
-            # PostgreSQL locks in the order listed; using the same order everywhere prevents deadlocks
-            locking = same.select_for_update(of=(*self.locks, "self"), no_key=True).select_related(None)
-            locking = locking.select_related(*self.locks) if self.locks else locking
-            locking.prefetch_related(None).only("pk", *(f"{one}__id" for one in self.locks)).get()
+            _lock(pk, rows=self.rows, others=tuple(self.locks))
         # joined data may be stale after waiting for the locks, so read the row only now, while checking it
         conditions = self.conditions(by)
-        passed = same.filter(*(condition.holds for condition in conditions))
-        row = passed[0] if passed else same.get()
+        passed = _read(pk, rows=self.rows, holds=_holds(conditions))
+        row = passed[0] if passed else self._reload(pk)
         if not passed:
             self._refuse(by, row, conditions)
         return row, row
@@ -158,11 +161,13 @@ class Transition(Generic[M]):
     def log(self, by: Membership, about: Model, facts: Facts) -> None:
         log_event(by, self.name, about, **facts)
 
+    def _reload(self, pk: Any) -> M:
+        return next(iter(_read(pk, rows=self.rows, holds=())), None) or self.rows().get(pk=pk)  # which raises
+
     def _refuse(self, by: Membership, row: M, conditions: Sequence[Condition]) -> None:
-        same = self.rows().filter(pk=row.pk)
         for condition in conditions:
-            if not same.filter(condition.holds).exists():
-                state = cast("Any", same.get()).get_state_display() if self.within else ""
+            if not self.meets(row, [condition]):
+                state = cast("Any", self._reload(row.pk)).get_state_display() if self.within else ""
                 raise condition.refusal(role=by.get_role_display(), state=state, name=str(row))
 
 
@@ -171,7 +176,7 @@ def allowed(by: Membership, transition: Transition[M], subject: Model) -> bool:
     row = transition.row_of(subject)
     if transition.within and cast("Any", row).state not in transition.within:
         return False  # saves a query for most buttons on a page
-    return transition.open_to(by).filter(pk=row.pk).exists()
+    return transition.meets(row, transition.conditions(by))
 
 
 def allowed_among(by: Membership, transitions: Collection[Transition[M]], row: M) -> list[Transition[M]]:
@@ -180,23 +185,49 @@ def allowed_among(by: Membership, transitions: Collection[Transition[M]], row: M
     fitting = [one for one in transitions if one.role_may(by) and (not one.within or state in one.within)]
     if not fitting:
         return []
-    return _open(fitting, fitting[0].rows().filter(pk=row.pk), [one.conditions(by) for one in fitting])
+    return _open(fitting, fitting[0], row, [one.conditions(by) for one in fitting])
 
 
 def who_may(accounts: Sequence[Membership], transition: Transition[M], row: M) -> list[Membership]:
     """The accounts with permission for this row, in any state. One query."""
-    return _open(accounts, transition.rows().filter(pk=row.pk), [transition.people(by) for by in accounts])
+    return _open(accounts, transition, row, [transition.people(by) for by in accounts])
 
 
-def _all_of(conditions: Sequence[Condition]) -> ExpressionWrapper[Q]:
-    return ExpressionWrapper(reduce(and_, (one.holds for one in conditions)), BooleanField())
+def _open(choices: Sequence[T], of: Transition[M], row: M, conditions: Sequence[Sequence[Condition]]) -> list[T]:
+    """The choices whose conditions are all true of the row."""
+    found = _flags(row.pk, rows=of.rows, holds=tuple(map(_holds, conditions))) if choices else []
+    return [choice for flags in found for choice, may in zip(choices, flags, strict=True) if may]
 
 
-def _open(choices: Sequence[T], same: QuerySet[Any], conditions: Sequence[Sequence[Condition]]) -> list[T]:
-    """The choices whose conditions are all true of the one row in `same`."""
-    flags = {f"may_{number}": _all_of(asked) for number, asked in enumerate(conditions)}
-    found = same.annotate(**flags).values_list(*flags).first() or () if flags else ()
-    return [choice for choice, may in zip(choices, found, strict=False) if may]
+def _holds(conditions: Sequence[Condition]) -> tuple[Q, ...]:
+    return tuple(one.holds for one in conditions)
+
+
+def _all_of(holds: Sequence[Q]) -> ExpressionWrapper[Q]:
+    return ExpressionWrapper(reduce(and_, holds), BooleanField())
+
+
+@prepared
+def _read(pk: Any, *, rows: Rows[Any], holds: tuple[Q, ...]) -> QuerySet[Any]:
+    return rows().filter(*holds, pk=pk).order_by()
+
+
+@prepared
+def _exists(pk: Any, *, rows: Rows[Any], holds: tuple[Q, ...]) -> QuerySet[Any, Any]:
+    return rows().filter(*holds, pk=pk).order_by().values_list("pk")[:1]
+
+
+@prepared
+def _flags(pk: Any, *, rows: Rows[Any], holds: tuple[tuple[Q, ...], ...]) -> QuerySet[Any, Any]:
+    return rows().filter(pk=pk).order_by().values_list(*map(_all_of, holds))[:1]
+
+
+@prepared
+def _lock(pk: Any, *, rows: Rows[Any], others: tuple[str, ...]) -> QuerySet[Any]:
+    """PostgreSQL locks in the order listed; using the same order everywhere prevents deadlocks."""
+    same = rows().filter(pk=pk).order_by().select_related(None).prefetch_related(None)
+    same = same.select_related(*others) if others else same
+    return same.select_for_update(of=(*others, "self"), no_key=True).only("pk", *(f"{one}__id" for one in others))
 
 
 def action(transition: Transition[M]) -> Callable[[Callable[P, Logged[R]]], Callable[P, R]]:

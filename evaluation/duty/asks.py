@@ -1,15 +1,17 @@
 """Prompts about activities that need the user's attention."""
 
 from collections.abc import Iterator
+from datetime import datetime
 
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from evaluation.core.asks import Ask, Reply, asks
+from evaluation.core.prepared import prepared
 from evaluation.duty.kinds import Kind
-from evaluation.duty.models import Attendance
+from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.queries import invitations_of
 from evaluation.duty.states import ActivityState, Answer
 from evaluation.duty.transitions import DECIDE_LEAVE, RECORD_ATTENDANCE, RESOLVE_OBJECTION
@@ -44,15 +46,11 @@ def _invited(who: Membership) -> Iterator[Ask]:
 
 def _held_by(who: Membership) -> Iterator[Ask]:
     asking, objecting = (
-        Attendance.objects.filter(~one.never(who), *(need.holds for need in one.needs), activity=OuterRef("pk"))
+        Q(~one.never(who), *(need.holds for need in one.needs))
         for one in (DECIDE_LEAVE, RESOLVE_OBJECTION)  # the organiser's permission is checked once, below
     )
-    planned_here = RECORD_ATTENDANCE.open_to(who).exclude(
-        by_name=True, kind=Kind.STATION_DUTY
-    )  # handled by the station app
-    planned = Q(state=ActivityState.PLANNED) & (Exists(asking) | Q(ends_at__lt=timezone.now()))
-    shown = planned_here.select_related(None).only("code", "title", "state", "begins_at", "ends_at")
-    for activity in shown.filter(planned | Exists(objecting)):
+    held = Q(*(condition.holds for condition in RECORD_ATTENDANCE.conditions(who)))
+    for activity in _waiting(timezone.now(), held=held, asking=asking, objecting=objecting):
         if activity.state == ActivityState.HELD:
             yield Ask(_("Reply to attendance objection"), _page(activity.code), activity.title)
         elif activity.ends_at < timezone.now():
@@ -61,6 +59,16 @@ def _held_by(who: Membership) -> Iterator[Ask]:
         else:
             day = timezone.localdate(activity.begins_at)
             yield Ask(_("Review leave request"), _page(activity.code), activity.title, day)
+
+
+@prepared
+def _waiting(now: datetime, *, held: Q, asking: Q, objecting: Q) -> QuerySet[Activity]:
+    """Activities that are over, or at which somebody is asking for leave or objecting."""
+    invited = Attendance.objects.filter(activity=OuterRef("pk"))
+    planned = Q(state=ActivityState.PLANNED) & (Exists(invited.filter(asking)) | Q(ends_at__lt=now))
+    here = Activity.objects.filter(held).exclude(by_name=True, kind=Kind.STATION_DUTY)  # left to the station app
+    found = here.filter(planned | Exists(invited.filter(objecting)))
+    return found.only("code", "title", "state", "begins_at", "ends_at")
 
 
 def _page(code: str) -> str:

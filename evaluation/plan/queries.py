@@ -1,5 +1,6 @@
 """Plans and assessments as the rest of the code asks for them."""
 
+from collections.abc import Collection
 from datetime import date
 from hashlib import sha256
 from typing import Any, TypeVar
@@ -7,6 +8,7 @@ from typing import Any, TypeVar
 from django.db.models import Q, QuerySet
 
 from evaluation.core.per_page import once_per_page
+from evaluation.core.prepared import prepared
 from evaluation.plan.from_text import scheme_in
 from evaluation.plan.models import Approval, Assessment, Closing, Plan, SchemeText
 from evaluation.plan.parameters import Rules
@@ -47,34 +49,40 @@ def running_plan(who: Membership) -> Plan | None:
 
 def running_plans(*mine: Membership) -> QuerySet[Plan]:
     """Running plans in these memberships' congresses. Next year's may be published before this year's ends."""
-    return open_plans(*mine).exclude(state=PlanState.DRAFT)
+    return open_plans({one.congress_id for one in mine}).exclude(state=PlanState.DRAFT)
 
 
-def open_plans(*mine: Membership) -> QuerySet[Plan]:
+def open_plans(congress_ids: Collection[int]) -> QuerySet[Plan]:
     """Like `running_plans`, but including drafts. Earliest year first."""
-    own = plans().filter(congress__in={one.congress_id for one in mine})
+    own = plans().filter(congress__in=congress_ids)
     return own.exclude(state__in=(PlanState.FINISHED, PlanState.CANCELLED)).order_by("year", "pk")
 
 
+@once_per_page
 def stages_never_used(congress_id: int) -> set[str]:
     """The stages that no published plan of this congress has; none while there is no such plan."""
-    published = Plan.objects.filter(congress=congress_id).exclude(state__in=(PlanState.DRAFT, PlanState.CANCELLED))
-    found = list(published.order_by().values_list("parameters__stages__value", flat=True))
+    found = _stages_of_plans(congress_id)
     optional: set[str] = {*OPTIONAL}
     return optional.difference(*found) if found else set()
 
 
+@prepared
+def _stages_of_plans(congress_id: int) -> QuerySet[Plan, Any]:
+    published = Plan.objects.filter(congress=congress_id).exclude(state__in=(PlanState.DRAFT, PlanState.CANCELLED))
+    return published.order_by().values_list("parameters__stages__value", flat=True).distinct()
+
+
 def assessments_seen_by(who: Membership) -> QuerySet[Assessment]:
-    return own_part(Assessment.objects.filter(plan__in=plans_seen_by(who)), who)
+    return Assessment.objects.filter(own_part(who), plan__in=plans_seen_by(who))
 
 
-def own_part(seen: QuerySet[Assessment], who: Membership) -> QuerySet[Assessment]:
+def own_part(who: Membership) -> Q:
     """Of assessments in plans that `who` sees: a deputy's own, a group leader's group, else all."""
     if who.role == Role.DEPUTY:
-        return seen.filter(mandate__deputy_id=who.deputy_id or 0)
+        return Q(mandate__deputy_id=who.deputy_id or 0)
     if who.role == Role.GROUP_LEADER or (who.role == Role.COLLECTOR and who.group_id):
-        return seen.filter(Q(group_id=who.group_id) | Q(reviewer=who.pk))
-    return seen
+        return Q(group_id=who.group_id) | Q(reviewer=who.pk)
+    return Q()
 
 
 def assessments_opened_by(who: Membership) -> QuerySet[Assessment]:

@@ -18,6 +18,7 @@ from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
 DONE = (ItemState.CLOSED, ItemState.CARRIED_OVER)
+ESCALATED = Q(state__in=WITH_THE_DEPUTY, escalated_at__isnull=False, assessment__plan__state=PlanState.RUNNING)
 
 
 def items() -> QuerySet[Item]:
@@ -85,9 +86,7 @@ def unescalated(today: date) -> QuerySet[Item]:
 
 def escalated() -> QuerySet[Item]:
     """Items of running years that were escalated and still wait for the deputy."""
-    return items().filter(
-        state__in=WITH_THE_DEPUTY, escalated_at__isnull=False, assessment__plan__state=PlanState.RUNNING
-    )
+    return items().filter(ESCALATED)
 
 
 def escalated_to(by: Membership) -> QuerySet[Item]:

@@ -1,8 +1,9 @@
 """Prompts about stations. Concerns are summarised in one line, however many there are."""
 
 from collections.abc import Iterator
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from operator import itemgetter
+from typing import Any
 
 from django.db.models import Count, FilteredRelation, Min, OuterRef, Q, QuerySet
 from django.urls import reverse
@@ -12,6 +13,7 @@ from django.utils.translation import ngettext
 
 from evaluation.core.asks import Ask, asks
 from evaluation.core.calendar import working_days_from
+from evaluation.core.prepared import prepared
 from evaluation.duty.states import ActivityState
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
@@ -27,10 +29,10 @@ LOOK_AHEAD = 14  # days
 def at_stations(who: Membership) -> Iterator[Ask]:
     book = RuleBook(who.congress_id)
     if who.role == Role.KEEPER:
-        yield from _at_desks(Station.objects.filter(keeper=who), book)
+        yield from _at_desks(Q(keeper=who.pk), book)
         yield from _to_close(who)
     if who.role == Role.ORGANISER:
-        yield from _at_desks(Station.objects.filter(congress=who.congress_id, keeper=None), book)
+        yield from _at_desks(Q(congress=who.congress_id, keeper=None), book)
     if who.role == Role.DEPARTMENT:
         waiting = Concern.objects.filter(department=who.department_id, state=State.PASSED_ON)
         count, first = waiting.aggregate(Count("pk"), Min("clock_from")).values()
@@ -38,28 +40,33 @@ def at_stations(who: Membership) -> Iterator[Ask]:
             yield _counted(_("Reply to voters' concerns"), count, working_days_from(first, book.on(first).answer_days))
 
 
-def _at_desks(stations: QuerySet[Station], book: RuleBook) -> Iterator[Ask]:
+def _at_desks(stations: Q, book: RuleBook) -> Iterator[Ask]:
     """Prompt to triage concerns and to announce the next reception day."""
-    now = timezone.now()
-    unannounced = Reception.objects.filter(
-        station=OuterRef("pk"),
-        announced_on=None,
-        activity__state=ActivityState.PLANNED,
-        activity__begins_at__range=(now, now + timedelta(days=LOOK_AHEAD)),
-    )
-    desks = (
-        stations.alias(new=FilteredRelation("concerns", condition=Q(concerns__state=State.HEARD)))
-        .annotate(
-            waiting=Count("new"), since=Min("new__clock_from"), begins=unannounced.values("activity__begins_at")[:1]
-        )
-        .values("code", "name", "waiting", "since", "begins")
-    )
+    desks = _desks(timezone.now(), timezone.now() + timedelta(days=LOOK_AHEAD), stations=stations)
     if count := sum(desk["waiting"] for desk in desks):
         first = min(desk["since"] for desk in desks if desk["waiting"])
         yield _counted(_("Triage voters' concerns"), count, working_days_from(first, book.on(first).sort_days))
     if desk := min((desk for desk in desks if desk["begins"]), key=itemgetter("begins"), default=None):
         last = working_days_from(timezone.localdate(desk["begins"]), -book.on().announce_days)
         yield Ask(_("Announce the next reception day"), reverse("station", args=[desk["code"]]), desk["name"], last)
+
+
+@prepared
+def _desks(now: datetime, until: datetime, *, stations: Q) -> QuerySet[Station, Any]:
+    unannounced = Reception.objects.filter(
+        station=OuterRef("pk"),
+        announced_on=None,
+        activity__state=ActivityState.PLANNED,
+        activity__begins_at__range=(now, until),
+    )
+    return (
+        Station.objects.filter(stations)
+        .alias(new=FilteredRelation("concerns", condition=Q(concerns__state=State.HEARD)))
+        .annotate(
+            waiting=Count("new"), since=Min("new__clock_from"), begins=unannounced.values("activity__begins_at")[:1]
+        )
+        .values("code", "name", "waiting", "since", "begins")
+    )
 
 
 def _counted(title: str, count: int, due_on: date) -> Ask:

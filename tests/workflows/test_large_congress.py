@@ -13,7 +13,7 @@ from django.urls import reverse
 
 from evaluation.core.models import Todo
 from evaluation.plan.actions import defer_assessment
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Deputy, Membership
 from evaluation.roster.queries import deputies_behind
 from tests.large import analyse, fill, make_city, pages_of
 from tests.people import People
@@ -94,7 +94,7 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
     monkeypatch.setattr("tests.large.DEPUTIES", dict.fromkeys(("city", "county", "town"), 15))
     make_city(counties=1, towns=1)
     deputy, organiser = (Membership.objects.filter(congress__code="city", role=of)[0] for of in ("deputy", "organiser"))
-    assert list(deputies_behind(deputy.user)) == [deputy.deputy_id]  # each congress has a namesake
+    assert list(Deputy.objects.filter(pk__in=deputies_behind(deputy.user))) == [deputy.deputy]  # others have namesakes
     assert [(one.year, one.deputies, one.counted) for one in progress_of_subordinates(organiser)] == [(2026, 15, 0)]
     browser = signed_in(deputy)
     pages = list(pages_of(browser))

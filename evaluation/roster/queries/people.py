@@ -5,10 +5,12 @@ from collections.abc import Collection, Iterable
 from functools import lru_cache
 
 from django.db.models import Q, QuerySet
+from django.db.models.sql import Query
 from django.utils import timezone
 
 from documents.names import distinct_names
 from evaluation.core.per_page import is_page, once_per_page
+from evaluation.core.prepared import prepared, subquery
 from evaluation.core.wording import join_words
 from evaluation.roster.errors import LinkUnknown, NoTerm
 from evaluation.roster.links import digest_of
@@ -39,24 +41,29 @@ def memberships_of(user: User | int) -> QuerySet[Membership]:
 
 
 @once_per_page
-def deputies_behind(user: User) -> Iterable[int]:
+def deputies_behind(user: User) -> list[int] | Query:
     """The IDs of the deputies who are this person, for conflict-of-interest checks.
 
     Linked by any role that the account ever had. A second account of the same name is taken for the same person, too,
     until the telephone numbers on both sides say that these are two people. Namesakes in the rest of a city are not.
     """
-    ids = _query_for_deputies(user.pk, user.name, user.phone).all()
-    is_reader = is_page() and hasattr(user, "roles_now")
-    return list(ids) if is_reader else ids  # about others, and in an action, it is a part of the query that checks
+    same = _same_person(user.pk, user.name, user.phone)
+    if is_page() and hasattr(user, "roles_now"):  # the reader
+        return _deputies(same=same)
+    return subquery(Deputy, same)  # about others, and in an action, it is a part of the query that checks
 
 
-@lru_cache(maxsize=256)  # the query, never its answer: nearly every action needs it, and it is slow to build
-def _query_for_deputies(user_id: int, name: str, phone: str) -> "QuerySet[Deputy, int]":
+@lru_cache(maxsize=256)  # the condition, never its answer: nearly every action needs it
+def _same_person(user_id: int, name: str, phone: str) -> Q:
     roles = Membership.objects.filter(user=user_id)
     linked = Q(pk__in=roles.values("deputy")) | Q(pk__in=roles.values("voter_rep__deputy"))
     same_name = Q(name=name, phone__in=("", phone)) if phone else Q(name=name)
-    found = Deputy.objects.filter(linked | same_name, congress__in=roles.values("congress"))
-    return found.order_by().values_list("pk", flat=True)
+    return Q(linked | same_name, congress__in=roles.values("congress"))
+
+
+@prepared
+def _deputies(*, same: Q) -> "QuerySet[Deputy, int]":
+    return Deputy.objects.filter(same).order_by().values_list("pk", flat=True)
 
 
 # a user with several roles starts in the one with the most daily work

@@ -2,10 +2,12 @@
 
 With `--same-sql FILE` a run on SQLite notes the statements of each test, and writes down the tests that send none but
 those of others. A run on PostgreSQL leaves these out, so every statement still meets both databases. Never left out:
-tests of the vote, and those that use threads, meet an error of the database, or ask which one it is.
+tests of the ballot box and of the vote's numbered properties, and those that use threads, meet an error of the
+database, or ask which one it is.
 """
 
 import re
+from collections import Counter, defaultdict
 from collections.abc import Callable, Generator, Mapping
 from functools import lru_cache
 from pathlib import Path
@@ -16,9 +18,12 @@ import pytest
 from django.db import Error, connection
 from django.db.backends.signals import connection_created
 
-ALWAYS = ("tests/voting/", "tests/attack/", "tests/architecture/", "tests/evaluation/core/")
+# ballots are written, and transactions opened, with other statements on each database
+OF_THE_BOX = "tests/voting/test_(cast_ballot|batch_writer|database|results|whole_vote|.*::test_property)"
+ALWAYS = re.compile(f"{OF_THE_BOX}|tests/voting/views/.*::test_property|tests/(attack|architecture|evaluation/core)/")
 HOW_MANY = re.compile(r'%s(, %s)*(\), \(%s(, %s)*)*|SAVEPOINT "\w+"')
 _sent: dict[str, set[int]] = {}
+_seconds: dict[str, float] = defaultdict(float)
 
 
 def shape_of(sql: str, values: Any) -> int:
@@ -33,12 +38,15 @@ def _statement(sql: str) -> int:
     return crc32(HOW_MANY.sub("?", sql).encode())
 
 
-def nothing_new(sent: Mapping[str, set[int]]) -> list[str]:
-    """The tests without which the others still send everything."""
-    left, missing = dict(sorted(sent.items())), set[int]().union(*sent.values())
-    while missing:
-        missing -= left.pop(max(left, key=lambda test: len(left[test] & missing)))
-    return list(left)
+def nothing_new(sent: Mapping[str, set[int]], seconds: Mapping[str, float]) -> list[str]:
+    """The tests without which the others still send everything. Of two that would do, the slower one is left out."""
+    senders = Counter(shape for shapes in sent.values() for shape in shapes)
+    spare = []
+    for test in sorted(sent, key=seconds.__getitem__, reverse=True):
+        if all(senders[shape] > 1 for shape in sent[test]):
+            senders.subtract(sent[test])
+            spare.append(test)
+    return sorted(spare)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -68,19 +76,20 @@ def pytest_runtest_call(item: pytest.Item) -> Generator[None]:
             yield
     finally:
         connection_created.disconnect(keep)
-    if not shapes or item.nodeid.startswith(ALWAYS) or ".vendor" in item.path.read_text(encoding="utf-8"):
+    if not shapes or ALWAYS.match(item.nodeid) or ".vendor" in item.path.read_text(encoding="utf-8"):
         keep()
     return item.user_properties.append(("sql", list(shapes)))
 
 
 def pytest_runtest_logreport(report: pytest.TestReport) -> None:
+    _seconds[report.nodeid] += report.duration
     if isinstance(shapes := dict(report.user_properties).get("sql"), list):
         _sent[report.nodeid] = set(shapes)
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:
     if _sent and not hasattr(session.config, "workerinput"):
-        Path(session.config.option.same_sql).write_text("\n".join(nothing_new(_sent)), encoding="utf-8")
+        Path(session.config.option.same_sql).write_text("\n".join(nothing_new(_sent, _seconds)), encoding="utf-8")
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:

@@ -24,6 +24,7 @@ from django.core.exceptions import EmptyResultSet
 from django.db import DEFAULT_DB_ALIAS, connections
 from django.db.models import Expression, Model, Q, QuerySet
 from django.db.models.sql import Query
+from django.db.models.sql.where import WhereNode
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -70,6 +71,8 @@ def prepared(build: Callable[P, QuerySet[Any, R]]) -> Callable[P, list[R]]:
         except EmptyResultSet:
             return None
         query.__class__ = _Written  # as `Query.chain` does
+        query.where, query.select_related = WhereNode(), False  # they are in the statement, and slow to copy
+        query.compiler_used.connection = None  # it is this thread's, and must end with it
         return rows
 
     @wraps(build)

@@ -148,10 +148,7 @@ def _label_query(name: str) -> QuerySet[Any, tuple[str, int, Any]]:
 def wanted(model: type[Model], ids: Iterable[int]) -> list[Todo]:
     """The to-dos that these subjects should have now; not saved."""
     subject = _subjects[model._meta.label_lower]  # noqa: SLF001 - Django documents it
-    subject_ids = list(ids)
-    rows = subject.read(subject.rows()).filter(pk__in=subject_ids)
-    # mostly it is one row, and Django is slow to write an ORDER BY beside many columns
-    return list(subject.rule(list(rows if len(subject_ids) > 1 else rows.order_by())))
+    return list(subject.rule(list(subject.read(subject.rows()).filter(pk__in=list(ids)))))
 
 
 def refresh(model: type[Model], ids: Iterable[int]) -> bool:

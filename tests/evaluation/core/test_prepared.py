@@ -1,9 +1,13 @@
 """A prepared query answers as the ORM would, whoever asked before."""
 
+import gc
+import weakref
+from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta
 from typing import Any
 
 import pytest
+from django.db import connection, connections
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
@@ -65,3 +69,20 @@ def test_a_row_is_refused_since_it_may_change_and_keep_its_id(insider: Membershi
 
     with pytest.raises(TypeError, match="not the row"):
         colleagues(of=insider)
+
+
+@pytest.mark.django_db
+def test_the_connection_of_a_thread_ends_with_it() -> None:
+    @prepared
+    def none() -> QuerySet[Congress]:
+        return Congress.objects.filter(pk=0)
+
+    def ask() -> weakref.ref[Any]:
+        assert none() == []
+        connection.close()
+        return weakref.ref(connections["default"])
+
+    with ThreadPoolExecutor(1) as thread:
+        used = thread.submit(ask).result()
+    gc.collect()
+    assert used() is None

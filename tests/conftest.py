@@ -21,7 +21,11 @@ from config.stack import reserve_stack
 pytest_plugins = ["tests.clock.plugin", "tests.people", "tests.year", "tests.second_database", "tests.shortcuts"]
 
 
-LONGEST = ("test_every_page", "test_whole_year")
+# Modules that take minutes, or wait for programs, open the two halves of a run: at its end a core would be idle.
+FIRST = (
+    {"test_every_page", "test_serve", "test_windows", "test_rehearse", "test_move_data"},
+    {"test_whole_year", "test_memory", "test_file_storage", "test_killed_worker", "test_kill", "test_linkage"},
+)
 
 # a slow machine is no fault; what a failing example was is printed so that it can be tried again
 hypothesis.settings.register_profile("house", deadline=None, print_blob=True)
@@ -44,11 +48,10 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 @pytest.hookimpl(trylast=True, specname="pytest_collection_modifyitems")
 def pytest_longest_first(items: list[pytest.Item]) -> None:
-    """The two modules that take minutes open the two halves of a run: at its end a worker would wait for the other."""
-    every_page, whole_year = ([item for item in items if item.path.stem == name] for name in LONGEST)
-    others = [item for item in items if item.path.stem not in LONGEST]
-    half = len(items) // 2 - len(every_page)
-    items[:] = [*every_page, *others[:half], *whole_year, *others[half:]]
+    one, other = ([item for item in items if item.path.stem in names] for names in FIRST)
+    rest = [item for item in items if not any(item.path.stem in names for names in FIRST)]
+    half = max(len(items) // 2 - len(one), 0)
+    items[:] = [*one, *rest[:half], *other, *rest[half:]]
 
 
 def pytest_configure(config: pytest.Config) -> None:

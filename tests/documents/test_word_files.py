@@ -93,12 +93,11 @@ def test_files_are_named_as_a_clerk_files_them() -> None:
     assert kind_of(sample("ballot")) == "ballot"
 
 
-@pytest.mark.parametrize("scheme", SCHEMES)
+@pytest.mark.parametrize("scheme", [*SCHEMES, "template"])
 def test_the_schema_of_office_finds_nothing(scheme: str, tmp_path: Path) -> None:
     """Every paper, and every template as an organiser downloads it."""
     auditor = OpenXmlValidator()
     for kind in PAPERS:
-        for name, data in ((kind, render(sample(kind, scheme))), (f"{kind}-template", default_file(kind))):
-            path = tmp_path / f"{name}.docx"
-            path.write_bytes(data)
-            assert [str(error) for error in auditor.validate(path).errors] == [], name
+        path = tmp_path / f"{kind}.docx"
+        path.write_bytes(default_file(kind) if scheme == "template" else render(sample(kind, scheme)))
+        assert [str(error) for error in auditor.validate(path).errors] == [], kind

@@ -66,10 +66,14 @@ class Watching:
         self.moments += 1
         if todos.refresh_all(Assessment) or todos.refresh_all(Plan):
             self.differences.append(step)
-        for line in lines(Todo.objects.exclude(key__in=self.seen)):
+        if not (new := lines(Todo.objects.exclude(key__in=self.seen))):
+            return
+        User.objects.update(must_change_password=False, password_changed_at=timezone.now())
+        everybody = Membership.objects.filter(ended_at=None).select_related("user")
+        own = {who: set(todos_of(who).values_list("pk", flat=True)) for who in everybody}
+        for line in new:
             self.seen.add(line.todo.key)
-            User.objects.update(must_change_password=False, password_changed_at=timezone.now())
-            asked = [who for who in Membership.objects.filter(ended_at=None) if line.todo in todos_of(who)]
+            asked = [who for who in own if line.todo.pk in own[who]]
             if not asked and not line.todo.deputy_id:  # a deputy may have no account yet
                 self.closed.append(f"{line.todo}: nobody is asked")
             self.closed += (f"{line.todo} {who.role}" for who in asked if sign_in(who).get(line.url).status_code >= 400)

@@ -149,7 +149,7 @@ class Transition(Generic[M]):
         """Lock the row and check all conditions. Return the reloaded (row, subject), or raise the refusal."""
         pk = self.row_of(subject).pk
         if connection.features.has_select_for_update:  # SQLite's transaction has locked everything already
-            _lock(pk, rows=self.rows, others=tuple(self.locks))
+            _one(_lock(pk, rows=self.rows, others=tuple(self.locks)))
         # joined data may be stale after waiting for the locks, so read the row only now, while checking it
         conditions = self.conditions(by)
         passed = _read(pk, rows=self.rows, holds=_holds(conditions))
@@ -162,7 +162,7 @@ class Transition(Generic[M]):
         log_event(by, self.name, about, **facts)
 
     def _reload(self, pk: Any) -> M:
-        return next(iter(_read(pk, rows=self.rows, holds=())), None) or self.rows().get(pk=pk)  # which raises
+        return cast("M", _one(_read(pk, rows=self.rows, holds=())))
 
     def _refuse(self, by: Membership, row: M, conditions: Sequence[Condition]) -> None:
         for condition in conditions:
@@ -197,6 +197,12 @@ def _open(choices: Sequence[T], of: Transition[M], row: M, conditions: Sequence[
     """The choices whose conditions are all true of the row."""
     found = _flags(row.pk, rows=of.rows, holds=tuple(map(_holds, conditions))) if choices else []
     return [choice for flags in found for choice, may in zip(choices, flags, strict=True) if may]
+
+
+def _one(found: list[T]) -> T:
+    if not found:
+        raise ObjectDoesNotExist
+    return found[0]
 
 
 def _holds(conditions: Sequence[Condition]) -> tuple[Q, ...]:

@@ -42,6 +42,7 @@ DRAWING_STILL = frozenset({steps.CLOSE_VOTE, steps.COUNT})
 PRACTISED_BY = {steps.OPEN_VOTE: "open_trial", steps.CLOSE_VOTE: "end_trial_vote"}
 # these belong to a later stage, which knows the results
 OUTCOME_BY = {steps.ANNOUNCE: "announce_results", steps.PRIVATE: "keep_results_private"}
+OF_LEADERS = frozenset({*OUTCOME_BY, steps.CLOSE})  # a teller may take the other steps
 
 
 def pressed_there(request: MemberRequest) -> bool:
@@ -50,7 +51,7 @@ def pressed_there(request: MemberRequest) -> bool:
 
 
 def live(meeting: Meeting, sheet: Sheet, poll: Poll | None, version: str) -> dict[str, object]:
-    """What the page asks for again and again: the host's sentence, the conditions, what is amiss, the one button.
+    """What the page asks for again and again: the host's sentence, the conditions, what is amiss.
 
     `version` was read before `sheet` and `poll`, so that what happened in between is asked for once more.
     """
@@ -62,7 +63,6 @@ def live(meeting: Meeting, sheet: Sheet, poll: Poll | None, version: str) -> dic
         "attendance": attendance_of(meeting),
         "cast": cast,
         "issued": issued,
-        "button_url": _button_url(meeting, sheet),
         "early_discrepancies": early_discrepancies_of(meeting),
         "version": version,
     }
@@ -94,8 +94,11 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     undrawn = [row for row in voters if not row["drawn"]]
     leads = CALL_VOTE.may(request.membership, meeting)
     confirming = sheet.now is not None and kind in OFFICERS_ACTIONS and not sheet.now.waits
+    waits_for_leader = not leads and not meeting.practice and kind in OF_LEADERS
     return {
         **live(meeting, sheet, poll, version),
+        "button_url": "" if waits_for_leader else _button_url(meeting, sheet),
+        "waits_for_leader": waits_for_leader,
         "poll": poll,
         "leads": leads,
         "is_early": leads and kind == steps.SIGN_IN and not meeting.practice and _is_ahead(meeting),

@@ -171,6 +171,19 @@ def test_who_certifies_sees_the_count_on_the_sheet(hall: Make, people: People, s
     assert signed_in(people.teller).get(address("run_sheet", here)).context["to_confirm"] == []
 
 
+def test_a_teller_gets_no_button_for_the_steps_of_the_leader(hall: Make, people: People, signed_in: SignedIn) -> None:
+    here = hall("county").to_certified("00", "00", "00", "00", "01")
+    teller, leader = signed_in(people.teller), signed_in(people.insider)
+    offered = {}
+    for _step in range(3):
+        kind, page = here.open_kind, teller.get(address("run_sheet", here))
+        offered[kind] = bool(page.context["button_url"])
+        assert ("这一步由经办人" in page.text) != offered[kind]
+        leader.post(leader.get(address("run_sheet", here)).context["button_url"], {"step": kind})
+    assert offered == {"announce": False, "leadership": True, "close": False}
+    assert here.fresh().state == MeetingState.CLOSED
+
+
 def test_a_name_on_the_meetings_list_fits_the_votes() -> None:
     """SQLite takes any length, PostgreSQL refused the list when the vote was prepared."""
     longest = Attendee._meta.get_field("name").max_length or 0

@@ -8,6 +8,7 @@ has no part in who sees which rows. `tests/config/test_compiler.py` compares the
 from collections.abc import Hashable
 from dataclasses import dataclass
 from typing import Any
+from weakref import WeakKeyDictionary
 
 from django.db.models.sql.compiler import SQLCompiler
 
@@ -15,7 +16,7 @@ MOST = 4000  # shapes; the product has about a thousand
 OF_COMPILER = ("select", "klass_info", "annotation_col_map", "col_count", "has_extra_select", "_meta_ordering")
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, eq=False)
 class Clauses:
     """What `pre_sql_setup` returns, what it leaves in the compiler, and the joins that it leaves in the query."""
 
@@ -30,13 +31,15 @@ _known: dict[Hashable, Clauses] = {}
 
 
 class RememberingCompiler(SQLCompiler):
+    clauses: Clauses | None = None  # if they were remembered
+
     def pre_sql_setup(self, with_col_aliases: bool = False) -> Any:  # noqa: FBT001, FBT002 - Django's signature
         query: Any = self.query
         if with_col_aliases or not is_plain(query):
             return super().pre_sql_setup(with_col_aliases)
         shape = type(self), shape_of(query)
         if known := _known.get(shape):
-            vars(self).update(known.compiler)
+            vars(self).update(known.compiler, clauses=known)
             query.alias_map, query.alias_refcount = known.joins.copy(), known.uses.copy()
             query.table_map = _copy(known.aliases)
             self.where, self.having, self.qualify = query.where.split_having_qualify()
@@ -47,8 +50,17 @@ class RememberingCompiler(SQLCompiler):
                 _known.clear()
             left = {name: getattr(self, name) for name in OF_COMPILER}
             joins = query.alias_map.copy(), query.alias_refcount.copy(), _copy(query.table_map)
-            _known[shape] = Clauses(returned, left, *joins)
+            self.clauses = _known[shape] = Clauses(returned, left, *joins)
         return returned
+
+    def get_converters(self, expressions: Any) -> Any:
+        """They follow from the columns, too, but belong to a connection and so to one thread."""
+        if self.clauses is None:
+            return super().get_converters(expressions)
+        known = vars(self.connection).setdefault("converters", WeakKeyDictionary())
+        if self.clauses not in known:
+            known[self.clauses] = super().get_converters(expressions)
+        return known[self.clauses]
 
 
 def is_plain(query: Any) -> bool:

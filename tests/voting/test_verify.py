@@ -20,7 +20,7 @@ from voting.queries.results import book_bytes, totals_bytes
 from voting.rules import count, result_facts
 from voting.verify import MAX_SIZE, main, verify
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.once]  # the verifier reads files, no database
 
 Book = dict[str, Any]
 

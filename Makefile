@@ -8,7 +8,7 @@
 SHELL := /bin/bash
 PY := .venv/bin/python
 JOBS ?= $(shell nproc)
-PYTEST = $(PY) -m pytest -n $(JOBS) --dist worksteal
+PYTEST = $(NICE) $(PY) -m pytest -n $(JOBS) --dist worksteal
 # the tests start many programs: each module is compiled once, whatever the machine's habit
 export PYTHONDONTWRITEBYTECODE :=
 
@@ -55,7 +55,9 @@ SAME_SQL := --same-sql=.venv/same-sql  # see tests/second_database.py
 test-services: test-sqlite
 # browsers get half as many workers, and come first when the cores are busy
 e2e: override JOBS := $(shell echo $$((($(JOBS) + 1) / 2)))
-test-sqlite test-services: PYTEST := nice -n 3 $(PYTEST)
+test-sqlite test-services: NICE := nice -n 3
+# the last part has the cores to itself, and many of its tests wait for servers
+test-services: override JOBS := $(shell echo $$(($(JOBS) + 1)))
 endif
 
 quick: setup  # style, types and the tests of the part that you edit: make quick PART=evaluation/report

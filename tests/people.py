@@ -11,8 +11,12 @@ from dataclasses import dataclass
 from datetime import date
 
 import pytest
+from django.conf import settings
+from django.contrib.auth import login
+from django.http import HttpRequest
 from django.test import Client
 
+from evaluation.account.sessions import SessionStore
 from evaluation.roster.backend import BACKEND
 from evaluation.roster.models import (
     Congress,
@@ -193,11 +197,12 @@ def superior(people: People) -> Membership:
 
 def sign_in(who: Membership) -> Client:
     """A browser in which this person has signed in and chosen this role."""
-    client = Client()
-    client.force_login(who.user, backend=BACKEND)
-    session = client.session
-    session["membership"] = who.pk
-    session.save()
+    request, client = HttpRequest(), Client()
+    request.session = SessionStore()  # `force_login` would write a session four times
+    login(request, who.user, BACKEND)
+    request.session["membership"] = who.pk
+    request.session.save()
+    client.cookies[settings.SESSION_COOKIE_NAME] = str(request.session.session_key)
     return client
 
 

@@ -12,7 +12,7 @@ from weakref import WeakKeyDictionary
 
 from django.db.models.sql.compiler import SQLCompiler
 
-MOST = 4000  # shapes; the product has about a thousand
+MOST = 4000  # shapes
 OF_COMPILER = ("select", "klass_info", "annotation_col_map", "col_count", "has_extra_select", "_meta_ordering")
 
 

@@ -14,7 +14,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import BrowserContext, ConsoleMessage, Error, Locator, Page, Request, Response
+from playwright.sync_api import ConsoleMessage, Error, Locator, Page, Request, Response
 
 # without windows, and so without what Chromium draws around a page
 CHROMIUM = os.environ.get("CHROMIUM", "/usr/bin/chromium-headless-shell")
@@ -108,14 +108,14 @@ class WithoutBarriers:
 class Visitor:
     """Somebody at one browser window. `faults` gathers what no page may do; `leaves` fails if there are any."""
 
-    def __init__(self, context: BrowserContext, home: str, clean: WithoutBarriers, *, scripted: bool = True) -> None:
+    def __init__(self, page: Page, home: str, clean: WithoutBarriers, *, scripted: bool = True) -> None:
         self.home = home
         self.clean = clean
         self.scripted = scripted
+        self.page, context = page, page.context
         if COUNTS:
             context.expose_function("count", _count)
             context.add_init_script(f"{{{COUNTING}}}")
-        self.page: Page = context.new_page()
         self.faults: list[str] = []
         self.bytes = 0  # of all answers so far, not compressed
         self.passed: list[str] = []
@@ -126,12 +126,13 @@ class Visitor:
             "requestfailed": self._ended,
             "response": self._answered,
             "console": self._said,
+            "weberror": lambda fault: self.faults.append(f"script: {fault.error}"),
         }
         for event, listener in self.listeners.items():
             context.on(event, listener)
-        self.page.on("pageerror", lambda error: self.faults.append(f"script: {error}"))
 
     def stops_listening(self) -> None:
+        self.page.context.cookies()  # any question: events that are under way arrive before its answer
         for event, listener in self.listeners.items():
             self.page.context.remove_listener(event, listener)
 

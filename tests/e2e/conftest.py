@@ -92,20 +92,19 @@ def window(
     ) -> Visitor:
         # contrast is that of the colours at rest, not of one on its way into another
         still: dict[str, Any] = {"reduced_motion": "reduce", "service_workers": "block"}
-        profile: Callable[..., Any] = profiles.browser.new_context if first_visit or COUNTS else profiles.lend
-        context = closing.enter_context(profile(**shape, **still, java_script_enabled=scripted))
+        profile = profiles.use_once if first_visit or COUNTS else profiles.lend
+        page = closing.enter_context(profile(**shape, **still, java_script_enabled=scripted))
         cookies = {"django_language": language}
         if who is not None:
             cookies["sessionid"] = signed_in(who).cookies["sessionid"].value
-        for name, value in cookies.items():
-            context.add_cookies([{"name": name, "value": value, "url": live_server.url}])
-        opened.append(Visitor(context, live_server.url, without_barriers, scripted=scripted))
+        page.context.add_cookies([{"name": name, "value": cookies[name], "url": live_server.url} for name in cookies])
+        opened.append(Visitor(page, live_server.url, without_barriers, scripted=scripted))
         return opened[-1]
 
     yield opens
-    closing.close()
     for visitor in opened:
         visitor.stops_listening()
+    closing.close()
     for visitor in opened:
         visitor.leaves()
 

@@ -45,12 +45,21 @@ def test_a_request_to_another_host_is_found(desk: Opens) -> None:
         visitor.leaves()
 
 
+def test_a_failing_script_is_found(desk: Opens) -> None:
+    visitor = desk().opens("/components/")
+    visitor.page.evaluate("setTimeout(() => missing())")
+    with pytest.raises(AssertionError, match=r"script: .*missing"):
+        visitor.looks()
+
+
 @pytest.mark.django_db(transaction=True)
 def test_nothing_of_one_visitor_reaches_the_next(profiles: Profiles) -> None:
     for _visitor in range(2):
-        with profiles.lend() as context:
-            page = context.new_page()
+        with profiles.lend() as page:
             page.goto(f"{profiles.home}/static/config/icons.svg")
             assert page.evaluate("[localStorage.length, sessionStorage.length, document.cookie]") == [0, 0, ""]
+            assert page.evaluate("matchMedia('screen').matches")
             page.evaluate("localStorage.draft = sessionStorage.draft = document.cookie = 'a=b'")
-            context.set_offline(True)
+            page.emulate_media(media="print")
+            page.route("**", lambda route: route.abort())
+            page.context.set_offline(True)

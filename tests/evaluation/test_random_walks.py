@@ -21,9 +21,10 @@ from tests.evaluation.report.test_report_transitions import everybody
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 from tests.replay import replayed
+from tests.walker.cycle import Cast
 from tests.walker.race import Race, close_connections
 from tests.walker.walker import Sweep, Walker, actions_by_model, all_transitions, name_of, states_of, transition_of
-from tests.walker.world import Cast, World
+from tests.walker.world import World
 
 MODELS = sorted(actions_by_model(), key=lambda model: model.__name__)
 SEED = os.environ.get("WALK_SEED", "0")

@@ -23,7 +23,8 @@ from evaluation.core.errors import NotAllowed
 from evaluation.core.transitions import Transition, allowed
 from evaluation.roster.models import Membership, User
 from tests.walker.arguments import Action, Arguments
-from tests.walker.world import M, World, update
+from tests.walker.cycle import M, update
+from tests.walker.world import World
 
 T = TypeVar("T")
 EVERYBODY = bool(os.environ.get("WALK_EVERYBODY"))  # everybody tries everything in every state, which takes minutes

@@ -1,0 +1,236 @@
+"""The first half of the walker's world: the people, the roster and the yearly cycle."""
+
+from dataclasses import fields
+from datetime import timedelta
+from functools import cached_property
+from itertools import count
+from typing import Any, TypeVar
+
+from django.db.models import Model
+from django.utils import timezone
+
+from evaluation.archive import actions as archive
+from evaluation.archive.models import Bundle
+from evaluation.meeting import actions as meeting
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.states import RemarkKind
+from evaluation.opinion import actions as opinion
+from evaluation.opinion.models import Opinion, OpinionPoster
+from evaluation.plan import actions as plan
+from evaluation.plan.models import Assessment, Plan
+from evaluation.points.models import PointsTable
+from evaluation.points.schemes import presets, table_data
+from evaluation.rectification import actions as rectification
+from evaluation.rectification.models import Item
+from evaluation.report import actions as report
+from evaluation.report.models import DutyReport
+from evaluation.result.models import Result
+from evaluation.roster import models as roster
+from evaluation.roster.queries import system_membership
+from evaluation.roster.states import Role
+from tests import factories
+from tests.evaluation.meeting.hall import Hall
+from tests.evaluation.roster.taking import NEW, take
+from tests.evaluation.roster.taking import roster as roster_file
+from tests.people import People, join, make_deputy, make_user
+
+M = TypeVar("M", bound=Model)
+
+
+class Cast:
+    """`people`, and somebody in each role that they lack."""
+
+    def __init__(self, people: People) -> None:
+        self.people, self.years = people, count(2026, -1)
+        self.lead_unit = factories.make_department(people.insider)
+        self.supporting_unit = factories.make_department(people.insider, "财政局", "钱丰")
+        self.keeper = join(make_user("zhanzhang", "詹章"), people.town, Role.KEEPER)
+        self.auditor = join(make_user("shenji", "沈纪"), people.town, Role.AUDITOR)
+        self.second_organiser = join(make_user("fuzhuren", "傅竹"), people.town, Role.ORGANISER)
+        self.former_organiser = join(make_user("qianren", "钱任"), people.town, Role.ORGANISER, ended_at=timezone.now())
+        self.system = system_membership(people.town)
+        known = [*(getattr(people, one.name) for one in fields(people)), *vars(self).values()]
+        self.everybody = [one for one in known if isinstance(one, roster.Membership)]
+
+
+class Cycle:
+    def __init__(self, cast: Cast) -> None:
+        self.cast, self.people, self.by, self.today = cast, cast.people, cast.people.insider, timezone.localdate()
+
+    # -- roster
+
+    @cached_property
+    def congress(self) -> roster.Congress:
+        town, by = self.people.town, self.by
+        self._adopt_points()
+        factories.make_activity(by, days=0)
+        sheet = {"signed_by": "何清"}
+        archive.issue_letter(
+            congress=town, plan=self.plan, key="mobilisation", code="青人", year=2026, number=1, sheet=sheet, by=by
+        )
+        return town
+
+    def _adopt_points(self) -> None:
+        facts = {"data": table_data(presets()["default"]), "state": "adopted"}
+        PointsTable.objects.get_or_create(congress=self.people.town, year=1900, defaults=facts)
+
+    @cached_property
+    def congress_between_terms(self) -> roster.Congress:
+        roster.Term.objects.filter(congress=self.people.neighbour).update(ended_on=self.today - timedelta(days=9))
+        return self.people.neighbour
+
+    @cached_property
+    def term(self) -> roster.Term:
+        return self.people.term
+
+    @cached_property
+    def group(self) -> roster.DeputyGroup:
+        return self.people.first_group
+
+    @cached_property
+    def deputy(self) -> roster.Deputy:
+        return self.mandate.deputy
+
+    @cached_property
+    def mandate(self) -> roster.Mandate:
+        return self.people.deputy_mandate
+
+    @cached_property
+    def ended_mandate(self) -> roster.Mandate:
+        return update(make_deputy(self.people.town, self.term, "离任者"), ended_on=self.today)
+
+    @cached_property
+    def user(self) -> roster.User:
+        return self.people.deputy.user
+
+    @cached_property
+    def closed_user(self) -> roster.User:
+        return update(self.cast.former_organiser.user, is_active=False)
+
+    @cached_property
+    def membership(self) -> roster.Membership:
+        return self.people.other_leader
+
+    @cached_property
+    def link(self) -> roster.PersonalLink:
+        facts = {"digest": "0" * 64, "made_by": self.by.user, "expires_at": timezone.now() + timedelta(days=9)}
+        return roster.PersonalLink.objects.create(user=self.user, congress=self.people.town, **facts)
+
+    @cached_property
+    def uploaded_table(self) -> roster.UploadedTable:
+        return roster.UploadedTable.objects.create(congress=self.people.town, by=self.by.user, data=roster_file(NEW))
+
+    @cached_property
+    def roster_import(self) -> roster.RosterImport:
+        take(self.people, roster_file(NEW))
+        return roster.RosterImport.objects.get()
+
+    # -- the year
+
+    def _make_plan(self, **rules: Any) -> Plan:
+        return factories.make_plan(self.people.town, year=next(self.cast.years), **rules)
+
+    @cached_property
+    def draft_plan(self) -> Plan:
+        draft = plan.create_plan(congress=self.people.town, scheme="town", year=next(self.cast.years), by=self.by)
+        plan.choose_deputies(plan=draft, mandates=[self.mandate], by=self.by)
+        plan.record_approval(plan=draft, body="主席团", decided_on=self.today, by=self.by)
+        return draft
+
+    @cached_property
+    def plan_to_seal(self) -> Plan:
+        return factories.make_plan(self.people.town, year=next(self.cast.years) - 100)  # its papers may be destroyed
+
+    @cached_property
+    def plan(self) -> Plan:
+        return self._make_plan(channels=["visit", "web"], announce="private", escalate_after_days=1)
+
+    @cached_property
+    def bundle(self) -> Bundle:
+        return archive.seal_bundle(plan=self._make_plan(), by=self.by)
+
+    @cached_property
+    def assessment(self) -> Assessment:
+        return factories.make_assessment(self.plan, self.mandate)
+
+    @cached_property
+    def closed_assessment(self) -> Assessment:
+        about = factories.make_assessment(self.plan, self.people.leader_mandate)
+        opinion.close_collection(assessment=about, by=self.by)
+        return rectification.close_list(assessment=about, by=self.by)
+
+    @cached_property
+    def deferred_assessment(self) -> Assessment:
+        about = factories.make_assessment(self._make_plan(), self.mandate)
+        return plan.defer_assessment(assessment=about, reason="住院", by=self.by)
+
+    @cached_property
+    def report(self) -> DutyReport:
+        opened = report.open_report(assessment=self.assessment, by=self.by)
+        return report.save_draft(report=opened, text="初稿", lock_version=0, by=self.people.deputy)
+
+    @cached_property
+    def poster(self) -> OpinionPoster:
+        return opinion.make_poster(plan=self.plan, assessment=self.assessment, by=self.by)
+
+    @cached_property
+    def opinion(self) -> Opinion:
+        facts = {"channel": "web", "heard_on": self.today, "text": "路灯坏了", "state": "quarantined"}
+        return Opinion.objects.create(assessment=self.assessment, **facts)
+
+    @cached_property
+    def result(self) -> Result:
+        return factories.make_result(self.assessment, ("优秀", 28))
+
+    @cached_property
+    def item(self) -> Item:
+        return Item.objects.create(assessment=self.assessment, problem="走访偏少", source="opinion")
+
+    @cached_property
+    def overdue_item(self) -> Item:
+        facts = {"source": "opinion", "state": "under_way", "due_on": self.today - timedelta(days=9)}
+        return Item.objects.create(assessment=self.assessment, problem="答复偏慢", **facts)
+
+    # -- meetings
+
+    def _make_hall(self, **rules: Any) -> Hall:
+        first = not roster.VoterRep.objects.filter(name="选民02").exists()
+        return Hall.make(self.people, "town", 7 if first else 0, year=next(self.cast.years), **rules).prepare()
+
+    @cached_property
+    def meeting(self) -> Meeting:
+        hall = self._make_hall()
+        meeting.sign_in(attendee=hall.voters[0], by=self.by)
+        return meeting.reopen_meeting(meeting=hall.meeting, by=self.by)
+
+    @cached_property
+    def practice(self) -> Meeting:
+        hall = self._make_hall()
+        copy = meeting.start_practice(meeting=hall.meeting, by=self.by)
+        meeting.invite_attendees(meeting=copy, people=[meeting.Invitee(hall.voters[-1].name, "来宾")], by=self.by)
+        return copy
+
+    @cached_property
+    def meeting_with_speaker(self) -> Meeting:
+        hall = self._make_hall().call().arrive().do("sign_in")
+        meeting.start_clock(agenda_item=hall.place(), by=self.by)
+        meeting.add_remark(agenda_item=hall.place(), kind=RemarkKind.QUESTION, text="路灯？", by=self.by)
+        return hall.hand_out().fresh()
+
+    @cached_property
+    def meeting_to_announce(self) -> Meeting:
+        return self._make_certified("on_the_spot")
+
+    @cached_property
+    def meeting_to_keep_private(self) -> Meeting:
+        return self._make_certified("private")
+
+    def _make_certified(self, announce: str) -> Meeting:
+        hall = self._make_hall(announce=announce).call().arrive().do("sign_in", "quorum").enrol()
+        return hall.do("scrutineers", "box").speak().hand_out().do("slips").vote(*["00"] * 7).certify().fresh()
+
+
+def update(row: M, **values: object) -> M:
+    type(row)._base_manager.filter(pk=row.pk).update(**values)
+    row.refresh_from_db()
+    return row

@@ -63,7 +63,7 @@ endif
 quick: setup  # style, types and the tests of the part that you edit: make quick PART=evaluation/report
 	.venv/bin/ruff check . && .venv/bin/ruff format --check -q .
 	.venv/bin/mypy --no-error-summary config workflows evaluation voting documents tests
-	$(PYTEST) -q -x -m "not e2e and not services and not faults" tests/$(PART)
+	$(PYTEST) -q -x --ignore=tests/e2e -m "not services and not faults" tests/$(PART)
 
 lint: setup
 	.venv/bin/ruff check .
@@ -82,9 +82,9 @@ migrations: setup
 	    --ignore-name 0001_initial --include-apps $(OWN_APPS)
 
 test-sqlite: setup
-	$(PYTEST) $(SAME_SQL) -m "not e2e and not services and not faults"
+	$(PYTEST) $(SAME_SQL) --ignore=tests/e2e -m "not services and not faults"
 test-services: setup  # every test to which the database or the broker could make a difference
-	$(PY) -m tests.with_services $(PYTEST) $(SAME_SQL) -m "not e2e and not once and not faults"
+	$(PY) -m tests.with_services $(PYTEST) $(SAME_SQL) --ignore=tests/e2e -m "not once and not faults"
 e2e: setup
 	$(PYTEST) -m e2e tests/e2e
 

@@ -6,10 +6,11 @@ tests of the ballot box and of the vote's numbered properties, and those that us
 database, or ask which one it is.
 """
 
+import os
 import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Generator, Mapping
-from functools import lru_cache
+from collections.abc import Callable, Generator, Iterable, Mapping
+from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any
 from zlib import crc32
@@ -47,6 +48,10 @@ def nothing_new(sent: Mapping[str, set[int]], seconds: Mapping[str, float]) -> l
             senders.subtract(sent[test])
             spare.append(test)
     return sorted(spare)
+
+
+def files_of(tests: Iterable[str]) -> set[str]:
+    return {test.partition("::")[0] for test in tests}
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -89,12 +94,26 @@ def pytest_runtest_logreport(report: pytest.TestReport) -> None:
 
 def pytest_sessionfinish(session: pytest.Session) -> None:
     if _sent and not hasattr(session.config, "workerinput"):
-        Path(session.config.option.same_sql).write_text("\n".join(nothing_new(_sent, _seconds)), encoding="utf-8")
+        spare = nothing_new(_sent, _seconds)
+        whole_files = files_of(_seconds) - files_of(_sent.keys() - spare)
+        Path(session.config.option.same_sql).write_text("\n".join([*spare, *whole_files]), encoding="utf-8")
+
+
+@cache
+def _left_out(config: pytest.Config) -> set[str]:
+    file = Path(config.option.same_sql or "")
+    second = file.is_file() and connection.vendor != "sqlite"
+    return set(file.read_text(encoding="utf-8").splitlines()) if second else set()
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """A file of which no test is left is not even imported. Its tests for servers were not seen on SQLite."""
+    if os.path.relpath(collection_path, config.rootpath) in _left_out(config):
+        return "mark.services" not in collection_path.read_text(encoding="utf-8") or None
+    return None
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    file = Path(config.option.same_sql or "")
-    if file.is_file() and connection.vendor != "sqlite":
-        same = set(file.read_text(encoding="utf-8").splitlines())
-        config.hook.pytest_deselected(items=[item for item in items if item.nodeid in same])
-        items[:] = [item for item in items if item.nodeid not in same]
+    same = _left_out(config)
+    config.hook.pytest_deselected(items=[item for item in items if item.nodeid in same])
+    items[:] = [item for item in items if item.nodeid not in same]

@@ -4,6 +4,9 @@ import re
 from pathlib import Path
 
 import pytest
+from django.apps import apps
+
+from tests.walker.walker import states_of
 
 ROOT = Path(__file__).resolve().parents[2]
 LAYERS = ("config", "workflows", "evaluation", "voting", "documents")
@@ -94,3 +97,25 @@ def test_every_class_of_a_template_is_drawn_somewhere() -> None:
         for name in names.split()
     }
     assert not sorted(f"{page}: {name}" for name, page in used if name not in known)
+
+
+COMPARED_STATE = re.compile(r'(\w+)\.state [=!]= "(\w*)"')
+MODEL_OF = {"taken_up_as": "suggestion", "record": "?"}  # in the cell of a list, `record` is a row of any model
+NO_ROWS = {"stage", "printing"}
+
+
+def _states_of(name: str, page: Path) -> set[str]:
+    """Those of the models with such a name, or else of all models in the page's own app."""
+    named = [model for model in apps.get_models() if model.__name__.lower().endswith(MODEL_OF.get(name, name))]
+    own = [model for model in apps.get_models() if page.is_relative_to(model._meta.app_config.path)]
+    return {state for model in [*filter(states_of, named)] or own for state in states_of(model)}
+
+
+def test_every_state_that_a_template_asks_for_exists() -> None:
+    """After a state is renamed, such a condition would be false for ever, unnoticed."""
+    assert not [
+        f"{_name(page)}: {name}.state is never {state}"
+        for page in TEMPLATES
+        for name, state in COMPARED_STATE.findall(page.read_text(encoding="utf-8"))
+        if name not in NO_ROWS and state not in _states_of(name, page)
+    ]

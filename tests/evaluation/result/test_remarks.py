@@ -12,7 +12,7 @@ from evaluation.core.models import Todo
 from evaluation.meeting.actions import open_vote
 from evaluation.rectification.models import Item
 from evaluation.result.actions import acknowledge_result, announce_results
-from evaluation.result.models import Result, VoterRemark
+from evaluation.result.models import RemarkState, Result, VoterRemark
 from evaluation.result.papers import feedback_letter
 from evaluation.result.queries import problems_raised
 from evaluation.roster.models import Membership
@@ -60,7 +60,9 @@ def test_a_remark_that_names_somebody_waits_for_whoever_informs_the_deputy(
     page = reverse("result", args=[result.assessment.code])
     assert somebody not in signed_in(here.people.deputy).get(page).content.decode()
     office = signed_in(here.people.insider)
-    assert somebody in office.get(page).content.decode()
+    shown = office.get(page).text
+    assert somebody in shown
+    assert shown.count(str(RemarkState.QUARANTINED.label)) == 1
     walk = VoterRemark.objects.get(text="多到村里走走")
     ticked = {"passed_on": [walk.pk], "problems": [walk.pk]}
     assert office.post(reverse("sort_remarks", args=[result.assessment.code]), ticked).status_code == 302

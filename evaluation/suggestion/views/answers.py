@@ -1,6 +1,8 @@
 """Bulk replies by a handling unit, on one page or by spreadsheet."""
 
+import re
 from collections.abc import Mapping, Sequence
+from functools import partial
 
 from django.contrib import messages
 from django.db import transaction
@@ -29,25 +31,27 @@ A_PAGE = 20  # suggestions shown at once; more appear as these are answered
 
 @require_http_methods(["GET", "POST"])
 def answer_several(request: MemberRequest) -> HttpResponse:
-    """Submit each reply that has text. Failed replies are redisplayed with their errors."""
+    """Submit each reply that has text. Replies that fail, or come too late, are shown again."""
     by = request.membership
     ANSWER.permit_role(by)
-    waiting = ANSWER.open_to(by).order_by("clock_from", "pk")[:A_PAGE]
-    forms = [_form(one.pk, request, suggestion=one, by=by) for one in waiting]
-    sent = [form for form in forms if form.is_bound]
-    done = [form for form in sent if _answered(form)]
-    if done:
-        messages.success(request, _confirmation(len(done)))
-    if request.method == "POST" and len(done) == len(sent):
+    written = {
+        name.removesuffix("-text"): text
+        for name, text in request.POST.dict().items()
+        if re.fullmatch(r"[0-9]+-text", name) and text.strip()
+    }
+    waiting = ANSWER.open_to(by).order_by("clock_from", "pk")
+    build = partial(AnswerForm, by=by, use_required_attribute=False)
+    sent = [build(request.POST, suggestion=one, prefix=str(one.pk)) for one in waiting.filter(pk__in=written)]
+    too_late = [text for number, text in written.items() if number not in {form.prefix for form in sent}]
+    failed = [form for form in sent if not _answered(form)]
+    if done := len(sent) - len(failed):
+        messages.success(request, _confirmation(done))
+    if request.method == "POST" and not (failed or too_late):
         return redirect("answer_several")
-    left = [form for form in forms if form not in done]
-    return render(request, "suggestion/answer_several.html", {"forms": left}, status=422 if sent else 200)
-
-
-def _form(number: int, request: MemberRequest, **about: object) -> AnswerForm:
-    """Build one suggestion's form, bound only if reply text was entered."""
-    written = request.POST.get(f"{number}-text", "").strip()
-    return AnswerForm(request.POST if written else None, prefix=str(number), use_required_attribute=False, **about)
+    blank = [build(suggestion=one, prefix=str(one.pk)) for one in waiting.exclude(pk__in=written)[:A_PAGE]]
+    status = 409 if too_late else 422 if failed else 200
+    facts = {"forms": [*failed, *blank], "too_late": too_late}
+    return render(request, "suggestion/answer_several.html", facts, status=status)
 
 
 def _answered(form: AnswerForm) -> bool:

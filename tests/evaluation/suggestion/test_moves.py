@@ -158,6 +158,16 @@ def test_a_department_answers_several_at_once(people: People, roads: Membership,
     states = dict(Suggestion.objects.values_list("pk", "state"))
     assert states == {one.pk: "answered", other.pk: "handling", left.pk: "handling"}
     day = {f"{other.pk}-promise": "更换路灯", f"{other.pk}-due_on": localdate() + timedelta(days=20)}
-    assert client.post(reverse("answer_several"), typed | day).status_code == 302
+    assert client.post(reverse("answer_several"), typed | day | {f"{one.pk}-text": ""}).status_code == 302
     other.refresh_from_db()
     assert other.state == "answered"
+
+
+def test_a_reply_to_a_suggestion_that_was_taken_back_is_shown_again(
+    people: People, roads: Membership, signed_in: SignedIn
+) -> None:
+    one = hand_over(actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy), people.insider, roads)
+    actions.take_back(suggestion=one, reason="交错了", by=people.insider)
+    page = signed_in(roads).post(reverse("answer_several"), {f"{one.pk}-text": "七盏路灯已更换。"})
+    assert page.status_code == 409
+    assert "七盏路灯已更换。" in page.text

@@ -18,7 +18,7 @@ batch_progress     GET    200     403    403    403    403   404     404    403 
 report             GET    200     200    404    200    404   404     404    404    404   | 404    404   404    | in
 compare_versions   GET    200     200    404    200    404   404     404    404    404   | 404    404   404    | in
 write_report       GET    set     set    404    set    404   404     404    404    404   | 404    404   404    | in
-write_report       POST   set     set    404    set    404   404     404    404    404   | 404    404   404    | in
+write_report       POST   409     set    404    409    404   404     404    404    404   | 404    404   404    | in
 autosave_report    POST   409     403    404    409    404   404     404    404    404   | 404    404   404    | in
 merge_texts        POST   409     409    404    409    404   404     404    404    404   | 404    404   404    | in
 receipt            GET    200     200    404    200    404   404     404    404    404   | 404    404   404    | in
@@ -53,6 +53,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
 def posted(people: People) -> dict[str, dict[str, Any]]:
     written = {"text": "一年来走访选民。", "lock_version": 1}
     return {
+        "write_report": written,
         "autosave_report": written,
         "remark_on_passage": {"quote": "走访选民", "about_passage": "请写具体户数"},
         "return_report": {"remarks": "请补充不足"},

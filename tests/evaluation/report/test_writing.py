@@ -80,11 +80,26 @@ def test_two_writers_choose_passage_by_passage_and_lose_nothing(
     for words in ("办公室写的。", "代表写的。", "何清"):
         assert words in page.content.decode()
     given = {"mine": mine, "lock_version": 1}
-    assert browser.post(url("merge_texts", report), given).status_code == 409  # nothing chosen yet
+    assert browser.post(url("merge_texts", report), given).status_code == 422  # nothing chosen yet
     browser.post(url("merge_texts", report), given | {"passage-1": "both", "passage-3": "mine"})
     report.refresh_from_db()
     assert report.text == "一、走访\n办公室写的。\n代表写的。\n谢谢。\n又及。"
     assert {"一、走访\n办公室写的。\n谢谢。", mine} == set(report.versions.values_list("text_in_row", flat=True))
+
+
+def test_text_and_choices_come_back_if_the_report_was_submitted_meanwhile(
+    report: DutyReport, people: People, signed_in: SignIn
+) -> None:
+    report = save_draft(report=report, text="先交的一稿。", lock_version=0, by=people.deputy)
+    submit_report(report=report, covered=[], by=people.deputy)
+    report.refresh_from_db()
+    browser, typed = signed_in(people.deputy), {"lock_version": report.lock_version}
+    editor = browser.post(url("write_report", report), typed | {"text": "另一个窗口写的。"})
+    merging = browser.post(url("merge_texts", report), typed | {"mine": "另一个窗口写的。", "passage-0": "both"})
+    for page in (editor, merging):
+        assert (page.status_code, page.context["refusal"].code) == (409, "report.not_now")
+        assert "另一个窗口写的。" in page.text
+    assert merging.context["form"]["passage-0"].value() == "both"
 
 
 @pytest.mark.parametrize(("mine", "theirs"), [("", "一"), ("一\n二", "二\n三"), ("一\n\n二", "一\n二"), ("一", "一")])

@@ -9,7 +9,7 @@ BULK = "one refused row does not stop the others"
 BOOTH = "the booth has its own pages, and answers scripts in JSON"
 BY_HAND = {
     "evaluation/appraisal/views.py": {"allowances": "a filter; nothing is done"},
-    "evaluation/duty/views/records.py": {"_pass": BULK},
+    "evaluation/core/views.py": {"do_each": BULK},
     "evaluation/meeting/views/running.py": {
         "agree_scrutineers": "a form for each row",
         "officers_action": "one refusal changes the form",
@@ -20,11 +20,9 @@ BY_HAND = {
     "evaluation/report/views/writing.py": {
         "autosave_report": "answers in JSON",
         "write_report": "an edit conflict has its own page",
-        "merge_texts": "that page",
         "_take_file": "the typed text is saved already",
     },
     "evaluation/suggestion/views/answers.py": {"_answered": BULK},
-    "evaluation/suggestion/views/meeting.py": {"hand_over_meeting": BULK},
     "voting/views/booth.py": {"_cast_by_form": BOOTH, "_cast_by_script": BOOTH, "_store": "counts refusals"},
 }
 

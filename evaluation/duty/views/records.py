@@ -13,10 +13,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from documents.errors import Refusal
 from documents.forms import posted
 from evaluation.core.tables import render_list
-from evaluation.core.views import answer, check_form, year_asked
+from evaluation.core.views import answer, check_form, do_each, year_asked
 from evaluation.duty import actions
 from evaluation.duty.forms import CountForm, RecordForm, RefuseForm, RulesForm, WordsForm
 from evaluation.duty.models import DutyRules, Month, Photo, Record, WorkPlan
@@ -146,8 +145,9 @@ def check_records(request: MemberRequest, month: str) -> HttpResponse:
     of = get_object_or_404(Month, congress=by.congress_id, first_day__year=int(year), first_day__month=int(number))
     found = _waiting(by).filter(month=of).order_by("mandate__deputy__pinyin", "mandate", "day", "pk")
     if request.method == "POST":
-        passed = _pass(found.filter(pk__in=[pk for pk in request.POST.getlist("record") if pk.isdecimal()]), by)
-        messages.success(request, ngettext("%d entry approved.", "%d entries approved.", passed) % passed)
+        ticked = {pk for pk in request.POST.getlist("record") if pk.isdecimal()}
+        if passed := do_each(request, partial(_approve, by=by), found.filter(pk__in=ticked), chosen=len(ticked)):
+            messages.success(request, ngettext("%d entry approved.", "%d entries approved.", passed) % passed)
         return redirect("check_records", month)
     return render(request, "duty/check_records.html", {"month": of, "records": found.prefetch_related("photos")[:100]})
 
@@ -177,14 +177,6 @@ def _waiting(by: Membership) -> QuerySet[Record]:
     return (CHECK.open_to(by) | VERIFY.open_to(by)).filter(state__in=UNDECIDED)
 
 
-def _pass(found: QuerySet[Record], by: Membership) -> int:
-    """Approve the records and return the count, skipping any that a colleague has decided in the meantime."""
-    passed = 0
-    for one in found:
-        do = actions.check_record if one.state == RecordState.CLAIMED else actions.verify_record
-        try:
-            do(record=one, by=by)
-        except Refusal:
-            continue
-        passed += 1
-    return passed
+def _approve(record: Record, *, by: Membership) -> None:
+    do = actions.check_record if record.state == RecordState.CLAIMED else actions.verify_record
+    do(record=record, by=by)

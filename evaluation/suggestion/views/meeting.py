@@ -1,5 +1,7 @@
 """The assignment meeting (交办会): choose units for each suggestion, then assign them in bulk."""
 
+import re
+
 from django.contrib import messages
 from django.db.models import Max
 from django.http import HttpResponse
@@ -9,11 +11,12 @@ from django.utils.safestring import SafeString
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods
 
-from documents.errors import Refusal
+from evaluation.core.views import do_each
 from evaluation.roster.models import Department
 from evaluation.roster.requests import MemberRequest
 from evaluation.suggestion import actions
 from evaluation.suggestion.earlier import proposals
+from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.queries import visible_to
 from evaluation.suggestion.states import WITH_THE_DEPARTMENT
 from evaluation.suggestion.transitions import HAND_OVER
@@ -29,18 +32,15 @@ def hand_over_meeting(request: MemberRequest) -> HttpResponse:
     waiting = HAND_OVER.open_to(by).order_by("series", "number")
     departments = {str(one.pk): one for one in Department.objects.filter(congress=by.congress_id).order_by("name")}
     if request.method == "POST":
-        done = 0
-        for one in waiting.filter(pk__in=[name[5:] for name in request.POST if name[5:].isdecimal()]):
-            lead = departments.get(request.POST.get(f"lead-{one.pk}", ""))
-            other = departments.get(request.POST.get(f"help-{one.pk}", ""))
-            if lead is None:
-                continue
-            try:
-                actions.hand_over(suggestion=one, lead=lead, others=[other] if other else [], by=by)
-            except Refusal:  # a colleague got there first; keep their decision
-                continue
-            done += 1
-        messages.success(request, ngettext("%d suggestion assigned.", "%d suggestions assigned.", done) % done)
+        units = {name: departments[value] for name, value in request.POST.dict().items() if value in departments}
+        chosen = [name[5:] for name in units if re.fullmatch(r"lead-[1-9][0-9]*", name)]
+
+        def assign(one: Suggestion) -> None:
+            others = [other] if (other := units.get(f"help-{one.pk}")) else []
+            actions.hand_over(suggestion=one, lead=units[f"lead-{one.pk}"], others=others, by=by)
+
+        if done := do_each(request, assign, waiting.filter(pk__in=chosen), chosen=len(chosen)):
+            messages.success(request, ngettext("%d suggestion assigned.", "%d suggestions assigned.", done) % done)
         return redirect("hand_over_meeting")
     names = format_html_join("", '<option value="{}">{}</option>', ((pk, one.name) for pk, one in departments.items()))
     lines = [(line, _chosen(names, line.department_id)) for line in proposals(by.congress, waiting[:A_TABLE])]

@@ -5,6 +5,7 @@ from datetime import date, datetime, timedelta
 import pytest
 import time_machine
 from django.core.files.base import ContentFile
+from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.core.calendar import SHANGHAI
@@ -30,7 +31,7 @@ from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.states import Role
 from tests.documents.test_photographs import photograph
 from tests.factories import make_activity
-from tests.people import People, join, make_user
+from tests.people import People, join, make_user, sign_in
 from workflows.duty.runners import remind_at_the_end_of_the_month
 from workflows.jobs.run import run_due
 from workflows.reminding.runners import remind_every_morning
@@ -197,3 +198,21 @@ def test_deputies_are_reminded_before_a_month_ends_unless_the_office_does_not_wa
         remind_at_the_end_of_the_month()
         run_due()
     assert not Notice.objects.filter(about="duty.add:2026-07").exists()
+
+
+def test_approving_in_bulk_says_what_was_left_out(people: People, monkeypatch: pytest.MonkeyPatch) -> None:
+    decided, refused, waiting = (claim(people, title) for title in ("走访", "视察", "调研"))
+    check_record(record=decided, by=people.colleague)
+
+    def check(*, record: Record, by: Membership) -> Record:
+        if record == refused:  # a colleague comes first, after the list was read
+            refuse_record(record=record, reason=Reason.OWN_JOB, by=by)
+        return check_record(record=record, by=by)
+
+    monkeypatch.setattr("evaluation.duty.actions.check_record", check)
+    ticked = {"record": [decided.pk, refused.pk, waiting.pk]}
+    page = sign_in(people.colleague).post(reverse("check_records", args=[waiting.month.code]), ticked, follow=True)
+    about_refused, about_decided, success = map(str, page.context["messages"])
+    assert about_refused.startswith("视察：")
+    assert about_decided == "有1项此前已经处理，未作改动。"
+    assert "1" in success

@@ -69,6 +69,8 @@ def test_the_table_of_the_meeting_hands_over_what_has_a_department(
     assert states == {"路灯": State.HANDED_OVER, "古树": State.NUMBERED}
     [left] = client.get(reverse("hand_over_meeting")).context["lines"]
     assert left[0].suggestion == other
+    again = client.post(reverse("hand_over_meeting"), {f"lead-{one.pk}": roads.department_id}, follow=True)
+    assert [str(message) for message in again.context["messages"]] == ["有1项此前已经处理，未作改动。"]
 
 
 GOOD = ("关于修复柳湾村路灯的建议", "柳湾村主路十二盏路灯坏了七盏，夜间行人不便。", "请在冬季来临前更换。")

@@ -206,3 +206,9 @@ class EquipmentForm(forms.Form):
         label=_("The station has"), required=False, widget=forms.CheckboxSelectMultiple,
         choices=[(line.code, line.title) for line in scheme().lines if line.declared],
     )  # fmt: skip
+
+
+class ReopenForm(forms.Form):
+    words = forms.CharField(
+        label=_("What still needs doing?"), required=False, widget=forms.Textarea({"rows": 3, "maxlength": 500})
+    )

@@ -19,7 +19,7 @@ from evaluation.roster.links import grouped
 from evaluation.roster.queries import system_membership
 from evaluation.roster.requests import MemberRequest, name_office
 from evaluation.station import actions
-from evaluation.station.forms import HearForm
+from evaluation.station.forms import HearForm, ReopenForm
 from evaluation.station.models import Station
 from evaluation.station.presenters import Rota, SlipPage, names_of
 from evaluation.station.queries import concern_of_slip, today_at
@@ -85,14 +85,22 @@ def slip(request: HttpRequest, code: str) -> HttpResponse:
     """Show a concern's progress. The voter posts `solved=yes`, or `solved=no` with a comment."""
     concern = concern_of_slip(code)
     name_office(request, concern.congress)
-    if request.method == "POST":
+
+    def reply(words: str) -> None:
         by = system_membership(concern.congress)
         if request.POST.get("solved") == "yes":
             actions.confirm_solved(concern=concern, by=by)
         else:
-            actions.reopen(concern=concern, by=by, words=request.POST.get("words", ""))
-        return redirect("slip", code)
-    return render(request, "station/follow.html", {"page": SlipPage(concern)})
+            actions.reopen(concern=concern, by=by, words=words)
+
+    return answer_form(
+        request,
+        reply,
+        ReopenForm(posted(request)),
+        template="station/follow.html",
+        facts=lambda: {"page": SlipPage(concern)},
+        then=redirect("slip", code),
+    )
 
 
 @require_safe

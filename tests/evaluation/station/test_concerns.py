@@ -57,6 +57,9 @@ def test_a_slip_leads_to_the_concern_and_the_voter_has_the_last_word(people: Peo
     actions.answer(concern=again, words="全部修好。", by=people.insider)
     client.post(page, {"solved": "yes"})
     assert concern_of_slip(slip.code).state == State.SOLVED
+    late = client.post(page, {"solved": "no", "words": "又灭了一盏"})
+    assert (late.status_code, late.context["form"]["words"].value()) == (409, "又灭了一盏")
+    assert "又灭了一盏</textarea>" in late.text
 
 
 def test_one_page_takes_every_code(people: People, station: Station) -> None:

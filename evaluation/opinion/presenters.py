@@ -38,7 +38,7 @@ class OpinionsPage:
         return [opinion for opinion in self.opinions if opinion.state == OpinionState.SET_ASIDE]
 
     @cached_property
-    def kept(self) -> list[Opinion]:
+    def kept_opinions(self) -> list[Opinion]:
         return [opinion for opinion in self.opinions if opinion.state == OpinionState.KEPT]
 
     @cached_property
@@ -55,7 +55,7 @@ class OpinionsPage:
     @property
     def loose(self) -> list[Opinion]:
         """Counted opinions on lines of their own: what two people say in other words only a reader can see."""
-        return [opinion for opinion in self.kept if opinion.topic_id is None]
+        return [opinion for opinion in self.kept_opinions if opinion.topic_id is None]
 
     @cached_property
     def closing(self) -> CollectionClosing | None:
@@ -88,13 +88,13 @@ class OpinionsPage:
     @property
     def by_tag(self) -> dict[str, object]:
         """The chart of topics."""
-        counted = Counter(tag for opinion in self.kept for tag in opinion.tags)
+        counted = Counter(tag for opinion in self.kept_opinions for tag in opinion.tags)
         return topics_chart(counted)
 
     @property
     def by_channel(self) -> dict[str, object]:
         """The chart of channels."""
-        counted = Counter(str(Channel(opinion.channel).label) for opinion in self.kept)
+        counted = Counter(str(Channel(opinion.channel).label) for opinion in self.kept_opinions)
         return {"title": _("Opinions by channel"), "head": _("Channel"), "rows": counted.most_common()}
 
 

@@ -51,3 +51,12 @@ class SummaryTable(Table):
 
     words = Column(_("Opinion text"), accessor="0")
     times = NumberColumn(_("How often"), accessor="1")
+
+
+class MyOpinionsTable(Table):
+    """What a deputy reads of it; rows are (year, words, times)."""
+
+    title = _("What people said")
+    words = Column(_("Opinion text"), accessor="1")
+    year = Column(_("Year"), accessor="0")
+    times = NumberColumn(_("How often"), accessor="2")

@@ -23,19 +23,15 @@ from evaluation.roster.states import Role
 moderating = partial(by_reviewer, rows=opinions)
 about = partial(Transition, rows=assessments, needs=in_open_year(""), locks=["plan"])
 reviewing = partial(about, who=relations.reviewer, never=relations.interested)
+of_running_plan = partial(Transition, rows=plans, within={PlanState.RUNNING}, not_now=NotUnderWay)
 
 ADD = about("opinion.add_opinion", who=collector, needs=[Condition(c.holds, NotCollected) for c in in_open_year("")])
 KEEP = moderating("opinion.keep_opinion", to=OpinionState.KEPT)
 SET_ASIDE = moderating("opinion.set_aside_opinion", to=OpinionState.SET_ASIDE)
 GATHER = reviewing("opinion.gather_topic")
 POST_UP = reviewing("opinion.make_poster")
-MAKE_POSTER = Transition(
-    "opinion.make_poster",
-    rows=plans,
-    who=staff(Role.ORGANISER, Role.GROUP_LEADER),
-    within={PlanState.RUNNING},
-    not_now=NotUnderWay,
-)
+IMPORT = of_running_plan("opinion.import_opinions", who=staff(Role.ORGANISER, Role.GROUP_LEADER, Role.COLLECTOR))
+MAKE_POSTER = of_running_plan("opinion.make_poster", who=staff(Role.ORGANISER, Role.GROUP_LEADER))
 CLOSE_POSTER = Transition(
     "opinion.close_poster",
     rows=OpinionPoster.objects.select_related("plan").all,

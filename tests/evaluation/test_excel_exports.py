@@ -133,7 +133,7 @@ def test_the_tables_of_a_plan_and_of_its_result(people: People, signed_in: Calla
     assert any(isinstance(line[1], int) for line in rules)
     assert all(isinstance(day, datetime) for line in rules if line[4] is not None for day in line[4:])
     assert any(line[4] is not None for line in rules)
-    assert rows(signed_in(people.deputy), "my_opinions") == [(2026, "=1+1", 1)]
+    assert rows(signed_in(people.deputy), "my_opinions") == [("=1+1", 2026, 1)]
     assert rows(browser, "my_opinions") == []
     meeting = create_meeting(
         plan=plan,

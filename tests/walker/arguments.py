@@ -16,6 +16,7 @@ from evaluation.duty import actions as duty
 from evaluation.library import actions as library
 from evaluation.meeting import actions as meeting
 from evaluation.meeting.models import AgendaItem, Attendee, Remark
+from evaluation.opinion import actions as opinion
 from evaluation.plan import actions as plan
 from evaluation.points import actions as points
 from evaluation.points.schemes import presets as points_presets
@@ -136,6 +137,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         notices.add_group_chat: {
             "address": "https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=693a91f6-7000-4bc4-97a0-0ec2aaaa5aaa"
         },
+        opinion.import_opinions: {"rows": []},
         plan.amend_plan: {"parameters": {"objection_days": {"value": 9}}},
         plan.publish_plan: {"reason": "其余代表明年述职"},
         plan.read_plan: {"text": SCHEME},

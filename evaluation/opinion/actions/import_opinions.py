@@ -5,13 +5,13 @@ from datetime import date
 from django.utils.translation import gettext as _
 
 from documents.errors import Refusal
-from evaluation.core.actions import atomic_action
-from evaluation.core.audit import log_event
+from evaluation.core.transitions import Logged, action
 from evaluation.opinion.checks import check_channel, check_open, clean_text
 from evaluation.opinion.errors import ChannelNotInPlan, CollectionClosed, RowErrors
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import within_reach
-from evaluation.plan.actions.common import lock_assessments, lock_under_way
+from evaluation.opinion.transitions import IMPORT
+from evaluation.plan.actions.common import lock_assessments
 from evaluation.plan.models import Assessment, Plan
 from evaluation.roster.models import Membership
 
@@ -29,13 +29,12 @@ class OpinionRow:
     is_problem: bool = False
 
 
-@atomic_action
-def import_opinions(*, plan: Plan, rows: Sequence[OpinionRow], by: Membership) -> list[Opinion]:
+@action(IMPORT)
+def import_opinions(*, plan: Plan, rows: Sequence[OpinionRow], by: Membership) -> Logged[list[Opinion]]:
     """Take over a list of opinions as a whole. A row that is already there (same deputy, date and words) is left alone.
 
     Raises RowErrors with the row, column and reason of every error; then nothing is saved.
     """
-    lock_under_way(plan)
     homes = {a.mandate.deputy.distinct_name: a for a in within_reach(by).filter(plan=plan)}
     lock_assessments(*(homes[name] for name in {row.deputy for row in rows} & homes.keys()))
     errors: list[tuple[int, str, str]] = []
@@ -44,8 +43,7 @@ def import_opinions(*, plan: Plan, rows: Sequence[OpinionRow], by: Membership) -
         raise RowErrors(errors)
     made = [opinion for opinion in found if opinion is not None and not _known(opinion)]
     Opinion.objects.bulk_create(made)
-    log_event(by, "opinion.import_opinions", plan, rows=len(rows), made=len(made))
-    return made
+    return Logged(made, {"rows": len(rows), "made": len(made)})
 
 
 def _read(

@@ -9,7 +9,7 @@ from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.db.models import F
 from django.http import HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -17,7 +17,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from documents.forms import posted
 from documents.names import marked
 from evaluation.core.forms import ReasonForm
-from evaluation.core.tables import as_excel, looked_for, render_list, wants_excel
+from evaluation.core.tables import looked_for, render_list
 from evaluation.core.views import answer
 from evaluation.opinion import actions
 from evaluation.opinion.forms import ListForm, OpinionForm, TopicForm
@@ -34,8 +34,8 @@ from evaluation.opinion.queries import (
     within_reach,
 )
 from evaluation.opinion.sheet import read_rows
-from evaluation.opinion.tables import OpinionsTable, SummaryTable
-from evaluation.opinion.transitions import ADD, SET_ASIDE
+from evaluation.opinion.tables import MyOpinionsTable, OpinionsTable, SummaryTable
+from evaluation.opinion.transitions import ADD, IMPORT, SET_ASIDE
 from evaluation.plan.models import Assessment, Plan
 from evaluation.roster.models import Membership
 from evaluation.roster.parsing.sheets import UnreadableFile
@@ -93,7 +93,7 @@ def add_opinion(request: MemberRequest) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 def import_opinions(request: MemberRequest) -> HttpResponse:
     """A list from Excel, taken over as a whole or not at all."""
-    ADD.permit_role(request.membership)
+    IMPORT.permit_role(request.membership)
     # a list that arrives after the closing is read as well: its rows are told why they come too late
     about = within_reach if request.method == "POST" else collectable
     plans = Plan.objects.filter(pk__in=about(request.membership).values("plan"))
@@ -148,10 +148,8 @@ def my_opinions(request: MemberRequest) -> HttpResponse:
     by = request.membership
     own = Assessment.objects.filter(plan__congress_id=by.congress_id, mandate__deputy_id=by.deputy_id or 0)
     by_year = summaries(list(own.select_related("plan").order_by("-plan__year"))).items()
-    if wants_excel(request):
-        rows = [(assessment.plan.year, words, times) for assessment, lines in by_year for words, times in lines]
-        return as_excel(_("What people said"), [_("Year"), _("Opinion text"), _("How often")], rows)
-    return render(request, "opinion/my_opinions.html", {"by_year": by_year})
+    rows = [(assessment.plan.year, words, times) for assessment, lines in by_year for words, times in lines]
+    return render_list(request, MyOpinionsTable(rows), "opinion/my_opinions.html", {"has_reported": bool(by_year)})
 
 
 def _opinion(request: MemberRequest, number: int) -> Opinion:

@@ -8,15 +8,9 @@ from evaluation.core.texts import clean_text
 from evaluation.plan.models import Assessment, ContentItem, Plan, ScheduleEntry
 from evaluation.plan.queries import scheme_of
 from evaluation.plan.states import Source
-from evaluation.plan.transitions import check_under_way
 from evaluation.plan.validation import Schedule
 
 LONG_REASON = 5000  # characters; for the reasons of a whole plan, whose columns have no limit
-
-
-def lock_under_way(plan: Plan) -> None:
-    """Lock the plan until the action is done. Raises NotUnderWay."""
-    check_under_way(Plan.objects.select_for_update().get(pk=plan.pk))
 
 
 def lock_assessments(*assessments: Assessment) -> None:

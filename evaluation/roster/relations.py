@@ -44,8 +44,12 @@ def home_of_user(by: Membership) -> Q:
     return administrator_of_user(by) | Q(pk__in=at_home.values("pk"))
 
 
+def roles_reserved_from(by: Membership) -> list[Role]:
+    """The roles that `by` may neither grant nor end. Guarded roles need an administrator."""
+    return [Role.SYSTEM] if by.role in {Role.SYSTEM, Role.ADMINISTRATOR} else [Role.SYSTEM, *GUARDED_ROLES]
+
+
 def ender(by: Membership) -> Q:
-    """The roles `by` may end. Guarded roles need an administrator; the system role cannot be ended."""
-    others = [Role.SYSTEM, *GUARDED_ROLES] if by.role == Role.ORGANISER else [Role.SYSTEM]
+    """The roles `by` may end."""
     may = by.role in {Role.SYSTEM, *OFFICE_ROLES}
-    return Q(congress=by.congress_id) & ~Q(role__in=others) if may else NOBODY
+    return Q(congress=by.congress_id) & ~Q(role__in=roles_reserved_from(by)) if may else NOBODY

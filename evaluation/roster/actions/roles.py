@@ -5,7 +5,8 @@ from django.utils import timezone
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.errors import LastAdministrator, NotAllowed, RoleHeld, RoleIncomplete
 from evaluation.roster.models import Congress, Deputy, DeputyGroup, Membership, User, VoterRep
-from evaluation.roster.states import GUARDED_ROLES, Role
+from evaluation.roster.relations import roles_reserved_from
+from evaluation.roster.states import Role
 from evaluation.roster.transitions import END_ROLE, GRANT_ROLE
 
 
@@ -25,7 +26,7 @@ def grant_role(
     A leader leads one group, a deputy stands on the roster; both of this congress. Raises NotAllowed (only the
     administrator makes administrators, organisers and auditors), RoleIncomplete, RoleHeld.
     """
-    if role == Role.SYSTEM or (role in GUARDED_ROLES and by.role == Role.ORGANISER):
+    if role in roles_reserved_from(by):
         raise NotAllowed(role=by.get_role_display())
     _complete(congress, role, group, deputy, voter_rep)
     held = Membership.objects.filter(user=user, congress=congress, role=role, group=group, deputy=deputy, ended_at=None)

@@ -8,7 +8,8 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.roster.models import Deputy, DeputyGroup, Membership
 from evaluation.roster.queries import deputies_visible_to, groups_visible_to
-from evaluation.roster.states import GUARDED_ROLES, ROLE_SENTENCES, Level, Role
+from evaluation.roster.relations import roles_reserved_from
+from evaluation.roster.states import ROLE_SENTENCES, Level, Role
 
 DATE = forms.DateInput(format="%Y-%m-%d", attrs={"type": "date"})  # what browsers read, in every language
 
@@ -45,12 +46,11 @@ class RoleForm(forms.Form):
     def __init__(self, *args: Any, by: Membership, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.by = by
-        given = [role for role in Role if role not in {Role.SYSTEM, Role.DEPARTMENT}]  # a department adds its own
-        if by.role != Role.ADMINISTRATOR:
-            given = [role for role in given if role not in GUARDED_ROLES]
+        left_out = {*roles_reserved_from(by), Role.DEPARTMENT}  # a department adds its own
         choices = [
             (role.value, _("%(role)s: %(sentence)s") % {"role": role.label, "sentence": ROLE_SENTENCES[role]})
-            for role in given
+            for role in Role
+            if role not in left_out
         ]
         role_field, group_field = self.fields["role"], self.fields["group"]
         assert isinstance(role_field, forms.ChoiceField)  # noqa: S101 - tells the type checker what stands above

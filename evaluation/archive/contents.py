@@ -41,11 +41,11 @@ def papers(plan: Plan) -> list[Paper]:
     last = {(paper.kind, paper.file_name): paper for paper in filed_papers(plan)}
     kinds, meetings = list(KINDS), ["", *plan.meetings.order_by("starts_at", "pk").values_list("code", flat=True)]
 
-    def place(paper: Paper) -> tuple[int, int, int, str]:
+    def sort_key(paper: Paper) -> tuple[int, int, int, str]:
         order = paper.assessment.order if paper.assessment else 0
         return kinds.index(paper.kind), order, meetings.index(paper.meeting_code), paper.file_name
 
-    return sorted(last.values(), key=place)
+    return sorted(last.values(), key=sort_key)
 
 
 def bundle_entries(plan: Plan) -> Iterator[BundleEntry]:

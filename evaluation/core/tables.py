@@ -259,17 +259,17 @@ def _narrowed(table: Table, rows: QuerySet[Any]) -> QuerySet[Any]:
 
 def _by_number(table: Table, rows: QuerySet[Any], numbers: list[Any]) -> list[Any]:
     """The rows of a page, found by their numbers: a database sorts ten thousand numbers sooner than whole rows."""
-    whole = _narrowed(table, rows)
-    whole.query.clear_limits()
-    whole.query.where = WhereNode()  # the numbers have passed every condition; a search costs too much to ask again
-    found = whole.order_by().in_bulk(numbers)
+    unfiltered = _narrowed(table, rows)
+    unfiltered.query.clear_limits()
+    unfiltered.query.where = WhereNode()  # the numbers have passed every condition; a search is too slow to repeat
+    found = unfiltered.order_by().in_bulk(numbers)
     return [found[number] for number in numbers if number in found]
 
 
 def _completed(table: Table, rows: QuerySet[Any] | Sequence[Any]) -> list[Any]:
-    whole = list(_narrowed(table, rows) if _is_of_rows(rows) else rows)
-    table.complete(whole)
-    return whole
+    fetched = list(_narrowed(table, rows) if _is_of_rows(rows) else rows)
+    table.complete(fetched)
+    return fetched
 
 
 def as_excel(name: str, heading: Sequence[str], rows: Sequence[Sequence[Value]]) -> HttpResponse:

@@ -55,7 +55,7 @@ def _read_sheet(cells: Cells, header: Header, people: Mapping[str, Sequence[int]
 
 def _lines(cells: Cells, header: Header) -> Iterator[tuple[int, str, str, bool]]:
     """Yield (row number, name, text of the other cells, whether a signature column is filled in)."""
-    place = header.place("name")
+    place = header.column_of("name")
     for number, line in enumerate(cells[header.line + 1 :], header.line + 2):
         name = read_name(line[place]) if place < len(line) else None
         if not name:

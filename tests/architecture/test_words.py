@@ -21,6 +21,7 @@ COINED = {
     "journey": "end-to-end test",
     "lapse": "expire",
     "linker": "linkage",
+    "matter": "to-do",
     "pile": "batch",
     "sift": "moderate",
     "soundness": "validation",
@@ -48,6 +49,7 @@ VAGUE = {
 }
 ADDRESS = re.compile(r'path\(\s*"([^"]*)"|name="(\w+)"')
 STYLE = re.compile(r"(?:\.|--)([a-z][a-z-]+)")
+VARIABLE = re.compile(r"{{ (\w+)")
 WORD = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])")
 
 
@@ -68,6 +70,8 @@ def _names() -> Iterator[tuple[str, str]]:
                 yield from ((route or name, path) for route, name in ADDRESS.findall(file.read_text()))
             if file.suffix == ".css":
                 yield from ((name, path) for name in STYLE.findall(file.read_text()))
+            if file.suffix == ".html":
+                yield from ((name, path) for name in VARIABLE.findall(file.read_text()))
             if file.suffix == ".py" and file.name != Path(__file__).name:
                 yield from _names_in_code(file, path)
 

@@ -22,13 +22,13 @@ from tests.bench.pages import age_database, set_up, within
 
 CONCERNS, STATIONS, DAYS = int(os.environ.get("CONCERNS", "1920000")), 200, 3650
 QUERIES, MILLISECONDS, SEARCH_MS, PUBLIC_QUERIES = 15, 50, 100, 5
-MATTERS = ("路灯不亮", "垃圾没人清运", "水管漏水", "公交班次太少", "树枝挡路", "井盖松动", "噪声扰民", "停车太乱")
+SUBJECTS = ("路灯不亮", "垃圾没人清运", "水管漏水", "公交班次太少", "树枝挡路", "井盖松动", "噪声扰民", "停车太乱")
 A_CONCERN = """
 WITH RECURSIVE n(i) AS (SELECT CAST(1 AS BIGINT) UNION ALL SELECT i + 1 FROM n WHERE i < {concerns}),
 made AS (SELECT i, day, id < {days} - 20 AS old FROM n JOIN days ON id = i * {days} / {concerns})
 """
 CASES = """INSERT INTO cases_case (id, code, congress_id, title, made_at) {made}
-SELECT i, 'c' || i, {congress}, (i % 900) || '号院' || (SELECT words FROM matters WHERE id = i % 8), day FROM made"""
+SELECT i, 'c' || i, {congress}, (i % 900) || '号院' || (SELECT words FROM concerns WHERE id = i % 8), day FROM made"""
 HEARD = """INSERT INTO station_concern
 (case_ptr_id, station_id, number, channel, state, made_on, clock_from, takes_longer, was_late, passed_to, phone, doubt,
  code_digest, sender, text) {made}
@@ -38,7 +38,7 @@ CASE WHEN old THEN CASE i % 10 WHEN 0 THEN 'referred' WHEN 1 THEN 'answered' ELS
 day, day, false, i % 30 = 0, '', '', '', 'd' || i, '', '夜里看不见路，请派人来看看。' FROM made"""
 TEXTS = """INSERT INTO cases_casetext (case_id, pairs)
 SELECT id, (id % 900) || ' heard{congress} station' || ({first} + id % {stations}) || ' '
-|| (SELECT pairs FROM matters WHERE matters.id = cases_case.id % 8) FROM cases_case"""
+|| (SELECT pairs FROM concerns WHERE concerns.id = cases_case.id % 8) FROM cases_case"""
 
 
 def fill(people: Any) -> None:
@@ -58,9 +58,9 @@ def fill(people: Any) -> None:
         cursor.execute("CREATE TEMP TABLE days (id INTEGER PRIMARY KEY, day DATE)")
         days = [(DAYS - back, timezone.localdate() - timedelta(back)) for back in range(DAYS + 1)]
         cursor.executemany("INSERT INTO days VALUES (%s, %s)", days)
-        cursor.execute("CREATE TEMP TABLE matters (id INTEGER PRIMARY KEY, words TEXT, pairs TEXT)")
-        for number, words in enumerate(MATTERS):
-            cursor.execute("INSERT INTO matters VALUES (%s, %s, %s)", [number, words, pairs_of(words, "夜里看不见路")])
+        cursor.execute("CREATE TEMP TABLE concerns (id INTEGER PRIMARY KEY, words TEXT, pairs TEXT)")
+        for number, words in enumerate(SUBJECTS):
+            cursor.execute("INSERT INTO concerns VALUES (%s, %s, %s)", [number, words, pairs_of(words, "夜里看不见路")])
         for statement in (CASES, HEARD, TEXTS):
             cursor.execute(statement.format(**values))
     age_database()

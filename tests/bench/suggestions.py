@@ -19,7 +19,7 @@ from tests.bench.pages import age_database, set_up, within
 
 SUGGESTIONS = int(os.environ.get("SUGGESTIONS", "50000"))
 DEPUTIES, YEARS, QUERIES, MILLISECONDS, SEARCH_MS = 10_000, 10, 15, 50, 100
-MATTERS = (
+SUBJECTS = (
     "路灯",
     "校车",
     "饮水管网",
@@ -61,7 +61,7 @@ def fill(people: Any) -> None:
     bureaus = Department.objects.bulk_create(Department(congress=people.town, name=f"第{n}局") for n in range(40))
     for number in range(YEARS):
         year, count = today.year - YEARS + 1 + number, SUGGESTIONS // YEARS
-        titles = [f"关于{chance.choice(VERBS)}第{n}村{chance.choice(MATTERS)}的建议" for n in range(count)]
+        titles = [f"关于{chance.choice(VERBS)}第{n}村{chance.choice(SUBJECTS)}的建议" for n in range(count)]
         cases = Case.objects.bulk_create(Case(congress=people.town, title=title) for title in titles)
         states = FAR_BACK if year < today.year else THIS_YEAR
         with transaction.atomic():

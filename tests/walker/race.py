@@ -37,13 +37,13 @@ class History(NamedTuple):
 class Race(Walker):
     def run(self, row: Model, rounds: int, threads: ThreadPoolExecutor) -> int:
         """Race from state to state. Return how many races had two different possible histories."""
-        mattered = 0
+        decisive = 0
         for left in reversed(range(rounds)):
             if not (moves := self.choose(row, to_go_on=left > 0)):
                 break
-            mattered += self.race(row, moves, threads)
+            decisive += self.race(row, moves, threads)
             row.refresh_from_db()
-        return mattered
+        return decisive
 
     def race(self, row: Model, moves: list[Move], threads: ThreadPoolExecutor) -> bool:
         """What happens must be what one of the two orders gives, which are tried and undone first."""

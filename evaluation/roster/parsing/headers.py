@@ -114,9 +114,9 @@ class Header:
     def fields(self) -> set[str]:
         return {name for name, _word in self.columns.values()}
 
-    def place(self, field: str) -> int:
+    def column_of(self, field: str) -> int:
         """The index of a field's column, or -1 if there is none."""
-        return next((place for place, (name, _word) in self.columns.items() if name == field), -1)
+        return next((index for index, (name, _word) in self.columns.items() if name == field), -1)
 
     def word(self, field: str) -> str:
         """The header of a field's column; empty if there is none."""

@@ -23,7 +23,7 @@ class Headings:
         self._group, self._group_level = header.titled(lambda text: group_of_heading(text) or None) or "", 0
         self._level = ""
         self._place = place_of_heading(header.titles[0]) if header.titles else ""  # a sheet for each village
-        self._names_first = min(header.columns, default=0) == header.place("name")
+        self._names_first = min(header.columns, default=0) == header.column_of("name")
 
     @property
     def sections(self) -> tuple[str, ...]:

@@ -154,8 +154,8 @@ def test_a_change_of_term_ends_the_role_of_who_was_not_elected_again(people: Peo
     Item.objects.create(
         assessment=make_assessment(make_plan(people.town), people.deputy_mandate), source="opinion", problem="走访偏少"
     )
-    _heading, *matters = TermChange(people.insider).sheet()
-    assert [row[:3] for row in matters[0]] == [["唐小溪", "整改", "走访偏少"]]
+    _heading, *rows = TermChange(people.insider).sheet()
+    assert [row[:3] for row in rows[0]] == [["唐小溪", "整改", "走访偏少"]]
     page = sign_in(people.insider).get(reverse("term_change"))
     assert page.context["page"].accounts == 0
     close_term(term=people.term, ended_on=date(2026, 10, 31), by=people.insider)

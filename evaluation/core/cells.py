@@ -63,3 +63,8 @@ def reader(column: Any, example: object) -> Callable[[Any], object]:
         return words.get(value, value)
 
     return read_choice
+
+
+def percent_of(share: str) -> float | None:
+    """For Excel, the number in “74.7%”. None where the page has a dash or nothing."""
+    return float(share.removesuffix("%")) if share.endswith("%") else None

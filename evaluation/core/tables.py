@@ -46,7 +46,7 @@ from django.utils.translation import gettext as _
 
 from documents.downloads import download
 from documents.tables import MEDIA_TYPE, Sheet, Value, to_xlsx
-from evaluation.core.cells import values_of
+from evaluation.core.cells import percent_of, values_of
 from evaluation.core.long_lists import leave_to_worker
 
 if TYPE_CHECKING:
@@ -203,7 +203,7 @@ def render_list(
     if "sort" in request.GET:
         table.order_by = request.GET["sort"]
     if excel and wants_excel(request):
-        return leave_to_worker(request, str(table.title), table.data.data) or _file_of(request, table)
+        return leave_to_worker(request, str(table.title), table.data.data) or table_as_excel(request, table)
     numbers = _numbers(table, table.data.data, request.GET.get("page", ""), searched=bool(typed))
     table.paginator = Paginator(table.rows, table.per_page)
     table.page = table.paginator.get_page(request.GET.get("page"))
@@ -215,7 +215,7 @@ def render_list(
     return render(request, template, {"table": table, **(context or {})})
 
 
-def _file_of(request: HttpRequest, table: Table) -> HttpResponse:
+def table_as_excel(request: HttpRequest, table: Table) -> HttpResponse:
     table.data.data = _completed(table, table.data.data)
     on_progress = getattr(request, "on_progress", None)  # where a worker makes the file
     with translation.override(table.excel_language or translation.get_language()):
@@ -279,8 +279,8 @@ def as_excel(name: str, heading: Sequence[str], rows: Sequence[Sequence[Value]])
 
 def statistics_as_excel(name: str, sections: Iterable[Any]) -> HttpResponse:
     """One sheet of all sections. Each has a `title` and `lines`, and these have `words`, `count` and `share`."""
-    rows = [(section.title, line.words, line.count, line.share) for section in sections for line in section.lines]
-    return as_excel(name, [_("Section"), _("Statistic"), _("Count"), _("Share")], rows)
+    rows = [(one.title, line.words, line.count, percent_of(line.share)) for one in sections for line in one.lines]
+    return as_excel(name, [_("Section"), _("Statistic"), _("Count"), _("Share (%)")], rows)
 
 
 def send_excel(name: str, sheets: Iterable[Sheet]) -> HttpResponse:

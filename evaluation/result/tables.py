@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
+from django.utils.html import format_html
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
-from evaluation.core.tables import Column, StateColumn, Table, name_of
-from evaluation.result.presenters.result import Row, totals_of
+from evaluation.core.cells import percent_of
+from evaluation.core.tables import Column, NumberColumn, StateColumn, Table, name_of
+from evaluation.result.presenters.result import Row, rule_of, totals_of
 from evaluation.result.queries import notified_on
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterator, Sequence
     from datetime import date
 
     from documents.tables import Value
@@ -48,30 +50,58 @@ class ResultsTable(Table):
 
 def figures_of(result: Result) -> list[list[Value]]:
     """A line for each grade, then what was not given to one, then the ballots of the meeting."""
-    lines: list[list[Value]] = [[grade, count, _number(share)] for grade, count, share in Row(result).cells]
+    lines: list[list[Value]] = [[grade, count, percent_of(share)] for grade, count, share in Row(result).cells]
     others = [(gettext("abstentions"), result.abstained), (gettext("invalid rows"), result.invalid_rows)]
     return lines + [[label, figure, None] for label, figure in [*others, *totals_of(result)]]
 
 
-def result_sheet(results: Sequence[Result]) -> tuple[list[str], list[list[Value]]]:
-    """Heading and rows: a line for each deputy in the order of the agenda, with the ballots."""
-    heading: list[str] = []
-    if results:
-        grades = [name for grade, _count, _share in Row(results[0]).cells for name in (grade, f"{grade} (%)")]
-        totals = [label for label, _figure in totals_of(results[0])]
-        heading = [*grades, gettext("abstentions"), gettext("invalid rows"), *totals]
-    rows = [[number, *_line(result)] for number, result in enumerate(results, 1)]
-    return [gettext("No."), gettext("Deputy"), *heading, gettext("Grade"), gettext("Status")], rows
+class ResultSheetTable(Table):
+    """The results of one meeting in the order of the agenda. The Excel file has the ballots in each line, too."""
+
+    title = _("Evaluation vote results")
+    number = NumberColumn(_("No."), visible=False)
+    name = Column(_("Deputy"), linkify=("result", [A("code")]))
+
+    def __init__(self, results: Sequence[Result]) -> None:
+        lines = [_line(number, result) for number, result in enumerate(results, 1)]
+        super().__init__(lines, extra_columns=list(_columns_after_name(results[0])) if results else [])
+
+    def render_grade(self, value: str) -> str:
+        return format_html("<strong>{}</strong>", value)
+
+    def value_grade(self, value: str) -> str:
+        return value
 
 
-def _line(result: Result) -> list[Value]:
+class VotesColumn(NumberColumn):
+    """The votes for one grade, and on the page their share beside them."""
+
+    def render(self, value: Any, record: object, bound_column: Any) -> object:  # noqa: ARG002 - as its base
+        return format_html("{} <small>{}</small>", *value)
+
+    def value(self, value: tuple[int, str]) -> int:
+        return value[0]
+
+
+def _columns_after_name(first: Result) -> Iterator[tuple[str, Column]]:
+    for index, (grade, _count, _share) in enumerate(Row(first).cells):
+        yield f"votes{index}", VotesColumn(grade)
+        yield f"share{index}", NumberColumn(f"{grade} (%)", visible=False)
+    yield "abstained", NumberColumn(_("abstentions"))
+    yield "invalid", NumberColumn(_("invalid rows"))
+    for index, (label, _figure) in enumerate(totals_of(first)):
+        yield f"total{index}", NumberColumn(label, visible=False)
+    if rule_of(first):
+        yield "grade", Column(_("Grade"))
+    yield "state", Column(_("Status"), attrs={"cell": {"class": "no-print nowrap"}})
+
+
+def _line(number: int, result: Result) -> dict[str, object]:
     row = Row(result)
-    counts = [figure for _grade, count, share in row.cells for figure in (count, _number(share))]
-    totals = [figure for _label, figure in totals_of(result)]
-    return [
-        row.name, *counts, result.abstained, result.invalid_rows, *totals, result.grade, result.get_state_display(),
-    ]  # fmt: skip
-
-
-def _number(share: str) -> float | None:
-    return None if share == "—" else float(share.removesuffix("%"))
+    line: dict[str, object] = {
+        "number": number, "name": row.name, "code": result.assessment.code, "abstained": result.abstained,
+        "invalid": result.invalid_rows, "grade": result.grade, "state": result.get_state_display(),
+    }  # fmt: skip
+    for index, (_grade, count, share) in enumerate(row.cells):
+        line |= {f"votes{index}": (count, share), f"share{index}": percent_of(share)}
+    return line | {f"total{index}": figure for index, (_label, figure) in enumerate(totals_of(result))}

@@ -10,7 +10,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
-from evaluation.core.tables import as_excel, render_list, wants_excel
+from evaluation.core.tables import as_excel, render_list, table_as_excel, wants_excel
 from evaluation.core.transitions import Transition, allowed
 from evaluation.core.views import answer
 from evaluation.meeting.models import Meeting
@@ -24,7 +24,7 @@ from evaluation.result.forms import AnswerForm, FeedbackForm, ObjectionForm
 from evaluation.result.models import Result
 from evaluation.result.presenters.result import ResultPage, Row, base_of, chart_of, rule_of, totals_of
 from evaluation.result.queries import meeting_of, seen_at, visible_to
-from evaluation.result.tables import ResultsTable, figures_of, result_sheet
+from evaluation.result.tables import ResultSheetTable, ResultsTable, figures_of
 from evaluation.result.transitions import ANNOUNCE, ANSWER, FEED_BACK, KEEP_PRIVATE, OBJECT, WRITE_LETTER
 from evaluation.roster.requests import MemberRequest
 
@@ -47,6 +47,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     return {
         "meeting": meeting,
         "rows": [Row(result) for result in found],
+        "table": ResultSheetTable(found),
         "chart": chart_of(found),
         "first": found[0] if found else None,
         "base": base_of(found) if found else "",
@@ -65,7 +66,7 @@ def results(request: MemberRequest, code: str) -> HttpResponse:
     """The result sheet of a meeting, as far as this reader may see it; printable."""
     if wants_excel(request):
         found = list(seen_at(request.membership, meeting_for(request, code)))
-        return as_excel(_("Evaluation vote results"), *result_sheet(found))
+        return table_as_excel(request, ResultSheetTable(found))
     return RESULTS.show(request, code)
 
 

@@ -8,11 +8,10 @@ from django.db.models import F
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms import posted
-from evaluation.core.tables import as_excel, render_list, wants_excel
+from evaluation.core.tables import render_list, statistics_as_excel, wants_excel
 from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.forms.deputies import AddDeputyForm, DeputyForm, EndMandateForm, LeaveForm, MoveForm
@@ -169,13 +168,7 @@ def composition(request: MemberRequest) -> HttpResponse:
     made_of = queries.composition_of(term) if term else None
     parts = parts_of(made_of) if made_of else []
     if wants_excel(request):
-        heading = [_("Question"), _("Answer"), pgettext("how many", "People"), _("Share (%)")]
-        rows = [
-            (part.title, line.words, line.count, float(line.share.removesuffix("%")))
-            for part in parts
-            for line in part.lines
-        ]
-        return as_excel(_("Composition"), heading, rows)
+        return statistics_as_excel(_("Composition"), parts)
     return render(request, "roster/composition.html", {"term": term, "made_of": made_of, "parts": parts})
 
 

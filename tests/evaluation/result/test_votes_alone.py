@@ -26,7 +26,8 @@ def test_without_a_rule_the_votes_are_shown_and_no_grade(hall: Make, signed_in: 
     results = list(Result.objects.all())
     assert [result.grade for result in results] == ["", ""]
     sheet = browser.get(reverse("results", args=[here.meeting.code])).content.decode()
-    assert '<th scope="col">等次</th>' not in sheet
+    assert ">等次</th>" not in sheet
+    assert ">弃权</th>" in sheet
     for paper in (host_script(here.fresh()), result_sheet(here.meeting), feedback_letter(results[1])):
         assert paper is not None
         said = "\n".join(lines_of(render(paper)))

@@ -99,6 +99,7 @@ def test_text_and_choices_come_back_if_the_report_was_submitted_meanwhile(
     for page in (editor, merging):
         assert (page.status_code, page.context["refusal"].code) == (409, "report.not_now")
         assert "另一个窗口写的。" in page.text
+    assert 'data-say="saved" class="state done" hidden' in editor.text
     assert merging.context["form"]["passage-0"].value() == "both"
 
 

@@ -4,6 +4,7 @@ from django.db.models import Q, QuerySet
 
 from evaluation.appraisal.models import Appraisal, DeputyAppraisal, YearOutcome
 from evaluation.core.models import Job
+from evaluation.roster.audiences import READ_APPRAISALS
 from evaluation.roster.lapsing import lapsed
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.seats import not_ended
@@ -17,7 +18,7 @@ def last_job(congress: Congress) -> Job | None:
 
 def appraisals_of(by: Membership) -> QuerySet[Appraisal]:
     here = Appraisal.objects.filter(congress=by.congress_id).select_related("congress")
-    return here if by.role in {Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM} else here.none()
+    return here if by.role in {*READ_APPRAISALS, Role.SYSTEM} else here.none()
 
 
 def deputy_appraisals(appraisal: Appraisal, show: str = "") -> QuerySet[DeputyAppraisal]:

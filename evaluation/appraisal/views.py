@@ -38,13 +38,14 @@ from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.duty.queries import people_in
 from evaluation.points.queries import is_running
 from evaluation.points.wording import number
+from evaluation.roster.audiences import READ_APPRAISALS, READ_DUTY_FILES
 from evaluation.roster.importing import Importer
 from evaluation.roster.queries import mandates_visible_to
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 from evaluation.roster.views.table_imports import receive_table
 
-READERS = (Role.ORGANISER, Role.PRESIDIUM)  # see all outcomes; deputies see their own in the duty file
+READERS = READ_APPRAISALS  # see all outcomes; deputies see their own in the duty file
 
 HALF_A_DAY = 30  # yuan: 60 a day in 肃南县皇城镇 (2015)
 
@@ -59,14 +60,14 @@ def _file(request: MemberRequest, number: int) -> DutyFile:
 
 
 @require_safe
-@only_for(*READERS, Role.GROUP_LEADER, Role.DEPUTY)
+@only_for(*READ_DUTY_FILES)
 def duty_file(request: MemberRequest, number: int) -> HttpResponse:
     """A deputy's whole term on one page."""
     return render(request, "appraisal/duty_file.html", {"page": _file(request, number)})
 
 
 @require_safe
-@only_for(*READERS, Role.GROUP_LEADER, Role.DEPUTY)
+@only_for(*READ_DUTY_FILES)
 def duty_file_paper(request: MemberRequest, number: int) -> HttpResponse:
     """Download the duty file as Word or PDF (`?as=pdf`). A final version may hold more than others may read."""
     page, by = _file(request, number), request.membership

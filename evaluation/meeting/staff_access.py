@@ -13,7 +13,7 @@ from evaluation.meeting.errors import MeetingOver
 from evaluation.meeting.models import Attendee, on_agenda
 from evaluation.meeting.queries import namesakes_open, visible_to
 from evaluation.meeting.states import MeetingState
-from evaluation.meeting.transitions import CALL_VOTE, DO_STEP, being_evaluated, is_evaluated
+from evaluation.meeting.transitions import CALL_VOTE, DO_STEP, being_evaluated, helper, is_evaluated
 from evaluation.plan.models import Assessment
 from evaluation.plan.relations import oneself
 from evaluation.plan.states import PlanState
@@ -36,10 +36,10 @@ def staff_access(request: HttpRequest, poll: Poll) -> StaffAccess | None:
     while (following := getattr(poll, "next", None)) is not None:
         poll = following
         codes.add(poll.code)
-    meeting = visible_to(member).filter(poll_code__in=codes).first()
-    if meeting is None or member.role == Role.DEPUTY:
-        return None
-    if member.role == Role.GROUP_LEADER and (meeting.group_id is None or meeting.group_id != member.group_id):
+    receives = member.role == Role.PRESIDIUM
+    meetings = visible_to(member).filter(poll_code__in=codes)
+    meeting = (meetings if receives else meetings.filter(helper(member))).first()
+    if meeting is None:
         return None
     if is_evaluated(member, meeting):
         raise being_evaluated(CALL_VOTE, meeting)
@@ -49,7 +49,7 @@ def staff_access(request: HttpRequest, poll: Poll) -> StaffAccess | None:
         organiser=organiser(member) if is_open and leads else None,
         may_operate=is_open and helps,
         may_view=helps,
-        may_read_book=leads or member.role == Role.PRESIDIUM,
+        may_read_book=leads or receives,
         back=(reverse("run_sheet", args=[meeting.code]), _("Run sheet")),
         hall_address_url=reverse("set_hall_address", args=[meeting.code]) if is_open and leads else "",
         void_refusal=MeetingOver() if meeting.state == MeetingState.CLOSED else None,

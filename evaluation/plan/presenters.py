@@ -31,6 +31,7 @@ from evaluation.plan.states import Delivery, PlanState, Source, Stage
 from evaluation.plan.transitions import AMEND, CANCEL, CHOOSE, COPY, EDIT, RECORD_PAPER_STAGES
 from evaluation.plan.validation import undated
 from evaluation.plan.wording import share_words, warnings_words, words_for
+from evaluation.roster.audiences import MAKE_PAPERS
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
@@ -157,7 +158,7 @@ class PlanPage:
     @property
     def makes_papers(self) -> bool:
         own = self.plan.congress_id == self.reader.congress_id
-        return own and self.reader.role in {Role.ORGANISER, Role.GROUP_LEADER}
+        return own and self.reader.role in MAKE_PAPERS
 
     @property
     def stated(self) -> list[RuleLine]:

@@ -32,6 +32,7 @@ from evaluation.plan.queries import plans_seen_by
 from evaluation.plan.scheme_of_record import own_scheme
 from evaluation.plan.states import PlanState
 from evaluation.result.queries import with_readable_words
+from evaluation.roster.audiences import MAKE_PAPERS
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
@@ -46,7 +47,7 @@ WITH_A_RESULT = {"feedback_letter", "objection_answer"}
 
 def plan_of(by: Membership, code: str) -> Plan:
     """A plan of the own congress, for those who make papers, or 404."""
-    if by.role not in {Role.ORGANISER, Role.GROUP_LEADER}:
+    if by.role not in MAKE_PAPERS:
         raise Http404
     return get_object_or_404(plans_seen_by(by).filter(congress_id=by.congress_id), code=code)
 

@@ -13,6 +13,7 @@ from evaluation.points.presenters.deputy import DeputyPage
 from evaluation.points.queries import is_running, last_job, scores_visible_to, table_of
 from evaluation.points.tables import ScoresTable
 from evaluation.points.transitions import COUNT
+from evaluation.roster.audiences import READ_APPRAISALS
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import mandates_visible_to
 from evaluation.roster.requests import MemberRequest
@@ -34,7 +35,7 @@ def points(request: MemberRequest) -> HttpResponse:
         "years": [year - 1, year, year + 1] if year < timezone.localdate().year else [year - 1, year],
         "table_in_force": table_of(by.congress, year),
         "counts": COUNT.role_may(by),
-        "reads_appraisal": by.role != Role.GROUP_LEADER,
+        "reads_appraisal": by.role in READ_APPRAISALS,
         "job": job if is_running(job) else None,
     }
     return render_list(request, ScoresTable(scores_visible_to(by, year), year), "points/points.html", facts)

@@ -34,8 +34,8 @@ from evaluation.result.transitions import (
     TAKE_BACK_OBJECTION,
     WRITE_LETTER,
 )
+from evaluation.roster.audiences import MAKE_PAPERS
 from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
 
 COMMON_BASES = frozenset(
     {"returned", "present", "due"}
@@ -228,7 +228,7 @@ class ResultPage:
     @property
     def letters(self) -> list[tuple[str, str]]:
         """For those who make papers: the link text and key of each letter to this deputy."""
-        makes_papers = self.member.role in {Role.ORGANISER, Role.GROUP_LEADER}
+        makes_papers = self.member.role in MAKE_PAPERS
         if not (makes_papers and self.result.notified_at and self.reads_words) or self.own:
             return []
         code = self.result.assessment.code

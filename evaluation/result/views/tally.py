@@ -25,6 +25,7 @@ from evaluation.meeting.views.common import meeting_of
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.queries import rules_of
+from evaluation.plan.relations import leader, office
 from evaluation.plan.states import Stage
 from evaluation.result import tally_actions
 from evaluation.result.doubts import left_standing, rated_poorly
@@ -153,8 +154,7 @@ def _rows(
     if request.method == "POST":
         codes = {name.rpartition("-")[0] for name in request.POST}
         known = plan.assessments.filter(code__in=codes).select_related("mandate__deputy").order_by("order", "pk")
-        if request.membership.role == Role.GROUP_LEADER:
-            known = known.filter(group=request.membership.group_id)
+        known = known.filter(office(request.membership) | leader(request.membership))
         return [*expected, *(assessment for assessment in known if assessment not in expected)]
     if chosen := request.GET.getlist("deputy"):
         others = [assessment for assessment in others if assessment.code in chosen]

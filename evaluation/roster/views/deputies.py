@@ -15,6 +15,7 @@ from documents.forms import posted
 from evaluation.core.tables import render_list, statistics_as_excel, wants_excel
 from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.roster import actions, queries, transitions
+from evaluation.roster.audiences import READ_DUTY_FILES
 from evaluation.roster.forms.deputies import AddDeputyForm, DeputyForm, EndMandateForm, LeaveForm, MoveForm
 from evaluation.roster.models import Deputy, Mandate
 from evaluation.roster.presenters.composition import parts_of
@@ -71,7 +72,7 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
         "mandates": mandates.select_related("term", "group", "constituency").prefetch_related("prior_reports"),
         "may_change": transitions.EDIT_DEPUTY.role_may(request.membership),
         "may_note": transitions.GRANT_LEAVE.role_may(request.membership),
-        "reads_file": request.membership.role not in (Role.ADMINISTRATOR, Role.COLLECTOR),
+        "reads_file": request.membership.role in READ_DUTY_FILES,
     }
     return render(request, "roster/deputy.html", facts)
 

@@ -7,10 +7,11 @@ from django.utils.translation import gettext_lazy, ngettext
 
 from documents.errors import Refusal
 from evaluation.roster.importing import Importer, Saved
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Membership, TableImport
 from evaluation.roster.parsing.layouts import Layout
 from evaluation.roster.parsing.records import Reading, Record
 from evaluation.suggestion import actions
+from evaluation.suggestion.actions.undoing import before_reply, undo_reply
 from evaluation.suggestion.forms.moves import AnswerForm
 from evaluation.suggestion.queries import RuleBook
 from evaluation.suggestion.sheet import replies_layout, typed_in
@@ -18,11 +19,11 @@ from evaluation.suggestion.transitions import ANSWER
 
 
 class RepliesImporter(Importer):
-    """A reply is issued to the deputies as it is saved, so there is nothing to undo."""
+    """The deputies get a reply as it is saved. It can be taken back until somebody has acted on it."""
 
     kind = "replies"
     button = gettext_lazy("Send replies")
-    caution = gettext_lazy("The deputies get these replies at once. This cannot be undone.")
+    caution = gettext_lazy("The deputies get these replies at once. You can undo this until one is rated.")
 
     def __init__(self, by: Membership, target: str = "") -> None:
         super().__init__(by, target)
@@ -53,10 +54,16 @@ class RepliesImporter(Importer):
             transaction.set_rollback(True)
 
     def save(self, reading: Reading) -> Saved:
+        codes = [record.values["code"] for record in reading.records]
+        before = [before_reply(each) for each in ANSWER.open_to(self.by).filter(code__in=codes).order_by("pk")]
         for record in reading.records:
             if errors := self._answer(record):
                 raise Refusal(what=errors[0][1])
-        return Saved(confirmation(len(reading.records)))
+        return Saved(confirmation(len(reading.records)), {"replies": before} if before else None)
+
+    def undo(self, done: TableImport) -> None:
+        for before in done.undo["replies"]:
+            undo_reply(before, self.by)
 
     def _answer(self, record: Record) -> list[tuple[str, str]]:
         """Send one reply, or say why not: (column, reason)."""

@@ -22,6 +22,8 @@ STEPS = {
     "suggestion.ask_for_time": _("Unit requested an extension"),
     "suggestion.extend": _("Extension granted"),
     "suggestion.answer": _("Replied"),
+    "suggestion.undone_answer": _("Replied (taken back later)"),
+    "suggestion.undo_answer": _("Reply taken back"),
     "suggestion.rate": _("Rated"),
     "suggestion.close_rating": _("Continued without remaining ratings"),
     "suggestion.handle_again": _("Returned for further handling"),
@@ -97,6 +99,7 @@ TAKEN_BACK = gettext_noop("The office has recalled a suggestion from your unit: 
 LONGER = gettext_noop("The handling deadline has been extended to %(date)s: %(title)s")
 ASKS_LONGER = gettext_noop("%(department)s has requested an extension: %(title)s")
 ANSWERED = gettext_noop("Your suggestion has a reply. Say whether you are satisfied: %(title)s")
+REPLY_UNDONE = gettext_noop("The unit has taken back its reply and will reply again: %(title)s")
 PROMISE_KEPT = gettext_noop("A promise has been kept. Say whether the problem is resolved: %(title)s")
 MOVED = gettext_noop("A promise was not delivered on time and is now due on %(date)s: %(title)s")
 AGAIN = gettext_noop("The deputies are not satisfied. Handle this suggestion again: %(title)s")

@@ -5,13 +5,16 @@ from datetime import timedelta
 from io import BytesIO
 from typing import Any
 
+import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 from django.utils.timezone import localdate
 from openpyxl import load_workbook
 
-from evaluation.roster.models import Membership
+from evaluation.core.models import Notice, Todo
+from evaluation.public.models import Approval
+from evaluation.roster.models import Membership, TableImport
 from evaluation.suggestion import actions
 from evaluation.suggestion.models import Suggestion
 from tests.factories import hand_over, make_department, make_suggestion
@@ -52,3 +55,55 @@ def test_a_table_of_answers_is_taken_over_whole_or_not_at_all(
         "answered", "answered", "handling",
     ]  # fmt: skip
     assert Suggestion.objects.get(number=2).promises.get().text == "更换路灯"
+
+
+def import_replies(client: Client, suggestions: list[Suggestion]) -> str:
+    """Returns the address that undoes it."""
+    due = localdate() + timedelta(days=20)
+    rows = "".join(f"{each.code},已列入计划。,B,更换路灯,{due},路平\n" for each in suggestions)
+    table = f"识别码,答复,答复类别,承诺事项,完成时限,联系人\n{rows}".encode()
+    assert client.post(reverse("answer_by_table"), {"file": SimpleUploadedFile("答复.csv", table)}).status_code == 302
+    return reverse("undo_table_import", args=[TableImport.objects.first().pk])
+
+
+@pytest.fixture
+def assigned(people: People, signed_in: Callable[[Membership], Client]) -> tuple[Client, list[Suggestion]]:
+    roads = make_department(people.insider)
+    for number in (1, 2):
+        submitted = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+        hand_over(submitted, people.insider, roads, number=number)
+    Suggestion.objects.update(clock_from=localdate() - timedelta(days=9))
+    return signed_in(roads), list(Suggestion.objects.order_by("pk"))
+
+
+def test_undone_replies_are_awaited_again_by_the_old_deadline(assigned) -> None:
+    client, suggestions = assigned
+    before = list(Suggestion.objects.values())
+    undo = import_replies(client, suggestions)
+    assert "答复.csv" in client.get(reverse("answer_several")).text
+    assert client.post(undo).status_code == 302
+    assert list(Suggestion.objects.values()) == before
+    assert not suggestions[0].replies.exists()
+    assert not suggestions[0].promises.exists()
+    assert set(Todo.objects.filter(kind__startswith="suggestion.").values_list("kind", flat=True)) == {
+        "suggestion.answer"
+    }
+    assert Notice.objects.filter(about__contains=":undone:").count() == 2
+    assert not Notice.objects.filter(about__contains=":answered:").exists()
+    history = client.get(reverse("suggestion", args=[suggestions[0].code])).text
+    assert "撤回答复" in history or "Reply taken back" in history
+
+    import_replies(client, suggestions)
+    assert Notice.objects.filter(about__contains=":answered:").count() == 2
+
+
+@pytest.mark.parametrize("later", ["published", "reviewed"])
+def test_no_reply_is_undone_when_something_rests_on_one(assigned, people: People, later: str) -> None:
+    client, suggestions = assigned
+    undo = import_replies(client, suggestions)
+    if later == "published":
+        actions.publish(suggestion=suggestions[1], by=people.insider)
+    else:
+        Approval.objects.create(suggestion=suggestions[1], is_public=True, version=0, seen_turn=1, turn=1)
+    assert client.post(undo).status_code == 409
+    assert [each.replies.count() for each in suggestions] == [1, 1]

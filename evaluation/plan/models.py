@@ -5,7 +5,8 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.codes import CodeField
-from evaluation.plan.states import Delivery, Participation, PlanState, Stage
+from evaluation.plan.states import Delivery, Participation, PlanState, Stage, SubjectKind
+from evaluation.plan.subjects import KINDS, Subject
 from evaluation.roster.models import Congress, DeputyGroup, Mandate, Membership, Term
 
 
@@ -139,14 +140,25 @@ class Amendment(models.Model):
 
 
 class Assessment(models.Model):
-    """One deputy in one plan. Reports, opinions, meetings, results and items all link to it.
+    """One subject in one plan. Reports, opinions, meetings, results and items all link to it.
 
     It belongs to the congress that evaluates (the plan's), which need not be the one that elected.
     """
 
     code = CodeField()
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="assessments", db_index=False)
-    mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="assessments", db_index=False)
+    kind = models.CharField(
+        max_length=12, choices=SubjectKind, default=SubjectKind.DEPUTY, db_default=SubjectKind.DEPUTY
+    )
+    # a deputy's own, or the one to which a bare name was tied: whose report for the term this is
+    mandate = models.ForeignKey(
+        Mandate, models.PROTECT, null=True, blank=True, related_name="assessments", db_index=False
+    )
+    # of a subject that the roster does not name; read them through `subject`
+    name = models.CharField(_("name"), max_length=60, blank=True, default="", db_default="")
+    post = models.CharField(_("post"), max_length=120, blank=True, default="", db_default="")
+    pinyin = models.CharField(max_length=120, blank=True, editable=False, default="", db_default="")
+    initials = models.CharField(max_length=30, blank=True, editable=False, default="", db_default="")
     group = models.ForeignKey(DeputyGroup, models.PROTECT, null=True, blank=True, related_name="assessments")
     order = models.PositiveSmallIntegerField(_("order"), default=0)
     participation = models.CharField(
@@ -175,11 +187,21 @@ class Assessment(models.Model):
                 condition=models.Q(reports_in=None) | models.Q(participation=Participation.ACTIVE),
                 name="assessment_reports",
             ),
+            models.CheckConstraint(
+                condition=Q(kind=SubjectKind.DEPUTY, mandate__isnull=False, name="", post="")
+                | Q(kind=SubjectKind.NAME) & ~Q(name=""),
+                name="assessment_subject",
+            ),
+            models.UniqueConstraint(fields=["plan", "name"], condition=~Q(name=""), name="assessment_name_once"),
         ]
         indexes = [models.Index(fields=["plan", "participation"], name="assessment_participation")]
 
     def __str__(self) -> str:
-        return str(self.mandate.deputy)
+        return self.subject.name
+
+    @property
+    def subject(self) -> Subject:
+        return KINDS[self.kind](self)
 
 
 class Closing(models.Model):

@@ -103,8 +103,8 @@ def assessments_opened_by(who: Membership) -> QuerySet[Assessment]:
 def list_fingerprint(plan: Plan, group_id: int | None = None) -> str:
     """Changes whenever the list of who reports, and how, does; of one group alone where it is given."""
     listed = plan.assessments.filter(group_id=group_id) if group_id else plan.assessments.all()
-    rows = listed.order_by("mandate_id").values_list("mandate_id", "delivery")
-    keys = ",".join(f"{mandate}{'' if delivery == Delivery.ORAL else delivery}" for mandate, delivery in rows)
+    rows = listed.order_by("name", "mandate_id").values_list("name", "mandate_id", "delivery")
+    keys = ",".join(f"{name or mandate}{'' if how == Delivery.ORAL else how}" for name, mandate, how in rows)
     return sha256(keys.encode()).hexdigest()[:16]
 
 
@@ -180,7 +180,7 @@ def frozen_facts(plan: Plan) -> dict[str, Any]:
         "schedule": {
             stage: [first.isoformat(), last.isoformat()] for stage, (first, last) in schedule_of(plan).items()
         },
-        "deputies": [[a.code, a.mandate.deputy.name, a.mandate.level] for a in assessments],
+        "deputies": [[a.code, a.subject.plain_name, a.subject.level] for a in assessments],
     }
 
 

@@ -30,6 +30,13 @@ class Stage(TextChoices):
 OPTIONAL = (Stage.OPINIONS, Stage.FEEDBACK, Stage.RECTIFICATION)  # the others are part of every year
 
 
+class SubjectKind(TextChoices):
+    """What an assessment is about; `subjects.py` has a class for each."""
+
+    DEPUTY = "deputy"
+    NAME = "name"
+
+
 class Participation(TextChoices):
     """Whether a deputy still takes part in this year's round."""
 

@@ -59,7 +59,7 @@ def mandate_errors(plan: Plan, mandate: Mandate, listed: Collection[int]) -> lis
 def _save_list(plan: Plan, mandates: Sequence[Mandate], group_id: int | None) -> None:
     """Remove who is not chosen, add who is new, and put all in the order of `mandates`."""
     listed = plan.assessments.filter(group_id=group_id) if group_id else plan.assessments.all()
-    listed.exclude(mandate__in=mandates).delete()
+    listed.filter(name="").exclude(mandate__in=mandates).delete()
     known = {assessment.mandate_id: assessment for assessment in listed}
     first = plan.assessments.exclude(group_id=group_id).count() + 1 if group_id else 1
     new = []
@@ -78,7 +78,8 @@ def report_in_year(plan: Plan, assessments: Sequence[Assessment]) -> None:
         with transaction.atomic():
             Assessment.objects.filter(pk__in=[about.pk for about in assessments]).update(reports_in=plan.year)
     except IntegrityError:
-        raise ReportsTwice(reporting_elsewhere(plan, [about.mandate for about in assessments])) from None
+        mandates = [about.mandate for about in assessments if about.mandate]
+        raise ReportsTwice(reporting_elsewhere(plan, mandates)) from None
 
 
 def reporting_elsewhere(plan: Plan, mandates: Sequence[Mandate]) -> list[str]:
@@ -86,6 +87,6 @@ def reporting_elsewhere(plan: Plan, mandates: Sequence[Mandate]) -> list[str]:
     others = Assessment.objects.filter(mandate__in=mandates, reports_in=plan.year).exclude(plan=plan)
     return [
         _("%(name)s is reporting this year under the plan “%(plan)s”.")
-        % {"name": about.mandate.deputy.name, "plan": about.plan.title}
+        % {"name": about.subject.plain_name, "plan": about.plan.title}
         for about in others.select_related("mandate__deputy", "plan")
     ]

@@ -1,0 +1,69 @@
+"""People who report without being on a roster. These are parts of actions: the caller has locked the plan, and logs."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from django.db.models import Max
+from django.utils.translation import gettext as _
+
+from evaluation.core.texts import clean_text
+from evaluation.plan.errors import WrongDeputies
+from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.states import SubjectKind
+from evaluation.plan.subjects import subject_name
+from evaluation.roster.parsing.cells import read_name
+from evaluation.roster.pinyin import initials_of, pinyin_of
+
+LONGEST_POST = 120
+
+
+class TypedName(NamedTuple):
+    name: str
+    post: str = ""
+
+
+def add_name(plan: Plan, name: str, *, post: str = "", order: int | None = None) -> Assessment:
+    """Put a name on the plan's list, at its end by default. Raises WrongDeputies."""
+    if errors := list(name_errors([TypedName(name, post)], _names_in(plan))):
+        raise WrongDeputies(errors)
+    if order is None:
+        order = (plan.assessments.aggregate(last=Max("order"))["last"] or 0) + 1
+    return Assessment.objects.create(plan=plan, kind=SubjectKind.NAME, order=order, **_columns(name, post))
+
+
+def rename(assessment: Assessment, name: str, *, post: str | None = None) -> None:
+    """Correct a typed name, and the post if one is given. Raises WrongDeputies."""
+    typed = TypedName(name, assessment.post if post is None else post)
+    if errors := list(name_errors([typed], _names_in(assessment.plan) - {assessment.name})):
+        raise WrongDeputies(errors)
+    columns = _columns(*typed)
+    for column, value in columns.items():
+        setattr(assessment, column, value)
+    assessment.save(update_fields=columns)
+
+
+def name_errors(names: Sequence[TypedName], listed: set[str]) -> Iterator[str]:
+    """Why these cannot stand on a list beside the `listed` names."""
+    taken = set(listed)
+    for typed, post in names:
+        name = read_name(typed)
+        if name is None:
+            yield _("“%(name)s” cannot be read as a name. Enter one name a line.") % {"name": typed[:60]}
+            continue
+        if name in taken:
+            words = _("%(name)s is on the list twice. If these are two people, add a village or unit in brackets.")
+            yield words % {"name": name}
+        if len(post) > LONGEST_POST:
+            words = _("The post of %(name)s is longer than %(longest)s characters.")
+            yield words % {"name": name, "longest": LONGEST_POST}
+        taken.add(name)
+
+
+def _names_in(plan: Plan) -> set[str]:
+    return set(plan.assessments.values_list(subject_name(), flat=True))
+
+
+def _columns(typed: str, post: str) -> dict[str, str]:
+    name = read_name(typed) or ""
+    post = clean_text(post, LONGEST_POST)
+    return {"name": name, "post": post, "pinyin": pinyin_of(name), "initials": initials_of(name)}

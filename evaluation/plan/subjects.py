@@ -1,0 +1,154 @@
+"""What an assessment is about: `assessment.subject`. Only this file knows how the kinds differ.
+
+One more kind is a value of `SubjectKind`, a class here and a branch of the constraint `assessment_subject`.
+Queries use the functions at the end; their `path` leads to the assessment, as in "result__assessment__".
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from django.db.models import Case, CharField, F, Q, Value, When
+from django.db.models.functions import Concat
+
+from evaluation.core.recording import Owner
+from evaluation.plan.states import SubjectKind
+from evaluation.roster.seats import has_ended
+
+if TYPE_CHECKING:
+    from datetime import date
+
+    from evaluation.plan.models import Assessment
+    from evaluation.roster.models import Deputy, Mandate
+
+
+class Subject:
+    """A subject that the assessment names itself. If it has a mandate too, that deputy answers for it."""
+
+    address = "代表"  # follows the name in a letter
+
+    def __init__(self, assessment: Assessment) -> None:
+        self.assessment = assessment
+
+    def __str__(self) -> str:
+        return self.name
+
+    @property
+    def name(self) -> str:
+        """As pages, ballots and papers show it: namesakes carry a mark."""
+        return self.assessment.name
+
+    @property
+    def plain_name(self) -> str:
+        """Without that mark, as it stands in running text."""
+        return self.name.partition("（")[0]
+
+    @property
+    def post(self) -> str:
+        """Employer and job title; may be empty."""
+        return self.assessment.post
+
+    @property
+    def post_beside_name(self) -> str:
+        """The post for a line that begins with the name; empty where the name says it already."""
+        mark = self.name.partition("（")[2].rstrip("）")
+        return "" if mark and self.post.startswith(mark) else self.post
+
+    @property
+    def category(self) -> str:
+        return ""
+
+    @property
+    def level(self) -> str:
+        """Of the congress to which the subject was elected; empty if that is not known."""
+        return ""
+
+    @property
+    def deputy(self) -> Deputy | None:
+        """The deputy on the roster who writes and answers for it, and is conflicted. None: the office records."""
+        return mandate.deputy if (mandate := self.assessment.mandate) else None
+
+    @property
+    def deputy_id(self) -> int | None:
+        return mandate.deputy_id if (mandate := self.assessment.mandate) else None
+
+    @property
+    def constituency_id(self) -> int | None:
+        return mandate.constituency_id if (mandate := self.assessment.mandate) else None
+
+    @property
+    def owner(self) -> Owner:
+        """For whom the office records."""
+        return Owner(self.name, deputy_id=self.deputy_id)
+
+    def has_left(self, day: date | None = None) -> bool:
+        """Whether its seat has ended by that day (today by default)."""
+        return (mandate := self.assessment.mandate) is not None and has_ended(mandate, day)
+
+
+class BareName(Subject):
+    """A person who is on no roster. Tying the name to a mandate changes no word on a page or paper."""
+
+
+class SeatedDeputy(Subject):
+    """A deputy's mandate: the words come from the roster."""
+
+    @property
+    def _mandate(self) -> Mandate:
+        if self.assessment.mandate is None:
+            message = "The constraint assessment_subject allows no deputy without a mandate."
+            raise ValueError(message)
+        return self.assessment.mandate
+
+    @property
+    def name(self) -> str:
+        return self._mandate.deputy.distinct_name
+
+    @property
+    def plain_name(self) -> str:
+        return self._mandate.deputy.name
+
+    @property
+    def post(self) -> str:
+        return self._mandate.deputy.employer_title
+
+    @property
+    def category(self) -> str:
+        return self._mandate.deputy.category
+
+    @property
+    def level(self) -> str:
+        return self._mandate.level
+
+
+KINDS: dict[str, type[Subject]] = {SubjectKind.DEPUTY: SeatedDeputy, SubjectKind.NAME: BareName}
+
+
+def subject_columns(path: str = "") -> tuple[str, ...]:
+    """For `only` and `reads`: what `subject.name` is made of. Select `mandate__deputy` with it."""
+    return tuple(path + column for column in ("kind", "name", "mandate__deputy__name", "mandate__deputy__mark"))
+
+
+def subject_value(column: str, path: str = "") -> Case:
+    """The subject's "name" (without a deputy's mark), "pinyin" or "initials"."""
+    from_roster = When(Q((f"{path}kind", SubjectKind.DEPUTY)), then=F(f"{path}mandate__deputy__{column}"))
+    return Case(from_roster, default=F(path + column), output_field=CharField())
+
+
+def subject_name(path: str = "") -> Case:
+    """`subject.name`, for `values_list` and `annotate`."""
+    deputy = f"{path}mandate__deputy__"
+    has_mark = Q((f"{path}kind", SubjectKind.DEPUTY), (f"{deputy}mark__gt", ""))
+    marked = Concat(f"{deputy}name", Value("（"), f"{deputy}mark", Value("）"))
+    return Case(When(has_mark, then=marked), default=subject_value("name", path), output_field=CharField())
+
+
+def subject_search(path: str = "", *, spelt: bool = True) -> tuple[str, ...]:
+    """For `search` of a table: a part of the name, or with `spelt` the beginning of its pinyin or initials."""
+    lookups = ("name__contains", "pinyin__istartswith", "initials__istartswith") if spelt else ("name__contains",)
+    return tuple(f"{path}{holder}{lookup}" for holder in ("mandate__deputy__", "") for lookup in lookups)
+
+
+def name_contains(typed: str, path: str = "") -> Q:
+    """Selects the subjects with this in their name."""
+    return Q(*((lookup, typed) for lookup in subject_search(path, spelt=False)), _connector=Q.OR)

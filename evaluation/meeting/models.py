@@ -7,7 +7,16 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import override
 
 from evaluation.core.codes import CodeField
-from evaluation.meeting.states import Capacity, Changed, ClockState, MeetingState, Presence, RemarkKind, SignInMethod
+from evaluation.meeting.states import (
+    Capacity,
+    Changed,
+    ClockState,
+    MeetingState,
+    Presence,
+    RemarkKind,
+    SignInMethod,
+    VotingBy,
+)
 from evaluation.meeting.tally_models import RecordedRow, RecordedTally  # noqa: F401 - Django looks for models here
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import Delivery
@@ -45,6 +54,9 @@ class Meeting(models.Model):
     cancelled_reason = models.CharField(max_length=200, blank=True)
     # the constituency's registered voters, where the plan asks for a share of them; 0: not entered
     electorate = models.PositiveIntegerField(default=0, db_default=0)
+    voting_by = models.CharField(max_length=5, choices=VotingBy, blank=True, default="", db_default="")  # "": not said
+    # how many vote, where the office gave a number and no names; the list counts as soon as it has voters
+    voters_expected = models.PositiveIntegerField(default=0, db_default=0)
 
     objects = RealMeetings()
     with_practice: models.Manager["Meeting"] = models.Manager()

@@ -111,7 +111,7 @@ def _as_on_sheet(figures: Attendance, meeting: Meeting) -> Attendance:
     """Where the vote was counted by hand, the signed sheet says who was due and present, with or without a list."""
     tally = tally_of(meeting)
     if tally is None:
-        return figures
+        return figures if figures.due else replace(figures, due=meeting.voters_expected)
     leave = min(figures.leave, tally.due - tally.present)
     return replace(figures, due=tally.due, present=tally.present, leave=leave, reporting=meeting.deputies.count())
 

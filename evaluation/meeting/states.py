@@ -2,6 +2,7 @@
 
 from django.db.models import TextChoices
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 
 class MeetingState(TextChoices):
@@ -15,6 +16,12 @@ class MeetingState(TextChoices):
 BEFORE = frozenset({MeetingState.PREPARING, MeetingState.READY})
 HELD = frozenset({MeetingState.READY, MeetingState.UNDER_WAY})
 NOT_OVER = BEFORE | HELD
+
+
+class VotingBy(TextChoices):
+    PAPER = "paper", pgettext_lazy("way of voting", "On paper")
+    PHONE = "phone", pgettext_lazy("way of voting", "By phone")
+    BOTH = "both", pgettext_lazy("way of voting", "Both")
 
 
 class Capacity(TextChoices):

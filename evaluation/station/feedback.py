@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from evaluation.cases.feedback import VoterFeedback, register_feedback
 from evaluation.cases.models import Case, Step
+from evaluation.core.personal_details import without_numbers
 
 IS_SOLVED = {"station.confirm_solved": True, "station.reopen": False}
 
@@ -16,9 +17,9 @@ def used_reissued_code(answer: Step, steps: Iterable[Step]) -> bool:
 
 @register_feedback
 def voters_at_stations(case: Case) -> Iterator[VoterFeedback]:
-    """Yield each voter's latest feedback."""
+    """Yield each voter's latest feedback, without numbers: those who call back read them at the concern."""
     steps = list(Step.objects.filter(case__concern__taken_up_as=case.pk).order_by("pk"))
     last = {step.case_id: step for step in steps if step.action in IS_SOLVED}
     for step in last.values():
-        is_recorded = step.recording_id is not None
-        yield VoterFeedback(IS_SOLVED[step.action], step.words, is_recorded, used_reissued_code(step, steps))
+        words, is_recorded = without_numbers(step.words), step.recording_id is not None
+        yield VoterFeedback(IS_SOLVED[step.action], words, is_recorded, used_reissued_code(step, steps))

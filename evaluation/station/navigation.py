@@ -2,8 +2,6 @@ from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.cases.models import CaseText
-from evaluation.core.search import TextSearch
 from evaluation.core.site_map import (
     Chapter,
     Hit,
@@ -16,15 +14,12 @@ from evaluation.roster.audiences import LEADERS
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from evaluation.station.models import Concern
-from evaluation.station.queries import concerns_visible_to, words_for
-
-
-def texts(by: Membership, typed: str) -> TextSearch:
-    return TextSearch(CaseText, typed, words_for(by))
+from evaluation.station.queries import concerns_visible_to
+from evaluation.station.searching import matches, texts
 
 
 def search(by: Membership, typed: str) -> QuerySet[Concern]:
-    return concerns_visible_to(by).filter(texts(by, typed).matches())
+    return concerns_visible_to(by).filter(matches(by, typed))
 
 
 def hit(concern: Concern) -> Hit:

@@ -1,6 +1,9 @@
 """Who reads a voter's telephone number, and what stands for a concern where the voter's words may not."""
 
+from django.db.models import Q
+
 from evaluation.core import references
+from evaluation.core.transitions import NOBODY
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from evaluation.station.models import Concern
@@ -11,14 +14,16 @@ CALL_BACK = frozenset({Role.ORGANISER, Role.KEEPER, Role.DEPUTY})
 
 
 def reads_phone(by: Membership, concern: Concern) -> bool:
-    """The office, and those at the station who read the concern. Not the presidium, and not the unit that replies.
+    return by.role in CALL_BACK and concerns_visible_to(by).filter(calls_back(by), pk=concern.pk).exists()
 
-    Nor an organiser who has to leave the concern to a colleague.
+
+def calls_back(by: Membership) -> Q:
+    """Among the concerns that `by` reads, those whose numbers they read too.
+
+    The office and those at the station. Not the presidium, not the unit that replies, and not an organiser who has to
+    leave the concern to a colleague.
     """
-    if by.role not in CALL_BACK:
-        return False
-    seen = concerns_visible_to(by).filter(pk=concern.pk)
-    return (seen.filter(~kept_from(by)) if by.role == Role.ORGANISER else seen).exists()
+    return ~kept_from(by) if by.role in CALL_BACK else NOBODY
 
 
 def neutral_name(concern: Concern) -> str:

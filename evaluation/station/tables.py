@@ -10,13 +10,13 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
-from evaluation.cases.models import CaseText
 from evaluation.core.search import TextSearch
 from evaluation.core.tables import Column, NumberColumn, Table
 from evaluation.roster.models import Membership
 from evaluation.station.models import Concern, Station
-from evaluation.station.queries import RuleBook, due_on, words_for
+from evaluation.station.queries import RuleBook, due_on
 from evaluation.station.rated import Rating, rated
+from evaluation.station.searching import matches, texts
 from evaluation.station.wording import MARKS
 
 LONGEST_NUMBER = 9  # this many digits or more is treated as a phone number
@@ -54,12 +54,11 @@ class ConcernsTable(Table):
 
     def text_search(self, typed: str) -> TextSearch | None:
         is_receipt_number = typed.isdecimal() and len(typed) < LONGEST_NUMBER
-        return None if is_receipt_number else TextSearch(CaseText, typed, words_for(self.by))
+        return None if is_receipt_number else texts(self.by, typed)
 
     def search_filter(self, typed: str) -> Q:
         """Search by text or receipt number."""
-        texts = self.text_search(typed)
-        return texts.matches() if texts else Q(number=int(typed))
+        return matches(self.by, typed) if self.text_search(typed) else Q(number=int(typed))
 
     def render_made_at(self, record: Concern) -> date:
         return timezone.localdate(record.made_at)

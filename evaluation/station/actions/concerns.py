@@ -5,7 +5,6 @@ from typing import TYPE_CHECKING
 
 from django.urls import reverse
 
-from evaluation.cases.models import CaseText
 from evaluation.cases.photos import save_photos
 from evaluation.core.codes import public_code
 from evaluation.core.notices import announce
@@ -16,7 +15,6 @@ from evaluation.core.recording import (
     happened_at,
     happened_on,
 )
-from evaluation.core.search import pairs_of
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.opinion.actions.post_opinion import CODE_LETTERS, digest_of
@@ -27,8 +25,9 @@ from evaluation.roster.states import Role
 from evaluation.station.errors import EmptyText, TooMany
 from evaluation.station.models import Concern, Station
 from evaluation.station.privacy import neutral_name
-from evaluation.station.queries import RuleBook, due_on, words_of
+from evaluation.station.queries import RuleBook, due_on
 from evaluation.station.relations import organisers
+from evaluation.station.searching import index_concern
 from evaluation.station.states import Channel
 from evaluation.station.sums import sum_up
 from evaluation.station.titles import title_of
@@ -105,7 +104,7 @@ def hear(
     if entry_of(by):
         concern.made_on, concern.made_at = today, happened_at(by)
         concern.save(update_fields=["made_on", "made_at"])
-    CaseText.objects.create(case=concern, pairs=pairs_of(text, *words_of(station)))
+    index_concern(concern)
     save_photos(concern, photos)
     sum_up(station.pk, concern.made_on.year)
     return Logged(slip, {"channel": channel}, concern)

@@ -1,12 +1,13 @@
 from evaluation.cases.models import CaseText
 from evaluation.core.search import pairs_of
 from evaluation.suggestion.models import Suggestion
+from evaluation.suggestion.privacy import SIGNED_IN_CONFIDENCE
 from evaluation.suggestion.queries import word_of
 
 
 def update_search_index(one: Suggestion) -> None:
     """Rebuild the search index from the text, signers, units and replies. Call whenever any of them changes."""
-    names = one.signers.values_list("mandate__deputy__name", flat=True)
+    names = one.signers.exclude(SIGNED_IN_CONFIDENCE).values_list("mandate__deputy__name", flat=True)
     departments = one.handlings.values_list("department__name", flat=True)
     answers = one.replies.values_list("text", flat=True)
     own = [one.title, one.situation, one.proposal, str(one.number or ""), word_of(one.congress_id)]

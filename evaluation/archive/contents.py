@@ -18,7 +18,7 @@ from evaluation.archive.data_tables import attendance_table, items_table, result
 from evaluation.archive.finals import current_finals
 from evaluation.archive.models import FinalVersion, Paper, UpwardReport
 from evaluation.archive.register import content_of as content_of  # noqa: PLC0414 - released under this path
-from evaluation.archive.register import filed_papers
+from evaluation.archive.register import filed_papers, handed_out
 from evaluation.archive.retention import classes_of
 from evaluation.archive.templating import render_own
 from evaluation.meeting.models import Meeting
@@ -38,6 +38,7 @@ OF_ITEMS = frozenset({"rectify_plan", "rectify_report"})
 BY_THE_DEPUTY = OF_ITEMS | {"duty_report"}
 FROM_PAPER = "据代录内容生成，非本人原件"
 PHOTOS = (".jpg", ".png", ".bmp", ".webp", ".heic")  # one page each
+MAY_BECOME_JPEG = (".webp", ".heic")  # by losing their position
 BODY = "RD"  # 机构代码 in a 档号; a supplement adds B and its number
 
 
@@ -102,7 +103,8 @@ def bundle_entries(plan: Plan) -> Iterator[BundleEntry]:
 def supplement_entries(filed: Iterable[Paper], attached: Iterable[Attachment]) -> Iterator[BundleEntry]:
     """The files of these papers and attachments, each in its folder."""
     for paper in filed:
-        stem, _dot, ending = paper.file_name.rpartition(".")
+        name = handed_out(paper)[0] if paper.file_name.endswith(MAY_BECOME_JPEG) else paper.file_name
+        stem, _dot, ending = name.rpartition(".")
         yield BundleEntry(KINDS[paper.kind].folder, safe_name(stem, ending=ending), _content(paper))
     alike = Counter[str]()
     for attachment in attached:
@@ -115,7 +117,7 @@ def _content(paper: Paper) -> Callable[[], Iterable[bytes]]:
     """A PDF made here carries the moment of its making; without it the same year gives the same bytes."""
     if paper.file_name.endswith(".pdf") and not paper.uploaded:
         return lambda: (normalised(content_of(paper)),)
-    return lambda: (content_of(paper),)
+    return lambda: (handed_out(paper)[1],)
 
 
 def polls(plan: Plan) -> Iterator[Poll]:

@@ -9,7 +9,7 @@ from documents import zipping
 from documents.finals import lines_of_draft
 from documents.papers import render
 from evaluation.archive.models import FinalVersion
-from evaluation.archive.register import content_of
+from evaluation.archive.register import handed_out
 from evaluation.plan.models import Plan
 from evaluation.plan.paper_registry import Entry
 from evaluation.roster.models import Congress
@@ -38,7 +38,7 @@ def stem_of(final: FinalVersion) -> str:
 
 def file_of(final: FinalVersion) -> tuple[str, bytes]:
     """The uploaded file and its name; several pages in one zip."""
-    files = [(paper.file_name, content_of(paper)) for paper in final.files.all()]
+    files = [handed_out(paper) for paper in final.files.all()]
     if len(files) == 1:
         return files[0]
     return f"{stem_of(final)}.zip", zipping.join(zipping.pack(name, data, AS_THEY_ARE) for name, data in files)

@@ -12,7 +12,7 @@ from documents.papers import render, title_of
 from evaluation.archive.catalogue import Entry
 from evaluation.archive.finals import current_final, file_of
 from evaluation.archive.models import Letter, LetterNumber, UpwardReport
-from evaluation.archive.register import content_of
+from evaluation.archive.register import handed_out
 from evaluation.archive.templating import render_own
 from evaluation.plan.models import Plan
 from evaluation.plan.scheme_of_record import scheme_of_record
@@ -45,7 +45,7 @@ def record_of(congress: Congress, plan: Plan | None, entry: Entry) -> Record:
     letter = letter_of(congress, plan, entry.key) if KINDS[entry.kind].letter else None
     sent = UpwardReport.objects.filter(plan=plan).first() if entry.kind in UPWARD else None
     if kept := (letter.paper if letter else None) or (sent.paper if sent else None):
-        return Record(kept.file_name, content_of(kept), kept.uploaded)
+        return Record(*handed_out(kept), kept.uploaded)
     facts = entry.facts()
     return Record(entry.file_name(facts), render_own(congress, facts))
 

@@ -14,6 +14,7 @@ from django.core.files.base import ContentFile
 from django.db import transaction
 from django.db.models import Count
 
+from documents.stored_pictures import as_handed_out
 from evaluation.archive.models import Paper, PrunedPapers
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
@@ -47,6 +48,11 @@ def pending_papers(plan: Plan) -> list[Paper]:
 def content_of(paper: Paper) -> bytes:
     with paper.file.open("rb") as file:
         return bytes(file.read())
+
+
+def handed_out(paper: Paper) -> tuple[str, bytes]:
+    """Name and content for a reader or a new bundle. Raises PictureWithheld."""
+    return as_handed_out(paper.file_name, content_of(paper))
 
 
 def count_papers(plans: Collection[Plan]) -> Counter[tuple[int, str]]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from functools import partial
+from io import BytesIO
 from pathlib import PurePath
 from typing import Any
 
@@ -16,6 +17,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from documents.extraction import extract_text
 from documents.forms import posted
 from documents.limits import WHOLE_TEXT
+from documents.stored_pictures import as_handed_out
 from evaluation.core.photos import without_position
 from evaluation.core.recording import Owner, happened_on, recording, recordings_of
 from evaluation.core.tables import render_list
@@ -154,7 +156,9 @@ def _record_readers(*, text: Text, mandates: Iterable[Mandate], by: Membership) 
 def text_file(request: MemberRequest, code: str) -> FileResponse:
     """A template, always as a download."""
     found = get_object_or_404(texts_visible_to(request.membership).exclude(file=""), code=code)
-    return FileResponse(found.file.open("rb"), as_attachment=True, filename=found.file_name)
+    with found.file.open("rb") as file:
+        name, data = as_handed_out(found.file_name, file.read())
+    return FileResponse(BytesIO(data), as_attachment=True, filename=name)
 
 
 @require_safe

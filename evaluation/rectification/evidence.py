@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
+from documents import stored_pictures
 from documents.limits import UploadField, check_upload
-from documents.photographs import LARGEST_FILE, UnreadablePhotograph, shrink
+from documents.photographs import LARGEST_FILE, shrink
 from evaluation.core.photos import cleaned_photo
 
 if TYPE_CHECKING:
@@ -63,8 +63,4 @@ def without_position(name: str, data: bytes) -> tuple[str, bytes]:
 def as_handed_out(name: str, file: FieldFile) -> tuple[str, bytes]:
     """Name and content for a download or a bundle. Earlier releases stored pictures with their position."""
     with file.open("rb"):
-        data = file.read()
-    if b"Exif\0\0" in data or b"eXIf" in data or b"xmpmeta" in data:
-        with suppress(UnreadablePhotograph):
-            return without_position(name, data)
-    return name, data
+        return stored_pictures.as_handed_out(name, file.read())

@@ -8,16 +8,22 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
+from documents.finals import Upload
 from documents.papers import render
 from evaluation.archive.actions import file_papers, seal_bundle, take_template, withdraw_final
+from evaluation.archive.actions.final_versions import store_final
+from evaluation.archive.contents import supplement_entries
 from evaluation.archive.errors import FinalIssued, FinishedPaper
 from evaluation.archive.models import FinalVersion, Letter, OwnTemplate
 from evaluation.archive.papers import presidium_report
+from evaluation.archive.register import content_of
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.plan.models import Plan, SchemeText
 from evaluation.result.models import Result
 from evaluation.suggestion.actions import submit
 from evaluation.suggestion.models import Suggestion
+from tests.documents.test_photographs import photograph
+from tests.documents.test_stored_pictures import has_position
 from tests.evaluation.archive.signed import JPEG, PDF, download, edited, files_in, upload
 from tests.evaluation.archive.test_letters import FORM
 from tests.factories import hand_over, make_department, make_suggestion
@@ -169,3 +175,13 @@ def test_the_final_duty_file_is_the_offices(people):
     upload(office, "office", key, PDF)
     assert (office.get(address).content, sign_in(people.presidium).get(address).content[:2]) == (PDF, b"PK")
     assert upload(sign_in(people.stranger), "office", key, PDF).status_code == 404
+
+
+def test_a_scan_that_was_stored_with_its_position_is_read_and_sealed_without_it(finished, people):
+    plan, by, stored = finished.plan, people.insider, photograph((30, 20), "WEBP")
+    file_papers(plan=plan, by=by, pdf=False)
+    final = store_final(congress=people.town, plan=plan, key="upward", upload=Upload((("webp", stored),)), by=by)
+    assert not has_position(download(sign_in(by), plan.code, "upward"))
+    (entry,) = supplement_entries(final.files.all(), ())
+    assert (entry.path[-4:], has_position(b"".join(entry.content()))) == (".jpg", False)
+    assert content_of(final.files.get()) == stored

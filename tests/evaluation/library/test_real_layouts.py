@@ -10,6 +10,7 @@ from PIL import ExifTags, Image
 from evaluation.library.articles import parse
 from evaluation.library.models import Text
 from tests.documents.test_photographs import photograph
+from tests.documents.test_stored_pictures import has_position
 
 BODY = """（2024年3月1日青禾镇第十届人民代表大会第一次会议通过）
 目　　录
@@ -73,6 +74,9 @@ def test_a_picture_kept_as_a_template_loses_its_position(people, signed_in):
     signed_in(people.insider).post(reverse("add_text"), {"shelf": "template", "file": file})
     with Text.objects.get().file.open() as kept, Image.open(io.BytesIO(kept.read())) as picture:
         assert (picture.size, ExifTags.IFD.GPSInfo in picture.getexif()) == ((200, 300), False)
+    text = Text.objects.get()
+    text.file.save("older.bin", SimpleUploadedFile("older", photograph((30, 20))))  # as an earlier release stored it
+    assert not has_position(signed_in(people.deputy).get(reverse("text_file", args=[text.code])).getvalue())
 
 
 def test_a_table_in_an_article_keeps_its_rows(people, signed_in):

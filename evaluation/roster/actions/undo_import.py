@@ -1,6 +1,7 @@
 from django.utils import timezone
 
 from evaluation.core.transitions import Logged, action
+from evaluation.roster.lapsing import restoring_leaders
 from evaluation.roster.models import Membership, RosterImport
 from evaluation.roster.saving.undoing import revert
 from evaluation.roster.transitions import UNDO_IMPORT
@@ -9,7 +10,8 @@ from evaluation.roster.transitions import UNDO_IMPORT
 @action(UNDO_IMPORT)
 def undo_import(*, done: RosterImport, by: Membership) -> Logged[None]:
     """Undo a whole import. Raises ImportInUse if other data already depends on it."""
-    revert(done)
+    with restoring_leaders(done.congress_id, by, done.made_at):
+        revert(done)
     done.undone_at = timezone.now()
     done.save(update_fields=["undone_at"])
     return Logged(None, {"number": done.pk}, done.congress)

@@ -5,7 +5,7 @@ from functools import partial
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -68,20 +68,24 @@ def _make_cards(
     holders = [valid[user.pk] for user in people if user.pk in valid]
     wanted = people if anew else [user for user in people if user.pk not in valid]
     if not wanted:
-        raise ValidationError(_nobody(holders))
+        raise ValidationError(_nobody(holders, by, role, group))
     asked = ",".join(str(link.pk) for link in holders)  # whose cards were named: another choice is asked about again
     if anew and request.POST.get("sure", "") != asked:
         return render(request, ASK_FOR_CARDS, {"form": form, "ending": _names(holders), "asked": asked})
     return _sheet(request, wanted[:A_SHEET], until, holders, anew=anew)
 
 
-def _nobody(holders: list[PersonalLink]) -> str:
+def _nobody(holders: list[PersonalLink], by: Membership, role: str, group: DeputyGroup | None) -> str:
     """Why no card is made."""
-    if not holders:
-        return _("No one has this role yet.")
-    return _("They all already have a valid card: %(names)s. One card covers all its holder's roles.") % {
-        "names": _names(holders)
-    }
+    if holders:
+        return _("They all already have a valid card: %(names)s. One card covers all its holder's roles.") % {
+            "names": _names(holders)
+        }
+    if _roles(by, role, group).exists():
+        return _("These people also hold a role that needs a password, so they get no card.")
+    if group is not None and _roles(by, role, None).exists():
+        return _("No one in %(group)s has this role. Choose another group, or all groups.") % {"group": group.name}
+    return _("No one has this role yet.")
 
 
 def _names(links: list[PersonalLink]) -> str:
@@ -135,11 +139,15 @@ def enrol_voters(request: MemberRequest) -> HttpResponse:
     return redirect("voter_reps")
 
 
-def _people(by: Membership, role: str, group: DeputyGroup | None) -> list[User]:
-    """Those with the role who may come by a card, each once."""
+def _roles(by: Membership, role: str, group: DeputyGroup | None) -> QuerySet[Membership]:
     roles = Membership.objects.filter(congress=by.congress, role=role, ended_at=None, user__is_active=True)
     if group is not None:
         seats = Mandate.objects.filter(not_ended(), group=group)  # a deputy's group is that of the mandate
         roles = roles.filter(Q(deputy__in=seats.values("deputy")) if role == Role.DEPUTY else Q(group=group))
-    allowed = roles.exclude(user__memberships__in=queries.never_by_link()).select_related("user")
+    return roles
+
+
+def _people(by: Membership, role: str, group: DeputyGroup | None) -> list[User]:
+    """Those with the role who may come by a card, each once."""
+    allowed = _roles(by, role, group).exclude(user__memberships__in=queries.never_by_link()).select_related("user")
     return list({role.user_id: role.user for role in allowed.order_by("group__order", "pk")}.values())

@@ -16,7 +16,7 @@ from evaluation.roster.actions import enrol_deputies, enrol_voters, grant_role
 from evaluation.roster.errors import NotAllowed, RoleIncomplete
 from evaluation.roster.models import Congress, Membership, PersonalLink, Term, User, VoterRep
 from evaluation.roster.states import ROLE_SENTENCES, GroupRole, Role
-from tests.people import PASSWORD, People, make_deputy
+from tests.people import PASSWORD, People, join, make_deputy
 
 SignedIn = Callable[[Membership], Client]
 
@@ -289,3 +289,17 @@ def test_the_first_office_may_close_an_account_that_works_elsewhere_too(people: 
     signed_in(people.administrator).post(f"/people/{people.deputy.user_id}/active/", {"active": "no"})
     people.deputy.user.refresh_from_db()
     assert not people.deputy.user.is_active
+
+
+def test_the_reason_for_no_cards_is_the_true_one(people: People, signed_in: SignedIn) -> None:
+    client = signed_in(people.insider)
+
+    def reason(role: str, group: object = "") -> str:
+        page = client.post("/cards/make/", {"role": role, "group": group, "until": "2099-01-01"})
+        return page.context["form"].non_field_errors()[0]
+
+    empty = people.town.groups.create(name="第九代表小组", order=9)
+    assert reason("deputy", empty.pk).startswith("第九代表小组没有人具有此身份")
+    assert reason("keeper", empty.pk) == reason("keeper") == "还没有人具有此身份。"
+    join(people.insider.user, people.town, Role.KEEPER)
+    assert "不发登录卡" in reason("keeper")

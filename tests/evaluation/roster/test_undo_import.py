@@ -4,12 +4,13 @@ import pytest
 from django.utils import timezone
 
 from evaluation.meeting.models import Attendee, Meeting
-from evaluation.roster.actions import undo_import
+from evaluation.roster.actions import end_role, enrol_deputies, undo_import
 from evaluation.roster.errors import (
     ImportInUse,
 )
-from evaluation.roster.models import Mandate, RosterImport, StandingMember
+from evaluation.roster.models import Mandate, Membership, RosterImport, StandingMember
 from evaluation.roster.saving.undoing import rows_of
+from evaluation.roster.states import Role
 from tests.evaluation.roster.taking import NEW, TANG, roster, take
 from tests.factories import make_assessment, make_plan
 from tests.people import People
@@ -52,3 +53,15 @@ def test_an_import_whose_people_are_due_at_a_meeting_is_not_undone(people: Peopl
     with pytest.raises(ImportInUse):
         undo_import(done=RosterImport.objects.get(), by=people.insider)
     assert StandingMember.objects.exists()
+
+
+@pytest.mark.parametrize("is_ended_by_hand", [False, True])
+def test_undoing_gives_a_replaced_leader_the_role_back_and_ends_the_successors(people, is_ended_by_hand):
+    by, leaders = people.insider, Membership.objects.filter(role=Role.GROUP_LEADER, group=people.first_group)
+    if is_ended_by_hand:
+        end_role(membership=people.colleague, by=people.administrator)
+    take(people, roster((*TANG[:6], "组长", *TANG[7:]), ("2", "苏映荷", *TANG[2:6], "组员", None, None)))
+    enrol_deputies(congress=people.town, by=by)
+    assert [role.user.name for role in leaders.filter(ended_at=None)] == ["唐小溪"]
+    undo_import(done=RosterImport.objects.get(), by=by)
+    assert list(leaders.filter(ended_at=None)) == ([] if is_ended_by_hand else [people.colleague])

@@ -15,7 +15,7 @@ from evaluation.duty.kinds import REVIEWS, Kind
 from evaluation.duty.models import Activity, Attendance, DutyYear, Record
 from evaluation.duty.states import THERE, ActivityState, Answer, Presence, RecordState
 from evaluation.roster.models import Congress, Mandate, Membership
-from evaluation.roster.queries import SEES_WHOLE_CONGRESS, of_visible_mandates
+from evaluation.roster.queries import SEES_WHOLE_CONGRESS, of_visible_mandates, reads_personal_data
 from evaluation.roster.seats import not_ended
 from evaluation.roster.states import Role
 
@@ -158,7 +158,7 @@ def records_visible_to(by: Membership) -> QuerySet[Record]:
     rows = here.select_related("mandate__deputy__congress", "mandate__group", "month")
     if by.role in SEES_WHOLE_CONGRESS:
         return rows
-    return rows.none() if by.role == Role.COLLECTOR else rows.filter(of_visible_mandates(by))
+    return rows.filter(of_visible_mandates(by)) if reads_personal_data(by) else rows.none()
 
 
 def attended_by(deputy_id: int, year: int) -> QuerySet[Attendance]:

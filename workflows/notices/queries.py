@@ -5,7 +5,7 @@ from django.db.models import QuerySet
 from evaluation.core.models import Call, GroupChat, Job, Notice
 from evaluation.roster.lapsing import in_force
 from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
+from evaluation.roster.queries import SEES_WHOLE_CONGRESS
 from workflows.notices.transitions import ADD_CHAT, MAKE_CALL, SEND_AGAIN, STUCK
 
 
@@ -28,7 +28,7 @@ def calls_open_to(by: Membership) -> QuerySet[Call]:
     if not MAKE_CALL.role_may(by):
         return Call.objects.none()
     calls = Call.objects.filter(made_at__isnull=True, notice__congress_id=by.congress_id)
-    if by.role == Role.GROUP_LEADER:
+    if by.role not in SEES_WHOLE_CONGRESS:
         members = Membership.objects.filter(group_id=by.group_id or 0, ended_at__isnull=True)
         calls = calls.filter(notice__user_id__in=members.values("user_id"))
     return calls.select_related("notice__user").order_by("notice__user__name", "notice__user", "phone", "pk")

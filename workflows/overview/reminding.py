@@ -17,7 +17,7 @@ from evaluation.plan.models import Plan
 from evaluation.plan.todos import period_of
 from evaluation.plan.transitions import REMIND
 from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
+from evaluation.roster.queries import SEES_WHOLE_CONGRESS
 from workflows.overview.inbox import Line, lines
 from workflows.overview.people import Person, people_behind
 
@@ -43,7 +43,7 @@ def awaited(plan: Plan, by: Membership, kinds: Iterable[str] = ()) -> list[Await
 
 def _dated(plan: Plan, by: Membership) -> QuerySet[Todo]:
     found = Todo.objects.filter(period=period_of(plan), due_on__isnull=False).order_by("due_on", "pk")
-    return found.filter(group=by.group_id) if by.role == Role.GROUP_LEADER else found
+    return found if by.role in SEES_WHOLE_CONGRESS else found.filter(group=by.group_id or 0)
 
 
 def next_day(found: Iterable[Awaited]) -> date | None:

@@ -19,6 +19,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import Participation
 from evaluation.plan.todos import period_of
 from evaluation.roster.models import Membership
+from evaluation.roster.queries import SEES_WHOLE_CONGRESS
 from evaluation.roster.states import Role
 from workflows.kinds import PRIVATE
 from workflows.overview.people import Person, addressee_of, people_behind
@@ -67,10 +68,10 @@ class Waiting:
 
 def awaited_by(who: Membership) -> Q:
     """The deputies for whose reports `who` waits."""
-    if who.role == Role.DEPUTY:
-        return NOBODY
     taking_part = Q(participation=Participation.ACTIVE)
-    return taking_part & Q(group=who.group_id) if who.role == Role.GROUP_LEADER else taking_part
+    if who.role == Role.GROUP_LEADER:
+        return taking_part & Q(group=who.group_id)
+    return taking_part if who.role in SEES_WHOLE_CONGRESS else NOBODY
 
 
 def todos_seen_by(mine: Iterable[Membership], under_way: Iterable[Plan]) -> list[Any]:

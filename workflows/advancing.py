@@ -100,7 +100,7 @@ def _come_in(action: str, target: Model) -> Rounds:
         if rules_of(target.plan).evaluators == "voters":
             places = places.filter(assessment__group=target.group_id)
         if places.exclude(meeting__poll_code="", meeting__tallies=None).exists():
-            raise RoundVoted(name=target.mandate.deputy.distinct_name)
+            raise RoundVoted(name=target.subject.name)
     deployment.deploy_some([coming], system_membership(target.plan.congress))
     return {coming.pk: coming.group_id}
 
@@ -156,7 +156,7 @@ def _go_back(plan: Plan, action: str, target: Model) -> None:
     names = {task.flow_task.name for task in tasks if number_in(task.token.token) == here}
     met = AgendaItem.with_left.filter(assessment=about, meeting__practice_of=None, meeting__state__in=READY).exists()
     if action == "opinion.reopen_collection" and (met or (process and not names & BEFORE_THE_VOTE)):
-        raise CollectionPast(name=about.mandate.deputy.distinct_name)
+        raise CollectionPast(name=about.subject.name)
     if names & {"heard", "ready", "meeting"} and not met:
         start_anew(plan)
 

@@ -84,7 +84,7 @@ class Attachment:
 def attachments(plan: Plan, assessment: Assessment | None = None) -> list[Attachment]:
     """Those of the whole year, or of one deputy."""
     deputies = plan.assessments.filter(pk=assessment.pk) if assessment else plan.assessments.all()
-    names = {about.pk: about.mandate.deputy.distinct_name for about in deputies.select_related("mandate__deputy")}
+    names = {about.pk: about.subject.name for about in deputies.select_related("mandate__deputy")}
     on_paper = DutyReport.objects.filter(assessment__in=deputies, accepted__on_paper=True)
     attached = [_paper_report(report, names[report.assessment_id]) for report in on_paper]
     for model, path in TARGETS.items():
@@ -141,7 +141,7 @@ def _filed_as(action: str, *, of_meeting: bool = False) -> tuple[str, str]:
 
 def of_talk(talk: Talk) -> list[Attachment]:
     """The index's lines about one talk. Neither its notes nor its scans are in any bundle."""
-    name, (kind, title) = talk.assessment.mandate.deputy.distinct_name, SCANNED["result.record_talk"]
+    name, (kind, title) = talk.assessment.subject.name, SCANNED["result.record_talk"]
     scans = _scans(talk.recording, kind, f"{title}（{name}）") if talk.recording else ()
     return [*([_talk_record(talk, name)] if talk.held else []), *scans]
 

@@ -67,7 +67,7 @@ def of_deputy(assessment: Assessment) -> Iterator[Entry]:
         offers = deferred_papers.papers(assessment)
     else:
         return
-    name = assessment.mandate.deputy.distinct_name
+    name = assessment.subject.name
     for kind, make, suffix in offers:
         yield Entry(f"{kind}-{assessment.code}{suffix}", kind, name, make, assessment=assessment)
 

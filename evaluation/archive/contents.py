@@ -163,7 +163,7 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper]) -> Iterator[tuple[str, Index
     files_of, listed = Counter(paper.final_id for paper in filed), set[int]()
     for paper in filed:
         final, letter = paper.final, getattr(paper, "letter", None)
-        about = paper.assessment.mandate.deputy.distinct_name if paper.assessment else ""
+        about = paper.assessment.subject.name if paper.assessment else ""
         day, number = paper.written_on, ""
         if paper.kind == "archive_index" or paper.final_id in listed:
             continue

@@ -58,7 +58,7 @@ def results_table(plan: Plan) -> Iterator[bytes]:
     headings = ("姓名", *grades, "弃权", "无效", *ballots, "等次", "票册摘要")
     rows = (
         (
-            result.assessment.mandate.deputy.distinct_name,
+            result.assessment.subject.name,
             *(grade.count for grade in result.grades.all()),
             result.abstained,
             result.invalid_rows,
@@ -80,7 +80,7 @@ def items_table(plan: Plan) -> Iterator[bytes]:
     items = Item.objects.filter(assessment__plan=plan).select_related("assessment__mandate__deputy").order_by("pk")
     rows = (
         (
-            item.assessment.mandate.deputy.distinct_name,
+            item.assessment.subject.name,
             item.problem,
             item.measure,
             item.responsible,

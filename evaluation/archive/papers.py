@@ -97,9 +97,7 @@ def _reporting_again(plan: Plan, results: QuerySet[Result]) -> tuple[str, ...]:
         return ()
     seated = results.filter(not_ended(mandate="assessment__mandate")).order_by("assessment__order", "pk")
     rated = seated.select_related("assessment__mandate__deputy").prefetch_related("grades")
-    names = "、".join(
-        result.assessment.mandate.deputy.distinct_name for result in rated if is_poor_result(result, rules)
-    )
+    names = "、".join(result.assessment.subject.name for result in rated if is_poor_result(result, rules))
     return (f"按照实施方案，安排{names}代表于次年再次述职",) if names else ()
 
 
@@ -124,8 +122,8 @@ def _missing(plan: Plan) -> dict[str, Any]:
     gone = plan.assessments.exclude(participation=Participation.ACTIVE).order_by("order", "pk")
     rows: dict[str, list[DeferredRow]] = defaultdict(list)
     for about in gone.select_related("mandate__deputy", "replaced_by__mandate__deputy"):
-        name, reason = about.mandate.deputy.distinct_name, _bare(about.participation_reason)
-        successor = about.replaced_by.mandate.deputy.distinct_name if about.replaced_by else ""
+        name, reason = about.subject.name, _bare(about.participation_reason)
+        successor = about.replaced_by.subject.name if about.replaced_by else ""
         replaced = about.participation == Participation.REPLACED
         row = (
             ReplacedRow(name=name, reason=reason, successor=successor)
@@ -152,7 +150,7 @@ def _objections(results: QuerySet[Result]) -> tuple[ObjectionRow, ...]:
     objections = Objection.objects.filter(result__in=results).select_related("result__assessment__mandate__deputy")
     return tuple(
         ObjectionRow(
-            name=objection.result.assessment.mandate.deputy.distinct_name,
+            name=objection.result.assessment.subject.name,
             raised_on=timezone.localdate(objection.raised_at),
             text=_quoted(objection.text),
             answered_on=day_of(objection.answered_at),
@@ -179,7 +177,7 @@ def _rectification(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
     unknown = any(stage in plan.on_paper for stage in RAISING) or results.exclude(tally=None).exists()
     due: dict[str, list[date | None]] = defaultdict(list)
     for item in open_items(plan).select_related("assessment__mandate__deputy").order_by("assessment__order", "pk"):
-        due[item.assessment.mandate.deputy.distinct_name].append(item.due_on)
+        due[item.assessment.subject.name].append(item.due_on)
     return {
         "problems": len(problems),
         "closed": states[ItemState.CLOSED],

@@ -8,7 +8,9 @@ from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
-from evaluation.core.tables import Column, NumberColumn, Table, TemplateColumn, by_name, name_of
+from evaluation.core.tables import Column, NumberColumn, Table, TemplateColumn
+from evaluation.plan.subject_column import SubjectColumn
+from evaluation.plan.subjects import subject_columns, subject_search
 
 if TYPE_CHECKING:
     from datetime import date
@@ -87,12 +89,10 @@ class DeputiesTable(Table):
     """Links to the papers of each deputy."""
 
     looks = "cards brief"
-    search = by_name("mandate__deputy__")
-    reads = "code", "plan", "group__name", *name_of("mandate__deputy")
-    name = Column(
+    search = subject_search()
+    reads = "code", "plan", "group__name", *subject_columns()
+    name = SubjectColumn(
         _("Deputy"),
-        accessor="mandate__deputy__distinct_name",
-        order_by="mandate__deputy__pinyin",
         linkify=lambda record: f"?about={record.code}",
     )
     group = Column(_("Group"), accessor="group__name", order_by="group__order")

@@ -15,6 +15,7 @@ from evaluation.archive.errors import NAMES_DEPUTIES, FinishedPaper
 from evaluation.archive.models import OwnTemplate
 from evaluation.core.wording import join_words
 from evaluation.plan.models import Assessment
+from evaluation.plan.subjects import subject_value
 from evaluation.roster.models import Congress
 
 NAMED = 6
@@ -68,7 +69,7 @@ def doubted_templates(congress: Congress, kinds: Collection[str]) -> list[dict[s
 
 def _doubt(congress: Congress, template: Template, text: str) -> Doubt | None:
     reported = Assessment.objects.filter(plan__congress=congress).order_by()
-    return doubt_of(template, text, set(reported.values_list("mandate__deputy__name", flat=True)))
+    return doubt_of(template, text, set(reported.values_list(subject_value("name"), flat=True)))
 
 
 def _text_of(checked: bytes) -> str:

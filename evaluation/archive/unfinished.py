@@ -9,14 +9,13 @@ from django.db.models import BooleanField, ExpressionWrapper, F, Q
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
-from documents.names import marked
 from evaluation.archive.queries import without_result
-from evaluation.core.tables import name_of
 from evaluation.core.todos import title_of, todos_in, wanted
 from evaluation.core.wording import join_words, labelled
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import taking_part
+from evaluation.plan.subjects import subject_name
 from evaluation.plan.todos import period_of
 from evaluation.rectification import todos as rectification
 from evaluation.rectification.models import ListClosing
@@ -49,8 +48,8 @@ def unfinished(plan: Plan, *, stored: bool = False) -> Unfinished:
     stored  only `first`, from the to-dos as they were last written: enough for the year's page, and much quicker
     """
     waits = ExpressionWrapper(Q(pk__in=without_result().filter(plan=plan).values("pk")), BooleanField())
-    active = taking_part(plan).values_list("pk", waits, *name_of("mandate__deputy"))
-    reporting = {pk: marked(name, mark) for pk, _waits, name, mark in active}
+    active = taking_part(plan).values_list("pk", waits, subject_name())
+    reporting = {pk: name for pk, _waits, name in active}
     written = todos_in(period_of(plan)).filter(subject_type="plan.assessment").order_by("subject_id")
     columns = "kind", "subject_id", "expires_on"
     todos = written.values_list(*columns) if stored else map(attrgetter(*columns), wanted(Assessment, reporting))
@@ -86,8 +85,8 @@ def unfinished(plan: Plan, *, stored: bool = False) -> Unfinished:
 def going_on(plan: Plan) -> list[str]:
     """The open rectification items in one line, with their deputies and the last day on which one is due."""
     items = open_items(plan).order_by(F("due_on").asc(nulls_first=True), "pk")
-    rows = list(items.values_list("due_on", *name_of("assessment__mandate__deputy")))
-    people = {marked(name, mark): due_on for due_on, name, mark in rows}
+    rows = list(items.values_list("due_on", subject_name("assessment__")))
+    people = {name: due_on for due_on, name in rows}
     return [_line(_("Open rectification items (%(count)s)") % {"count": len(rows)}, people)] if rows else []
 
 

@@ -70,9 +70,7 @@ def _ballots(rated: list[Result]) -> dict[str, int]:
 def _deliveries(plan: Plan, meetings: list[Meeting], rated: list[Result]) -> dict[str, Any]:
     """Who spoke follows from the run sheets, as in the minutes. Of a meeting without one nobody is said to have."""
     unrated = list(off_the_ballot().filter(plan=plan).select_related("mandate__deputy")) if rated else []
-    reporting = {
-        about.mandate.deputy.distinct_name: about for about in (*(each.assessment for each in rated), *unrated)
-    }
+    reporting = {about.subject.name: about for about in (*(each.assessment for each in rated), *unrated)}
     spoke: dict[str, None] = {}
     silent: dict[str, str] = {}
     written = {name: about.delivery_reason for name, about in reporting.items() if about.delivery == Delivery.WRITTEN}
@@ -98,7 +96,7 @@ def _rows(plan: Plan, rated: list[Result]) -> tuple[ReportedRow, ...]:
         raised[assessment][state] = count
     return tuple(
         ReportedRow(
-            name=result.assessment.mandate.deputy.distinct_name,
+            name=result.assessment.subject.name,
             post=post_words(result.assessment),
             cells=tuple(GradeCell(grade=cell.grade, count=cell.count) for cell in result.grades.all()),
             abstained=result.abstained,

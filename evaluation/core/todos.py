@@ -14,7 +14,7 @@ from functools import cache
 from typing import Any
 
 from django.db import connection, transaction
-from django.db.models import Model, QuerySet, Value
+from django.db.models import Expression, Model, QuerySet, Value
 from django.db.models.functions import JSONArray
 from django.utils import timezone
 from django.utils.functional import Promise
@@ -94,7 +94,7 @@ class Subject:
     rule: Rule
     read: Callable[[QuerySet[Any]], QuerySet[Any]] = lambda rows: rows
     lock: bool = True  # False: the rule itself locks what it reads
-    shown: Sequence[str] = ("code", "title")
+    shown: Sequence[str | Expression] = ("code", "title")
     label: Callable[..., tuple[str, str]] = lambda code, name: (code, name)
     reminders: Reminders | Callable[[str], Reminders] | None = None
 

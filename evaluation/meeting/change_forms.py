@@ -59,7 +59,7 @@ class DeliveriesForm(forms.Form):
             )
 
     def rows(self) -> list[tuple[str, forms.BoundField, forms.BoundField]]:
-        return [(item.deputy.distinct_name, *self._fields_of(item)) for item in self.agenda]
+        return [(item.subject.name, *self._fields_of(item)) for item in self.agenda]
 
     def changes(self) -> list[tuple[AgendaItem, str, str]]:
         """Each deputy whose row was changed, with the form of report and the reason."""

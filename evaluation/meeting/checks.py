@@ -145,7 +145,7 @@ def _speech(meeting: Meeting, step: Step) -> Iterator[Check]:
             yield Check(text % {"name": away.name, "reason": away.leave_reason}, met=False, blocks=False)
         done = agenda_item.clock == ClockState.DONE
         minutes, seconds = divmod(agenda_item.used_seconds, 60)
-        used = {"name": agenda_item.deputy.distinct_name, "minutes": minutes, "seconds": seconds}
+        used = {"name": agenda_item.subject.name, "minutes": minutes, "seconds": seconds}
         spoken = _("%(name)s spoke for %(minutes)s min %(seconds)s s")
         text = spoken if done else _("%(name)s: speaking time not recorded yet")
         yield Check(text % used, met=done, blocks=False)

@@ -76,7 +76,7 @@ def misprint_of(meeting: Meeting, poll: Poll | None) -> Misprint:
     if poll is None or poll.state in {State.PREPARED, State.VOID, *SIGNED} or meeting.practice:
         return Misprint()
     printed = dict(poll.questions.values_list("ref", "title"))
-    rated = {item.assessment.code: item.deputy.distinct_name for item in rated_on(meeting)}
+    rated = {item.assessment.code: item.subject.name for item in rated_on(meeting)}
     return Misprint(
         extra=tuple(name for ref, name in printed.items() if ref not in rated),
         missing=tuple(name for ref, name in rated.items() if ref not in printed),

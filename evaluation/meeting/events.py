@@ -56,7 +56,7 @@ def _delivery_changed(assessment: Assessment, by: Membership) -> None:
             agenda = list(agenda_of(meeting))
             before = [item for item in agenda if item.written != (item.assessment_id == assessment.pk)]
             after = [item for item in agenda if item.written]
-            was, now = ("、".join(item.deputy.distinct_name for item in items) for items in (before, after))
+            was, now = ("、".join(item.subject.name for item in items) for items in (before, after))
             MeetingChange.objects.create(meeting=meeting, what=Changed.WRITTEN, before=was, after=now, by=by)
         follow_list(meeting, system_membership(meeting.plan.congress))
         Meeting.objects.filter(pk=meeting.pk).update(lock_version=F("lock_version") + 1)

@@ -114,8 +114,8 @@ class AgendaForm(forms.Form):
         proposed = {pk: number for number, pk in enumerate(ordered, start=1)}  # without the gaps of those who left
         for deputy in sorted(deputies, key=lambda deputy: proposed.get(deputy.pk, len(deputies) + 1)):
             self.fields[deputy.code] = forms.IntegerField(
-                label=deputy.mandate.deputy.distinct_name,
-                help_text=deputy.mandate.deputy.employer_title,
+                label=deputy.subject.name,
+                help_text=deputy.subject.post,
                 required=False,
                 min_value=1,
                 max_value=len(deputies),

@@ -80,7 +80,7 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
 def _spoken(remark: Remark, meeting: Meeting, respell: Callable[[str], str]) -> SpokenRow:
     somebody = "组成人员" if rules_of(meeting).evaluators == "committee" else "选民代表"
     return SpokenRow(
-        name=remark.agenda_item.deputy.distinct_name,
+        name=remark.agenda_item.subject.name,
         speaker=respell(remark.raised_by) or somebody,
         text=respell(remark.text),
         answer=respell(remark.answer),

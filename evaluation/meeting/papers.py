@@ -91,7 +91,7 @@ def on_ballot(meeting: Meeting) -> tuple[DeputyRow, ...]:
 
 def deputies_note(meeting: Meeting) -> str:
     """The note on corrected names for a paper that names the deputies, the chair and the officers."""
-    deputies = [item.deputy.name for item in agenda_of(meeting)]
+    deputies = [item.subject.plain_name for item in agenda_of(meeting)]
     return correction_note(meeting, [*deputies, meeting.host_name, *(name for _role, name in officer_names(meeting))])
 
 
@@ -233,7 +233,7 @@ def guests_words(meeting: Meeting, *, present: bool = False) -> str:
 
 def sign_in_sheet(meeting: Meeting) -> SignInSheet:
     """签到册."""
-    posts = {item.assessment.mandate.deputy_id: post_words(item.assessment) for item in agenda_of(meeting)}
+    posts = {item.assessment.subject.deputy_id: post_words(item.assessment) for item in agenda_of(meeting)}
     figures = attendance_of(meeting)
     with override("zh-hans"):
         people = tuple(

@@ -20,7 +20,7 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
     never_came = {person.deputy_id: person for person in excused if person.signed_in_at is None}
     spoke, written, silent, listed, skipped = [], [], [], [], []
     for item in AgendaItem.with_left.filter(meeting=meeting).select_related("assessment__mandate__deputy"):
-        name, turn = item.deputy.distinct_name, done.get(Step(steps.REPORT, item.order).key)
+        name, turn = item.subject.name, done.get(Step(steps.REPORT, item.order).key)
         if item.left_at and not (turn and turn.at <= item.left_at):
             continue
         facts = turn.facts if turn else vars(item.assessment)

@@ -86,7 +86,7 @@ def graded(tally: RecordedTally) -> CertifiedTally:
     questions = (
         QuestionTally(
             number=row.order,
-            title=row.assessment.mandate.deputy.distinct_name,
+            title=row.assessment.subject.name,
             ref=row.assessment.code,
             grades=tuple(verdict["grades"]),
             **{name: verdict[name] for name in ("abstain", "invalid", "bases", "base", "grade")},

@@ -35,8 +35,8 @@ def corrections_of(meeting: Meeting) -> list[Correction]:
     printed = dict(poll.questions.values_list("ref", "title")) if poll else {}
     for item in agenda_of(meeting) if printed else ():
         was = printed.get(item.assessment.code, "").partition("（")[0]
-        if was and was != item.deputy.name.partition("（")[0]:
-            latest.setdefault(was, Correction(was, item.deputy.name, None))
+        if was and was != item.subject.plain_name.partition("（")[0]:
+            latest.setdefault(was, Correction(was, item.subject.plain_name, None))
     return [correction for correction in latest.values() if correction.was != correction.now]
 
 
@@ -52,7 +52,7 @@ def correction_note(meeting: Meeting, names: Collection[str] | None = None) -> s
 
 def deputy_note(*assessments: Assessment) -> str:
     """The note for a paper about these deputies; "" if there is nothing to note."""
-    names = {assessment.mandate.deputy.name for assessment in assessments}
+    names = {assessment.subject.plain_name for assessment in assessments}
     meetings = Meeting.objects.filter(deputies__assessment__in=assessments).exclude(poll_code="", changes=None)
     corrections = (each for meeting in meetings.distinct() for each in corrections_of(meeting))
     return _note(dict.fromkeys(each for each in corrections if each.now in names))
@@ -81,7 +81,7 @@ def officer_names(meeting: Meeting) -> list[tuple[str, str]]:
 def names_at(meeting: Meeting) -> list[str]:
     """Everybody whom the meeting's papers name: deputies, officers, the chair, then the list."""
     listed = {person.deputy_id: person.name for person in meeting.attendees.exclude(deputy=None)}
-    deputies = [listed.get(item.deputy.pk, item.deputy.distinct_name) for item in agenda_of(meeting)]
+    deputies = [listed.get(item.deputy.pk, item.subject.name) for item in agenda_of(meeting)]
     officers = [name for _role, name in officer_names(meeting)]
     people = meeting.attendees.values_list("name", flat=True)
     return list(dict.fromkeys(filter(None, [*deputies, *officers, meeting.host_name, *people])))

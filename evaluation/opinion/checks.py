@@ -29,7 +29,7 @@ def check_collected(assessment: Assessment) -> None:
         raise NotCollected
     if closing := closing_of(assessment):
         day = date_format(timezone.localdate(closing.closed_at), "DATE_FORMAT")
-        raise CollectionClosed(name=assessment.mandate.deputy.distinct_name, day=day)
+        raise CollectionClosed(name=assessment.subject.name, day=day)
 
 
 def check_channel(assessment: Assessment, channel: str) -> None:

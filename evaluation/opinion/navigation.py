@@ -30,7 +30,7 @@ def search(by: Membership, typed: str) -> QuerySet[Opinion]:
 def hit(opinion: Opinion) -> Hit:
     """An opinion has no page of its own."""
     listed = reverse("list_opinions", query={"q": opinion.text[:LONGEST]})
-    return Hit(Truncator(opinion.text).chars(60), listed, opinion.assessment.mandate.deputy.distinct_name)
+    return Hit(Truncator(opinion.text).chars(60), listed, opinion.assessment.subject.name)
 
 
 COLLECTORS = {Role.ORGANISER, Role.GROUP_LEADER, Role.COLLECTOR}

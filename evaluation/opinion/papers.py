@@ -103,7 +103,7 @@ def forum_records(plan: Plan) -> list[ForumRecord]:
 
 
 def _forum(plan: Plan, day: date, place: str, recorder: str, statements: list[Opinion]) -> ForumRecord:
-    names = [opinion.assessment.mandate.deputy.distinct_name for opinion in statements]
+    names = [opinion.assessment.subject.name for opinion in statements]
     several = len(set(names)) > 1
     return ForumRecord(
         round=round_of(plan),

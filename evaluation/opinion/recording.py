@@ -19,11 +19,11 @@ def _collectors_about(assessment: Assessment) -> list[Owner]:
     """Those whom `queries.collector` admits, except the deputy whom it is about."""
     of_group = Q(group=assessment.group_id or 0) | Q(pk=assessment.reviewer_id or 0)
     members = collectors(assessment.plan.congress_id).filter(of_group | Q(role=Role.COLLECTOR, group=None))
-    return [THE_OFFICE, *map(Owner.of_member, members.exclude(deputy=assessment.mandate.deputy_id))]
+    return [THE_OFFICE, *map(Owner.of_member, members.exclude(deputy=assessment.subject.deputy_id))]
 
 
 def _deputy_name(assessment: Assessment) -> str:
-    return assessment.mandate.deputy.distinct_name
+    return assessment.subject.name
 
 
 FOR_COLLECTOR = Recordable(recorder, _collectors_about, visible_to, _deputy_name, private=True)

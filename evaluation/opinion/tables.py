@@ -3,9 +3,11 @@
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.tables import Column, NumberColumn, Table, name_of
+from evaluation.core.tables import Column, NumberColumn, Table
 from evaluation.core.wording import join_words
 from evaluation.opinion.models import Opinion
+from evaluation.plan.subject_column import SubjectColumn
+from evaluation.plan.subjects import subject_columns, subject_search
 
 
 class OpinionsTable(Table):
@@ -19,15 +21,11 @@ class OpinionsTable(Table):
         "text",
         "tags",
         "state",
-        *name_of("assessment__mandate__deputy"),
+        *subject_columns("assessment__"),
     )
     title = _("Opinions collected")
-    search = "text__icontains", "assessment__mandate__deputy__name__contains"
-    name = Column(
-        _("About"),
-        accessor="assessment__mandate__deputy__distinct_name",
-        order_by="assessment__mandate__deputy__pinyin",
-    )
+    search = "text__icontains", *subject_search("assessment__", spelt=False)
+    name = SubjectColumn(_("About"), "assessment__")
     channel = Column(_("Collection channel"), order_by="channel")
     heard_on = Column(_("Date"), order_by="heard_on")
     place = Column(_("Place"), visible=False)

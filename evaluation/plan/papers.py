@@ -113,7 +113,7 @@ def mandate_words(assessment: Assessment) -> str:
 
 def post_words(assessment: Assessment) -> str:
     """Work unit and post for a table. Falls back to the mandate if the roster has neither, as in towns."""
-    return assessment.mandate.deputy.employer_title or mandate_words(assessment)
+    return assessment.subject.post or mandate_words(assessment)
 
 
 def votes_words(counts: Mapping[str, int], abstained: int = 0, invalid: int = 0) -> str:
@@ -182,7 +182,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
 
 def _of_plan(plan: Plan, rules: Rules, listed: list[Assessment]) -> dict[str, Any]:
     """The fields of `OfPlan`. A draft without deputies has groups if its congress has."""
-    written = [about.mandate.deputy.distinct_name for about in listed if about.delivery == Delivery.WRITTEN]
+    written = [about.subject.name for about in listed if about.delivery == Delivery.WRITTEN]
     return {
         "made_on": _launched_on(plan),
         "own_title": plan.title if plan.title != default_title(plan.year) or own_scheme(plan) else "",

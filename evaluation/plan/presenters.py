@@ -13,7 +13,6 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext
 
-from evaluation.core.tables import name_of
 from evaluation.core.transitions import allowed_among
 from evaluation.core.wording import join_clauses, join_words, labelled
 from evaluation.plan.choosing import LeftOffList
@@ -28,6 +27,7 @@ from evaluation.plan.reviewing import Reviewing
 from evaluation.plan.scheme_of_record import own_scheme
 from evaluation.plan.sources import Item, StageDays, days_with_source, items_with_source
 from evaluation.plan.states import Delivery, PlanState, Source, Stage
+from evaluation.plan.subjects import subject_columns
 from evaluation.plan.transitions import AMEND, CANCEL, CHOOSE, COPY, EDIT, RECORD_PAPER_STAGES
 from evaluation.plan.validation import undated
 from evaluation.plan.wording import share_words, warnings_words, words_for
@@ -233,7 +233,7 @@ class PlanPage:
         listed = self.plan.assessments.select_related("mandate__deputy", "group", "reviewer__user")
         if not self.is_draft:
             shown = "code", "plan", "participation", "delivery", "group__name", "reviewer__user__name"
-            listed = listed.only(*shown, *name_of("mandate__deputy"))
+            listed = listed.only(*shown, *subject_columns())
         page = Paginator(listed.order_by("order", "pk"), ON_A_PAGE).get_page(self.page_number)
         if self.is_draft:
             for about in page:

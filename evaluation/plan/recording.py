@@ -35,7 +35,7 @@ def _assessment(row: Any) -> Assessment:
 
 
 def _deputy(row: Model) -> list[Owner]:
-    return [Owner.of_deputy(_assessment(row).mandate.deputy)]
+    return [_assessment(row).subject.owner]
 
 
 def _reviewer(row: Model) -> list[Owner]:
@@ -44,4 +44,4 @@ def _reviewer(row: Model) -> list[Owner]:
 
 
 def _name(row: Model) -> str:
-    return _assessment(row).mandate.deputy.distinct_name
+    return _assessment(row).subject.name

@@ -22,5 +22,5 @@ def reporting_again(plan: Plan) -> set[int]:
             counts = {row.grade: row.count for row in result.grades.all()}
             others = {"abstained": result.abstained, "invalid": result.invalid_rows}
             if is_poor(rules, result.grade, counts, due=result.due, present=result.present, **others):
-                deputies.add(about.mandate.deputy_id)
+                deputies.add(about.subject.deputy_id)
     return deputies

@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.cases.models import Promise
 from evaluation.cases.states import Outcome
 from evaluation.core.tables import Column, StateColumn, Table, by_name
+from evaluation.plan.subjects import subject_search
 from evaluation.public.models import Site
 from evaluation.public.states import Part
 from evaluation.result.making import corrections_for
@@ -93,8 +94,8 @@ class ResultsTable(Table):
     """Grades as announced at the meeting or published afterwards, in agenda order."""
 
     title = _("Duty report results")
-    search = by_name("assessment__mandate__deputy__")
-    name = Column(_("Name"), accessor="assessment__mandate__deputy__distinct_name")
+    search = subject_search("assessment__")
+    name = Column(_("Name"), accessor="assessment__subject__name")
     year = Column(_("Year"), accessor="assessment__plan__year", order_by="assessment__plan__year")
     grade = Column(_("Grade"))
     notified_at = Column(_("Announced"), empty_values=())

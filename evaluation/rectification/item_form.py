@@ -57,7 +57,7 @@ class ItemForm(EntryForm):
             self.offer(step.recorded.owners(item))
         measure = {
             "measure": item.measure,
-            "responsible": item.responsible or item.assessment.mandate.deputy.distinct_name,
+            "responsible": item.responsible or item.assessment.subject.name,
             "due_on": item.due_on,
             "lock_version": item.lock_version,
         }

@@ -110,7 +110,7 @@ class LedgerForm(EntryForm):
         self.assessment = assessment
         self.offer(signers_of(assessment))
         del self.fields[DAY]
-        deputy = assessment.mandate.deputy.distinct_name
+        deputy = assessment.subject.name
         self.rows = [
             LedgerRow(data, prefix=f"item{item.pk}", deputy=deputy, item=item)
             for item in unresolved(assessment)

@@ -26,7 +26,7 @@ def search(by: Membership, typed: str) -> QuerySet[Item]:
 
 
 def hit(item: Item) -> Hit:
-    about = f"{item.assessment.mandate.deputy.distinct_name} · {item.get_state_display()}"
+    about = f"{item.assessment.subject.name} · {item.get_state_display()}"
     return Hit(item.title, reverse("item", args=[item.code]), about)
 
 

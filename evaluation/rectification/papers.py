@@ -90,8 +90,7 @@ def rectify_ledger(plan: Plan) -> RectifyLedger:
         round=round_of(plan),
         made_on=day_of(listed.aggregate(last=LAST_WRITTEN_AT)["last"]),
         items=tuple(
-            LedgerRow(name=item.assessment.mandate.deputy.distinct_name, signer=_signer(item), **_row(item))
-            for item in listed
+            LedgerRow(name=item.assessment.subject.name, signer=_signer(item), **_row(item)) for item in listed
         ),
     )
 
@@ -140,7 +139,7 @@ def open_items_before(plan: Plan) -> tuple[OpenItem, ...]:
     left = items().filter(assessment__plan=plan, source=ItemSource.LAST_YEAR)
     return tuple(
         OpenItem(
-            deputy=item.assessment.mandate.deputy.distinct_name,
+            deputy=item.assessment.subject.name,
             problem=item.problem,
             state=STATE_WORDS[ItemState(item.state)],
         )

@@ -135,7 +135,7 @@ def answerable_for(item: Item) -> QuerySet[Membership]:
     assessment = item.assessment
     inside = Membership.objects.filter(congress=assessment.plan.congress_id, ended_at=None)
     reached = inside.filter(role=Role.ORGANISER) | inside.filter(pk=assessment.reviewer_id or 0)
-    own = Membership.objects.filter(deputy=assessment.mandate.deputy_id).values("user")
+    own = Membership.objects.filter(deputy=assessment.subject.deputy_id).values("user")
     return reached.exclude(user__in=own)
 
 

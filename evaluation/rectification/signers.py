@@ -15,6 +15,6 @@ def signers_of(row: Item | Assessment) -> list[Owner]:
     named = about.reviewer if about.reviewer and about.reviewer.ended_at is None else None
     leaders = Mandate.objects.filter(group=about.group_id or 0, term=about.mandate.term_id)
     leaders = leaders.exclude(group_role=GroupRole.MEMBER).select_related("deputy")
-    left_out = {about.mandate.deputy_id, named.deputy_id if named else None}
+    left_out = {about.subject.deputy_id, named.deputy_id if named else None}
     others = dict.fromkeys(Owner.of_deputy(leader.deputy) for leader in leaders if leader.deputy_id not in left_out)
     return [*([Owner.of_member(named)] if named else []), OFFICE, *others]

@@ -3,7 +3,9 @@
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
-from evaluation.core.tables import Column, Table, TemplateColumn, name_of
+from evaluation.core.tables import Column, Table, TemplateColumn
+from evaluation.plan.subject_column import SubjectColumn
+from evaluation.plan.subjects import subject_columns, subject_search
 from evaluation.rectification.models import Item
 
 
@@ -21,14 +23,13 @@ class ItemsTable(Table):
         "due_on",
         "escalated_at",
         "assessment__code",
-        *name_of("assessment__mandate__deputy"),
+        *subject_columns("assessment__"),
     )
-    search = "problem__icontains", "assessment__mandate__deputy__name__contains"
+    search = "problem__icontains", *subject_search("assessment__", spelt=False)
     problem = Column(_("Problem"), linkify=("item", [A("code")]))
-    name = Column(
+    name = SubjectColumn(
         _("Deputy"),
-        accessor="assessment__mandate__deputy__distinct_name",
-        order_by="assessment__mandate__deputy__pinyin",
+        "assessment__",
         linkify=("list_of_items", [A("assessment__code")]),
     )
     source = Column(_("Source"), visible=False)

@@ -49,7 +49,7 @@ class FileLine:
         """What the person should know before choosing."""
         if self.closed:
             closed = _("%(name)s's report cannot be edited: %(state)s.") % {
-                "name": self.likely[0].assessment.mandate.deputy.distinct_name,
+                "name": self.likely[0].assessment.subject.name,
                 "state": self.likely[0].get_state_display(),
             }
             return closed if self.doubt is None else f"{DOUBTS[self.doubt]} {closed}".replace("。 ", "。")

@@ -5,7 +5,9 @@ from typing import Any
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
-from evaluation.core.tables import Column, NumberColumn, StateColumn, Table, TemplateColumn, by_name, name_of
+from evaluation.core.tables import Column, NumberColumn, StateColumn, Table, TemplateColumn
+from evaluation.plan.subject_column import SubjectColumn
+from evaluation.plan.subjects import subject_columns, subject_search
 from evaluation.report.models import DutyReport
 from evaluation.report.states import ReportState
 
@@ -24,13 +26,12 @@ class ReportsTable(Table):
         "assessment__plan__state",
         "assessment__plan__on_paper",
         "assessment__group__name",
-        *name_of("assessment__mandate__deputy"),
+        *subject_columns("assessment__"),
     )
-    search = by_name("assessment__mandate__deputy__")
-    name = Column(
+    search = subject_search("assessment__")
+    name = SubjectColumn(
         _("Deputy"),
-        accessor="assessment__mandate__deputy__distinct_name",
-        order_by="assessment__mandate__deputy__pinyin",
+        "assessment__",
         linkify=("report", [A("assessment__code")]),
     )
     year = Column(_("Year"), accessor="assessment__plan__year", order_by="assessment__plan__year")

@@ -64,7 +64,7 @@ def take_over_remarks(meeting: Meeting, poll: Poll, asked: dict[int, Assessment]
     VoterRemark.objects.filter(assessment__in=asked.values()).delete()
     names = set(meeting.attendees.values_list("name", flat=True))
     VoterRemark.objects.bulk_create(
-        VoterRemark(assessment=about, text=text, state=_state(text, names - {about.mandate.deputy.name}))
+        VoterRemark(assessment=about, text=text, state=_state(text, names - {about.subject.plain_name}))
         for number, about in asked.items()
         for text in sorted(by_question.get(number, ()))  # an order that says nothing about who wrote them
     )

@@ -36,7 +36,7 @@ def doubts_in(sheet: SignedSheet, plan: Plan) -> Iterator[str]:
     ]
     if late:
         words = _("The meeting was on %(day)s, before the duty reports of %(names)s were submitted.")
-        yield words % {"day": day, "names": join_words(about.mandate.deputy.distinct_name for about in late)}
+        yield words % {"day": day, "names": join_words(about.subject.name for about in late)}
     signers = {"".join(name.split()) for name in (*sheet.scrutineers, *sheet.tellers, sheet.chief)}
     for deputy in (about.mandate.deputy for about in rated):
         if signers & {deputy.name, deputy.distinct_name}:
@@ -58,4 +58,4 @@ def left_standing(assessments: set[int], by: Membership) -> Iterator[str]:
         if links:
             words = _("%(name)s's result is no longer poor. Check these entries, and delete any made by mistake:")
             listed = format_html_join(" · ", '<a href="{}">{}</a>', links)
-            yield format_html("{} {}", words % {"name": about.mandate.deputy.distinct_name}, listed)
+            yield format_html("{} {}", words % {"name": about.subject.name}, listed)

@@ -69,7 +69,7 @@ def _cells(result: Result, rules: Rules) -> tuple[GradeCell, ...]:
 def _rows(results: list[Result], rules: Rules) -> tuple[TallyRow, ...]:
     return tuple(
         TallyRow(
-            name=result.assessment.mandate.deputy.distinct_name,
+            name=result.assessment.subject.name,
             cells=_cells(result, rules),
             abstained=result.abstained,
             invalid_rows=result.invalid_rows,
@@ -111,7 +111,7 @@ def _signed(meeting: Meeting) -> dict[str, Any]:
     if tally is None:
         return {"signers": signers(poll_of(meeting)), "correction": deputies_note(meeting)}
     names = [name for _office, name in signers_of(tally)]
-    respell, deputies = respelling(meeting), [item.deputy.name for item in agenda_of(meeting)]
+    respell, deputies = respelling(meeting), [item.subject.plain_name for item in agenda_of(meeting)]
     return {
         "signers": tuple(office for office, _name in signers_of(tally)),
         "recorded": recorded_words(tally),
@@ -149,11 +149,7 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
         base=base,
         digest=f"无（{HAND_COUNT}）" if first.tally else first.book_digest,  # for the templates of offices
         round_number=first.round_number,
-        warnings=tuple(
-            f"{result.assessment.mandate.deputy.distinct_name}：{result.warnings}"
-            for result in results
-            if result.warnings
-        ),
+        warnings=tuple(f"{result.assessment.subject.name}：{result.warnings}" for result in results if result.warnings),
         by_paper=first.by_paper,
         by_phone=first.by_phone,
         printing=printing_words(poll) if poll else "",
@@ -171,7 +167,7 @@ def comment_summary(meeting: Meeting) -> CommentSummary:
 
 
 def _comments(assessment: Assessment) -> list[CommentRow]:
-    name = assessment.mandate.deputy.distinct_name
+    name = assessment.subject.name
     remarks = [
         CommentRow(name=name, text=remark.text, source=SPOKEN_WORDS[RemarkKind(remark.kind)], problem=remark.is_problem)
         for remark in remarks_about(assessment)

@@ -10,7 +10,9 @@ from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
 from evaluation.core.cells import percent_of
-from evaluation.core.tables import Column, NumberColumn, StateColumn, Table, name_of
+from evaluation.core.tables import Column, NumberColumn, StateColumn, Table
+from evaluation.plan.subject_column import SubjectColumn
+from evaluation.plan.subjects import subject_columns
 from evaluation.result.presenters.result import Row, rule_of, totals_of
 from evaluation.result.queries import notified_on
 
@@ -38,12 +40,11 @@ class ResultsTable(Table):
         "tally",
         "assessment__code",
         "assessment__plan__year",
-        *name_of("assessment__mandate__deputy"),
+        *subject_columns("assessment__"),
     )
-    name = Column(
+    name = SubjectColumn(
         _("Deputy"),
-        accessor="assessment__mandate__deputy__distinct_name",
-        order_by="assessment__mandate__deputy__pinyin",
+        "assessment__",
         linkify=("result", [A("assessment__code")]),
     )
     year = Column(_("Year"), accessor="assessment__plan__year", order_by="assessment__plan__year")

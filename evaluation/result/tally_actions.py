@@ -214,12 +214,10 @@ def _check(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
     fitting = set(may_be_rated(meeting, sheet.held_on).values_list("pk", flat=True))
     for assessment in rated:
         if assessment.pk not in fitting:
-            raise RatedElsewhere(name=assessment.mandate.deputy.distinct_name)
+            raise RatedElsewhere(name=assessment.subject.name)
     if mistakes := mistakes_in(sheet, meeting.plan):
         sentences = (
-            labelled(mistake.deputy.mandate.deputy.distinct_name, mistake.message)
-            if mistake.deputy
-            else mistake.message
+            labelled(mistake.deputy.subject.name, mistake.message) if mistake.deputy else mistake.message
             for mistake in mistakes
         )
         raise SheetRefused(mistakes="\n".join(sentences))
@@ -266,7 +264,7 @@ def _withdraw(result: Result, by: Membership) -> None:
     try:
         result.delete()
     except ProtectedError:
-        raise CannotLeaveOut(name=assessment.mandate.deputy.distinct_name) from None
+        raise CannotLeaveOut(name=assessment.subject.name) from None
     log_event(by, "result.withdraw_result", assessment)
     if result.notified_at:
         notify_deputy(assessment, f"result.withdrawn:{result.tally_id}", WITHDRAWN)

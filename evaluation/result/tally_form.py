@@ -107,7 +107,7 @@ class TallyForm(forms.Form):
             )
         self._ask_notified()
         for assessment in deputies:
-            self._add_row(assessment, (voters or {}).get(assessment.mandate.deputy_id, NO_VOTER))
+            self._add_row(assessment, (voters or {}).get(assessment.subject.deputy_id, NO_VOTER))
 
     def _ask_notified(self) -> None:
         field: Any = self.fields["notified"]
@@ -124,7 +124,7 @@ class TallyForm(forms.Form):
         field.choices, field.initial = list(choices.items()), AT_MEETING if public else NOT_YET
 
     def _add_row(self, assessment: Assessment, voter: str) -> None:
-        code, name = assessment.code, assessment.mandate.deputy.distinct_name
+        code, name = assessment.code, assessment.subject.name
         deliveries = [*Delivery.choices, (NOT_RATED, _("Not rated here"))]
         self.fields[f"{code}-row"] = forms.ChoiceField(
             label=name, choices=deliveries, initial=assessment.delivery, required=False

@@ -13,13 +13,13 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
-from documents.names import marked
 from evaluation.core.asks import Reply, asked_of
 from evaluation.core.models import Todo
-from evaluation.core.tables import name_of, number_of
+from evaluation.core.tables import number_of
 from evaluation.meeting.transitions import CREATE as CREATE_MEETING
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.subjects import subject_name
 from evaluation.plan.todos import period_of
 from evaluation.plan.transitions import CHOOSE, REMIND
 from evaluation.rectification.models import Item
@@ -241,13 +241,13 @@ class HomePage:
     def _escalated(self, who: Membership) -> list[TodoLine]:
         if not any(vars(plan)["has_escalations"] for plan in self.plans):
             return []
-        items = escalated_to(who).values_list("code", "problem", "due_on", *name_of("assessment__mandate__deputy"))
+        items = escalated_to(who).values_list("code", "problem", "due_on", subject_name("assessment__"))
         return [
             TodoLine(
                 _("Follow up overdue rectification"), reverse("item", args=[code]), who,
-                f"{marked(name, mark)} · {problem}", due_on,
+                f"{name} · {problem}", due_on,
             )
-            for code, problem, due_on, name, mark in items
+            for code, problem, due_on, name in items
         ]  # fmt: skip
 
     def _collections(self, who: Membership) -> list[TodoLine]:
@@ -256,7 +256,7 @@ class HomePage:
             TodoLine(
                 _("Record people's opinions of the deputies"), page, who,
                 self.of_year(collection.plan.year), collection.due_on,
-                links=tuple((a.mandate.deputy.distinct_name, f"{page}?assessment={a.pk}") for a in collection.about),
+                links=tuple((a.subject.name, f"{page}?assessment={a.pk}") for a in collection.about),
             )
             for collection in collections_of(who, self.today)
         ]  # fmt: skip

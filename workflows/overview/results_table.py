@@ -5,11 +5,11 @@ from typing import TYPE_CHECKING
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from documents.names import marked
-from evaluation.core.tables import name_of, number_of
+from evaluation.core.tables import number_of
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import assessments_seen_by, rules_of
 from evaluation.plan.states import Participation
+from evaluation.plan.subjects import subject_name
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import lists_visible_to
 from evaluation.rectification.states import ItemState
@@ -34,7 +34,7 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
     results = {pk: values for pk, *values in readable.values_list("assessment", *figures)}
     deputies = seen.annotate(reads_items=Q(pk__in=lists_visible_to(reader).filter(plan=plan).values("pk")))
     listed = deputies.order_by("order", "pk").values_list(
-        "pk", *name_of("mandate__deputy"), "group__name", "participation", "report__accepted__words_low", "reads_items",
+        "pk", subject_name(), "group__name", "participation", "report__accepted__words_low", "reads_items",
         number_of(Item.objects.all(), "assessment"),
         number_of(Item.objects.filter(state=ItemState.CLOSED), "assessment"),
     )  # fmt: skip
@@ -53,11 +53,11 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
     labels = {value: str(label) for value, label in Participation.choices}
     rows: list[list[Value]] = []
     by_hand: list[str | None] = []
-    for pk, name, mark, group, part, words, reads_items, *items in listed:
+    for pk, name, group, part, words, reads_items, *items in listed:
         *outcome, tally = results.get(pk, [None] * len(figures))
         votes = [counts.get((pk, grade)) for grade in rules.scale]
         problems = items if reads_items else [None, None]
-        rows.append([marked(name, mark), group, labels[part], words, *votes, *outcome, *problems])
+        rows.append([name, group, labels[part], words, *votes, *outcome, *problems])
         by_hand.append(_("Counted by hand") if tally else None)
     if not any(by_hand):
         return heading, rows

@@ -10,11 +10,13 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.tables import Column, NumberColumn, Table, by_name, name_of
+from evaluation.core.tables import Column, NumberColumn, Table
 from evaluation.core.wording import labelled
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.poor_results import poor_grades
 from evaluation.plan.states import Participation
+from evaluation.plan.subject_column import SubjectColumn
+from evaluation.plan.subjects import subject_columns, subject_search
 from evaluation.report.states import ReportState
 from evaluation.result.states import ResultState
 
@@ -93,7 +95,7 @@ class StageColumn(Column):
 class YearTable(Table):
     """The year at a glance: each deputy × each stage."""
 
-    search = by_name("mandate__deputy__")
+    search = subject_search()
     per_page = 30
     looks = "cards brief named"
     reads = (
@@ -106,9 +108,9 @@ class YearTable(Table):
         "result__state",
         "result__grade",
         "result__tally",
-        *name_of("mandate__deputy"),
+        *subject_columns(),
     )
-    name = Column(_("Deputy"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin")
+    name = SubjectColumn(_("Deputy"))
     group = Column(_("Group"), accessor="group__name", visible=False)
     participation = Column(_("Participation"), visible=False)
     is_late = Column(_("Late"), visible=False)

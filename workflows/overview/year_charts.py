@@ -10,13 +10,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from evaluation.core.patterns import patterns_of
-from evaluation.core.tables import name_of
 from evaluation.opinion import queries as opinions
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.presenters import topics_chart
 from evaluation.opinion.states import OpinionState
 from evaluation.plan.proposal import covered
 from evaluation.plan.states import Stage
+from evaluation.plan.subjects import subject_columns
 from evaluation.rectification import queries as rectification
 from evaluation.rectification.states import ItemState
 from evaluation.result import queries as results
@@ -73,7 +73,7 @@ class YearCharts:
         seen = results.visible_to(self.reader).filter(assessment__plan=self.plan).select_related(None)
         seen = seen.select_related("assessment__group", "assessment__mandate__deputy")
         shown = "grade", "returned", "abstained", "invalid_rows", "assessment__group__name"
-        seen = seen.only(*shown, *name_of("assessment__mandate__deputy"))
+        seen = seen.only(*shown, *subject_columns("assessment__"))
         found = list(seen.order_by("assessment__group__order", "assessment__order"))
         prefetch_related_objects(found if len(found) <= MOST_BARS else found[:1], "grades")
         return found

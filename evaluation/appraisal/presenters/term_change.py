@@ -6,10 +6,9 @@ from django.db.models import QuerySet
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
-from documents.names import marked
 from documents.tables import Value
 from evaluation.appraisal.queries import without_mandate
-from evaluation.core.tables import name_of
+from evaluation.plan.subjects import subject_name, subject_value
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE
 from evaluation.rectification.queries import visible_to as items_visible_to
@@ -29,7 +28,7 @@ class TermChange:
 
     @cached_property
     def items(self) -> QuerySet[Item]:
-        return items_visible_to(self.by).exclude(state__in=DONE).order_by("assessment__mandate__deputy__pinyin", "pk")
+        return items_visible_to(self.by).exclude(state__in=DONE).order_by(subject_value("pinyin", "assessment__"), "pk")
 
     @cached_property
     def suggestions(self) -> QuerySet[Suggestion]:
@@ -51,10 +50,10 @@ class TermChange:
     def sheet(self) -> tuple[list[str], list[list[Value]]]:
         """The handover list of open items for the next term, to be signed."""
         heading = [_("Deputy"), _("What"), _("Matter"), _("Status"), _("Due"), _("Handed over to")]
-        read = self.items.values_list(*name_of("assessment__mandate__deputy"), "problem", "state", "due_on")
+        read = self.items.values_list(subject_name("assessment__"), "problem", "state", "due_on")
         items: list[list[Value]] = [
-            [marked(name, mark), _("Rectification"), problem, str(ItemState(state).label), due_on, ""]
-            for name, mark, problem, state, due_on in read
+            [name, _("Rectification"), problem, str(ItemState(state).label), due_on, ""]
+            for name, problem, state, due_on in read
         ]
         under_way: Any = listed(self.suggestions)  # `listed` adds annotations
         suggestions: list[list[Value]] = [

@@ -113,6 +113,6 @@ def file_rectification(
 def supplement_rectification(*, assessment: Assessment, papers: Sequence[Paper], by: Membership) -> None:
     """Seal what `file_rectification` returned, with the deputy's evidence, if there is anything."""
     attached = [each for each in attachments(assessment.plan, assessment) if each.kind in RECTIFICATION_PAPERS]
-    reason = f"整改材料（{assessment.mandate.deputy.distinct_name}）"
+    reason = f"整改材料（{assessment.subject.name}）"
     if papers or attached:
         file_supplement(plan=assessment.plan, papers=papers, attached=attached, reason=reason, by=by)

@@ -62,7 +62,7 @@ def _may_read(by: Membership, entry: Entry) -> bool:
         return True
     if entry.assessment is None:
         return entry.kind in FOR_EVERYBODY
-    own = entry.assessment.mandate.deputy_id == by.deputy_id
+    own = entry.assessment.subject.deputy_id == by.deputy_id
     return entry.assessment.group_id == by.group_id and not own
 
 
@@ -75,7 +75,7 @@ def list_papers(request: MemberRequest, code: str) -> HttpResponse:
     if about := request.GET.get("about"):
         assessment = get_object_or_404(deputies_of(plan), code=about)
         facts = _facts(by, plan, [entry for entry in of_deputy(assessment) if _may_read(by, entry)])
-        return render(request, "archive/list_papers.html", {**facts, "title": assessment.mandate.deputy.distinct_name})
+        return render(request, "archive/list_papers.html", {**facts, "title": assessment.subject.name})
     if meeting_code := request.GET.get("meeting"):
         meeting = get_object_or_404(meetings, code=meeting_code)
         kit = {"meeting": meeting, "kit": Kit.objects.filter(meeting=meeting).last(), "job": last_job(meeting)}

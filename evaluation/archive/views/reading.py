@@ -163,7 +163,7 @@ def export_filed_papers(request: MemberRequest, code: str) -> HttpResponse:
     rows = [
         [
             NAMES[paper.kind],
-            paper.assessment.mandate.deputy.distinct_name if paper.assessment else "",
+            paper.assessment.subject.name if paper.assessment else "",
             paper.file_name,
             paper.written_on,
             paper.made_at,

@@ -33,7 +33,7 @@ def _carried(meeting: Meeting) -> dict[Changed, str]:
         Changed.TIME: f"{starts:%H:%M}",
         Changed.PLACE: meeting.place,
         Changed.HOST: meeting.host_name,
-        Changed.AGENDA: "、".join(item.deputy.distinct_name for item in agenda),
-        Changed.WRITTEN: "、".join(item.deputy.distinct_name for item in agenda if item.written),
+        Changed.AGENDA: "、".join(item.subject.name for item in agenda),
+        Changed.WRITTEN: "、".join(item.subject.name for item in agenda if item.written),
         Changed.VOTERS: str(meeting.attendees.filter(votes=True).count()),
     }

@@ -15,10 +15,10 @@ from evaluation.roster.models import Membership
 def start_clock(*, agenda_item: AgendaItem, by: Membership) -> Logged[AgendaItem]:
     """Start, or go on after a pause or a stop pressed by mistake. Raises ClockBusy while another one runs."""
     if agenda_item.written:
-        raise ReportsInWriting(name=agenda_item.deputy.distinct_name)
+        raise ReportsInWriting(name=agenda_item.subject.name)
     busy = speaking_item(agenda_item.meeting)
     if busy is not None and busy.pk != agenda_item.pk:
-        raise ClockBusy(name=busy.deputy.distinct_name)
+        raise ClockBusy(name=busy.subject.name)
     _check(agenda_item, ClockState.WAITING, ClockState.PAUSED, ClockState.DONE)
     agenda_item.clock, agenda_item.running_since = ClockState.RUNNING, timezone.now()
     agenda_item.save()

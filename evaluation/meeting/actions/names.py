@@ -32,7 +32,7 @@ def correct_name(*, meeting: Meeting, was: str, now: str, by: Membership) -> Log
     if not now or now in names:
         raise NameInUse
     person = meeting.attendees.filter(name=was).first()
-    reporting = next((item.deputy for item in agenda_of(meeting) if item.deputy.distinct_name == was), None)
+    reporting = next((item.deputy for item in agenda_of(meeting) if item.subject.name == was), None)
     listed = (person.deputy or person.member or person.voter) if person else reporting
     if isinstance(listed, Deputy):
         edit_deputy(deputy=listed, lock_version=listed.lock_version, facts={"name": now}, by=by)

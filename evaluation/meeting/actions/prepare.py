@@ -79,12 +79,12 @@ def set_agenda(*, meeting: Meeting, assessments: Iterable[Assessment], by: Membe
     fitting = set(deputies_without_meeting(meeting).values_list("pk", flat=True))
     for assessment in chosen:
         if assessment.pk not in fitting:
-            raise WrongAgenda(name=assessment.mandate.deputy.distinct_name)
+            raise WrongAgenda(name=assessment.subject.name)
     with keeping_changes(meeting, by, wanted=meeting.state == MeetingState.READY):
         listed = AgendaItem.with_left.filter(Q(left_at=None) | Q(assessment__in=chosen), meeting=meeting)
         minuted = listed.filter(remarks__isnull=False)  # the meeting had begun, and that step was taken back
         if dropped := minuted.exclude(assessment__in=chosen).first():
-            raise InTheMinutes(name=dropped.deputy.distinct_name)
+            raise InTheMinutes(name=dropped.subject.name)
         kept = {item.assessment_id: item.pk for item in minuted}
         listed.exclude(pk__in=kept.values()).delete()
         places = {assessment.pk: order for order, assessment in enumerate(chosen, start=1)}

@@ -133,11 +133,11 @@ def _poll_facts(meeting: Meeting) -> dict[str, Any]:
         "questions": [
             QuestionSpec(
                 number=number,
-                title=agenda_item.deputy.distinct_name,
-                subtitle=agenda_item.deputy.title_beside_name,
+                title=agenda_item.subject.name,
+                subtitle=agenda_item.subject.post_beside_name,
                 ref=agenda_item.assessment.code,
-                recused=int(agenda_item.assessment.mandate.deputy_id in recused),
-                recused_ref=recused.get(agenda_item.assessment.mandate.deputy_id, ""),
+                recused=int(agenda_item.assessment.subject.deputy_id in recused),
+                recused_ref=recused.get(agenda_item.assessment.subject.deputy_id, ""),
             )
             for number, agenda_item in enumerate(rated_on(meeting), start=1)
         ],

@@ -42,5 +42,5 @@ def unaccepted_words(meeting: Meeting) -> list[str]:
     for agenda_item in without_accepted_report(meeting):
         report = getattr(agenda_item.assessment, "report", None)
         state = report.get_state_display() if report else _("not started")
-        words.append(_("%(name)s: %(state)s") % {"name": agenda_item.deputy.distinct_name, "state": state})
+        words.append(_("%(name)s: %(state)s") % {"name": agenda_item.subject.name, "state": state})
     return words

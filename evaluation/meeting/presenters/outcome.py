@@ -95,7 +95,7 @@ def to_announce(meeting: Meeting) -> list[Outcome]:
 
 def _signed(meeting: Meeting, poll: Poll) -> list[Outcome]:
     """Under today's spelling, and without a deputy who left after the ballots were printed."""
-    names = {item.assessment.code: item.deputy.distinct_name for item in agenda_of(meeting)}
+    names = {item.assessment.code: item.subject.name for item in agenda_of(meeting)}
     tally, titles = certified_tally(poll), dict(poll.questions.values_list("number", "subtitle"))
     return [
         outcome(

@@ -122,7 +122,7 @@ def sheet_of(meeting: Meeting) -> Sheet:
 
 
 def _name(agenda_item: AgendaItem | None) -> str:
-    return agenda_item.deputy.distinct_name if agenda_item else ""
+    return agenda_item.subject.name if agenda_item else ""
 
 
 def _is_written(step: Step, agenda_item: AgendaItem | None) -> bool:

@@ -62,7 +62,7 @@ def _special_words(meeting: Meeting, step: Step) -> str:
     """Where the usual sentence, the office's own too, would say what does not happen; else empty."""
     item = agenda_of(meeting).filter(order=step.order).first() if step.kind == steps.REPORT else None
     if item is not None and item.written:
-        return _("Deputy %(name)s reports in writing.") % {"name": item.deputy.distinct_name}
+        return _("Deputy %(name)s reports in writing.") % {"name": item.subject.name}
     if step.kind == steps.CLOSE and not meeting.practice:
         poll = poll_of(meeting)
         if poll is None or poll.state == State.VOID:
@@ -137,7 +137,7 @@ def _officers(meeting: Meeting, _step: Step) -> Facts:
 
 def _speaker(meeting: Meeting, step: Step) -> Facts:
     agenda_item: AgendaItem | None = agenda_of(meeting).filter(order=step.order).first()
-    name = agenda_item.deputy.distinct_name if agenda_item else ""
+    name = agenda_item.subject.name if agenda_item else ""
     return {"name": name, "minutes": rules_of(meeting).minutes_limit or ""}
 
 

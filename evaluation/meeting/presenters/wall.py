@@ -123,11 +123,11 @@ def _speech(meeting: Meeting, step: Step) -> Scene:
     if item.written and not asking:
         doing = item.assessment.get_delivery_display()
     speaker = Speaker(
-        name=item.deputy.distinct_name,
-        title=item.deputy.title_beside_name,
+        name=item.subject.name,
+        title=item.subject.post_beside_name,
         number=number,
         count=len(agenda),
-        after=later[0].deputy.distinct_name if later else "",
+        after=later[0].subject.name if later else "",
         clock=None if asking or item.written else Clock.of(item, rules_of(meeting).minutes_limit),
     )
     return Scene("speech", doing, speaker=speaker)

@@ -45,6 +45,6 @@ def reopen_collection(*, assessment: Assessment, reason: str, by: Membership) ->
     """
     closing = reopen(CollectionClosing, assessment, reason, by)
     if closing is None:
-        raise CollectionOpen(name=assessment.mandate.deputy.distinct_name)
+        raise CollectionOpen(name=assessment.subject.name)
     OpinionPoster.objects.filter(assessment=assessment, closed_at=closing.closed_at).update(closed_at=None)
     return Logged(assessment, {"turn": closing.turn})

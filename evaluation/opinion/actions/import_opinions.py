@@ -35,7 +35,7 @@ def import_opinions(*, plan: Plan, rows: Sequence[OpinionRow], by: Membership) -
 
     Raises RowErrors with the row, column and reason of every error; then nothing is saved.
     """
-    homes = {a.mandate.deputy.distinct_name: a for a in within_reach(by).filter(plan=plan)}
+    homes = {a.subject.name: a for a in within_reach(by).filter(plan=plan)}
     lock_assessments(*(homes[name] for name in {row.deputy for row in rows} & homes.keys()))
     errors: list[tuple[int, str, str]] = []
     found = [_read(row, homes, by, errors) for row in rows]
@@ -48,7 +48,7 @@ def import_opinions(*, plan: Plan, rows: Sequence[OpinionRow], by: Membership) -
 
 def errors_in(plan: Plan, rows: Sequence[OpinionRow], by: Membership) -> list[tuple[int, str, str]]:
     """What `import_opinions` would refuse: (row, column, reason)."""
-    homes = {a.mandate.deputy.distinct_name: a for a in within_reach(by).filter(plan=plan)}
+    homes = {a.subject.name: a for a in within_reach(by).filter(plan=plan)}
     errors: list[tuple[int, str, str]] = []
     for row in rows:
         _read(row, homes, by, errors)

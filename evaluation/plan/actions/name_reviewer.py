@@ -32,5 +32,5 @@ def assign_reviewers(plan: Plan, new: Assessment | None = None, others: Membersh
         Assessment.objects.filter(pk__in=[about.pk for about in reviewing.lacking]).update(reviewer=others)
         reviewing = Reviewing(plan)
     if reviewing.lacking:
-        raise NobodyReviews(names=join_words(about.mandate.deputy.distinct_name for about in reviewing.lacking))
+        raise NobodyReviews(names=join_words(about.subject.name for about in reviewing.lacking))
     reviewing.assign([new.pk] if new else [about.pk for about in reviewing.deputies])

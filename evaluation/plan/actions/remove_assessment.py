@@ -27,7 +27,7 @@ def remove_assessment(*, assessment: Assessment, by: Membership, mandate: Mandat
 
     Raises StillReferredTo, LastDeputy, and what replacing and rejoining do.
     """
-    plan, name = assessment.plan, assessment.mandate.deputy.distinct_name
+    plan, name = assessment.plan, assessment.subject.name
     if entries := join_words(_entries_about(assessment)):
         raise StillReferredTo(name=name, entries=entries)
     logged: Facts = {"assessment": assessment.pk, "deputy": name, "participation": assessment.participation}

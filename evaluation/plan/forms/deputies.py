@@ -57,7 +57,7 @@ class WrittenForm(LeaveForm):
     def __init__(self, data: Any = None, *, assessments: list[Assessment], reason: str) -> None:
         written = [about.code for about in assessments if about.delivery == Delivery.WRITTEN]
         super().__init__(data, initial={"written": written, "shown": " ".join(written), "reason": reason})
-        names = [(about.code, about.mandate.deputy.distinct_name) for about in assessments]
+        names = [(about.code, about.subject.name) for about in assessments]
         self.fields["written"].choices = names  # type: ignore[attr-defined]
 
 

@@ -51,7 +51,7 @@ def _notify(item: Item, text: str, key: str, **facts: str) -> None:
         to=[member.user_id for member in answerable_for(item)],
         key=key,
         text=text,
-        facts={"problem": item.title, "name": item.assessment.mandate.deputy.distinct_name, **facts},
+        facts={"problem": item.title, "name": item.assessment.subject.name, **facts},
         link=reverse("item", args=[item.code]),
     )
 

@@ -64,7 +64,7 @@ def add_item(
         raise NotRectified
     if closing := closing_of(assessment):
         day = date_format(timezone.localdate(closing.closed_at), "DATE_FORMAT")
-        raise ListClosed(name=assessment.mandate.deputy.distinct_name, day=day)
+        raise ListClosed(name=assessment.subject.name, day=day)
     if not problem.strip():
         raise WordsNeeded(field=Item._meta.get_field("problem").verbose_name)  # noqa: SLF001 - Django documents it
     name, origin = FIELDS.get(type(raised), ("", ItemSource.SELF if by.role == Role.DEPUTY else source))
@@ -109,7 +109,7 @@ def reopen_list(*, assessment: Assessment, reason: str, by: Membership) -> Logge
     """
     closing = reopen(ListClosing, assessment, reason, by)
     if closing is None:
-        raise ListOpen(name=assessment.mandate.deputy.distinct_name)
+        raise ListOpen(name=assessment.subject.name)
     return Logged(assessment, {"turn": closing.turn})
 
 
@@ -119,12 +119,12 @@ def carry_over_items(*, assessments: Sequence[Assessment], by: Membership) -> li
 
     Takes a batch because a city's plan can have hundreds.
     """
-    coming = {one.mandate.deputy_id: one for one in assessments}
+    coming = {one.subject.deputy_id: one for one in assessments}
     left = left_open_before(assessments[0].plan, list(coming)).values("pk")
     old = list(CARRY_OVER.open_to(by).filter(pk__in=left).select_for_update(of=("self",), no_key=True))
     new = [
         Item.objects.create(
-            assessment=coming[item.assessment.mandate.deputy_id], source=ItemSource.LAST_YEAR, came_from=item,
+            assessment=coming[item.assessment.subject.deputy_id], source=ItemSource.LAST_YEAR, came_from=item,
             opinion_id=item.opinion_id, problem=item.problem, measure=item.measure, responsible=item.responsible,
         )
         for item in old

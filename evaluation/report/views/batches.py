@@ -88,6 +88,6 @@ def _show_summary(request: MemberRequest, taken: list[TakenFile]) -> HttpRespons
     messages.success(request, message)
     for one in taken:
         if one.refusal is not None:
-            deputy = one.report.assessment.mandate.deputy.distinct_name
+            deputy = one.report.assessment.subject.name
             messages.warning(request, _("%(name)s: %(reason)s") % {"name": deputy, "reason": one.refusal})
     return redirect("list_reports")

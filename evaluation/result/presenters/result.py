@@ -110,7 +110,7 @@ def rule_of(result: Result) -> str:
 
 
 def _name(result: Result) -> str:
-    return result.assessment.mandate.deputy.distinct_name
+    return result.assessment.subject.name
 
 
 @dataclass(frozen=True)

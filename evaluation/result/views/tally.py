@@ -122,7 +122,7 @@ def correct_tally(request: MemberRequest, code: str) -> HttpResponse:
     def corrected(entry: RecordedTally) -> HttpResponse:
         messages.success(request, _("Scans saved.") if entry == tally else _("Correction recorded."))
         again = entry.results.filter(notified_entered_at__gte=began).select_related("assessment__mandate__deputy")
-        if names := join_words(result.assessment.mandate.deputy.distinct_name for result in again):
+        if names := join_words(result.assessment.subject.name for result in again):
             words = _("The time to object starts anew for %(names)s. Give each of them the new feedback letter.")
             messages.warning(request, words % {"names": names})
         for sentence in left_standing(poor - rated_poorly(entry), request.membership):

@@ -10,7 +10,7 @@ from evaluation.core.wording import join_words
 from evaluation.meeting import steps
 from evaluation.meeting.departures import misprint_of
 from evaluation.meeting.minimum import minimum_words
-from evaluation.meeting.models import Meeting
+from evaluation.meeting.models import Meeting, line_of
 from evaluation.meeting.queries import agenda_of, attendance_of, poll_of, rules_of
 from evaluation.meeting.states import ClockState, Presence
 from evaluation.meeting.steps import Step
@@ -139,7 +139,7 @@ def _speech(meeting: Meeting, step: Step) -> Iterator[Check]:
     if agenda_item is None:
         return
     if step.kind == steps.REPORT and not agenda_item.written:
-        away = meeting.attendees.filter(deputy=agenda_item.deputy, presence=Presence.LEAVE).first()
+        away = line_of(agenda_item.assessment, meeting.attendees.filter(presence=Presence.LEAVE))
         if away is not None:
             text = _("%(name)s is excused (%(reason)s). Change to a written report, or skip this step")
             yield Check(text % {"name": away.name, "reason": away.leave_reason}, met=False, blocks=False)

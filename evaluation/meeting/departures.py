@@ -10,7 +10,7 @@ from evaluation.meeting.states import NOT_OVER
 from evaluation.plan.models import Assessment
 from evaluation.plan.states import Participation
 from evaluation.roster.models import Deputy, Mandate
-from evaluation.roster.seats import has_ended, not_ended
+from evaluation.roster.seats import not_ended
 from voting.models import Poll
 from voting.states import BEFORE_OPENING, SIGNED, State
 
@@ -28,7 +28,7 @@ def meetings_to_come() -> QuerySet[Meeting]:
 def belongs(item: AgendaItem, meeting: Meeting) -> bool:
     """Whether the deputy takes part in the round and still holds the seat on the day of the meeting."""
     assessment = item.assessment
-    return assessment.participation == Participation.ACTIVE and not has_ended(assessment.mandate, seat_day(meeting))
+    return assessment.participation == Participation.ACTIVE and not assessment.subject.has_left(seat_day(meeting))
 
 
 def takes_newcomers(meeting: Meeting) -> bool:

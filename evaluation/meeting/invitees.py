@@ -8,9 +8,11 @@ from django.db.models import Q
 from evaluation.meeting.departures import unseated_deputies
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.meeting.queries import agenda_of, rated_on, rules_of
+from evaluation.plan.models import Assessment
 from evaluation.roster.models import Deputy, StandingMember, VoterRep
 
 LISTS = ("member", "voter", "deputy")  # on which lists of the roster a person may stand
+LINKS = (*LISTS, "assessment")  # and, for a name that is on none of them, its place in the plan
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,10 +26,11 @@ class Invitee:
     member: StandingMember | None = None
     voter: VoterRep | None = None
     deputy: Deputy | None = None
+    assessment: Assessment | None = None
 
     def is_known_as(self, person: Attendee) -> bool:
         """Whether both are the same line of one list. A name alone says nothing."""
-        lines = ((getattr(self, name), getattr(person, f"{name}_id")) for name in LISTS)
+        lines = ((getattr(self, name), getattr(person, f"{name}_id")) for name in LINKS)
         return any(line is not None and line.pk == known for line, known in lines)
 
 
@@ -44,9 +47,15 @@ def missing_from(meeting: Meeting) -> list[Invitee]:
 
 
 def reporting(meeting: Meeting) -> list[Invitee]:
-    """The deputies on the agenda, in its order."""
-    deputies = [agenda_item.deputy for agenda_item in agenda_of(meeting)]
-    return [Invitee(deputy.name, deputy.employer_title, deputy=deputy) for deputy in deputies]
+    """Who is on the agenda, in its order."""
+    return [_reporter(agenda_item.assessment) for agenda_item in agenda_of(meeting)]
+
+
+def _reporter(assessment: Assessment) -> Invitee:
+    subject = assessment.subject
+    if deputy := subject.roster_entry:
+        return Invitee(subject.plain_name, subject.post, deputy=deputy)
+    return Invitee(subject.name, subject.post, assessment=assessment)
 
 
 def _committee(meeting: Meeting) -> Iterator[Invitee]:

@@ -1,3 +1,4 @@
+from collections.abc import Iterable
 from functools import cache
 
 from django.db import models
@@ -20,6 +21,7 @@ from evaluation.meeting.states import (
 from evaluation.meeting.tally_models import RecordedRow, RecordedTally  # noqa: F401 - Django looks for models here
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import Delivery
+from evaluation.plan.subjects import Subject, named_by_roster
 from evaluation.roster.models import Congress, Deputy, DeputyGroup, Membership, StandingMember, VoterRep
 from evaluation.roster.queries import plain
 
@@ -115,15 +117,21 @@ class AgendaItem(models.Model):
         return self.assessment.delivery == Delivery.WRITTEN
 
     @property
-    def deputy(self) -> Deputy:
-        return self.assessment.mandate.deputy
+    def subject(self) -> Subject:
+        return self.assessment.subject
+
+    @property
+    def deputy(self) -> Deputy | None:
+        """None for somebody on no roster; `subject` names everybody."""
+        return self.subject.deputy
 
 
 @cache  # slow to build, and every list of people needs it
 def on_agenda() -> Exists:
     """Whether somebody on the list stands on the agenda of that very meeting."""
     agenda = AgendaItem.objects.filter(meeting=OuterRef("meeting"))
-    return Exists(agenda.filter(assessment__mandate__deputy=OuterRef("deputy")))
+    as_deputy = named_by_roster("assessment__") & Q(assessment__mandate__deputy=OuterRef("deputy"))
+    return Exists(agenda.filter(as_deputy | Q(assessment=OuterRef("assessment"))))
 
 
 class AttendeeManager(models.Manager["Attendee"]):
@@ -145,6 +153,8 @@ class Attendee(models.Model):
     member = models.ForeignKey(StandingMember, models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)
     voter = models.ForeignKey(VoterRep, models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)
     deputy = models.ForeignKey(Deputy, models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)
+    # who this is in the plan, for somebody who reports without being on the roster
+    assessment = models.ForeignKey(Assessment, models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)
     others = models.ManyToManyField("self")  # namesakes who are other people: somebody has said so
     presence = models.CharField(max_length=8, choices=Presence, default=Presence.EXPECTED)
     leave_reason = models.CharField(max_length=200, blank=True)
@@ -167,7 +177,7 @@ class Attendee(models.Model):
                 models.UniqueConstraint(
                     fields=[who, "meeting"], condition=Q((f"{who}__isnull", False)), name=f"attendee_{who}_once"
                 )
-                for who in ("member", "voter", "deputy")
+                for who in ("member", "voter", "deputy", "assessment")
             ),
             models.CheckConstraint(condition=~Q(votes=True, staff=True), name="attendee_staff_without_vote"),
         ]
@@ -187,6 +197,11 @@ class Attendee(models.Model):
     def plain_name(self) -> str:
         return plain(self.name)
 
+    def is_subject_of(self, assessment: Assessment) -> bool:
+        """`on_agenda` for one assessment."""
+        deputy = assessment.subject.roster_entry
+        return self.deputy_id == deputy.pk if deputy else self.assessment_id == assessment.pk
+
     @property
     def ref(self) -> str:
         """How the vote's own list refers to this person."""
@@ -205,6 +220,11 @@ class Attendee(models.Model):
             if holds
         ]
         return _(", ").join(map(str, found)) or str(Capacity.GUEST.label)
+
+
+def line_of(assessment: Assessment, people: Iterable[Attendee]) -> Attendee | None:
+    """Who of these people is the subject of the assessment."""
+    return next((person for person in people if person.is_subject_of(assessment)), None)
 
 
 class Remark(models.Model):

@@ -22,7 +22,7 @@ from documents.facts import (
     Totals,
     ZeroReport,
 )
-from evaluation.meeting.models import Meeting, on_agenda
+from evaluation.meeting.models import Meeting, line_of, on_agenda
 from evaluation.meeting.presenters.officers import SCRUTINY, officers_of, signers
 from evaluation.meeting.presenters.outcome import outcomes_of
 from evaluation.meeting.presenters.people import others_words, own_line
@@ -233,14 +233,13 @@ def guests_words(meeting: Meeting, *, present: bool = False) -> str:
 
 def sign_in_sheet(meeting: Meeting) -> SignInSheet:
     """签到册."""
-    posts = {item.assessment.subject.deputy_id: post_words(item.assessment) for item in agenda_of(meeting)}
+    listed = list(meeting.attendees.all())
+    posts = {line_of(item.assessment, listed): post_words(item.assessment) for item in agenda_of(meeting)}
     figures = attendance_of(meeting)
     with override("zh-hans"):
         people = tuple(
-            AttendeeRow(
-                name=person.name, post=person.title or posts.get(person.deputy_id or 0, ""), kind=person.capacity
-            )
-            for person in meeting.attendees.all()
+            AttendeeRow(name=person.name, post=person.title or posts.get(person, ""), kind=person.capacity)
+            for person in listed
         )
         return SignInSheet(
             **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share

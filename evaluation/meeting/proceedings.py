@@ -4,7 +4,7 @@ from typing import Any
 
 from documents.facts.minutes import ReasonRow
 from evaluation.meeting import steps
-from evaluation.meeting.models import AgendaItem, Attendee, Meeting, StepDone
+from evaluation.meeting.models import AgendaItem, Attendee, Meeting, StepDone, line_of
 from evaluation.meeting.queries import done_steps
 from evaluation.meeting.spelling import respelling
 from evaluation.meeting.states import ClockState, Presence
@@ -17,14 +17,14 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
     """The fields of the minutes that say who reported and how, who was excused, and what was skipped."""
     done, respell = done_steps(meeting), respelling(meeting)
     excused = list(meeting.attendees.filter(presence=Presence.LEAVE))
-    never_came = {person.deputy_id: person for person in excused if person.signed_in_at is None}
+    never_came = [person for person in excused if person.signed_in_at is None]
     spoke, written, silent, listed, skipped = [], [], [], [], []
     for item in AgendaItem.with_left.filter(meeting=meeting).select_related("assessment__mandate__deputy"):
         name, turn = item.subject.name, done.get(Step(steps.REPORT, item.order).key)
         if item.left_at and not (turn and turn.at <= item.left_at):
             continue
         facts = turn.facts if turn else vars(item.assessment)
-        if reason := _skipped(turn) or _away(item, facts, never_came.get(item.deputy.pk)):
+        if reason := _skipped(turn) or _away(item, facts, line_of(item.assessment, never_came)):
             silent.append(ReasonRow(name=name, reason=respell(reason)))
         elif facts.get("delivery") == Delivery.WRITTEN:
             written.append(ReasonRow(name=name, reason=respell(facts["delivery_reason"])))

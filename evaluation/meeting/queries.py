@@ -183,7 +183,8 @@ def namesakes_open(meeting: Meeting) -> NamesakesOpen | None:
 
 def _known_apart(one: Attendee, other: Attendee) -> bool:
     """Two lines of one list of the roster are two people; else somebody has to say so, here or in the roster."""
-    lists = ((one.member_id, other.member_id), (one.voter_id, other.voter_id), (one.deputy_id, other.deputy_id))
+    lists = [(one.member_id, other.member_id), (one.voter_id, other.voter_id), (one.deputy_id, other.deputy_id)]
+    lists.append((one.assessment_id, other.assessment_id))
     return (
         any(a and b for a, b in lists) or other in one.others.all() or _in_roster(one, other) or _in_roster(other, one)
     )

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from django.utils import timezone
 
-from evaluation.meeting.models import Meeting
+from evaluation.meeting.models import Meeting, line_of
 from evaluation.meeting.queries import agenda_of, poll_of
 from evaluation.plan.days import chinese_day
 from evaluation.plan.models import Assessment
@@ -52,10 +52,10 @@ def correction_note(meeting: Meeting, names: Collection[str] | None = None) -> s
 
 def deputy_note(*assessments: Assessment) -> str:
     """The note for a paper about these deputies; "" if there is nothing to note."""
-    names = {assessment.subject.plain_name for assessment in assessments}
+    names = {assessment.subject.plain_name.partition("（")[0] for assessment in assessments}
     meetings = Meeting.objects.filter(deputies__assessment__in=assessments).exclude(poll_code="", changes=None)
     corrections = (each for meeting in meetings.distinct() for each in corrections_of(meeting))
-    return _note(dict.fromkeys(each for each in corrections if each.now in names))
+    return _note(dict.fromkeys(each for each in corrections if each.now.partition("（")[0] in names))
 
 
 def respelling(meeting: Meeting) -> Callable[[str], str]:
@@ -80,10 +80,10 @@ def officer_names(meeting: Meeting) -> list[tuple[str, str]]:
 
 def names_at(meeting: Meeting) -> list[str]:
     """Everybody whom the meeting's papers name: deputies, officers, the chair, then the list."""
-    listed = {person.deputy_id: person.name for person in meeting.attendees.exclude(deputy=None)}
-    deputies = [listed.get(item.deputy.pk, item.subject.name) for item in agenda_of(meeting)]
+    listed = list(meeting.attendees.all())
+    deputies = [(line_of(item.assessment, listed) or item.subject).name for item in agenda_of(meeting)]
     officers = [name for _role, name in officer_names(meeting)]
-    people = meeting.attendees.values_list("name", flat=True)
+    people = [person.name for person in listed]
     return list(dict.fromkeys(filter(None, [*deputies, *officers, meeting.host_name, *people])))
 
 

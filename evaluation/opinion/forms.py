@@ -8,7 +8,6 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import UploadField
-from documents.names import marked
 from evaluation.core.recording import (
     THE_OFFICE,
     Owner,
@@ -21,6 +20,7 @@ from evaluation.opinion.rules import LONGEST
 from evaluation.opinion.states import Channel
 from evaluation.plan.models import Assessment
 from evaluation.plan.queries import rules_of
+from evaluation.plan.subjects import subject_name
 from evaluation.roster.models import Membership
 from evaluation.roster.parsing.sheets import LARGEST_FILE
 from evaluation.roster.states import Role
@@ -58,10 +58,10 @@ class OpinionForm(forms.Form):
         about = collectable(by, plans)
         self.fields["assessment"].queryset = about  # type: ignore[attr-defined]
         # names alone: a county's thousand deputies need not be loaded whole to fill a list
-        found = list(about.values_list("pk", "plan", "mandate__deputy__name", "mandate__deputy__mark"))
-        names = [(pk, marked(name, mark)) for pk, _plan, name, mark in found]
+        found = list(about.values_list("pk", "plan", subject_name()))
+        names = [(pk, name) for pk, _plan, name in found]
         self.fields["assessment"].choices = lambda: [("", "---------"), *names]  # type: ignore[attr-defined]
-        here = {plan for _pk, plan, _name, _mark in found}
+        here = {plan for _pk, plan, _name in found}
         named = {channel for plan in plans if plan.pk in here for channel in rules_of(plan).channels}
         self.fields["channel"].choices = [c for c in Channel.choices if c[0] in named and c[0] != Channel.WEB]  # type: ignore[attr-defined]
         self.fields["heard_on"].initial = timezone.localdate

@@ -26,7 +26,7 @@ class OpinionsPage:
 
     def __init__(self, assessment: Assessment) -> None:
         self.assessment = assessment
-        self.deputy = assessment.mandate.deputy
+        self.subject = assessment.subject
         self.rules = Rules.of(assessment.plan.parameters)
 
     @cached_property

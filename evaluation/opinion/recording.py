@@ -19,7 +19,7 @@ def _collectors_about(assessment: Assessment) -> list[Owner]:
     """Those whom `queries.collector` admits, except the deputy whom it is about."""
     of_group = Q(group=assessment.group_id or 0) | Q(pk=assessment.reviewer_id or 0)
     members = collectors(assessment.plan.congress_id).filter(of_group | Q(role=Role.COLLECTOR, group=None))
-    return [THE_OFFICE, *map(Owner.of_member, members.exclude(deputy=assessment.subject.deputy_id))]
+    return [THE_OFFICE, *map(Owner.of_member, members.exclude(pk__in=assessment.subject.accounts))]
 
 
 def _deputy_name(assessment: Assessment) -> str:

@@ -97,18 +97,19 @@ def period_words(rules: Rules, year: int) -> str:
 
 
 def deputy_row(assessment: Assessment) -> DeputyRow:
-    deputy = assessment.mandate.deputy
+    subject = assessment.subject
     return DeputyRow(
-        name=deputy.distinct_name,
-        post=deputy.employer_title,
+        name=subject.name,
+        post=subject.post,
         group=assessment.group.name if assessment.group else "",
-        category=deputy.category,
+        category=subject.category,
     )
 
 
 def mandate_words(assessment: Assessment) -> str:
-    """What the deputy was elected to: 市人大代表."""
-    return f"{level_word(assessment.mandate.level, assessment.plan)}人大代表"
+    """What the deputy was elected to: 市人大代表, or 人大代表 where no roster says so."""
+    level = assessment.subject.level
+    return f"{level_word(level, assessment.plan) if level else ''}人大代表"
 
 
 def post_words(assessment: Assessment) -> str:
@@ -124,10 +125,10 @@ def votes_words(counts: Mapping[str, int], abstained: int = 0, invalid: int = 0)
 
 def about(assessment: Assessment) -> dict[str, Any]:
     """The fields that every paper about one deputy begins with."""
-    deputy = assessment.mandate.deputy
+    subject = assessment.subject
     return {
-        "deputy": deputy.distinct_name,
-        "post": deputy.employer_title,
+        "deputy": subject.name,
+        "post": subject.post,
         "mandate": mandate_words(assessment),
         "group": assessment.group.name if assessment.group else "",
     }

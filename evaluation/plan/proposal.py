@@ -112,7 +112,7 @@ def eligible(plan: Plan, group_id: int | None = None) -> QuerySet[Mandate]:
 
 def replacements(leaving: Assessment) -> QuerySet[Mandate]:
     """Who may report instead of a deputy: of the same group where there is one, and not in the plan yet."""
-    listed = leaving.plan.assessments.values("mandate__deputy")
+    listed = leaving.plan.assessments.exclude(mandate=None).values("mandate__deputy")
     return eligible(leaving.plan, leaving.group_id).exclude(deputy__in=listed)
 
 

@@ -14,7 +14,7 @@ def reporting_again(plan: Plan) -> set[int]:
         rules = rules_of(former)
         if "report_again" not in rules.after_poor:
             continue
-        rated = Assessment.objects.filter(plan=former, result__isnull=False)
+        rated = Assessment.objects.filter(plan=former, result__isnull=False, mandate__isnull=False)
         if Stage.FEEDBACK not in former.on_paper:
             rated = rated.filter(result__notified_at__isnull=False)
         for about in rated.select_related("mandate", "result").prefetch_related("result__grades"):
@@ -22,5 +22,5 @@ def reporting_again(plan: Plan) -> set[int]:
             counts = {row.grade: row.count for row in result.grades.all()}
             others = {"abstained": result.abstained, "invalid": result.invalid_rows}
             if is_poor(rules, result.grade, counts, due=result.due, present=result.present, **others):
-                deputies.add(about.subject.deputy_id)
+                deputies.add(about.subject.deputy_id or 0)
     return deputies

@@ -8,6 +8,7 @@ from django.utils.functional import cached_property
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import reviewers, rules_of, taking_part
 from evaluation.plan.relations import interested
+from evaluation.plan.subjects import subject_value
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
@@ -21,7 +22,7 @@ class Reviewing:
         self.people = {person.pk: person for person in reviewers(plan.congress)}
         evaluated = taking_part(plan).values("mandate__deputy")
         linked = Membership.objects.filter(Q(deputy__in=evaluated) | Q(voter_rep__deputy__in=evaluated))
-        namesakes = Q(user__name__in=taking_part(plan).values("mandate__deputy__name"))
+        namesakes = Q(user__name__in=taking_part(plan).values_list(subject_value("name")))
         self._closed = {
             person.pk: set(plan.assessments.filter(interested(person)).values_list("pk", flat=True))
             for person in reviewers(plan.congress).filter(Q(user__in=linked.values("user")) | namesakes)

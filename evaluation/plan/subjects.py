@@ -8,11 +8,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from django.db.models import Case, CharField, F, Q, Value, When
+from django.db.models import Case, CharField, F, Q, QuerySet, Value, When
 from django.db.models.functions import Concat
 
 from evaluation.core.recording import Owner
 from evaluation.plan.states import SubjectKind
+from evaluation.roster.models import Membership
 from evaluation.roster.seats import has_ended
 
 if TYPE_CHECKING:
@@ -24,8 +25,6 @@ if TYPE_CHECKING:
 
 class Subject:
     """A subject that the assessment names itself. If it has a mandate too, that deputy answers for it."""
-
-    address = "代表"  # follows the name in a letter
 
     def __init__(self, assessment: Assessment) -> None:
         self.assessment = assessment
@@ -44,6 +43,10 @@ class Subject:
         return self.name.partition("（")[0]
 
     @property
+    def mark(self) -> str:
+        return self.name.removeprefix(self.plain_name)[1:-1]
+
+    @property
     def post(self) -> str:
         """Employer and job title; may be empty."""
         return self.assessment.post
@@ -51,8 +54,7 @@ class Subject:
     @property
     def post_beside_name(self) -> str:
         """The post for a line that begins with the name; empty where the name says it already."""
-        mark = self.name.partition("（")[2].rstrip("）")
-        return "" if mark and self.post.startswith(mark) else self.post
+        return "" if self.mark and self.post.startswith(self.mark) else self.post
 
     @property
     def category(self) -> str:
@@ -62,6 +64,16 @@ class Subject:
     def level(self) -> str:
         """Of the congress to which the subject was elected; empty if that is not known."""
         return ""
+
+    @property
+    def marks(self) -> tuple[str, ...]:
+        """What tells it from a namesake in a text; some may be empty."""
+        return self.mark, self.post
+
+    @property
+    def roster_entry(self) -> Deputy | None:
+        """Where the name is kept and corrected, and by which a meeting's list knows it. None: on the assessment."""
+        return None
 
     @property
     def deputy(self) -> Deputy | None:
@@ -80,6 +92,15 @@ class Subject:
     def owner(self) -> Owner:
         """For whom the office records."""
         return Owner(self.name, deputy_id=self.deputy_id)
+
+    @property
+    def accounts(self) -> QuerySet[Membership]:
+        """The memberships of whoever answers for it, ended ones too."""
+        return Membership.objects.filter(deputy=self.deputy_id) if self.deputy_id else Membership.objects.none()
+
+    def is_reader(self, member: Membership) -> bool:
+        """Whether this is one of `accounts`."""
+        return self.deputy_id is not None and self.deputy_id == member.deputy_id
 
     def has_left(self, day: date | None = None) -> bool:
         """Whether its seat has ended by that day (today by default)."""
@@ -120,8 +141,27 @@ class SeatedDeputy(Subject):
     def level(self) -> str:
         return self._mandate.level
 
+    @property
+    def marks(self) -> tuple[str, ...]:
+        deputy, constituency = self._mandate.deputy, self._mandate.constituency
+        return deputy.mark, deputy.employer_title, deputy.township, constituency.name if constituency else ""
+
+    @property
+    def roster_entry(self) -> Deputy:
+        return self._mandate.deputy
+
 
 KINDS: dict[str, type[Subject]] = {SubjectKind.DEPUTY: SeatedDeputy, SubjectKind.NAME: BareName}
+
+
+def named_by_roster(path: str = "") -> Q:
+    """Selects the subjects that have a `roster_entry`."""
+    return Q((f"{path}kind", SubjectKind.DEPUTY))
+
+
+def bears_name(name: str) -> Q:
+    """Selects the bare names that are this person's. A namesake is told apart by a mark, or by tying the name."""
+    return Q(kind=SubjectKind.NAME, mandate=None, name=name)
 
 
 def subject_columns(path: str = "") -> tuple[str, ...]:
@@ -131,14 +171,14 @@ def subject_columns(path: str = "") -> tuple[str, ...]:
 
 def subject_value(column: str, path: str = "") -> Case:
     """The subject's "name" (without a deputy's mark), "pinyin" or "initials"."""
-    from_roster = When(Q((f"{path}kind", SubjectKind.DEPUTY)), then=F(f"{path}mandate__deputy__{column}"))
+    from_roster = When(named_by_roster(path), then=F(f"{path}mandate__deputy__{column}"))
     return Case(from_roster, default=F(path + column), output_field=CharField())
 
 
 def subject_name(path: str = "") -> Case:
     """`subject.name`, for `values_list` and `annotate`."""
     deputy = f"{path}mandate__deputy__"
-    has_mark = Q((f"{path}kind", SubjectKind.DEPUTY), (f"{deputy}mark__gt", ""))
+    has_mark = named_by_roster(path) & Q((f"{deputy}mark__gt", ""))
     marked = Concat(f"{deputy}name", Value("（"), f"{deputy}mark", Value("）"))
     return Case(When(has_mark, then=marked), default=subject_value("name", path), output_field=CharField())
 

@@ -18,6 +18,7 @@ from evaluation.core.transitions import allowed, may_record
 from evaluation.plan.models import Assessment
 from evaluation.plan.presenters import history_of_closings
 from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.subjects import name_contains
 from evaluation.rectification.models import Item, ListClosing
 from evaluation.rectification.queries import DONE, closing_of, has_left_office, lists_visible_to
 from evaluation.rectification.raised import Candidate, candidates, voters_behind
@@ -52,7 +53,7 @@ class ItemPage:
 
     def __init__(self, item: Item, reader: Membership) -> None:
         self.item = item
-        self.deputy = item.assessment.mandate.deputy
+        self.subject = item.assessment.subject
         self.reader = reader
 
     @cached_property
@@ -144,7 +145,7 @@ class ItemPage:
     @property
     def facts(self) -> list[tuple[str, object]]:
         return [
-            (_("Deputy"), self.deputy.distinct_name),
+            (_("Deputy"), self.subject.name),
             (_("Source"), self.item.get_source_display()),
             (_("Status"), self.item.get_state_display()),
             (_("Measure"), self.item.measure or "—"),
@@ -197,7 +198,7 @@ def lists_to_choose(by: Membership, searched: str = "") -> list[Assessment]:
         return []
     asked = Todo.objects.filter(subject_type="plan.assessment", subject_id=OuterRef("pk"))
     lists = lists_visible_to(by).filter(ADD.flag(by), Q(plan__state=PlanState.RUNNING) | Exists(asked))
-    lists = lists.filter(plan__schedule__stage=Stage.RECTIFICATION, mandate__deputy__name__contains=searched.strip())
+    lists = lists.filter(name_contains(searched.strip()), plan__schedule__stage=Stage.RECTIFICATION)
     lists = lists.select_related(None).select_related("plan", "mandate__deputy").defer("plan__parameters")
     return list(lists.order_by("-plan__year", "order", "pk")[:MOST_TO_CHOOSE])
 
@@ -207,7 +208,7 @@ class ListPage:
 
     def __init__(self, assessment: Assessment, reader: Membership) -> None:
         self.assessment = assessment
-        self.deputy = assessment.mandate.deputy
+        self.subject = assessment.subject
         self.reader = reader
 
     @cached_property

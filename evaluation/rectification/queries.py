@@ -62,7 +62,7 @@ def is_sealed(assessment: Assessment) -> bool:
 def left_office() -> QuerySet[Assessment]:
     """Assessments whose mandate has ended. A deputy who was elected again at that level has not left."""
     held = Mandate.objects.filter(not_ended(), deputy=OuterRef("mandate__deputy"), level=OuterRef("mandate__level"))
-    return Assessment.objects.filter(~Exists(held))
+    return Assessment.objects.filter(~Exists(held), mandate__isnull=False)
 
 
 def has_left_office(assessment: Assessment) -> bool:
@@ -135,7 +135,7 @@ def answerable_for(item: Item) -> QuerySet[Membership]:
     assessment = item.assessment
     inside = Membership.objects.filter(congress=assessment.plan.congress_id, ended_at=None)
     reached = inside.filter(role=Role.ORGANISER) | inside.filter(pk=assessment.reviewer_id or 0)
-    own = Membership.objects.filter(deputy=assessment.subject.deputy_id).values("user")
+    own = assessment.subject.accounts.values("user")
     return reached.exclude(user__in=own)
 
 

@@ -13,7 +13,8 @@ def signers_of(row: Item | Assessment) -> list[Owner]:
     """The named reviewer, the office, then the group's leaders, who need no account. Never the deputy."""
     about = row if isinstance(row, Assessment) else row.assessment
     named = about.reviewer if about.reviewer and about.reviewer.ended_at is None else None
-    leaders = Mandate.objects.filter(group=about.group_id or 0, term=about.mandate.term_id)
+    term = about.mandate.term_id if about.mandate else about.plan.term_id
+    leaders = Mandate.objects.filter(group=about.group_id or 0, term=term or 0)
     leaders = leaders.exclude(group_role=GroupRole.MEMBER).select_related("deputy")
     left_out = {about.subject.deputy_id, named.deputy_id if named else None}
     others = dict.fromkeys(Owner.of_deputy(leader.deputy) for leader in leaders if leader.deputy_id not in left_out)

@@ -63,7 +63,7 @@ SUGGEST = working(
     "rectification.suggest_item",
     within=set(WITH_THE_DEPUTY),
     who=relations.of(sitting_deputy),
-    needs=[*YEAR, Condition(Q(taken_up_as=None), NotNow)],
+    needs=[*YEAR, Condition(Q(taken_up_as=None, assessment__mandate__isnull=False), NotNow)],
 )
 REPORT = working("rectification.report_progress", within={UNDER_WAY, RETURNED})
 HAND_IN = working("rectification.hand_in_item", within={UNDER_WAY, RETURNED}, to=HANDED_IN)

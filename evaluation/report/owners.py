@@ -1,7 +1,6 @@
 """Data for the page on which the user confirms which deputy each uploaded file belongs to."""
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
@@ -13,9 +12,6 @@ from evaluation.report.matching import Candidate, Doubt, Match, match_files
 from evaluation.report.models import DutyReport, ReportBatch, ReportFile
 from evaluation.report.queries import reports
 from evaluation.report.transitions import SAVE
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
 
 DOUBTS = {
     Doubt.NO_NAME: gettext_lazy("No deputy's name was found in the file."),
@@ -109,8 +105,5 @@ class BatchPage:
 
 
 def _candidate(report: DutyReport) -> Candidate:
-    mandate, deputy = report.assessment.mandate, report.assessment.mandate.deputy
-    group = report.assessment.group
-    marks: Sequence[str] = [deputy.mark, deputy.employer_title, deputy.township, group.name if group else ""]
-    places = [mandate.constituency.name] if mandate.constituency else []
-    return Candidate(report.pk, deputy.name, tuple(filter(None, [*marks, *places])))
+    subject, group = report.assessment.subject, report.assessment.group
+    return Candidate(report.pk, subject.plain_name, tuple(filter(None, [*subject.marks, group.name if group else ""])))

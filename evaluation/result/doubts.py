@@ -38,9 +38,10 @@ def doubts_in(sheet: SignedSheet, plan: Plan) -> Iterator[str]:
         words = _("The meeting was on %(day)s, before the duty reports of %(names)s were submitted.")
         yield words % {"day": day, "names": join_words(about.subject.name for about in late)}
     signers = {"".join(name.split()) for name in (*sheet.scrutineers, *sheet.tellers, sheet.chief)}
-    for deputy in (about.mandate.deputy for about in rated):
-        if signers & {deputy.name, deputy.distinct_name}:
-            yield _("%(name)s signed as scrutineer or teller, and is rated on this sheet.") % {"name": deputy.name}
+    for subject in (about.subject for about in rated):
+        if signers & {subject.plain_name, subject.name}:
+            words = _("%(name)s signed as scrutineer or teller, and is rated on this sheet.")
+            yield words % {"name": subject.plain_name}
 
 
 def rated_poorly(tally: RecordedTally) -> set[int]:

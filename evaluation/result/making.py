@@ -73,7 +73,7 @@ def corrections_for(result: Result) -> list[RecordedTally]:
 
 
 def notify_deputy(assessment: Assessment, key: str, text: str, link: str = "") -> None:
-    accounts = Membership.objects.filter(deputy=assessment.subject.deputy_id, ended_at=None)
+    accounts = assessment.subject.accounts.filter(ended_at=None)
     announce(
         congress_id=assessment.plan.congress_id,
         to=set(accounts.values_list("user", flat=True)),

@@ -107,7 +107,7 @@ class TallyForm(forms.Form):
             )
         self._ask_notified()
         for assessment in deputies:
-            self._add_row(assessment, (voters or {}).get(assessment.subject.deputy_id, NO_VOTER))
+            self._add_row(assessment, (voters or {}).get(assessment.pk, NO_VOTER))
 
     def _ask_notified(self) -> None:
         field: Any = self.fields["notified"]

@@ -62,7 +62,7 @@ def _may_read(by: Membership, entry: Entry) -> bool:
         return True
     if entry.assessment is None:
         return entry.kind in FOR_EVERYBODY
-    own = entry.assessment.subject.deputy_id == by.deputy_id
+    own = entry.assessment.subject.is_reader(by)
     return entry.assessment.group_id == by.group_id and not own
 
 

@@ -7,7 +7,7 @@ from evaluation.core.transitions import Logged, action
 from evaluation.meeting.actions.vote import renew_vote
 from evaluation.meeting.constituencies import other_constituency
 from evaluation.meeting.errors import NamesakesResolved, OnTheAgenda
-from evaluation.meeting.invitees import LISTS, Invitee, named_by_plan, reporting
+from evaluation.meeting.invitees import LINKS, LISTS, Invitee, named_by_plan, reporting
 from evaluation.meeting.models import Attendee, Meeting, on_agenda
 from evaluation.meeting.queries import unresolved_namesakes
 from evaluation.meeting.states import Presence
@@ -91,7 +91,8 @@ def resolve_namesakes(*, attendee: Attendee, other: Attendee, same: bool, by: Me
 
 def follow_agenda(meeting: Meeting, *, by: Membership) -> None:
     """After a change of the agenda: who reports is on the list, and who was there for that alone is not."""
-    alone = meeting.attendees.filter(member=None, voter=None, votes=False, staff=False).exclude(deputy=None)
+    alone = meeting.attendees.filter(member=None, voter=None, votes=False, staff=False)
+    alone = alone.exclude(deputy=None, assessment=None)
     alone.exclude(on_agenda()).exclude(presence=Presence.PRESENT).delete()
     _add(meeting, reporting(meeting), by)
 
@@ -103,7 +104,7 @@ def _add(meeting: Meeting, people: Iterable[Invitee], by: Membership) -> list[At
         known = next((person for person in listed if invitee.is_known_as(person)), None)
         if known is None:
             listed.append(_attendee(meeting, invitee, order=len(listed) + 1))
-        elif any(getattr(invitee, name) and not getattr(known, f"{name}_id") for name in LISTS):
+        elif any(getattr(invitee, name) and not getattr(known, f"{name}_id") for name in LINKS):
             _merge(known, invitee)
             if known.pk:
                 known.save()
@@ -129,7 +130,7 @@ def _record_in_roster(one: Attendee, other: Attendee, *, same: bool, by: Members
 
 
 def _attendee(meeting: Meeting, invitee: Invitee, order: int) -> Attendee:
-    lines = {name: getattr(invitee, name) for name in LISTS}
+    lines = {name: getattr(invitee, name) for name in LINKS}
     return Attendee(
         meeting=meeting,
         name=invitee.name,
@@ -145,7 +146,7 @@ def _attendee(meeting: Meeting, invitee: Invitee, order: int) -> Attendee:
 
 def _merge(person: Attendee, other: Attendee | Invitee) -> None:
     """Make one person of two lines: on every list of both, with the vote that either has."""
-    for name in LISTS:
+    for name in LINKS:
         setattr(person, name, getattr(person, name) or getattr(other, name))
     person.title = person.title or other.title
     person.votes = person.votes or other.votes

@@ -33,7 +33,7 @@ from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import system_membership
-from evaluation.roster.seats import has_ended, not_ended
+from evaluation.roster.seats import not_ended
 from evaluation.roster.states import Role
 from voting.actions.begin_trial import end_trial
 from voting.actions.discard_poll import discard_poll
@@ -64,9 +64,9 @@ def follow_seats(congress_id: int | None = None) -> None:
 
 def _withdraw(assessment: Assessment) -> None:
     met_on = stages_on_paper(assessment.plan).get(Stage.MEETING)
-    if met_on and not has_ended(assessment.mandate, met_on):
+    if met_on and not assessment.subject.has_left(met_on):
         return  # evaluated on paper; the tally is still to be entered
-    reason = assessment.mandate.end_reason or SEAT_ENDED
+    reason = (assessment.mandate.end_reason if assessment.mandate else "") or SEAT_ENDED
     withdraw_assessment(assessment=assessment, reason=reason, by=system_membership(assessment.plan.congress))
 
 
@@ -141,7 +141,7 @@ def _seat_successor(meeting: Meeting, item: AgendaItem) -> None:
     successor = deputies_without_meeting(meeting).filter(pk=item.assessment.replaced_by_id or 0).first()
     if successor is None or not takes_newcomers(meeting) or meeting.deputies.filter(assessment=successor).exists():
         return
-    elsewhere = successor.mandate.constituency_id != item.assessment.mandate.constituency_id
+    elsewhere = successor.subject.constituency_id != item.subject.constituency_id
     if not (elsewhere and rules_of(meeting).own_constituency_only):
         order = _free_place(meeting, item.order if meeting.state in BEFORE else 0)
         AgendaItem.objects.create(meeting=meeting, assessment=successor, order=order)

@@ -13,6 +13,8 @@ from evaluation.meeting.queries import agenda_of, slips_printed
 from evaluation.meeting.spelling import names_at
 from evaluation.meeting.states import BEFORE, Changed, MeetingState
 from evaluation.meeting.transitions import CORRECT_NAME
+from evaluation.plan.actions.bare_names import rename
+from evaluation.plan.subjects import named_by_roster
 from evaluation.roster.actions import edit_deputy, edit_listed_person
 from evaluation.roster.models import Deputy, Membership, NameCorrection
 from evaluation.roster.parsing.cells import LONGEST_NAME
@@ -24,7 +26,7 @@ from evaluation.roster.queries import system_membership
 def correct_name(*, meeting: Meeting, was: str, now: str, by: Membership) -> Logged[None]:
     """Correct one of `names_at(meeting)`; for somebody on the roster it is corrected there, which needs the office.
 
-    Raises UnknownName, NameInUse, NotAllowed.
+    Raises UnknownName, NameInUse, NotAllowed, WrongDeputies.
     """
     names, now = names_at(meeting), now.strip()
     if was not in names:
@@ -32,8 +34,13 @@ def correct_name(*, meeting: Meeting, was: str, now: str, by: Membership) -> Log
     if not now or now in names:
         raise NameInUse
     person = meeting.attendees.filter(name=was).first()
-    reporting = next((item.deputy for item in agenda_of(meeting) if item.subject.name == was), None)
-    listed = (person.deputy or person.member or person.voter) if person else reporting
+    agenda = [item.assessment for item in agenda_of(meeting)]
+    same = (about for about in agenda if (person.is_subject_of(about) if person else about.subject.name == was))
+    reporting = next(same, None)
+    on_roster = reporting.subject.roster_entry if reporting else None
+    listed = (person.deputy or person.member or person.voter) if person else on_roster
+    if reporting and on_roster is None:
+        rename(reporting, now)
     if isinstance(listed, Deputy):
         edit_deputy(deputy=listed, lock_version=listed.lock_version, facts={"name": now}, by=by)
     elif listed is not None:
@@ -50,6 +57,7 @@ def follow_correction(correction: NameCorrection) -> None:
         same |= Q(**{name: listed}) if (listed := getattr(correction, name)) else Q()
     people = {person.meeting_id: person for person in Attendee.objects.filter(same)}
     items = AgendaItem.objects.filter(assessment__mandate__deputy=correction.deputy_id or 0)
+    items = items.filter(named_by_roster("assessment__"))
     reporting = set(items.values_list("meeting", flat=True))
     for meeting in Meeting.objects.filter(pk__in={*people, *reporting}).exclude(state=MeetingState.CANCELLED):
         person, reports = people.get(meeting.pk), meeting.pk in reporting

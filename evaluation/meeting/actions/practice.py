@@ -6,6 +6,7 @@ from evaluation.core.transitions import Logged, action
 from evaluation.meeting.actions.attendees import fill_attendees
 from evaluation.meeting.actions.roll import organiser
 from evaluation.meeting.actions.vote import call_vote
+from evaluation.meeting.invitees import LINKS
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting, Remark
 from evaluation.meeting.queries import deputies_without_meeting, poll_of, rules_of
 from evaluation.meeting.states import MeetingState, Presence
@@ -64,6 +65,6 @@ def _copy(meeting: Meeting, by: Membership) -> Meeting:
 
 def _expected(person: Attendee, copy: Meeting) -> Attendee:
     """The same person on the list of the copy, not here yet."""
-    fields = ("name", "title", "votes", "staff", "member_id", "voter_id", "deputy_id", "order", "initials", "pinyin")
+    fields = ("name", "title", "votes", "staff", "order", "initials", "pinyin", *(f"{name}_id" for name in LINKS))
     facts = {name: getattr(person, name) for name in fields}
     return Attendee(meeting=copy, code=public_code(), presence=Presence.EXPECTED, **facts)

@@ -12,7 +12,7 @@ from evaluation.meeting import steps
 from evaluation.meeting.actions.roll import organiser
 from evaluation.meeting.constituencies import other_constituency
 from evaluation.meeting.errors import NobodyRated, ScrutineersUnfit, SlipsPrinted, VoteCalled, VoteNotCalled
-from evaluation.meeting.models import Attendee, Meeting
+from evaluation.meeting.models import Attendee, Meeting, line_of
 from evaluation.meeting.queries import namesakes_open, poll_of, rated_on, rules_of, slips_printed
 from evaluation.meeting.states import Presence
 from evaluation.meeting.transitions import AGREE_SCRUTINEERS, CALL_VOTE
@@ -127,7 +127,9 @@ def _revise_poll(meeting: Meeting, poll: Poll, by: Membership) -> None:
 def _poll_facts(meeting: Meeting) -> dict[str, Any]:
     """What the vote is told of a meeting."""
     people, rules = list(meeting.attendees.all()), rules_of(meeting)
-    recused = {person.deputy_id: person.ref for person in people if person.votes and rules.own_line != "filled"}
+    rated = list(rated_on(meeting))
+    voters = [person for person in people if person.votes and person.reports and rules.own_line != "filled"]
+    recused = {item.pk: person.ref for item in rated if (person := line_of(item.assessment, voters))}
     return {
         "title": meeting.title,
         "questions": [
@@ -136,10 +138,10 @@ def _poll_facts(meeting: Meeting) -> dict[str, Any]:
                 title=agenda_item.subject.name,
                 subtitle=agenda_item.subject.post_beside_name,
                 ref=agenda_item.assessment.code,
-                recused=int(agenda_item.assessment.subject.deputy_id in recused),
-                recused_ref=recused.get(agenda_item.assessment.subject.deputy_id, ""),
+                recused=int(agenda_item.pk in recused),
+                recused_ref=recused.get(agenda_item.pk, ""),
             )
-            for number, agenda_item in enumerate(rated_on(meeting), start=1)
+            for number, agenda_item in enumerate(rated, start=1)
         ],
         "roll": [
             RollSpec(name=person.name, ref=person.ref, kind=person.capacity, may_vote=person.votes) for person in people

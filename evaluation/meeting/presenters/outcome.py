@@ -133,8 +133,8 @@ def trial_outcomes_of(meeting: Meeting) -> list[Outcome]:
         cast, counted = sum(row), QuestionCount(tuple(counts.values()), row[-2], row[-1])
         bases = bases_of(counted, due=cast, present=cast)
         grade_given = grade(counts, bases, rules.grading).grade if rules.grading and cast else ""
-        deputy = agenda_item.deputy
-        drawn.append(outcome(deputy.distinct_name, counts, grade_given, row[-2], row[-1], deputy.title_beside_name))
+        subject = agenda_item.subject
+        drawn.append(outcome(subject.name, counts, grade_given, row[-2], row[-1], subject.post_beside_name))
     return drawn
 
 

@@ -55,7 +55,8 @@ def lines_of(meeting: Meeting) -> list[Line]:
 
 def missing_words(meeting: Meeting) -> str:
     """Whom the plan names and the list lacks, in figures; "" when nobody."""
-    people = [Person(one.votes, reports=one.deputy is not None, staff=one.staff) for one in missing_from(meeting)]
+    missing = missing_from(meeting)
+    people = [Person(one.votes, reports=bool(one.deputy or one.assessment), staff=one.staff) for one in missing]
     return people_words(count_people(people)) if people else ""
 
 

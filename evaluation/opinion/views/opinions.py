@@ -8,7 +8,6 @@ from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
-from django.db.models import F
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -16,7 +15,6 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms import posted
-from documents.names import marked
 from evaluation.core.forms import ReasonForm
 from evaluation.core.recording_forms import OWNER, offer_recording
 from evaluation.core.tables import looked_for, render_list
@@ -39,6 +37,7 @@ from evaluation.opinion.queries import (
 from evaluation.opinion.tables import MyOpinionsTable, OpinionsTable, SummaryTable
 from evaluation.opinion.transitions import ADD, CLOSE, IMPORT, SET_ASIDE
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.subjects import name_contains, subject_name
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.views.table_imports import receive_table
@@ -53,11 +52,11 @@ def list_opinions(request: MemberRequest) -> HttpResponse:
     ADD.permit_role(by)
     about = with_heard(within_reach(by))
     if typed := looked_for(request):
-        about = about.filter(mandate__deputy__name__contains=typed)
+        about = about.filter(name_contains(typed))
     read = "pk", "code", "heard", "is_closed", "mandate__deputy", "reviewer__user__name"
-    named = list(about.values(*read, name=F("mandate__deputy__name"), mark=F("mandate__deputy__mark"))[:NAMED])
+    named = list(about.values(*read, label=subject_name())[:NAMED])
     for one in named:
-        one["name"] = marked(one["name"], one["mark"])
+        one["name"] = one.pop("label")
     running = collecting(by)
     reviewed = set(reviewed_by(by).filter(pk__in=[one["pk"] for one in named]).order_by().values_list("pk", flat=True))
     found = visible_to(by).order_by("-assessment__plan__year", "-pk")  # by number alone, a whole city's would be read
@@ -67,7 +66,7 @@ def list_opinions(request: MemberRequest) -> HttpResponse:
     facts = {
         "about": named, "named": NAMED, "reviewed": reviewed, "is_narrowed": is_narrowed,
         "is_open": bool(to_close) or collectable(by).exists(), "to_close": to_close,
-        "own": [one for one in named if one["mandate__deputy"] == by.deputy_id],
+        "own": [one for one in named if by.deputy_id and one["mandate__deputy"] == by.deputy_id],
     }  # fmt: skip
     return render_list(request, table, "opinion/list_opinions.html", facts)
 
@@ -132,7 +131,7 @@ def moderate_opinions(request: MemberRequest, code: str) -> HttpResponse:
 def _moderation_page(request: MemberRequest, assessment: Assessment, facts: Mapping[str, object]) -> HttpResponse:
     page = OpinionsPage(assessment)
     table = SummaryTable(page.summary)
-    table.title = _("Opinions about %(name)s") % {"name": page.deputy.distinct_name}
+    table.title = _("Opinions about %(name)s") % {"name": page.subject.name}
     close = offer_recording(forms.Form(), request, CLOSE, assessment) if page.is_open else None
     facts = {"page": page, "close": close, **facts}
     return render_list(request, table, "opinion/moderate_opinions.html", facts, excel=request.method != "POST")

@@ -1,7 +1,7 @@
 """Actions on one item, from its measure to its sign-off."""
 
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.core.files.base import ContentFile
 from django.utils import timezone
@@ -42,7 +42,7 @@ from evaluation.rectification.transitions import (
     SIGN_OFF,
     SUGGEST,
 )
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.states import Role
 from evaluation.suggestion.actions import submit as submit_suggestion
 from evaluation.suggestion.actions import write as write_suggestion
@@ -85,8 +85,9 @@ def suggest_item(*, item: Item, title: str, proposal: str, by: Membership) -> Lo
 
     One that the office records was handed in on paper, so it is submitted at once.
     """
+    mandate = cast("Mandate", item.assessment.mandate)  # SUGGEST needs one
     item.taken_up_as = write_suggestion(
-        mandate=item.assessment.mandate, by=by, title=title, situation=item.problem, proposal=proposal, wished="",
+        mandate=mandate, by=by, title=title, situation=item.problem, proposal=proposal, wished="",
         others=(), from_voters=True,
     )  # fmt: skip
     item.save(update_fields=["taken_up_as"])
@@ -154,8 +155,8 @@ def end_item(*, item: Item, by: Membership) -> Logged[Item]:
     Raises StillInOffice.
     """
     mandate = item.assessment.mandate
-    if not has_left_office(item.assessment):
-        raise StillInOffice(name=mandate.deputy.distinct_name)
+    if mandate is None or not has_left_office(item.assessment):
+        raise StillInOffice(name=item.assessment.subject.name)
     cause = "代表资格终止" if mandate.ended_on else "代表任期届满"
     return Logged(_settled(item), {"words": cause})
 

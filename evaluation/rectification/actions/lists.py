@@ -119,12 +119,12 @@ def carry_over_items(*, assessments: Sequence[Assessment], by: Membership) -> li
 
     Takes a batch because a city's plan can have hundreds.
     """
-    coming = {one.subject.deputy_id: one for one in assessments}
+    coming = {one.subject.deputy_id: one for one in assessments if one.subject.deputy_id}
     left = left_open_before(assessments[0].plan, list(coming)).values("pk")
     old = list(CARRY_OVER.open_to(by).filter(pk__in=left).select_for_update(of=("self",), no_key=True))
     new = [
         Item.objects.create(
-            assessment=coming[item.assessment.subject.deputy_id], source=ItemSource.LAST_YEAR, came_from=item,
+            assessment=coming[item.assessment.subject.deputy_id or 0], source=ItemSource.LAST_YEAR, came_from=item,
             opinion_id=item.opinion_id, problem=item.problem, measure=item.measure, responsible=item.responsible,
         )
         for item in old

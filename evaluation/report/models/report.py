@@ -76,7 +76,7 @@ class ReportVersion(StoredText):
     @property
     def ticked_by_deputy(self) -> list[int]:
         """`covered`, unless the office submitted the report: then the deputy ticked nothing."""
-        own = self.saved_by.deputy_id == self.report.assessment.subject.deputy_id
+        own = self.report.assessment.subject.is_reader(self.saved_by)
         return list(self.covered) if own else []
 
 

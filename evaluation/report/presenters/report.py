@@ -37,7 +37,7 @@ class ReportPage:
     def __init__(self, report: DutyReport, reader: Membership) -> None:
         self.report = report
         self.assessment = report.assessment
-        self.deputy = report.assessment.mandate.deputy
+        self.subject = report.assessment.subject
         self.plan = report.assessment.plan
         self.reader = reader
 
@@ -90,7 +90,7 @@ class ReportPage:
 
     @property
     def own(self) -> bool:
-        return self.reader.deputy_id == self.deputy.pk
+        return self.subject.is_reader(self.reader)
 
     @property
     def next_step(self) -> str:
@@ -143,7 +143,7 @@ class ReportPage:
         if not self.own or self.report.state == ReportState.ACCEPTED or self.reader.role == Role.DEPUTY:
             return None
         mine = memberships_of(self.reader.user).filter(congress_id=self.plan.congress_id, role=Role.DEPUTY)
-        return mine.filter(deputy_id=self.deputy.pk).first()
+        return mine.filter(deputy_id=self.reader.deputy_id).first()
 
     @cached_property
     def versions(self) -> list[ReportVersion]:
@@ -227,7 +227,7 @@ class ReportPage:
             else self.plan.congress.staff_office or self.plan.congress.name
         )
         return [
-            (_("Deputy"), self.deputy.distinct_name),
+            (_("Deputy"), self.subject.name),
             (_("Report"), _("Duty report %(year)s") % {"year": self.plan.year}),
             (_("Submitted for review"), date_format(localtime(version.saved_at), "DATETIME_FORMAT")),
             (
@@ -268,7 +268,7 @@ class ReportPage:
             (_("Time limit"), minutes and _("%(minutes)s minutes") % {"minutes": minutes}),
         ]
         return [
-            (_("Deputy"), f"{self.deputy.distinct_name} {self.deputy.title_beside_name}".strip()),
+            (_("Deputy"), f"{self.subject.name} {self.subject.post_beside_name}".strip()),
             (_("Status"), self.report.status),
             *((what, words) for what, words in limits if words),
         ]

@@ -74,14 +74,14 @@ def _add_remark(request: MemberRequest, page: ReportPage) -> None:
 @require_POST
 def accept_report(request: MemberRequest, code: str) -> HttpResponse:
     page = page_of(request, code)
-    message = _("%(name)s's report has been accepted.") % {"name": page.deputy.distinct_name}
+    message = _("%(name)s's report has been accepted.") % {"name": page.subject.name}
     return _decide(request, page, actions.accept_report, AcceptForm(request.POST, report=page.report), message)
 
 
 @require_POST
 def return_report(request: MemberRequest, code: str) -> HttpResponse:
     page = page_of(request, code)
-    message = _("Report returned to %(name)s with your comments.") % {"name": page.deputy.distinct_name}
+    message = _("Report returned to %(name)s with your comments.") % {"name": page.subject.name}
     return _decide(request, page, actions.return_report, ReviewForm(request.POST, report=page.report), message)
 
 

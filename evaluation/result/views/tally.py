@@ -15,7 +15,7 @@ from django.views.decorators.http import require_http_methods
 from documents.forms import posted
 from evaluation.core.views import answer, check_form
 from evaluation.core.wording import join_words
-from evaluation.meeting.models import Meeting
+from evaluation.meeting.models import Meeting, line_of
 from evaluation.meeting.queries import agenda_of, attendance_of
 from evaluation.meeting.recorded import proposed_title, tally_of
 from evaluation.meeting.states import NOT_OVER, Presence
@@ -170,12 +170,15 @@ def _choose(
 
 
 def _voters(meeting: Meeting) -> dict[int, str]:
-    """The deputies who vote as well, by the meeting's list or else by the roster."""
+    """By assessment: those who vote as well, by the meeting's list or else by the roster."""
     if rules_of(meeting.plan).own_line != "recused":
         return {}
     if listed := list(meeting.attendees.filter(votes=True)):
         away = {Presence.LEAVE, Presence.ABSENT}
-        return {person.deputy_id: AWAY if person.presence in away else CAME for person in listed if person.deputy_id}
+        planned = meeting.plan.assessments.select_related("mandate__deputy")
+        lines = {about.pk: line_of(about, listed) for about in planned}
+        return {pk: AWAY if person.presence in away else CAME for pk, person in lines.items() if person}
     roster = StandingMember if rules_of(meeting.plan).evaluators == "committee" else VoterRep
     voting = roster.objects.filter(congress=meeting.plan.congress_id, is_active=True, votes=True).exclude(deputy=None)
-    return dict.fromkeys(voting.values_list("deputy", flat=True), CAME)
+    rated = meeting.plan.assessments.filter(mandate__deputy__in=voting.values("deputy"))
+    return dict.fromkeys(rated.values_list("pk", flat=True), CAME)

@@ -5,8 +5,10 @@ files, searches, and reads their notices, mails and calendar. A failure names th
 """
 
 import re
+import sys
 from collections import defaultdict
 from datetime import date
+from inspect import isfunction, signature
 from pathlib import Path
 from random import Random
 from urllib.parse import unquote
@@ -19,11 +21,12 @@ from evaluation.core.models import Notice
 from evaluation.duty.actions import renew_calendar_address
 from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Assessment, Plan
-from evaluation.roster.models import User
+from evaluation.roster.models import Membership, User
 from evaluation.suggestion.models import Suggestion
 from tests.architecture.private_facts.crawling import ROUTES, Addresses, codes_of_marked_rows, facts_in, read
 from tests.architecture.private_facts.planting import MARKERS, SHARED, UNREAD, MarkedYear, text, three_deputies
 from tests.architecture.test_permissions import _signed_in, accounts_read_once, browser_of  # noqa: F401 - a fixture
+from tests.people import make_user
 from workflows.notices import mail
 from workflows.rehearsal.clock import made_up_time
 
@@ -31,6 +34,13 @@ REFERENCE = Path(__file__).resolve().parents[2] / "docs" / "reference"
 ALL, OWN, NONE = "●", "○", "–"
 # these have nothing of their own, so they ask only where their colleague has found something
 STAND_INS = {"other unit": "unit", "other liaison officer": "liaison officer"}
+RULES = ("visible_to", "seen_by", "opened_by")  # how the functions are called that say who reads which rows
+FOR_EVERY_ROLE = {
+    "congresses_visible_to",
+    "groups_visible_to",
+    "texts_visible_to",
+    "todos_seen_by",
+}  # own, or the library
 
 
 def table(page="roles.md"):
@@ -122,6 +132,24 @@ def by_post_and_feed(year):
         yield name, "calendar", read(browser_of("").get(feed))[1]
 
 
+def open_to_a_new_role(year):
+    """The rules that give any row to a role which nobody has thought of, though it belongs to a group and a unit."""
+    links = {"group": year.subject.group, "department": year.member("unit").department}
+    member = Membership(pk=10**6, user=make_user("xinren", "辛仁"), congress=year.congress, role="new", **links)
+    rules = {
+        rule
+        for name, module in list(sys.modules.items())
+        if name.startswith(("evaluation.", "workflows."))
+        for rule in vars(module).values()
+        if isfunction(rule) and rule.__name__.endswith(RULES) and rule.__name__ not in FOR_EVERY_ROLE
+    }
+    assert len(rules) > 20
+    for rule in rules:
+        arguments = {"year": year.plan.year} if "year" in signature(rule).parameters else {}
+        if rule(member, **arguments).exists():
+            yield f"{rule.__module__}.{rule.__name__}"
+
+
 @pytest.mark.once
 @pytest.mark.timeout(1200)  # some thousand pages, beside the other parts of `make test`
 @pytest.mark.usefixtures("accounts_read_once", "bare_not_found", "no_own_address")
@@ -138,4 +166,5 @@ def test_everybody_finds_what_the_table_says_and_nothing_else(year):
                 wrong.append(f"LEAK  {fact}: {name} reads it at {' '.join(roads[fact, name][:6])}")
             elif may and not roads[fact, name]:
                 wrong.append(f"UNTRUE  {fact}: {name} finds it nowhere")
+    wrong += [f"LEAK  a role that no rule names reads {rule}" for rule in open_to_a_new_role(year)]
     assert not wrong, "\n".join(wrong)

@@ -14,10 +14,13 @@ from tests.architecture.private_facts.planting import MARKERS, SEARCH
 from tests.architecture.test_permissions import names_of
 
 FACT_OF = {marker: fact for fact, markers in MARKERS.items() for marker in markers}
+TEXT_MARKER = re.compile(rb"QZ\d+X")
 # a figure must stand alone: digests and the coordinates of a picture hold digits too
-ANY_MARKER = re.compile(
-    "|".join(rf"(?<![\w.#-]){re.escape(m)}(?![0-9a-z.])" if m[0].isdigit() else m for m in FACT_OF).encode()
-)
+FIGURES = {
+    marker: re.compile(rf"{re.escape(marker)}(?<![\w.#-]{re.escape(marker)})(?![0-9a-z.])".encode())
+    for marker in FACT_OF
+    if not TEXT_MARKER.fullmatch(marker.encode())
+}
 LINK = re.compile(r'(?:href|src|hx-get)="([^"#]+)')
 ARGUMENT = re.compile(r"<(?:\w+:)?\w+>")
 ROUTES = {name: f"/{address}" for address, name in names_of(get_resolver())}
@@ -28,7 +31,9 @@ UNMARKED = 2  # so many addresses of a route are tried that name no marked row
 def facts_in(data):
     """Word, Excel and ZIP files are unpacked, also inside one another."""
     if data[:4] != b"PK\x03\x04":
-        return {FACT_OF[marker.decode()] for marker in ANY_MARKER.findall(data)}
+        markers = {marker.decode() for marker in TEXT_MARKER.findall(data)} & FACT_OF.keys()
+        markers |= {marker for marker, figure in FIGURES.items() if figure.search(data)}
+        return {FACT_OF[marker] for marker in markers}
     with zipfile.ZipFile(io.BytesIO(data)) as packed:
         return {
             fact for name in packed.namelist() for part in (name.encode(), packed.read(name)) for fact in facts_in(part)

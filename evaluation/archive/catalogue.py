@@ -90,11 +90,13 @@ def of_meeting(meeting: Meeting) -> Iterator[Entry]:
 def find(plan: Plan, key: str) -> Entry | None:
     """The paper behind a key, if it can be made now. A key names its deputy or meeting: only they are asked."""
     code = key.split("-")[1] if "-" in key else ""
-    if about_plan := next((entry for entry in of_plan(plan) if entry.key == key), None):
-        return about_plan
-    entries: list[Entry] = []
-    for assessment in deputies_of(plan).filter(code=code):
-        entries += of_deputy(assessment)
-    for meeting in meetings_of(plan).filter(code=code):
-        entries += of_meeting(meeting)
-    return next((entry for entry in entries if entry.key == key), None)
+    return next((entry for entry in _entries_about(plan, code) if entry.key == key), None)
+
+
+def _entries_about(plan: Plan, code: str) -> Iterator[Entry]:
+    if code:
+        for assessment in deputies_of(plan).filter(code=code):
+            yield from of_deputy(assessment)
+        for meeting in meetings_of(plan).filter(code=code):
+            yield from of_meeting(meeting)
+    yield from of_plan(plan)

@@ -17,7 +17,7 @@ from pytest_django import DjangoDbBlocker
 from config.catalogues import compile_all
 
 # the day of the run; the people and a rehearsed year are fixtures of every test
-pytest_plugins = ["tests.clock.plugin", "tests.frame_stack", "tests.skipping", "tests.people", "tests.year"]
+pytest_plugins = ["tests.clock.plugin", "tests.skipping", "tests.people", "tests.year"]
 
 
 # Modules that take minutes, or wait for programs, open the two halves of a run: at its end a core would be idle.

@@ -47,6 +47,7 @@ class Kind:
     title: str | Promise
     page: str
     actions: tuple[str, ...]
+    to_record: str | Promise = ""  # the title where the office is asked in place of a person without an account
 
     def __post_init__(self) -> None:
         KINDS[self.name] = self
@@ -107,9 +108,11 @@ def derive(model: type[Model], subject: Subject) -> None:
     _subjects[model._meta.label_lower] = subject  # noqa: SLF001 - Django documents it
 
 
-def title_of(kind: str) -> str:
+def title_of(kind: str, *, of_office: bool = False) -> str:
     """What a to-do asks for, in words; the name itself for a kind of an earlier version."""
-    return str(KINDS[kind].title) if kind in KINDS else kind
+    if kind not in KINDS:
+        return kind
+    return str((of_office and KINDS[kind].to_record) or KINDS[kind].title)
 
 
 def has_todos(model: type[Model]) -> bool:

@@ -114,6 +114,26 @@ class WrongDeputies(ListedErrors):
     now = _("Remove these deputies from the list or correct the roster.")
 
 
+class WrongTies(ListedErrors):
+    code = "plan.wrong_ties"
+    what = _("No name was linked.")
+    now = _("Choose another deputy, or leave that name unlinked.")
+
+
+class NothingToTie(Refusal):
+    code = "plan.nothing_to_tie"
+    what = _("No name was linked.")
+    why = _("Names are linked to the roster only in a plan that is published and was not cancelled.")
+    now = _("In a draft, choose the deputies from the roster instead.")
+
+
+class NotTied(Refusal):
+    code = "plan.not_tied"
+    what = _("There is no link to undo.")
+    why = _("%(name)s was chosen from the roster, or the link was undone already.")
+    now = _("Reload the page to see the present links.")
+
+
 class ReportsTwice(ListedErrors):
     code = "plan.reports_twice"
     what = _("Nothing was changed. A deputy can only report once a year.")

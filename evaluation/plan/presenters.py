@@ -28,7 +28,7 @@ from evaluation.plan.scheme_of_record import own_scheme
 from evaluation.plan.sources import Item, StageDays, days_with_source, items_with_source
 from evaluation.plan.states import Delivery, PlanState, Source, Stage
 from evaluation.plan.subjects import subject_columns
-from evaluation.plan.transitions import AMEND, CANCEL, CHOOSE, COPY, EDIT, RECORD_PAPER_STAGES
+from evaluation.plan.transitions import AMEND, CANCEL, CHOOSE, COPY, EDIT, RECORD_PAPER_STAGES, TIE_NAMES
 from evaluation.plan.validation import undated
 from evaluation.plan.wording import share_words, warnings_words, words_for
 from evaluation.roster.audiences import MAKE_PAPERS
@@ -81,7 +81,7 @@ class PlanPage:
     @cached_property
     def can(self) -> dict[str, bool]:
         """The actions the user may take on the plan now, by URL name."""
-        able = (EDIT, CHOOSE, AMEND, RECORD_PAPER_STAGES, COPY, CANCEL)
+        able = (EDIT, CHOOSE, AMEND, RECORD_PAPER_STAGES, TIE_NAMES, COPY, CANCEL)
         now = allowed_among(self.reader, able, self.plan)
         return {each.name.removeprefix("plan."): each in now for each in able}
 
@@ -239,6 +239,11 @@ class PlanPage:
             for about in page:
                 about.reviewer = self.reviewing.of(about)
         return page
+
+    @property
+    def ties_names(self) -> bool:
+        """Whether to offer linking to the roster: some name on this page did not come from there."""
+        return self.can["tie_names"] and any(about.subject.roster_entry is None for about in self.reporting)
 
     @property
     def reporting_lines(self) -> dict[tuple[str, str], list[Assessment]]:

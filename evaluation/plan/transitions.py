@@ -13,14 +13,16 @@ from evaluation.plan.errors import (
     CannotRejoin,
     NotADraft,
     NothingToHandOver,
+    NothingToTie,
     NotSealed,
     NotTakingPart,
+    NotTied,
     NotUnderWay,
 )
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import assessments, plans
 from evaluation.plan.relations import interested, leader, of, office, own, reviewer, writer
-from evaluation.plan.states import Participation, PlanState
+from evaluation.plan.states import Participation, PlanState, SubjectKind
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.relations import ender, staff
 from evaluation.roster.seats import not_ended
@@ -106,6 +108,15 @@ ON_THE_LIST = [
 ]
 NAME_REVIEWER = about_deputy("plan.name_reviewer", who=office, needs=ON_THE_LIST)
 SET_DELIVERY = about_deputy("plan.set_delivery", needs=ON_THE_LIST)
+TIE_NAMES = planning("plan.tie_names", within={RUNNING, SEALED, FINISHED}, not_now=NothingToTie)
+UNTIE_NAME = about_deputy(
+    "plan.untie_name",
+    who=office,
+    needs=[
+        Condition(Q(kind=SubjectKind.NAME, mandate__isnull=False), NotTied),
+        Condition(Q(plan__state__in=TIE_NAMES.within), NotUnderWay),
+    ],
+)
 
 
 def check_under_way(plan: Plan) -> None:

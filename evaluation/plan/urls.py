@@ -1,6 +1,16 @@
 from django.urls import path
 
-from evaluation.plan.views import approving, delivery, deputies, editing, paper_stages, reading, reading_text, writing
+from evaluation.plan.views import (
+    approving,
+    delivery,
+    deputies,
+    editing,
+    paper_stages,
+    reading,
+    reading_text,
+    ties,
+    writing,
+)
 
 urlpatterns = [
     path("plans/", reading.list_plans, name="list_plans"),
@@ -21,6 +31,8 @@ urlpatterns = [
     path("plans/<slug:code>/approval/", approving.record_approval, name="record_approval"),
     path("plans/<slug:code>/amend/", editing.amend_plan, name="amend_plan"),
     path("plans/<slug:code>/on-paper/", paper_stages.record_paper_stages, name="record_paper_stages"),
+    path("plans/<slug:code>/names/", ties.tie_names, name="tie_names"),
+    path("reporting/<slug:code>/unlink/", ties.untie_name, name="untie_name"),
     path("plans/<slug:code>/copy/", editing.copy_plan, name="copy_plan"),
     path("plans/<slug:code>/cancel/", editing.cancel_plan, name="cancel_plan"),
     path("reporting/<slug:code>/", deputies.assessment, name="assessment"),

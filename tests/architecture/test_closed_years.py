@@ -49,6 +49,8 @@ AFTERWARDS = {
     "file_papers": "a correction needs the papers that came late",
     "correct_bundle": "a correction stands beside what was sealed",
     "destroy_material": "papers are destroyed when their time is over",
+    "tie_names": "whose report it was is known only once there is a roster; no paper changes",
+    "untie_name": "such a tie may be a mistake",
     "store_kit": "a file to download, no record",
     "letter": "the report upward of a sealed year is a letter",
     "prepare_letter": "the report upward of a sealed year is a letter",

@@ -20,6 +20,7 @@ from evaluation.meeting import actions as meeting
 from evaluation.meeting.models import AgendaItem, Attendee, Remark
 from evaluation.opinion import actions as opinion
 from evaluation.plan import actions as plan
+from evaluation.plan.matching import bare_names, free_mandates
 from evaluation.points import actions as points
 from evaluation.points.schemes import presets as points_presets
 from evaluation.public import actions as public
@@ -162,6 +163,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         plan.record_paper_stages: {"on_paper": {"deployment": today}},
         plan.replace_assessment: {"mandate": Mandate.objects.get(deputy=people.other_leader.deputy_id)},
         plan.set_delivery: {"delivery": "written"},
+        plan.tie_names: {"ties": lambda row: dict(zip(bare_names(row), free_mandates(row), strict=False))},
         points.draw_up_table: {"rules": points_presets()["default"]},
         points.edit_table: {"rules": points_presets()["default"]},
         points.show_quarter: {"year": 2026, "number": 1},

@@ -19,6 +19,7 @@ from evaluation.duty.models import Activity, Attendance, Record
 from evaluation.library.actions import add_text
 from evaluation.library.models import Text
 from evaluation.meeting.models import Meeting
+from evaluation.plan.actions.bare_names import add_name
 from evaluation.plan.models import Assessment, Plan
 from evaluation.points import actions as points
 from evaluation.points.ledger import count_year
@@ -74,6 +75,15 @@ class World(Cycle):
         later = factories.make_plan(self.people.town, year=next(self.cast.years))
         factories.make_assessment(later, self.people.other_mandate)
         return factories.make_assessment(later, self.mandate)
+
+    @cached_property
+    def plan_of_a_bare_name(self) -> Plan:
+        return add_name(factories.make_plan(self.people.town, year=next(self.cast.years)), "路无册").plan
+
+    @cached_property
+    def tied_name(self) -> Assessment:
+        later = factories.make_plan(self.people.town, year=next(self.cast.years))
+        return update(add_name(later, "唐晓溪"), mandate=self.mandate)
 
     # -- duty, points and appraisal
 

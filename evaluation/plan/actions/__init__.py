@@ -16,6 +16,7 @@ from evaluation.plan.actions.record_approval import record_approval
 from evaluation.plan.actions.record_paper_stages import record_paper_stages
 from evaluation.plan.actions.remove_assessment import remove_assessment
 from evaluation.plan.actions.set_delivery import set_delivery
+from evaluation.plan.actions.tie_names import tie_names, untie_name
 
 __all__ = [
     "amend_plan",
@@ -37,5 +38,7 @@ __all__ = [
     "remove_assessment",
     "replace_assessment",
     "set_delivery",
+    "tie_names",
+    "untie_name",
     "withdraw_assessment",
 ]

@@ -41,6 +41,9 @@ amend_plan         GET    200     403    403    403    403   404     404    403 
 amend_plan         POST   422     403    403    403    403   404     404    403    403   | 404    404   403    | in
 record_paper_stages GET   200     403    403    403    403   404     404    403    403   | 404    404   403    | in
 record_paper_stages POST  422     403    403    403    403   404     404    403    403   | 404    404   403    | in
+tie_names          GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
+tie_names          POST   422     403    403    403    403   404     404    403    403   | 404    404   403    | in
+untie_name         POST   409     403    404    403    404   404     404    403    403   | 404    404   404    | in
 copy_plan          GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
 copy_plan          POST   set     403    403    403    403   404     404    403    403   | 404    404   403    | in
 cancel_plan        GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
@@ -75,6 +78,7 @@ UNDER_WAY = (
     "amend_plan",
     "record_paper_stages",
     "choose_delivery",
+    "tie_names",
     "copy_plan",
     "cancel_plan",
 )
@@ -87,6 +91,7 @@ OF_A_DEPUTY = (
     "replace_assessment",
     "name_reviewer",
     "set_delivery",
+    "untie_name",
 )
 
 

@@ -1,0 +1,68 @@
+"""A bare name is tied to a deputy of the roster, whose report for the term it then is.
+
+Only the mandate is written. The name stays as it was typed, so nothing that was issued or sealed changes.
+"""
+
+from collections.abc import Iterator, Mapping
+
+from django.db import IntegrityError, transaction
+from django.utils.translation import gettext as _
+
+from evaluation.core import todos
+from evaluation.core.errors import ChangedMeanwhile
+from evaluation.core.transitions import Logged, action
+from evaluation.plan.actions.choose_deputies import reporting_elsewhere
+from evaluation.plan.errors import ReportsTwice, WrongTies
+from evaluation.plan.matching import bare_names, free_mandates
+from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.reviewing import Reviewing
+from evaluation.plan.states import PlanState
+from evaluation.plan.transitions import TIE_NAMES, UNTIE_NAME
+from evaluation.roster.models import Mandate, Membership
+
+
+@action(TIE_NAMES)
+def tie_names(*, plan: Plan, ties: Mapping[Assessment, Mandate], by: Membership) -> Logged[list[Assessment]]:
+    """Tie all of them, or none. Raises ChangedMeanwhile for a name that is tied or gone, WrongTies, ReportsTwice."""
+    tied = list(bare_names(plan).filter(mandate=None, pk__in=[assessment.pk for assessment in ties]))
+    if len(tied) != len(ties):
+        raise ChangedMeanwhile
+    if not tied:
+        return Logged([], facts=None)
+    if errors := list(_errors(plan, ties)):
+        raise WrongTies(errors)
+    for assessment in tied:
+        assessment.mandate = ties[assessment]
+    try:
+        with transaction.atomic():
+            Assessment.objects.bulk_update(tied, ["mandate"])
+    except IntegrityError:
+        raise ReportsTwice(reporting_elsewhere(plan, list(ties.values()))) from None
+    if plan.state == PlanState.RUNNING:
+        Reviewing(plan).assign([])  # a reviewer may turn out to be that deputy
+    todos.refresh(Assessment, [assessment.pk for assessment in tied])
+    return Logged(tied, {"tied": "；".join(_logged(assessment, ties[assessment]) for assessment in tied)})
+
+
+@action(UNTIE_NAME)
+def untie_name(*, assessment: Assessment, by: Membership) -> Logged[Assessment]:
+    """Take a tie back: the report no longer counts for that deputy, who can no longer read it."""
+    mandate_id, deputy = assessment.mandate_id, str(assessment.subject.deputy)
+    assessment.mandate = None
+    assessment.save(update_fields=["mandate"])
+    return Logged(assessment, {"name": assessment.name, "deputy": deputy, "mandate": mandate_id})
+
+
+def _errors(plan: Plan, ties: Mapping[Assessment, Mandate]) -> Iterator[str]:
+    free, taken = set(free_mandates(plan).filter(pk__in=[mandate.pk for mandate in ties.values()])), set()
+    for mandate in ties.values():
+        name = {"name": mandate.deputy.distinct_name}
+        if mandate not in free:
+            yield _("%(name)s is in this plan already, or held no seat here on the day of the meeting.") % name
+        elif mandate.deputy_id in taken:
+            yield _("%(name)s was chosen for two names.") % name
+        taken.add(mandate.deputy_id)
+
+
+def _logged(assessment: Assessment, mandate: Mandate) -> str:
+    return f"{assessment.name}→{mandate.deputy.distinct_name}#{mandate.pk}"

@@ -1,0 +1,47 @@
+"""Which deputies of the roster a bare name may stand for."""
+
+from collections import defaultdict
+
+from django.db.models import QuerySet
+
+from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.proposal import heard_on
+from evaluation.plan.states import SubjectKind
+from evaluation.roster.models import Mandate
+from evaluation.roster.seats import seated
+
+
+def bare_names(plan: Plan) -> QuerySet[Assessment]:
+    """The plan's bare names in its order, tied or not."""
+    return plan.assessments.filter(kind=SubjectKind.NAME).select_related("mandate__deputy")
+
+
+def free_mandates(plan: Plan) -> QuerySet[Mandate]:
+    """The seats held on the day of the meeting, without the deputies who are in the plan already."""
+    listed = plan.assessments.exclude(mandate=None).values("mandate__deputy")
+    held = Mandate.objects.filter(seated(heard_on(plan)), deputy__congress=plan.congress_id)
+    return held.exclude(deputy__in=listed).select_related("deputy", "group").order_by("deputy__pinyin", "pk")
+
+
+class Matching:
+    """The proposals for one plan, from one query."""
+
+    def __init__(self, plan: Plan) -> None:
+        self.mandates = list(free_mandates(plan))
+        self._by_name: dict[str, list[Mandate]] = defaultdict(list)
+        for mandate in self.mandates:
+            self._by_name[_without_mark(mandate.deputy.name)].append(mandate)
+
+    def namesakes(self, name: str) -> list[Mandate]:
+        """Every seat of a deputy with this name, whatever follows it in brackets."""
+        return self._by_name.get(_without_mark(name), [])
+
+    def proposed(self, name: str) -> Mandate | None:
+        """The one seat whose deputy the roster calls exactly so. Anything less is a question for the office."""
+        same = [mandate for mandate in self.namesakes(name) if mandate.deputy.distinct_name == name]
+        unmarked = name == _without_mark(name)
+        return same[0] if len(same) == 1 and not (unmarked and len(self.namesakes(name)) > 1) else None
+
+
+def _without_mark(name: str) -> str:
+    return name.partition("（")[0]

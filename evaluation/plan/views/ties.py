@@ -1,0 +1,45 @@
+"""Tying a plan's bare names to the roster, and taking that back."""
+
+from functools import partial
+
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
+
+from documents.forms import posted
+from evaluation.core.views import answer
+from evaluation.plan import actions
+from evaluation.plan.forms.ties import TiesForm
+from evaluation.plan.matching import Matching, bare_names
+from evaluation.plan.proposal import heard_on
+from evaluation.plan.queries import assessments_opened_by
+from evaluation.plan.transitions import TIE_NAMES
+from evaluation.plan.views.common import page_for
+from evaluation.roster.requests import MemberRequest
+
+
+@require_http_methods(["GET", "POST"])
+def tie_names(request: MemberRequest, code: str) -> HttpResponse:
+    plan = page_for(request, code, TIE_NAMES).plan
+    names, matching = list(bare_names(plan)), Matching(plan)
+    untied = [assessment for assessment in names if assessment.mandate_id is None]
+    tied = [assessment for assessment in names if assessment.mandate_id]
+    return answer(
+        request,
+        partial(actions.tie_names, plan=plan),
+        TiesForm(posted(request), names=untied, matching=matching),
+        template="plan/tie_names.html",
+        facts={"plan": plan, "tied": tied, "has_deputies": bool(matching.mandates), "day": heard_on(plan)},
+        message=_("Linked. The meeting counts as these deputies' report for the term."),
+        then=redirect("tie_names", code),
+    )
+
+
+@require_POST
+def untie_name(request: MemberRequest, code: str) -> HttpResponse:
+    assessment = get_object_or_404(assessments_opened_by(request.membership), code=code)
+    assessment = actions.untie_name(assessment=assessment, by=request.membership)
+    messages.success(request, _("%(name)s is no longer linked to the roster.") % {"name": assessment})
+    return redirect("tie_names", assessment.plan.code)

@@ -1,0 +1,127 @@
+"""A subject that is a name alone, and its tie to the roster."""
+
+from datetime import timedelta
+
+import pytest
+from django.db import IntegrityError, transaction
+from django.urls import reverse
+
+from evaluation.core.errors import ChangedMeanwhile
+from evaluation.core.models import AuditEvent
+from evaluation.plan.actions import tie_names, untie_name
+from evaluation.plan.actions.bare_names import add_name
+from evaluation.plan.errors import NotTied, ReportsTwice, WrongDeputies, WrongTies
+from evaluation.plan.matching import Matching
+from evaluation.plan.models import Assessment
+from evaluation.plan.proposal import heard_on, replacements, reported_years
+from evaluation.plan.relations import interested, own, stands_to
+from evaluation.plan.subjects import subject_name
+from evaluation.roster.models import Deputy, Mandate
+from tests.factories import make_assessment, make_plan, make_result
+
+
+@pytest.fixture
+def plan(people):
+    return make_plan(people.town)
+
+
+def namesake(mandate, mark):
+    deputy = Deputy.objects.create(congress=mandate.deputy.congress, name=mandate.deputy.name, mark=mark)
+    return Mandate.objects.create(deputy=deputy, term=mandate.term, level=mandate.level)
+
+
+def test_the_database_refuses_a_subject_that_is_nothing_or_two_things(plan, people):
+    add_name(plan, "路无册")
+    for columns in (
+        {},
+        {"kind": "name"},
+        {"kind": "name", "name": "路无册"},
+        {"kind": "ship", "name": "路远"},
+        {"mandate": people.deputy_mandate, "name": "路远"},
+    ):
+        with pytest.raises(IntegrityError), transaction.atomic():
+            Assessment.objects.create(plan=plan, **columns)
+
+
+@pytest.mark.parametrize(("name", "post"), [("", ""), ("123", ""), ("唐 小溪", ""), ("路远", "长" * 121)])
+def test_a_name_is_refused_if_unreadable_listed_already_or_too_long(plan, people, name, post):
+    make_assessment(plan, people.deputy_mandate)
+    with pytest.raises(WrongDeputies):
+        add_name(plan, name, post=post)
+    assert plan.assessments.count() == 1
+
+
+def test_queries_and_rows_give_the_same_names(plan, people):
+    make_assessment(plan, people.other_mandate)
+    make_assessment(plan, namesake(people.deputy_mandate, "石桥村"))
+    marked = add_name(plan, "路 远(柳湾村)", post="柳湾村会计")
+    names = ["阿依古丽·买买提", "唐小溪（石桥村）", "路远（柳湾村）"]
+    assert [about.subject.name for about in plan.assessments.all()] == names
+    assert list(plan.assessments.values_list(subject_name(), flat=True)) == names
+    assert (marked.subject.plain_name, marked.subject.post_beside_name) == ("路远", "")
+
+
+def test_a_bare_name_is_nobodys_own_and_conflicts_only_with_its_bearer(plan, people):
+    other = add_name(plan, "路无册")
+    assert not other.subject.accounts.exists()
+    assert not other.subject.is_reader(people.insider)
+    assert not stands_to(other, own(people.insider) | own(people.deputy))
+    assert stands_to(other, ~interested(people.insider))
+    assert people.deputy_mandate in replacements(other)
+    assert stands_to(add_name(plan, people.insider.user.name), interested(people.insider))
+
+
+def test_a_tie_counts_for_the_term_until_it_is_undone(plan, people):
+    about, mandate = add_name(plan, "唐晓溪"), people.deputy_mandate
+    make_result(about, ("优秀", 28))
+    [about] = tie_names(plan=plan, ties={about: mandate}, by=people.insider)
+    assert reported_years([mandate])[mandate.pk] == {2026}
+    assert stands_to(about, own(people.deputy))
+    assert about.subject.name == "唐晓溪"
+    with pytest.raises(ChangedMeanwhile):
+        tie_names(plan=plan, ties={about: people.other_mandate}, by=people.insider)
+    untie_name(assessment=about, by=people.insider)
+    assert not reported_years([mandate])[mandate.pk]
+    assert not stands_to(about, own(people.deputy))
+    logged = AuditEvent.objects.filter(action__in=["plan.tie_names", "plan.untie_name"])
+    assert ["唐小溪" in str(event.facts) for event in logged] == [True, True]
+    for untied in (about, make_assessment(plan, people.other_mandate)):
+        with pytest.raises(NotTied):
+            untie_name(assessment=untied, by=people.insider)
+
+
+def test_a_tie_is_refused_whole_if_a_deputy_would_report_twice(plan, people):
+    first, second = add_name(plan, "路远"), add_name(plan, "路近")
+    make_assessment(plan, people.leader_mandate)
+    for taken in (people.deputy_mandate, people.leader_mandate):
+        with pytest.raises(WrongTies):
+            tie_names(plan=plan, ties={first: people.deputy_mandate, second: taken}, by=people.insider)
+    make_assessment(make_plan(people.town), people.other_mandate)
+    Assessment.objects.update(reports_in=2026)
+    with pytest.raises(ReportsTwice):
+        tie_names(plan=plan, ties={first: people.deputy_mandate, second: people.other_mandate}, by=people.insider)
+    assert plan.assessments.filter(mandate=None).count() == 2
+
+
+@pytest.mark.parametrize(("days", "began", "ended"), [(-1, True, False), (0, True, False), (1, False, True)])
+def test_only_a_seat_held_on_the_day_of_the_meeting_is_proposed(plan, people, days, began, ended):
+    day = heard_on(plan) + timedelta(days=days)
+    Mandate.objects.filter(pk=people.deputy_mandate.pk).update(started_on=day)
+    Mandate.objects.filter(pk=people.other_mandate.pk).update(ended_on=day)
+    matching = Matching(plan)
+    assert (bool(matching.proposed("唐小溪")), bool(matching.proposed("阿依古丽·买买提"))) == (began, ended)
+
+
+def test_the_page_proposes_a_sure_match_and_asks_about_namesakes(plan, people, signed_in):
+    twin = namesake(people.deputy_mandate, "石桥村")
+    sure, doubtful, unknown = (add_name(plan, name) for name in ("阿依古丽·买买提", "唐小溪", "路无册"))
+    clerk, address = signed_in(people.insider), reverse("tie_names", args=[plan.code])
+    assert address in clerk.get(reverse("plan", args=[plan.code])).text
+    fields = clerk.get(address).context["form"].fields
+    assert [field.initial for field in fields.values()] == [str(people.other_mandate.pk), "", ""]
+    assert {key for key, _words in fields[doubtful.code].choices} == {"", str(twin.pk), str(people.deputy_mandate.pk)}
+    assert Matching(plan).proposed("唐小溪（石桥村）") == twin
+    clerk.post(address, {sure.code: people.other_mandate.pk, doubtful.code: twin.pk, unknown.code: ""})
+    assert [about.mandate for about in plan.assessments.all()] == [people.other_mandate, twin, None]
+    assert "已撤销唐小溪" in clerk.post(reverse("untie_name", args=[doubtful.code]), follow=True).text
+    assert [about.mandate for about in plan.assessments.all()] == [people.other_mandate, None, None]

@@ -27,6 +27,7 @@ class StaffAccess:
     hall_address_url  page that saves the address of this computer in the hall
     print_refusal     why nothing may be printed yet
     void_refusal      why this round can no longer be voided
+    voting_by         "paper", "phone" or "both", where the meeting has said so
     """
 
     organiser: Actor | None = None
@@ -37,6 +38,7 @@ class StaffAccess:
     hall_address_url: str = ""
     print_refusal: Refusal | None = None
     void_refusal: Refusal | None = None
+    voting_by: str = ""
 
 
 @dataclass(slots=True)

@@ -79,6 +79,27 @@ class PinLocked(Refusal):
     now = _("Issue a new PIN for this person.")
 
 
+class PinNotChosen(Refusal):
+    code = "voting.pin_not_chosen"
+    what = _("Nothing was changed.")
+    why = _("%(name)s has no PIN yet, and cannot choose one with the account that is signed in here.")
+    now = _("Take this step on the computer of the person running the meeting.")
+
+
+class PinChosen(Refusal):
+    code = "voting.pin_chosen"
+    what = _("Nothing was changed.")
+    why = _("%(name)s has already chosen a PIN.")
+    now = _("Enter that PIN. If it is forgotten, issue a new one.")
+
+
+class BoxNotReleased(Refusal):
+    code = "voting.box_not_released"
+    what = _("The box was not opened. All ballots are still sealed.")
+    why = _("Two scrutineers have not yet allowed it to be opened.")
+    now = _("Ask two scrutineers to confirm with their PINs on the run sheet.")
+
+
 class BadPin(Refusal):
     code = "voting.bad_pin"
     what = _("The person was not enrolled.")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from django import forms
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from voting.actions.print_slips import MAX_SLIPS
@@ -29,6 +30,13 @@ def officer_choices(officers: Iterable[Officer]) -> list[tuple[int, str]]:
     return [(officer.pk, f"{officer.name} · {Role(officer.role).label}") for officer in officers]
 
 
+def first_pin_help(officers: Iterable[Officer]) -> str:
+    """For a PIN field at which one of these officers may act for the first time."""
+    if not any(officer.awaits_pin for officer in officers):
+        return ""
+    return gettext("The first time, choose 6 to 12 digits and remember them: they are your PIN for this meeting.")
+
+
 class OfficerForm(forms.Form):
     """One officer signs in on this device."""
 
@@ -37,7 +45,9 @@ class OfficerForm(forms.Form):
 
     def __init__(self, *args: Any, officers: Iterable[Officer], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        officers = list(officers)
         self.fields["officer"].choices = officer_choices(officers)  # type: ignore[attr-defined]
+        self.fields["pin"].help_text = first_pin_help(officers)
 
 
 class NewPinForm(OfficerForm):
@@ -63,6 +73,8 @@ class VoidForm(forms.Form):
         second = [o for o in officers if o.role in {Role.CHIEF, Role.SCRUTINEER}]
         self.fields["first"].choices = officer_choices(first)  # type: ignore[attr-defined]
         self.fields["second"].choices = officer_choices(second)  # type: ignore[attr-defined]
+        self.fields["first_pin"].help_text = first_pin_help(first)
+        self.fields["second_pin"].help_text = first_pin_help(second)
         # the browser preselects the first choice, and the second person must be another one
         self.fields["second"].initial = next((o.pk for o in second if o not in first[:1]), None)
 
@@ -195,6 +207,7 @@ class PrintForm(forms.Form):
         label=_("Slips"),
         min_value=0,
         max_value=MAX_SLIPS,
+        required=False,
         help_text=_(
             "A few more than the number of voters. People take one at random and the spares are destroyed in public."
         ),
@@ -204,7 +217,7 @@ class PrintForm(forms.Form):
         min_value=0,
         max_value=MAX_SLIPS,
         required=False,
-        help_text=_("How many you will also print for people without a phone. They are counted in the same round."),
+        help_text=_("The file holds the ballot once. Print exactly this many copies."),
     )
     reason = forms.CharField(
         label=_("Why more are needed"),
@@ -214,10 +227,6 @@ class PrintForm(forms.Form):
     )
     witness = forms.TypedChoiceField(label=_("Scrutineer present"), coerce=int, empty_value=None, required=False)
     pin = pin_field(_("Scrutineer's PIN"), required=False)
-    reached = forms.BooleanField(
-        label=_("A phone on the hall network has opened the test code above."),
-        error_messages={"required": _("Test with a phone first. This address is printed on every slip.")},
-    )
 
     def __init__(
         self,
@@ -225,26 +234,35 @@ class PrintForm(forms.Form):
         entitled: int = 0,
         has_no_address: bool = False,
         witnesses: Iterable[Officer] | None = None,
+        only: str = "",
         **kwargs: Any,
     ) -> None:
         """`has_no_address`: without the address of the hall only paper ballots can be printed.
 
         `witnesses`: the scrutineers, one of whom must confirm every batch after the first; None for the first batch.
+        `only`: "count" or "paper", the one figure that is asked for.
         """
         super().__init__(*args, **kwargs)
         if witnesses is None:
             for name in ("reason", "witness", "pin"):
                 del self.fields[name]
         else:
+            witnesses = list(witnesses)
             self.fields["witness"].choices = officer_choices(witnesses)  # type: ignore[attr-defined]
+            self.fields["pin"].help_text = first_pin_help(witnesses)
         self.has_no_address = has_no_address
-        self.fields["count"].initial = entitled + max(2, entitled // 10) if witnesses is None else 0
         self.fields["paper"].initial = 0
+        self.fields[only or "count"].initial = (
+            entitled + max(2, entitled // 10) if entitled and witnesses is None else None
+        )
+        if only:
+            self.fields[only].required = True
+            del self.fields["paper" if only == "count" else "count"]
 
     def clean_count(self) -> int:
         if self.cleaned_data["count"] and self.has_no_address:
             raise forms.ValidationError(_("No hall address has been chosen, so slips will not work."))
-        return int(self.cleaned_data["count"])
+        return int(self.cleaned_data["count"] or 0)
 
     def clean_paper(self) -> int:
         return int(self.cleaned_data["paper"] or 0)

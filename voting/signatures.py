@@ -5,6 +5,7 @@ They follow from the SECRET_KEY, which is outside of the database. Signed are
   slips   the public keys of each batch of slips
   cards   the public keys of the key cards
   box     the public key of the box, and the key of the trackers
+  release that two scrutineers have allowed the box to be opened
   opened  the opened ballots and the figures that were fixed with them
   result  the ballot book and the sheet of totals that two scrutineers certified
 """

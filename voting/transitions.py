@@ -17,6 +17,7 @@ from voting.access import hooks
 from voting.errors import (
     ConflictOfInterest,
     PinLocked,
+    PinNotChosen,
     ReasonMissing,
     SecondPersonNeeded,
     WrongPin,
@@ -112,6 +113,8 @@ def check_second(poll: Poll, by: Actor, second: SecondOfficer, rule: Rule) -> No
 
 def check_pin(officer: Officer, pin: str) -> None:
     """Raises WrongPin, or PinLocked after MAX_WRONG_PINS. Call it outside of a transaction, or the count is lost."""
+    if officer.awaits_pin:
+        raise PinNotChosen(name=officer.name)
     # the attempt is counted before the PIN is compared: parallel requests get no more attempts than others
     unlocked = Officer.objects.filter(pk=officer.pk, wrong_pins__lt=MAX_WRONG_PINS).exclude(pin_hash="")
     if not unlocked.update(wrong_pins=F("wrong_pins") + 1):

@@ -1,7 +1,7 @@
 """What must be true before a step of the run sheet, with the figures of this moment."""
 
 from collections.abc import Callable, Iterator
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -11,7 +11,7 @@ from evaluation.meeting import steps
 from evaluation.meeting.departures import misprint_of
 from evaluation.meeting.minimum import minimum_words
 from evaluation.meeting.models import Meeting, line_of
-from evaluation.meeting.queries import agenda_of, attendance_of, poll_of, rules_of
+from evaluation.meeting.queries import agenda_of, attendance_of, fewest_present, is_short, poll_of, rules_of
 from evaluation.meeting.states import ClockState, Presence
 from evaluation.meeting.steps import Step
 from voting.key_errors import KeyMissing
@@ -65,8 +65,13 @@ def missing(meeting: Meeting, step: Step) -> list[str]:
     return [check.text for check in checks_for(meeting, step) if check.missing]
 
 
-def _sign_in(meeting: Meeting, _step: Step) -> Iterator[Check]:
+def _sign_in(meeting: Meeting, step: Step) -> Iterator[Check]:
     people = attendance_of(meeting)
+    if is_short(meeting):  # the step's own form says who is here
+        yield Check(_("The voters present are counted"), people.present > 0, by_button=True)
+        if fewest_present(meeting, people.due):
+            yield from (replace(check, by_button=True) for check in _quorum(meeting, step))
+        return
     text = _("%(present)s of %(due)s checked in, %(leave)s excused, %(missing)s not yet here")
     yield Check(text % {**asdict(people), "missing": people.missing}, people.present > 0)
     yield Check(_("The vote is prepared"), bool(meeting.poll_code), blocks=False)
@@ -89,7 +94,14 @@ def _ballots_complete(meeting: Meeting) -> Iterator[Check]:
 def _open_vote(meeting: Meeting, step: Step) -> Iterator[Check]:
     poll = poll_of(meeting)
     if poll is not None and poll.state not in AFTER_OPENING:
-        yield from _ballots_complete(meeting)
+        yield from (
+            _box(meeting, step)
+            if is_short(meeting) and poll.state != State.VOID and not meeting.practice
+            else _ballots_complete(meeting)
+        )
+        if not meeting.practice and poll.batches.filter(confirmed=False, voided=False).exists():
+            page = reverse("print_slips", args=[poll.code])
+            yield Check(_("All slips are confirmed as printed"), met=False, page=page, link_text=_("Record now"))
     yield from _state_is(lambda: _("Two people have opened the vote"), *AFTER_OPENING, trial=True)(meeting, step)
 
 
@@ -101,7 +113,7 @@ def _scrutineers(meeting: Meeting, _step: Step) -> Iterator[Check]:
         return
     enrolled = poll.officers.filter(role__in=WATCHING).count() if poll else 0
     text = _("Scrutineers enrolled: %(count)s; two are needed")
-    yield Check(text % {"count": enrolled}, enrolled >= FEWEST_SCRUTINEERS)
+    yield Check(text % {"count": enrolled}, enrolled >= FEWEST_SCRUTINEERS, by_button=is_short(meeting))
     if poll is not None and poll.printed_paper:
         yield _tellers(poll)
 
@@ -160,7 +172,11 @@ def _slips(meeting: Meeting, _step: Step) -> Iterator[Check]:
     issued = turnout(poll).issued if poll else 0
     figures = {"issued": issued, "present": present, "left": max(present - issued, 0)}
     if not issued:
-        yield Check(_("No one has collected a ballot yet; present: %(present)s") % figures, met=False)
+        yield Check(
+            _("No one has collected a ballot yet; present: %(present)s") % figures,
+            met=False,
+            by_button=is_short(meeting),
+        )
         return
     yield Check(
         _("Ballots issued (%(issued)s) do not exceed people present (%(present)s)") % figures, issued <= present

@@ -174,7 +174,7 @@ class ScrutineerForm(forms.Form):
         label=_("PIN"),
         required=False,
         widget=forms.PasswordInput(attrs={"inputmode": "numeric", "autocomplete": "off", "maxlength": 12}),
-        help_text=_("6 to 12 digits, entered by the holder. Valid for this meeting only."),
+        help_text=_("6 to 12 digits. Only needed by someone who will first act on another computer."),
     )
     no_relative = forms.BooleanField(label=_("I am not a close relative of any deputy being evaluated"), required=False)
 
@@ -186,8 +186,6 @@ class ScrutineerForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         """A row is filled in or left empty: half of one would be passed over without a word."""
         data = super().clean() or {}
-        if data.get("attendee") and not data.get("pin"):
-            self.add_error("pin", _("This person must enter a PIN."))
         if data.get("pin") and not data.get("attendee"):
             self.add_error("attendee", _("Whose PIN is this?"))
         return data

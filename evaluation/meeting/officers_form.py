@@ -7,16 +7,34 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.meeting.actions import OfficerPin
 from evaluation.meeting.actions.vote_steps import NO_PAPER, PaperCount
+from voting.forms import first_pin_help, officer_choices
 from voting.models import Officer
 
 
 class OfficersForm(forms.Form):
-    """One or two officers confirm with their PINs on the same computer."""
+    """One or two officers confirm with their PINs on the same computer.
 
-    def __init__(self, *args: Any, officers: list[Officer], two: bool, cards: bool = False, **kwargs: Any) -> None:
+    released  nobody does: two have confirmed before
+    spares    how many slips and ballots nobody drew, where their destruction is asked about
+    """
+
+    def __init__(
+        self,
+        *args: Any,
+        officers: list[Officer],
+        two: bool,
+        cards: bool = False,
+        released: bool = False,
+        spares: int = 0,
+        **kwargs: Any,
+    ) -> None:
         super().__init__(*args, **kwargs)
-        self.two = two
-        choices = [(officer.pk, f"{officer.name} · {officer.get_role_display()}") for officer in officers]
+        self.two, self.released = two, released
+        if spares:
+            label = _("The spare slips and ballots (%(count)s) have been destroyed in public") % {"count": spares}
+            self.fields["destroyed"] = forms.BooleanField(label=label, required=False)
+            self.fields["spares"] = forms.IntegerField(initial=spares, required=False, widget=forms.HiddenInput)
+        choices = officer_choices(officers)
         for place, (label, pin) in enumerate(self.labels, start=1):
             chosen = officers[place - 1].pk if len(officers) >= place else None
             self.fields[f"officer{place}"] = forms.TypedChoiceField(
@@ -24,6 +42,7 @@ class OfficersForm(forms.Form):
             )
             self.fields[f"pin{place}"] = forms.CharField(
                 label=pin,
+                help_text=first_pin_help(officers),
                 widget=forms.PasswordInput(attrs={"inputmode": "numeric", "autocomplete": "off", "maxlength": 12}),
             )
 
@@ -49,8 +68,15 @@ class OfficersForm(forms.Form):
         return NO_PAPER
 
     @property
+    def destroyed_count(self) -> int:
+        """The number that stood on the page when it was ticked."""
+        return (self.cleaned_data["spares"] or 0) if self.cleaned_data.get("destroyed") else 0
+
+    @property
     def labels(self) -> list[tuple[Any, Any]]:
         """Of each officer's name and PIN: two people stand at one keyboard and must not take the other's field."""
+        if self.released:
+            return []
         if self.two:
             first = (_("First scrutineer"), _("First scrutineer's PIN"))
             return [first, (_("Second scrutineer"), _("Second scrutineer's PIN"))]
@@ -60,7 +86,7 @@ class OfficersForm(forms.Form):
 class PaperCountForm(OfficersForm):
     """Where paper was printed, its ballots are counted as pieces of paper, unread, when the vote ends.
 
-    With two officers: paper ballots were too few, and these two have cast `moved` of them with slips.
+    `moving`: paper ballots were too few, and the two officers have cast `moved` of them with slips.
     """
 
     issued = forms.IntegerField(label=_("Paper ballots issued"), min_value=0, initial=0)
@@ -73,9 +99,10 @@ class PaperCountForm(OfficersForm):
     moved = forms.IntegerField(min_value=0, initial=0, widget=forms.HiddenInput)
     cast = forms.IntegerField(min_value=0, initial=0, widget=forms.HiddenInput)
 
-    def __init__(self, *args: Any, two: bool, **kwargs: Any) -> None:
-        super().__init__(*args, two=two, **kwargs)
-        if two:
+    def __init__(self, *args: Any, moving: bool = False, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.moving = moving
+        if moving:
             self.fields["issued"].widget, self.fields["returned"].widget = forms.HiddenInput(), forms.HiddenInput()
 
     @property

@@ -14,7 +14,7 @@ from evaluation.meeting.errors import NamesakesOpen
 from evaluation.meeting.models import AgendaItem, Attendee, HostWords, Meeting, Remark, StepDone
 from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.states import ClockState, MeetingState, Presence
-from evaluation.meeting.steps import Step, steps_of
+from evaluation.meeting.steps import Step, shortened, steps_of
 from evaluation.meeting.tellers import open_to_teller
 from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
@@ -209,7 +209,13 @@ def steps_for(meeting: Meeting, orders: Iterable[int] | None = None) -> list[Ste
     """The run sheet of this meeting by its plan."""
     rules = rules_of(meeting)
     places = list(orders) if orders is not None else list(meeting.deputies.values_list("order", flat=True))
-    return steps_of(rules.sequence, places, rules.announce, leadership=rules.leadership_remarks)
+    every = steps_of(rules.sequence, places, rules.announce, leadership=rules.leadership_remarks)
+    return shortened(every) if is_short(meeting) else every
+
+
+def is_short(meeting: Meeting) -> bool:
+    """Whether the meeting is led by the short run sheet."""
+    return bool(meeting.voting_by)
 
 
 def done_steps(meeting: Meeting) -> dict[str, StepDone]:

@@ -52,6 +52,7 @@ def staff_access(request: HttpRequest, poll: Poll) -> StaffAccess | None:
         may_read_book=leads or receives,
         back=(reverse("run_sheet", args=[meeting.code]), _("Run sheet")),
         hall_address_url=reverse("set_hall_address", args=[meeting.code]) if is_open and leads else "",
+        voting_by=meeting.voting_by,
         void_refusal=MeetingOver() if meeting.state == MeetingState.CLOSED else None,
         print_refusal=(namesakes_open(meeting) or other_constituency(meeting)) if is_open and leads else None,
     )

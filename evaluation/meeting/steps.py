@@ -1,6 +1,6 @@
 """The run sheet as data: which steps a meeting has, in which order. Pure: no Django, no clock.
 
-Around the plan's own sequence (S2-A 二、2: 听取述职报告, 评议或提问, 民主测评, 领导点评) stand the steps of every vote.
+Around the plan's own sequence (听取述职报告, 评议或提问, 民主测评, 领导点评) stand the steps of every vote.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -66,6 +66,11 @@ def steps_of(sequence: Sequence[str], orders: Iterable[int], announce: Announce,
     if leadership and not any(step.kind == LEADERSHIP for step in body):
         body.append(Step(LEADERSHIP))
     return [Step(SIGN_IN), Step(QUORUM), Step(SCRUTINEERS), Step(BOX), *body, Step(CLOSE)]
+
+
+def shortened(every: Iterable[Step]) -> list[Step]:
+    """The run sheet of a single meeting: the check-in also checks the quorum, and the opening the box."""
+    return [step for step in every if step.kind not in {QUORUM, BOX, QUESTIONS, LEADERSHIP}]
 
 
 def _body(sequence: Sequence[str], places: list[int], announce: Announce) -> Iterator[Step]:

@@ -1,6 +1,6 @@
 from django.urls import path
 
-from evaluation.meeting.views import changing, desk, hall, people, preparing, running, speaking, wall
+from evaluation.meeting.views import changing, desk, hall, people, preparing, running, short_sheet, speaking, wall
 
 urlpatterns = [
     path("meetings/", preparing.meetings, name="meetings"),
@@ -36,6 +36,8 @@ urlpatterns = [
     path("meetings/<slug:code>/run/", running.run_sheet, name="run_sheet"),
     path("meetings/<slug:code>/run/now/", running.run_sheet_now, name="run_sheet_now"),
     path("meetings/<slug:code>/run/step/", running.do_step, name="do_step"),
+    path("meetings/<slug:code>/run/short/", short_sheet.short_step, name="short_step"),
+    path("meetings/<slug:code>/run/names/", short_sheet.name_officers, name="name_officers"),
     path("meetings/<slug:code>/run/undo/", running.undo_step, name="undo_step"),
     path("meetings/<slug:code>/run/wall/", running.turn_wall, name="turn_wall"),
     path("meetings/<slug:code>/run/scrutineers/", running.agree_scrutineers, name="agree_scrutineers"),

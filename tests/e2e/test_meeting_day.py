@@ -48,10 +48,10 @@ def test_too_many_ballots_are_seen_before_the_box_is_opened(
     open_vote(meeting=here.meeting, first=here.keys[0], second=here.keys[1], by=here.by)
     here.cast(*BALLOTS, "00", "00")
 
-    # when a scrutineer ends the vote, the sheet says so before anybody opens the box
+    # when the scrutineers end the vote, the sheet says so before anybody opens the box
     path = f"/meetings/{here.meeting.code}/run/"
     clerk = desk(people.insider).opens(path).sees("票数对不上，请先不要开箱")
-    confirms(clerk, "结束投票", 1)
+    confirms(clerk, "结束投票", 1, 2)
     clerk.sees("已收到7张，而登记发出的只有6张")
     desk(people.insider, language="en").opens(path).sees("Do not open the box")
 
@@ -60,7 +60,7 @@ def test_too_many_ballots_are_seen_before_the_box_is_opened(
     here.destroy_the_rest()
     clerk.opens(path).sees_not("票数对不上").page.get_by_text("有人后来领取了测评票").click()
     clerk.looks().sees("已签到的人都登记了领票")
-    confirms(clerk, "开箱计票", 1, 2)
+    confirms(clerk, "开箱计票")
     assert here.open_kind == "certify"
 
 
@@ -98,7 +98,6 @@ def confirms(clerk: Visitor, button: str, *places: int) -> None:
 def enrols(clerk: Visitor, *names: str) -> None:
     for row, name in enumerate(names):
         clerk.page.locator(f"#id_s{row}-attendee").select_option(label=name)
-        clerk.page.locator(f"#id_s{row}-pin").fill(PIN)
         clerk.page.locator(f"#id_s{row}-no_relative").check(force=True)
     clerk.presses("登记这些人员")
 
@@ -223,9 +222,8 @@ def test_from_the_sign_in_to_the_result(here: Hall, people: People, desk: Opens,
     expect(scene).to_contain_text("请投票")
     here.cast(*BALLOTS)
     expect(scene).to_contain_text("5")
-    confirms(clerk, "结束投票", 1)
-    here.destroy_the_rest()
-    confirms(clerk, "开箱计票", 1, 2)
+    clerk.page.get_by_label("已当众销毁").check()
+    confirms(clerk, "结束投票", 1, 2)
     confirms(clerk, "确认计票结果", 1, 2)
     expect(scene).to_contain_text("计票结果已确认")
     wall.sees_not("满意")

@@ -32,7 +32,7 @@ from evaluation.roster.setting_up import set_up_congress
 from evaluation.roster.states import Level, Role
 from tests.e2e.browser import Visitor
 from tests.e2e.conftest import Opens
-from tests.e2e.givens import REPORT, records_destroyed
+from tests.e2e.givens import REPORT
 from tests.people import PASSWORD, join, make_user
 from tests.tables import workbook
 from voting.actions.cast_ballot import _cached_polls, seal_here
@@ -152,8 +152,9 @@ def prepares_the_meeting(clerk: Visitor) -> None:
 
 def prints_slips(clerk: Visitor) -> list[str]:
     """One slip for everybody who votes; what is on them is read from the file, as a phone reads it from the paper."""
-    clerk.presses("印制投票码和纸质测评票").writes("本机在会场的地址", "http://192.168.1.5:8000").presses("保存地址")
-    clerk.page.locator("#id_reached").check()
+    clerk.presses("印制投票码和纸质测评票").presses("手机").writes(
+        "本机在会场的地址", "http://192.168.1.5:8000"
+    ).presses("保存地址")
     with clerk.page.expect_download() as download:
         clerk.control("生成投票码").click()
     pages = pypdf.PdfReader(io.BytesIO(Path(download.value.path()).read_bytes())).pages
@@ -175,7 +176,6 @@ def leads_to_the_vote(clerk: Visitor) -> None:
         row = clerk.page.locator("fieldset").nth(number)
         row.get_by_label("姓名").select_option(label=name)
         row.get_by_label("担任").select_option(label=office)
-        row.get_by_label("口令").fill(PINS[number])
         row.get_by_label("没有近亲属关系").check()
     clerk.presses("登记这些人员").sees("已登记")
     goes_on(clerk, 2)
@@ -224,9 +224,8 @@ def cast(plan: Plan, slips: list[str]) -> None:
 
 def counts_and_announces(clerk: Visitor, plan: Plan) -> None:
     clerk.page.reload()
-    confirms_with_pins(clerk, 1)  # the casting is ended by one, the box opened and the count certified by two
-    records_destroyed(clerk, 2)
-    for _step in ("count", "certify"):
+    clerk.page.get_by_label("已当众销毁").check()
+    for _step in ("end and count", "certify"):
         confirms_with_pins(clerk, 2)
     goes_on(clerk, 3)
     clerk.sees("会议已结束")

@@ -58,8 +58,7 @@ def types(visitor: Visitor, keys: str) -> None:
 
 
 def test_slips_are_printed_and_confirmed(desk: Opens, people: People, room: Hall) -> None:
-    clerk = desk(people.insider).opens(f"/votes/{room.poll.code}/slips/").sees("用手机试一试地址")
-    clerk.page.locator("#id_reached").check()
+    clerk = desk(people.insider).opens(f"/votes/{room.poll.code}/slips/").presses("手机").sees("用手机试一试地址")
     with clerk.page.expect_download() as download:
         clerk.control("生成投票码").click()
     assert Path(download.value.path()).read_bytes().startswith(b"%PDF")

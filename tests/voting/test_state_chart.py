@@ -67,7 +67,7 @@ def test_every_state_can_be_reached_and_only_void_has_no_way_out_but_a_new_round
 def test_important_actions_need_two_people() -> None:
     two = {name for name, r in CHART.items() if r.needs_two}
     assert two == {
-        "print_more_slips", "open_poll", "move_paper", "close_poll", "certify_poll", "void_poll",
+        "print_more_slips", "open_poll", "move_paper", "close_poll", "release_box", "certify_poll", "void_poll",
     }  # fmt: skip
 
 
@@ -136,8 +136,9 @@ class Walker:
         paper = dict.fromkeys(("paper_issued", "paper_returned"), min(2, self.poll.printed_paper))
         arguments_of: dict[str, dict[str, Any]] = {
             "revise_poll": prepared,
-            "enrol_officer": {"name": f"新{dice.random()}", "role": dice.choice(list(Role)), "pin": PIN},
+            "enrol_officer": {"name": f"新{dice.random()}", "role": dice.choice(list(Role)), "pin_later": True},
             "renew_pin": {"officer_id": self.room.scrutineer.officer_id, "pin": PIN},
+            "choose_pin": {"officer_id": self.poll.officers.latest("pk").pk, "pin": PIN},
             "set_hall_address": {"address": "http://192.168.1.5:8000"},
             "update_roll": {
                 "entry_id": person.pk,
@@ -203,7 +204,11 @@ class Walker:
         self.done.add(name)
         assert before in chart.within
         assert by.role in chart.roles
-        too_few = name == "close_poll" and len(self.cast_slips) + self.poll.paper_returned < K
+        too_few = (
+            chart.leads_to is State.CLOSED
+            and name != "correct_paper"
+            and len(self.cast_slips) + self.poll.paper_returned < K
+        )
         assert self.poll.state == (State.VOID if too_few else chart.leads_to or before)
         assert PollEvent.objects.filter(poll=self.poll).count() == events + 1
         last = PollEvent.objects.filter(poll=self.poll).latest("pk")
@@ -283,4 +288,4 @@ def test_a_random_walker_finds_no_way_around_the_chart() -> None:
     assert visited == set(State)
     # the rarer actions need more luck than a short walk has; each has a test of its own
     rare = {"make_key_cards", "void_batch", "enter_totals", "enter_paper", "retype_paper", "resolve_paper_difference"}
-    assert set(CHART) - done <= rare
+    assert set(CHART) - done <= rare | {"open_released_box"}

@@ -23,7 +23,7 @@ from voting.box import check_box_key, envelope_layout, lock_slips, set_box_key
 from voting.codes import add_part, new_tracker, paper_tracker, tracker_parts
 from voting.counting import JudgedBallot, judge
 from voting.database import BATCH_SIZE, enable_secure_delete, insert_rows, scrub
-from voting.errors import FrozenDataChanged, SlipsUnaccounted
+from voting.errors import BoxNotReleased, FrozenDataChanged, SlipsUnaccounted
 from voting.models import ChannelCount, Credential, PaperEntry, Poll
 from voting.models.ballot import Ballot, Envelope, Remark
 from voting.paper import resolved_ballots
@@ -31,7 +31,7 @@ from voting.queries.figures import PRESENT, attendance, issued_by_channel
 from voting.queries.results import Ballots, opened_digest
 from voting.rules import INVALID
 from voting.sealing import open_box
-from voting.signatures import sign
+from voting.signatures import is_signed, sign
 from voting.states import BEFORE_CLOSING, Channel, SlipStatus
 from voting.transitions import action, log_event
 
@@ -63,11 +63,39 @@ def close_poll(*, poll: Poll, by: Actor, second: SecondOfficer, cards: Sequence[
     `cards`: the letters of two key cards, where the rules ask for them.
     Raises SlipsUnaccounted, FrozenDataChanged, PaperEntriesDiffer, KeyMissing, WrongKeyCards, VoteAltered.
     """
+    if _close(poll, by, second, cards):
+        log_event(poll, by, "close_poll", second=second, box_errors=poll.box_errors)
+
+
+@action
+def release_box(*, poll: Poll, by: Actor, second: SecondOfficer) -> None:
+    """Two officers allow the box to be opened as soon as nothing is missing: their signed consent is kept, no PIN."""
+    sign(poll, "release", poll.frozen_sha256)
+    log_event(poll, by, "release_box", second=second)
+
+
+def is_released(poll: Poll) -> bool:
+    return is_signed(poll, "release", poll.frozen_sha256)
+
+
+@action
+@sensitive_variables()
+def open_released_box(*, poll: Poll, by: Actor, cards: Sequence[str] = ()) -> None:
+    """`close_poll` with the consent that two officers gave before. Raises BoxNotReleased and what that raises."""
+    if not is_released(poll):
+        raise BoxNotReleased
+    if _close(poll, by, None, cards):
+        log_event(poll, by, "open_released_box", box_errors=poll.box_errors)
+
+
+@sensitive_variables()
+def _close(poll: Poll, by: Actor, second: SecondOfficer | None, cards: Sequence[str]) -> bool:
+    """False if the ballots were too few, and destroyed."""
     slips, k = lock_slips(poll), poll.vote_rules.k
     ballots = Envelope.objects.filter(poll=poll).count() + poll.paper_returned
     if ballots < k:
         destroy_unread(poll, by, second, too_few_reason(ballots, k))
-        return
+        return False
     _check_slips_accounted(poll)
     check_box_key(poll)
     if not is_frozen(poll):
@@ -79,7 +107,7 @@ def close_poll(*, poll: Poll, by: Actor, second: SecondOfficer, cards: Sequence[
     fewest = min(filter(None, (contents.returned, paper[0])), default=0)
     if fewest < k:  # somebody has put others into the box, to have one ballot opened
         destroy_unread(poll, by, second, too_few_reason(fewest, k))
-        return
+        return False
     written = _write_ballots(poll, contents)
     _write_figures(poll, contents, paper)
     sign(poll, "opened", opened_digest(poll, written))  # not read again: a trigger could have changed the rows
@@ -87,8 +115,8 @@ def close_poll(*, poll: Poll, by: Actor, second: SecondOfficer, cards: Sequence[
     Envelope.objects.filter(poll=poll).delete()
     PaperEntry.objects.filter(poll=poll).delete()
     set_box_key(poll, "")
-    log_event(poll, by, "close_poll", second=second, box_errors=poll.box_errors)
     transaction.on_commit(lambda: finish_closing(poll))
+    return True
 
 
 def too_few_reason(ballots: int, k: int) -> str:

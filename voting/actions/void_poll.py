@@ -27,7 +27,7 @@ def void_poll(*, poll: Poll, by: Actor, second: SecondOfficer, reason: str) -> N
     destroy_unread(poll, by, second, reason)
 
 
-def destroy_unread(poll: Poll, by: Actor, second: SecondOfficer, reason: str) -> None:
+def destroy_unread(poll: Poll, by: Actor, second: SecondOfficer | None, reason: str) -> None:
     """Delete all ballots. The calling action has locked the poll and its slips."""
     enable_secure_delete()
     Envelope.objects.filter(poll=poll).delete()

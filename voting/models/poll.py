@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from django.contrib.auth.hashers import is_password_usable
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
@@ -133,6 +134,11 @@ class Officer(models.Model):
 
     def __str__(self) -> str:
         return self.name
+
+    @property
+    def awaits_pin(self) -> bool:
+        """Enrolled by name: the PIN is chosen when the officer first acts."""
+        return not is_password_usable(self.pin_hash)
 
     @property
     def actor(self) -> Actor:

@@ -15,7 +15,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from documents.downloads import download
 from documents.forms import answer_form, posted
 from documents.tables import MEDIA_TYPE, Sheet, to_xlsx
-from voting.actions.enrol_officer import identify_officer
+from voting.actions.enrol_officer import choose_first_pins, identify_officer
 from voting.actions.void_poll import void_poll as void
 from voting.box import make_zero_report
 from voting.counting import ChannelFigures, total_of
@@ -127,6 +127,9 @@ def void_poll(request: HttpRequest, code: str) -> HttpResponse:
     form = VoidForm(posted(request), officers=poll.officers.all())
 
     def confirm(*, first: int, first_pin: str, reason: str, **_second: object) -> None:
+        choose_first_pins(
+            poll, access.organiser, {first: first_pin, form.second_person.officer_id: form.second_person.pin}
+        )
         by = identify_officer(poll=poll, officer_id=first, pin=first_pin)
         void(poll=poll, by=by, second=form.second_person, reason=reason)
 

@@ -19,7 +19,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 from documents.forms import answer_form, posted
 from voting.actions import correct_paper as correcting
 from voting.actions import enter_paper as entering
-from voting.actions.enrol_officer import identify_officer
+from voting.actions.enrol_officer import choose_first_pins, identify_officer
 from voting.forms import BallotForm, CorrectForm, OfficerForm, ResolveForm, TotalsForm
 from voting.paper import TOTALS, Difference, PaperTotals, differences
 from voting.paper_errors import NothingToResolve
@@ -203,6 +203,7 @@ def _identify(request: HttpRequest, poll: Poll, access: StaffAccess) -> HttpResp
     officers = list(poll.officers.filter(role__in=PAPER_ROLES))
 
     def sign_in(*, officer: int, pin: str) -> None:
+        choose_first_pins(poll, access.organiser, {officer: pin})
         request.session[_session_key(poll)] = identify_officer(poll=poll, officer_id=officer, pin=pin).officer_id
 
     return answer_form(

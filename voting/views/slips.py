@@ -6,10 +6,11 @@ from typing import TYPE_CHECKING, Any
 
 from django.contrib import messages
 from django.db import transaction
-from django.http import HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
@@ -22,6 +23,7 @@ from voting.actions.begin_trial import begin_trial as begin
 from voting.actions.begin_trial import end_trial as end
 from voting.actions.end_casting import destroy_surplus as destroy
 from voting.actions.end_casting import explain_missing_slips
+from voting.actions.enrol_officer import choose_first_pins
 from voting.actions.print_slips import confirm_batch as confirm
 from voting.actions.print_slips import is_reprint
 from voting.actions.print_slips import print_more_slips as make_more
@@ -47,47 +49,78 @@ if TYPE_CHECKING:
 
 PRINTING = (State.PREPARED, State.PRINTED)
 SCRUTINEERS = (Role.CHIEF, Role.SCRUTINEER)
+WAYS = {"paper": gettext_lazy("On paper"), "phone": gettext_lazy("By phone"), "both": gettext_lazy("Paper and phones")}
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def print_slips(request: HttpRequest, code: str) -> HttpResponseBase:
-    """A POST returns the PDF itself, which is not stored anywhere."""
+    """A POST returns the file itself: the paper ballot, or the PDF of the slips, which is not stored anywhere."""
     poll, access, by = get_poll_for_organiser(request, code)
+
+    if request.GET.get("by") in WAYS:
+        request.session[_way_key(poll)] = request.GET["by"]
+    asked = [name for name in ("count", "paper") if name in request.POST]
+    form = _print_form(poll, asked[0] if len(asked) == 1 else "", posted(request))
 
     def print_batch(**typed: Any) -> HttpResponseBase:
         if access.print_refusal:
             raise access.print_refusal
+        # made first: paper ballots are on record only with their file
+        ballot = _ballot_file(poll) if asked == ["paper"] else None
         printed = _print(poll, by, typed)
-        if typed["count"]:
+        if printed.count:
             return _pdf(poll, by, printed, slip_wording(poll), "slips")
+        if ballot:
+            return ballot
         messages.success(request, _("Paper ballots recorded: %(count)s.") % {"count": typed["paper"]})
         return redirect("print_slips", code)
 
-    form = _print_form(poll, posted(request))
     return answer_form(
         request,
         print_batch,
         form,
         template="voting/print_slips.html",
-        facts=lambda: _page(poll, access, form),
+        facts=lambda: _page(request, poll, access, form),
         then=lambda sent: sent,
     )
 
 
-def _print_form(poll: Poll, data: QueryDict | None = None) -> PrintForm:
-    entitled = poll.roll.filter(may_vote=True).count()
-    witnesses = poll.officers.filter(role__in=SCRUTINEERS) if poll.printed_figures.printed else None
-    return PrintForm(data, entitled=entitled, has_no_address=not poll.hall_address, witnesses=witnesses)
+def _way_key(poll: Poll) -> str:
+    return f"voting-by:{poll.code}"
+
+
+def _print_form(poll: Poll, only: str, data: QueryDict | None = None, *, for_everybody: bool = True) -> PrintForm:
+    """The form for slips ("count"), for paper ballots ("paper"), or for both figures at once ("")."""
+    again = is_reprint(poll, only != "paper", only != "count")
+    return PrintForm(
+        data,
+        entitled=poll.roll.filter(may_vote=True).count() if for_everybody else 0,
+        has_no_address=not poll.hall_address,
+        witnesses=poll.officers.filter(role__in=SCRUTINEERS) if again else None,
+        only=only,
+        auto_id="paper_%s" if only == "paper" else "id_%s",
+    )
 
 
 def _print(poll: Poll, by: Actor, typed: dict[str, Any]) -> PrintedSlips:
     """Batches after the first need a scrutineer and a reason."""
-    count, paper = typed["count"], typed["paper"]
+    count, paper = typed.get("count", 0), typed.get("paper", 0)
     if not is_reprint(poll, count, paper):
         return make(poll=poll, by=by, count=count, paper=paper)
     second = SecondOfficer(typed.get("witness") or 0, pin=typed.get("pin", ""))
+    choose_first_pins(poll, by, {second.officer_id: second.pin})
     return make_more(poll=poll, by=by, second=second, count=count, paper=paper, reason=typed.get("reason", ""))
+
+
+def _ballot_file(poll: Poll) -> HttpResponse:
+    """The ballot that the office uploaded, or else the drafted one. Raises Http404 if no meeting holds this round."""
+    if final := hooks.final_ballot(poll):
+        name, data = final
+        return download(data, name, media_type(name))
+    if word := hooks.paper_ballot(poll):
+        return download(word, "民主测评票.docx", WORD)
+    raise Http404
 
 
 @never_cache
@@ -95,14 +128,11 @@ def _print(poll: Poll, by: Actor, typed: dict[str, Any]) -> PrintedSlips:
 def paper_ballot(request: HttpRequest, code: str) -> HttpResponse:
     """The paper ballot as its Word file has it; with `?as=word` that file."""
     poll, access = get_poll_for_staff(request, code)
+    if request.GET.get("as") == "word":
+        return _ballot_file(poll)
     if final := hooks.final_ballot(poll):  # an upload is handed out as it is, and never opened here
-        name, data = final
-        if request.GET.get("as") == "word":
-            return download(data, name, media_type(name))
-        return render(request, "voting/paper_ballot.html", {"poll": poll, "access": access, "final": name})
+        return render(request, "voting/paper_ballot.html", {"poll": poll, "access": access, "final": final[0]})
     word = hooks.paper_ballot(poll)
-    if word and request.GET.get("as") == "word":
-        return download(word, "民主测评票.docx", WORD)
     blocks = preview_of(word) if word else []
     return render(request, "voting/paper_ballot.html", {"poll": poll, "access": access, "blocks": blocks})
 
@@ -140,7 +170,7 @@ def destroy_surplus(request: HttpRequest, code: str) -> HttpResponse:
 
     def facts() -> dict[str, object]:
         poll.refresh_from_db()
-        return _page(poll, access, _print_form(poll))
+        return _page(request, poll, access)
 
     return answer_form(
         request,
@@ -175,13 +205,26 @@ def _number(request: HttpRequest) -> int:
     return parse_number(request.POST.get("batch", ""))
 
 
-def _page(poll: Poll, access: StaffAccess, form: PrintForm) -> dict[str, object]:
+def _page(request: HttpRequest, poll: Poll, access: StaffAccess, sent: PrintForm | None = None) -> dict[str, object]:
     hall = poll.hall_address.rstrip("/")
     figures = turnout(poll)
+    way = request.session.get(_way_key(poll)) or access.voting_by
+    forms = {}
+    if figures.printed_slips or way in {"phone", "both"}:
+        forms["count"] = _print_form(poll, "count")
+    if figures.printed_paper or way in {"paper", "both"}:
+        forms["paper"] = _print_form(poll, "paper", for_everybody="count" not in forms)
+    if sent is not None and sent.is_bound:
+        forms["count" if "count" in sent.fields else "paper"] = sent
+    handed_over = {"count": figures.printed_slips, "paper": figures.printed_paper}
     return {
         "poll": poll,
         "access": access,
-        "form": form,
+        "ways": WAYS,
+        "way": "both" if len(forms) > 1 else "phone" if "count" in forms else "paper" if forms else "",
+        "slips_form": forms.get("count"),
+        "paper_form": forms.get("paper"),
+        "is_complete": bool(forms) and all(handed_over[kind] and not form.is_bound for kind, form in forms.items()),
         "address_errors": address_errors(hall),
         "trial_address": hall and hall + reverse("phone_reached"),
         "trial_code": qr(hall + reverse("phone_reached")) if hall else "",

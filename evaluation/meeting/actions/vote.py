@@ -13,11 +13,12 @@ from evaluation.meeting.actions.roll import organiser
 from evaluation.meeting.constituencies import other_constituency
 from evaluation.meeting.errors import NobodyRated, ScrutineersUnfit, SlipsPrinted, VoteCalled, VoteNotCalled
 from evaluation.meeting.models import Attendee, Meeting, line_of
-from evaluation.meeting.queries import namesakes_open, poll_of, rated_on, rules_of, slips_printed
+from evaluation.meeting.queries import agenda_of, namesakes_open, poll_of, rated_on, rules_of, slips_printed
 from evaluation.meeting.states import Presence
 from evaluation.meeting.transitions import AGREE_SCRUTINEERS, CALL_VOTE
 from evaluation.plan.parameters import Rules
 from evaluation.roster.models import Membership
+from evaluation.roster.queries import plain
 from voting.actions.enrol_officer import enrol_officer
 from voting.actions.prepare_poll import new_round, prepare_poll, revise_poll
 from voting.actions.update_roll import update_roll
@@ -40,12 +41,20 @@ VOTE_STEPS = (
 
 @dataclass(frozen=True, slots=True)
 class AgreedOfficer:
-    """Somebody whom the hall agreed to. `no_relative`: the person said so (选举法 art. 43 by analogy)."""
+    """Somebody whom the hall agreed to. `no_relative`: the person said so (选举法 art. 43 by analogy).
 
-    attendee: Attendee
+    Without `pin` the person chooses one on first acting. `typed_name`: of somebody whom the list does not name.
+    """
+
+    attendee: Attendee | None
     office: Role
-    pin: str = field(repr=False)
+    pin: str = field(default="", repr=False)
     no_relative: bool = False
+    typed_name: str = ""
+
+    @property
+    def name(self) -> str:
+        return self.attendee.name if self.attendee else self.typed_name
 
 
 @action(CALL_VOTE)
@@ -86,15 +95,16 @@ def agree_scrutineers(
     if poll is None:
         raise VoteNotCalled
     for person in people:
-        _refuse_unfit(person)
+        _refuse_unfit(meeting, person)
     enrolled = [
         enrol_officer(
             poll=poll,
             by=organiser(by),
-            name=person.attendee.name,
+            name=person.name,
             role=person.office,
             pin=person.pin,
-            ref=person.attendee.ref,
+            ref=person.attendee.ref if person.attendee else "",
+            pin_later=True,
         )
         for person in people
     ]
@@ -177,11 +187,12 @@ def reopen_vote_steps(meeting: Meeting, by: Membership) -> None:
     done.update(undone_at=timezone.now(), undone_by=by)
 
 
-def _refuse_unfit(person: AgreedOfficer) -> None:
-    who = {"name": person.attendee.name}
-    if person.attendee.reports:
+def _refuse_unfit(meeting: Meeting, person: AgreedOfficer) -> None:
+    who, attendee = {"name": person.name}, person.attendee
+    evaluated = (plain(item.assessment.subject.plain_name) for item in agenda_of(meeting))
+    if attendee.reports if attendee else plain(person.name) in evaluated:
         raise ScrutineersUnfit(error=_("%(name)s is being evaluated.") % who)
-    if person.attendee.presence != Presence.PRESENT:
+    if attendee and attendee.presence != Presence.PRESENT:
         raise ScrutineersUnfit(error=_("%(name)s has not checked in.") % who)
     if not person.no_relative:
         raise ScrutineersUnfit(

@@ -15,22 +15,25 @@ from evaluation.meeting.actions.run_sheet import do_step
 from evaluation.meeting.checks import missing
 from evaluation.meeting.errors import PracticeOnly, StepOutOfTurn, StepUnmet
 from evaluation.meeting.models import Meeting, StepDone
-from evaluation.meeting.queries import open_step, poll_of
+from evaluation.meeting.queries import early_discrepancies_of, open_step, poll_of
 from evaluation.meeting.steps import Step
-from evaluation.meeting.transitions import DO_STEP
+from evaluation.meeting.transitions import AGREE_SCRUTINEERS, DO_STEP
 from evaluation.meeting.wording import step_label
 from evaluation.roster.models import Membership
 from voting.actions.begin_trial import begin_trial, end_trial
 from voting.actions.certify_poll import certify_poll
-from voting.actions.close_poll import close_poll
+from voting.actions.close_poll import close_poll, open_released_box, release_box
 from voting.actions.count_poll import count_poll
-from voting.actions.end_casting import end_casting, move_paper
+from voting.actions.end_casting import destroy_surplus, end_casting, move_paper
 from voting.actions.end_casting import recount_paper as recount
-from voting.actions.enrol_officer import identify_officer
+from voting.actions.enrol_officer import choose_first_pins, identify_officer
 from voting.actions.open_poll import open_poll
+from voting.errors import SecondPersonNeeded
 from voting.models import Poll
+from voting.queries.figures import surplus
 from voting.specs import Actor, PrintedSlips, SecondOfficer, ZeroReport
-from voting.states import State
+from voting.states import CHART, State
+from voting.transitions import check_second
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,7 +71,7 @@ NO_PAPER = PaperCount()
 
 def open_vote(*, meeting: Meeting, first: OfficerPin, second: OfficerPin, by: Membership) -> StepDone:
     """Two scrutineers open the vote. Raises WrongPin, PinLocked, SecondPersonNeeded and what the vote refuses."""
-    poll, actor = _identify(meeting, steps.OPEN_VOTE, by, first)
+    poll, actor = _identify(meeting, steps.OPEN_VOTE, by, first, second)
     open_poll(poll=poll, by=actor, second=second.second)
     return do_step(meeting=meeting, step=steps.OPEN_VOTE, by=by)
 
@@ -92,6 +95,34 @@ def end_vote(
     return do_step(meeting=meeting, step=steps.CLOSE_VOTE, by=by)
 
 
+def end_and_count(
+    *,
+    meeting: Meeting,
+    first: OfficerPin,
+    second: OfficerPin,
+    by: Membership,
+    paper: PaperCount = NO_PAPER,
+    destroyed: int = 0,
+) -> None:
+    """Two scrutineers end the casting and allow the box to be opened. It is opened at once unless it waits for paper
+    ballots to be entered, for spares to be accounted for, or for key cards.
+
+    destroyed  spare slips and ballots that were destroyed in public
+    Raises what `end_vote` raises; then, and for a wrong PIN of either, the vote stays open.
+    """
+    poll, actor = _identify(meeting, steps.CLOSE_VOTE, by, first, second)
+    check_second(poll, actor, second.second, CHART["release_box"])
+    if paper.moved:
+        move_paper(poll=poll, by=actor, second=second.second, count=paper.moved, cast=paper.cast)
+    end_casting(poll=poll, by=actor, paper_issued=paper.issued, paper_returned=paper.returned - paper.moved)
+    if 0 < destroyed <= surplus(poll):  # more than there are: somebody drew meanwhile, and the count asks again
+        destroy_surplus(poll=poll, by=actor, count=destroyed)
+    release_box(poll=poll, by=actor, second=second.second)
+    do_step(meeting=meeting, step=steps.CLOSE_VOTE, by=by)
+    if not (poll.key_cards or missing(meeting, Step(steps.COUNT)) or early_discrepancies_of(meeting)):
+        count_released_vote(meeting=meeting, by=by)
+
+
 def recount_paper(*, meeting: Meeting, first: OfficerPin, paper: PaperCount, by: Membership) -> None:
     """A scrutineer puts right how many paper ballots lie in the box, before it is opened."""
     poll, _step = _open_step(meeting, steps.COUNT, by)
@@ -108,8 +139,19 @@ def count_vote(
 
     Too few ballots are destroyed unread: the round is void, no step is done, and a new round can be prepared.
     """
-    poll, actor = _identify(meeting, steps.COUNT, by, first)
+    poll, actor = _identify(meeting, steps.COUNT, by, first, second)
     close_poll(poll=poll, by=actor, second=second.second, cards=cards)
+    return _count(meeting, poll, actor, by)
+
+
+def count_released_vote(*, meeting: Meeting, by: Membership, cards: Sequence[str] = ()) -> StepDone | None:
+    """`count_vote` without PINs: two scrutineers allowed it when they ended the vote. Raises BoxNotReleased."""
+    poll = _ready_poll(meeting, steps.COUNT, by)
+    open_released_box(poll=poll, by=organiser(by), cards=cards)
+    return _count(meeting, poll, organiser(by), by)
+
+
+def _count(meeting: Meeting, poll: Poll, actor: Actor, by: Membership) -> StepDone | None:
     if poll.state == State.VOID:
         return None
     count_poll(poll=poll, by=actor)
@@ -118,7 +160,7 @@ def count_vote(
 
 def certify_vote(*, meeting: Meeting, first: OfficerPin, second: OfficerPin, by: Membership) -> StepDone:
     """Two scrutineers certify the count; from here on nothing is corrected. Raises Unreconciled, CountChanged."""
-    poll, actor = _identify(meeting, steps.CERTIFY, by, first)
+    poll, actor = _identify(meeting, steps.CERTIFY, by, first, second)
     certify_poll(poll=poll, by=actor, second=second.second)
     return do_step(meeting=meeting, step=steps.CERTIFY, by=by)
 
@@ -141,9 +183,15 @@ def end_trial_vote(*, meeting: Meeting, by: Membership) -> ZeroReport:
     return report
 
 
-def _identify(meeting: Meeting, kind: str, by: Membership, first: OfficerPin) -> tuple[Poll, Actor]:
-    """The vote at this step, and the officer whose PIN was typed."""
+def _identify(
+    meeting: Meeting, kind: str, by: Membership, first: OfficerPin, *others: OfficerPin
+) -> tuple[Poll, Actor]:
+    """The vote at this step, and the first officer whose PIN was typed. Whoever had none has chosen it now."""
     poll = _ready_poll(meeting, kind, by)
+    if any(other.officer_id == first.officer_id for other in others):
+        raise SecondPersonNeeded
+    leader = organiser(by) if AGREE_SCRUTINEERS.may(by, meeting) else None
+    choose_first_pins(poll, leader, {officer.officer_id: officer.pin for officer in (first, *others)})
     return poll, identify_officer(poll=poll, officer_id=first.officer_id, pin=first.pin)
 
 

@@ -18,6 +18,7 @@ from evaluation.meeting.queries import (
     cast_and_issued,
     enough_present,
     host_words,
+    is_short,
     poll_of,
     rated_on,
     rules_of,
@@ -63,6 +64,8 @@ def _special_words(meeting: Meeting, step: Step) -> str:
     item = agenda_of(meeting).filter(order=step.order).first() if step.kind == steps.REPORT else None
     if item is not None and item.written:
         return _("Deputy %(name)s reports in writing.") % {"name": item.subject.name}
+    if step.kind == steps.PRIVATE and is_short(meeting):  # it has no plan to refer to
+        return _("The vote is valid. The results will not be announced here. Each person will be told afterwards.")
     if step.kind == steps.CLOSE and not meeting.practice:
         poll = poll_of(meeting)
         if poll is None or poll.state == State.VOID:

@@ -145,6 +145,14 @@ def officers_action(request: MemberRequest, code: str) -> HttpResponse:
 
 
 def _run_officers_action(meeting: Meeting, kind: str, form: OfficersForm, by: Membership) -> None:
+    if form.released:
+        actions.count_released_vote(meeting=meeting, cards=form.cards, by=by)
+        return
+    if kind == steps.CLOSE_VOTE and form.two:
+        first, second = form.keys
+        destroyed = form.destroyed_count
+        actions.end_and_count(meeting=meeting, first=first, second=second, paper=form.paper, destroyed=destroyed, by=by)
+        return
     facts: dict[str, object] = {"first": form.keys[0]}
     if form.two:
         facts["second"] = form.keys[1]

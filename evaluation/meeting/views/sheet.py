@@ -17,17 +17,18 @@ from evaluation.meeting.presenters.acting import acting_at
 from evaluation.meeting.presenters.announcement import announcement_of
 from evaluation.meeting.presenters.changes import changes_of, printed_ballots
 from evaluation.meeting.presenters.run_sheet import Sheet, sheet_of
-from evaluation.meeting.queries import attendance_of, cast_and_issued, early_discrepancies_of, poll_of
+from evaluation.meeting.queries import attendance_of, cast_and_issued, early_discrepancies_of, is_short, poll_of
+from evaluation.meeting.short_forms import form_for, tellers_form
 from evaluation.meeting.transitions import CALL_VOTE
 from evaluation.meeting.views.common import Page
 from evaluation.roster.requests import MemberRequest
+from voting.actions.close_poll import is_released
 from voting.models import Poll
-from voting.queries.figures import printings
+from voting.queries.figures import printings, surplus
 from voting.queries.results import QuestionLine, lines_to_confirm
 from voting.states import Role as Office
 from voting.states import State
 
-ONE_OFFICER = frozenset({steps.CLOSE_VOTE})
 OFFICERS_ACTIONS = {
     steps.OPEN_VOTE: "open_vote",
     steps.CLOSE_VOTE: "end_vote",
@@ -96,9 +97,12 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     leads = CALL_VOTE.may(request.membership, meeting)
     confirming = sheet.now is not None and kind in OFFICERS_ACTIONS and not sheet.now.waits
     waits_for_leader = not leads and not meeting.practice and kind in OF_LEADERS
+    short_form = form_for(meeting, kind, poll) if leads or kind != steps.SCRUTINEERS else None
     return {
         **live(meeting, sheet, poll, version),
-        "button_url": "" if waits_for_leader else _button_url(meeting, sheet),
+        "button_url": "" if waits_for_leader or short_form else _button_url(meeting, sheet),
+        "short_form": short_form,
+        "all_reports": sheet.now is not None and kind == steps.REPORT and is_short(meeting),
         "waits_for_leader": waits_for_leader,
         "poll": poll,
         "leads": leads,
@@ -107,12 +111,13 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "recount_form": recount_form(poll),
         "voided": poll.events.get(action="void_poll") if poll and poll.state == State.VOID else None,
         "enrolled": list(poll.officers.all()) if poll and kind == steps.SCRUTINEERS else [],
-        "scrutineer_forms": _scrutineer_forms(meeting, kind, poll),
+        "scrutineer_forms": [] if is_short(meeting) else _scrutineer_forms(meeting, kind, poll),
+        "tellers_form": tellers_form(meeting, poll) if leads and kind == steps.COUNT else None,
         "acting": acting_at(meeting, poll) if kind == steps.SCRUTINEERS else [],
         "remark_form": StepRemarkForm(),
         "printed_ballots": printed_ballots(meeting, poll),
         "changes": changes_of(meeting) if leads and kind in BEFORE_SCRUTINEERS | {steps.BOX, steps.SLIPS} else None,
-        "waiting": voters if kind == steps.SLIPS else [],
+        "waiting": voters if kind == steps.SLIPS and not short_form else [],
         "to_draw": len(undrawn),
         "drawing": 0 < len(undrawn) < len(voters),  # begun, and not at its end
         "undrawn": undrawn if kind in DRAWING_STILL and not meeting.practice else None,  # late, or forgotten
@@ -135,11 +140,23 @@ def officers_form(
     moving  paper ballots that two officers cast with slips before they confirm
     """
     officers = list(poll.officers.filter(role__in=WATCHING))
-    if kind != steps.CLOSE_VOTE or not poll.printed_paper:
-        cards = kind == steps.COUNT and bool(poll.key_cards)
-        return OfficersForm(data, officers=officers, two=kind not in ONE_OFFICER, cards=cards)
-    two = moving is not None or bool(data and data.get("moved", "0") != "0")
-    return PaperCountForm(data, officers=officers, two=two, initial=asdict(moving) if moving else None)
+    if kind != steps.CLOSE_VOTE:
+        counting = kind == steps.COUNT
+        cards, released = counting and bool(poll.key_cards), counting and is_released(poll)
+        return OfficersForm(data, officers=officers, two=True, cards=cards, released=released)
+    # one officer alone may still end the vote; the box then asks for two
+    two = data is None or "officer2" in data
+    if not poll.printed_paper:
+        return OfficersForm(data, officers=officers, two=two, spares=surplus(poll))
+    is_moving = moving is not None or bool(data and data.get("moved", "0") != "0")
+    return PaperCountForm(
+        data,
+        officers=officers,
+        two=two or is_moving,
+        moving=is_moving,
+        spares=surplus(poll),
+        initial=asdict(moving) if moving else None,
+    )
 
 
 def recount_form(poll: Poll | None, data: Mapping[str, str] | None = None) -> PaperCountForm | None:

@@ -48,6 +48,8 @@ undo_step          POST   409     409     404    403    404    404    409    403
 turn_wall          POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 agree_scrutineers  POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
 officers_action    POST   set     set     404    403    404    404    set    403    403    | 404    404    404    | in
+short_step         POST   set     set     404    403    404    404    set    403    403    | 404    404    404    | in
+name_officers      POST   set     set     404    403    404    404    403    403    403    | 404    404    404    | in
 hand_out_slips     POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 recount_paper      POST   set     set     404    403    404    404    set    403    403    | 404    404    404    | in
 open_trial         POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
@@ -108,6 +110,8 @@ NAMES = [
     "turn_wall",
     "agree_scrutineers",
     "officers_action",
+    "short_step",
+    "name_officers",
     "recount_paper",
     "hand_out_slips",
     "take_back_slip",

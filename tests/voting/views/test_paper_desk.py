@@ -265,8 +265,7 @@ def test_the_page_before_printing_and_the_streamed_file(
     client, address = signed_in(people.insider), f"/votes/{poll.code}/slips/"
     assert client.post(address, {"count": 5, "reached": "on"}).status_code == 422, "slips would lead nowhere"
     set_hall_address(poll=poll, by=ORGANISER, address="http://127.0.0.1:8000/")
-    assert "127.0.0.1" in client.get(address).content.decode()
-    assert client.post(address, {"count": 5}).status_code == 422
+    assert "127.0.0.1" in client.get(address, {"by": "phone"}).content.decode()
     assert client.post(f"{address}confirm/", {"batch": "9" * 5000}).status_code == 409
     assert client.post(address, {"count": 0, "paper": 6, "reached": "on"}).status_code == 302
     assert '<th scope="row">1</th>' not in client.get(address).content.decode(), "paper alone is no batch of slips"

@@ -2,8 +2,8 @@
 (() => {
   "use strict";
 
-  const made = document.getElementById("made");
   for (const form of document.querySelectorAll("form[data-download]")) {
+    const made = document.getElementById(form.dataset.download || "made");
     form.addEventListener("submit", () => {
       if (made) made.hidden = false;
       for (const refusal of document.querySelectorAll("#notices .notice")) refusal.remove();

@@ -1,0 +1,60 @@
+"""The steps of the short run sheet: each does several actions of the full one, all of them or none."""
+
+from collections.abc import Collection, Sequence
+
+from django.db import transaction
+
+from evaluation.meeting import steps
+from evaluation.meeting.actions.desk import sign_in, take_back_sign_in
+from evaluation.meeting.actions.roll import hand_out_slips, take_back_slip
+from evaluation.meeting.actions.run_sheet import do_step
+from evaluation.meeting.actions.vote import AgreedOfficer, agree_scrutineers
+from evaluation.meeting.models import Attendee, Meeting
+from evaluation.meeting.queries import open_step, poll_of
+from evaluation.meeting.states import Presence
+from evaluation.roster.models import Membership
+
+
+@transaction.atomic
+def start_with(*, meeting: Meeting, present: Collection[Attendee], by: Membership) -> None:
+    """Exactly these people are here, and the meeting begins. Raises StepUnmet without a quorum."""
+    for person in meeting.attendees.filter(presence=Presence.PRESENT).exclude(pk__in=[here.pk for here in present]):
+        take_back_sign_in(attendee=person, by=by)
+    _sign_in(present, by)
+    do_step(meeting=meeting, step=steps.SIGN_IN, by=by)
+
+
+@transaction.atomic
+def name_officers(*, meeting: Meeting, people: Sequence[AgreedOfficer], by: Membership) -> None:
+    """Enrol these people, which completes the step if it is theirs."""
+    agree_scrutineers(meeting=meeting, people=people, by=by)
+    due = open_step(meeting)
+    if due is not None and due.kind == steps.SCRUTINEERS:
+        do_step(meeting=meeting, step=due.key, by=by)
+
+
+@transaction.atomic
+def finish_reports(*, meeting: Meeting, step: str, by: Membership) -> None:
+    """The person of this step and everybody after them has reported."""
+    do_step(meeting=meeting, step=step, by=by)
+    while (due := open_step(meeting)) is not None and due.kind == steps.REPORT:
+        do_step(meeting=meeting, step=due.key, by=by)
+
+
+@transaction.atomic
+def hand_out_to(*, meeting: Meeting, people: Collection[Attendee], by: Membership) -> None:
+    """Exactly these people hold a ballot; whoever of them was not checked in has come late."""
+    poll = poll_of(meeting)
+    drawn = set(poll.roll.filter(drawn=True).values_list("ref", flat=True)) if poll else set()
+    for person in meeting.attendees.all():
+        if person.ref in drawn and person not in people:
+            take_back_slip(attendee=person, by=by)
+    _sign_in(people, by)
+    hand_out_slips(meeting=meeting, people=[person for person in people if person.ref not in drawn], by=by)
+    do_step(meeting=meeting, step=steps.SLIPS, by=by)
+
+
+def _sign_in(people: Collection[Attendee], by: Membership) -> None:
+    for person in people:
+        if person.presence != Presence.PRESENT:
+            sign_in(attendee=person, by=by)

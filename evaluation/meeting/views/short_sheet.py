@@ -1,0 +1,57 @@
+"""The buttons that only the short run sheet has."""
+
+from functools import partial
+
+from django.http import HttpResponse
+from django.shortcuts import redirect
+from django.views.decorators.http import require_POST
+
+from evaluation.meeting import steps
+from evaluation.meeting.actions import short_steps
+from evaluation.meeting.queries import is_short, open_step, poll_of
+from evaluation.meeting.short_forms import HeadCountForm, OfficerNamesForm, form_for, tellers_form
+from evaluation.meeting.transitions import AGREE_SCRUTINEERS, DO_STEP
+from evaluation.meeting.views.common import meeting_of
+from evaluation.meeting.views.sheet import SHEET
+from evaluation.roster.models import Membership
+from evaluation.roster.requests import MemberRequest
+
+
+@require_POST
+def short_step(request: MemberRequest, code: str) -> HttpResponse:
+    """The head count, all reports at once, or the handing out. A page that the meeting has left behind does nothing."""
+    meeting = meeting_of(request, code, DO_STEP)
+    due = open_step(meeting)
+    if due is None or due.key != request.POST.get("step") or not is_short(meeting):
+        return redirect("run_sheet", code)
+    if due.kind == steps.REPORT:
+        return SHEET.press(request, code, partial(short_steps.finish_reports, meeting=meeting, step=due.key))
+    form = form_for(meeting, due.kind, poll_of(meeting), request.POST)
+    if not isinstance(form, HeadCountForm):
+        return redirect("run_sheet", code)
+
+    def record(by: Membership, **_typed: object) -> None:
+        if due.kind == steps.SIGN_IN:
+            short_steps.start_with(meeting=meeting, present=form.people, by=by)
+        else:
+            short_steps.hand_out_to(meeting=meeting, people=form.people, by=by)
+
+    return SHEET.press(request, code, record, form, short_form=form)
+
+
+@require_POST
+def name_officers(request: MemberRequest, code: str) -> HttpResponse:
+    meeting = meeting_of(request, code, AGREE_SCRUTINEERS)
+    due, poll = open_step(meeting), poll_of(meeting)
+    kind = due.kind if due else ""
+    at_count = kind == steps.COUNT
+    form = tellers_form(meeting, poll, request.POST) if at_count else form_for(meeting, kind, poll, request.POST)
+    if not isinstance(form, OfficerNamesForm):
+        return redirect("run_sheet", code)
+
+    def enrol(by: Membership, **_typed: object) -> None:
+        short_steps.name_officers(meeting=meeting, people=form.people, by=by)
+
+    if at_count:
+        return SHEET.press(request, code, enrol, form, tellers_form=form)
+    return SHEET.press(request, code, enrol, form, short_form=form)

@@ -1,6 +1,6 @@
 """All that differs between Linux and Windows: locked files, groups of processes, limits. Nothing else asks which it is.
 
-Each function has its twin for Windows; `tests/portable` runs the product with the Linux half taken away.
+Each function has its twin for Windows; `tests/windows` runs the product with the Linux half taken away.
 """
 
 import os
@@ -86,13 +86,30 @@ def end_group(process: "subprocess.Popen[bytes]") -> None:
 
 
 def apply_limits(*, memory: int, seconds: int, file_size: int) -> None:
-    """Limit this process and all that it starts, for good. Windows knows no such limits: there only time is watched."""
+    """Limit this process and all that it starts, for good. On Windows only memory: the caller watches the time."""
     if not UNIX:
+        _join_limited_job(memory)
         return
     resource.setrlimit(resource.RLIMIT_AS, (memory, memory))
     resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds + 1))
     resource.setrlimit(resource.RLIMIT_FSIZE, (file_size, file_size))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+
+
+def _join_limited_job(memory: int) -> None:
+    """Windows keeps a job and its limits for as long as a process is in it. Where it allows none, files still open."""
+    try:
+        import win32api  # type: ignore[import-untyped]  # noqa: PLC0415 - exists on Windows only
+        import win32job  # type: ignore[import-untyped]  # noqa: PLC0415 - as above
+    except ImportError:
+        return
+    with suppress(win32api.error):
+        job = win32job.CreateJobObject(None, "")
+        limits = win32job.QueryInformationJobObject(job, win32job.JobObjectExtendedLimitInformation)
+        limits["BasicLimitInformation"]["LimitFlags"] |= win32job.JOB_OBJECT_LIMIT_JOB_MEMORY
+        limits["JobMemoryLimit"] = memory
+        win32job.SetInformationJobObject(job, win32job.JobObjectExtendedLimitInformation, limits)
+        win32job.AssignProcessToJobObject(job, win32api.GetCurrentProcess())
 
 
 def replace_process(command: Sequence[str]) -> None:

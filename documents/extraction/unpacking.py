@@ -1,54 +1,35 @@
-"""Takes the documents out of an uploaded zip, as Windows, WPS and phones pack them."""
+"""Takes the documents out of an uploaded zip. It is opened by `documents.sandbox.unpacking`, in a separate process."""
 
-import zipfile
+import json
+import sys
 from io import BytesIO
-from pathlib import PurePosixPath
-from typing import Any, Final
+from typing import Final
 
-from documents.extraction.errors import REFUSALS
-from documents.sandbox import FileError
+from documents import isolation
+from documents.extraction.errors import REFUSALS, TooDemanding
+from documents.extraction.reader import SANDBOX_TIMEOUT
 from documents.sandbox.kinds import is_package
-from documents.sandbox.package import Package
+from documents.sandbox.unpacking import OWN_PARTS
 
-UTF8_NAME: Final = 0x800
-OWN_PARTS: Final = {"[Content_Types].xml", "mimetype", "content.xml"}
-"""A zip with one of these is a document itself."""
+SANDBOX: Final = (sys.executable, "-m", "documents.sandbox.unpacking")
 
 
-def unpack(data: bytes) -> list[tuple[str, bytes]] | None:
-    """The names and contents of the files in a zip; None for anything else, a .docx too. Raises a FileRefused."""
-    if not is_package(data):
+def unpack(data: bytes, name: str = "") -> list[tuple[str, bytes]] | None:
+    """The names and contents of the files in a zip; None for anything else, a .docx too. Raises a FileRefused.
+
+    A document that has the `name` of one starts no process: three hundred may come at once.
+    """
+    is_named_as_document = name.lower().endswith((".docx", ".doc", ".wps", ".odt"))
+    if not is_package(data) or (is_named_as_document and any(part.encode() in data for part in OWN_PARTS)):
         return None
     try:
-        package = Package(data)  # its directory is checked before anything is unpacked
-        if OWN_PARTS & set(package.names):
-            return None
-        entries = zipfile.ZipFile(BytesIO(data)).infolist()
-        return [
-            (name, package.part(entry.filename) or b"")
-            for entry in entries
-            if not entry.is_dir() and not _is_leftover(name := _name_of(entry))
-        ]
-    except FileError as error:
-        facts: dict[str, Any] = dict(error.facts)
-        raise REFUSALS[error.code](**facts) from error
-
-
-def _name_of(entry: zipfile.ZipInfo) -> str:
-    """Chinese Windows writes names in GB18030 and does not say so."""
-    name = entry.filename
-    if not entry.flag_bits & UTF8_NAME:
-        packed = name.encode("cp437", "replace")
-        for encoding in ("utf-8", "gb18030"):
-            try:
-                name = packed.decode(encoding)
-                break
-            except UnicodeDecodeError:
-                continue
-    return PurePosixPath(name.replace("\\", "/")).as_posix()
-
-
-def _is_leftover(name: str) -> bool:
-    """What programs leave in folders: lock files of Word, folders of macOS, thumbnails."""
-    path = PurePosixPath(name)
-    return path.name.startswith((".", "~$")) or "__MACOSX" in path.parts or path.name in {"Thumbs.db", "desktop.ini"}
+        status, output = isolation.run((*isolation.isolated(), *SANDBOX), stdin=data, seconds=SANDBOX_TIMEOUT)
+    except TimeoutError as error:
+        raise TooDemanding from error
+    if status != 0:  # ended by its limits
+        raise TooDemanding
+    contents = BytesIO(output)
+    answer = json.loads(contents.readline())
+    if "error" in answer:
+        raise REFUSALS[answer["error"]](**answer["facts"])
+    return None if answer["files"] is None else [(inner, contents.read(size)) for inner, size in answer["files"]]

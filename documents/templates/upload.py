@@ -3,6 +3,7 @@
 import io
 import re
 import zipfile
+import zlib
 
 from django.utils.translation import gettext as _
 from lxml import etree
@@ -12,6 +13,7 @@ from documents.sandbox.fields import FETCHING
 from documents.sandbox.kinds import other_kind
 from documents.sandbox.limits import MEGABYTE
 from documents.templates.errors import NotATemplate
+from documents.templates.links import without_linked_pictures
 
 MAIN = "word/document.xml"
 _ENCRYPTED = "EncryptedPackage".encode("utf-16-le")  # the name of the part in a file with a password
@@ -23,23 +25,30 @@ _MAX_UNPACKED, _MAX_PARTS = 40_000_000, 500
 def read_parts(data: bytes, *, is_new: bool = False) -> dict[str, bytes]:
     """The parts of a .docx by name, in the order of the file. Raises NotATemplate.
 
-    Templates are parsed in the web process, so a new one is measured first. Those that are stored stay usable.
+    Every paper is as long as its template, so a new one is measured first. Those that are stored stay usable.
     """
-    if len(data) > MAX_TEMPLATE:
-        raise NotATemplate(why=_("The file is larger than 10 MB."))
-    if reason := _other_kind(data):
-        raise NotATemplate(why=reason)
+    check_kind(data)
     try:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
             parts = _unpacked(archive)
-    except (zipfile.BadZipFile, NotImplementedError, RuntimeError, EOFError, OSError) as error:
+    except (zipfile.BadZipFile, NotImplementedError, zlib.error, RuntimeError, ValueError, EOFError, OSError) as error:
         raise NotATemplate(why=_("It is not a Word file (.docx), or it is encrypted or damaged.")) from error
     tags = (part.count(b"<") for name, part in parts.items() if name.lower().endswith((".xml", ".rels")))
     if is_new and sum(tags) > MAX_TAGS:
         why = _("A template can have up to %(limit)s XML tags. This one is much longer than a document needs.")
-        raise NotATemplate(why=why % {"limit": MAX_TAGS})
+        raise NotATemplate(why=why, limit=MAX_TAGS)
     _refuse_active_content(parts)
+    parts = without_linked_pictures(parts, parse_xml)
+    _refuse_fetching(parts)
     return parts
+
+
+def check_kind(data: bytes) -> None:
+    """What size and first bytes show, without parsing anything. Raises NotATemplate."""
+    if len(data) > MAX_TEMPLATE:
+        raise NotATemplate(why=_("The file is larger than 10 MB."))
+    if reason := _other_kind(data):
+        raise NotATemplate(why=reason)
 
 
 def _other_kind(data: bytes) -> str:
@@ -72,8 +81,13 @@ def _refuse_active_content(parts: dict[str, bytes]) -> None:
             b"<!DOCTYPE" in data or b"\0" in data
         ):  # NUL: UTF-16 could hide a DOCTYPE
             raise NotATemplate(why=_("The file contains definitions that do not belong in a Word file."))
+
+
+def _refuse_fetching(parts: dict[str, bytes]) -> None:
+    for part, data in parts.items():
+        name = part.lower()
         if name.endswith(".rels") and _has_external_content(data):
-            raise NotATemplate(why=_("The file loads images or other content from an external source."))
+            raise NotATemplate(why=_("The file loads content from an external source."))
         if name.endswith(".xml") and _has_fetching_field(data):
             raise NotATemplate(why=_("The file contains a field that loads other files or runs a program."))
 

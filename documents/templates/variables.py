@@ -2,12 +2,13 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import cache
 from operator import attrgetter
 from typing import Any
 
 from documents.facts import Slot, slots_of
 from documents.facts.base import is_row
-from documents.templates.nodes import Frame, Getter, chinese_number
+from documents.templates.nodes import Context, Frame, Getter, chinese_number
 
 COUNTERS = {
     "序号": "position in the list, from 1",
@@ -33,25 +34,48 @@ class Variable:
     printable: bool
 
 
-def _attribute(depth: int, path: str) -> Getter:
-    fetch = attrgetter(path)
-    return lambda context: fetch(context[depth].item)
+@dataclass(frozen=True, slots=True)
+class Attribute:
+    """A fact of the item at this depth of the context. Getters are data, so that they can leave the sandbox."""
+
+    depth: int
+    path: str
+
+    def __call__(self, context: Context) -> Any:
+        return _fetcher(self.path)(context[self.depth].item)
 
 
-def _counter(name: str, depth: int) -> Getter:
-    value = _COUNTER_VALUES[name]
-    return lambda context: value(context[depth])
+@dataclass(frozen=True, slots=True)
+class Counter:
+    name: str
+    depth: int
+
+    def __call__(self, context: Context) -> Any:
+        return _COUNTER_VALUES[self.name](context[self.depth])
+
+
+@dataclass(frozen=True, slots=True)
+class Itself:
+    depth: int
+
+    def __call__(self, context: Context) -> Any:
+        return context[self.depth].item
+
+
+@cache
+def _fetcher(path: str) -> Callable[[Any], Any]:
+    return attrgetter(path)
 
 
 def find_variable(name: str, scopes: list[type]) -> Variable | None:
     """Search the nested scopes from the innermost; the first is the paper. None for an unknown name."""
     inner = len(scopes) - 1
     if inner and name in COUNTERS:
-        return Variable(_counter(name, inner), None, printable=name not in ("首项", "末项"))
+        return Variable(Counter(name, inner), None, printable=name not in ("首项", "末项"))
     if inner and name == ITSELF and not is_row(scopes[inner]):
-        return Variable(lambda context: context[inner].item, None, printable=True)
+        return Variable(Itself(inner), None, printable=True)
     for depth in range(inner, -1, -1):
         slot: Slot | None = slots_of(scopes[depth]).get(name) if is_row(scopes[depth]) else None
         if slot:
-            return Variable(_attribute(depth, slot.path), slot.rows, printable=slot.rows is None and not slot.flag)
+            return Variable(Attribute(depth, slot.path), slot.rows, printable=slot.rows is None and not slot.flag)
     return None

@@ -6,11 +6,12 @@ from datetime import datetime
 from functools import lru_cache
 
 from documents.facts import Paper, kind_of
-from documents.finals import lines_of_draft
 from documents.finals.changes import plain
 from documents.papers import NAMES, render
-from documents.templates import Template, accept_template, compile_template
+from documents.templates import InvalidTemplate, Template
 from documents.templates.finished import Doubt, doubt_of, has_few_placeholders
+from documents.templates.required import find_missing
+from documents.templates.sandboxed import open_template
 from evaluation.archive.errors import NAMES_DEPUTIES, FinishedPaper
 from evaluation.archive.models import OwnTemplate
 from evaluation.core.wording import join_words
@@ -48,13 +49,15 @@ def render_own(congress: Congress, paper: Paper) -> bytes:
 
 def checked_template(congress: Congress, kind: str, data: bytes) -> Template:
     """An uploaded template. Raises NotATemplate, FinishedPaper or InvalidTemplate."""
-    template = compile_template(kind, data)
-    doubt = _doubt(congress, template, _text_of(data))
+    template, text = _opened(kind, data, is_new=True)
+    doubt = _doubt(congress, template, text)
     if not template.used:
         raise FinishedPaper
     if doubt and doubt.is_finished:
         raise FinishedPaper(why=NAMES_DEPUTIES, names=join_words(doubt.names[:NAMED]))
-    return accept_template(kind, data)
+    if errors := find_missing(kind, template.used):
+        raise InvalidTemplate(errors)
+    return template
 
 
 def doubted_templates(congress: Congress, kinds: Collection[str]) -> list[dict[str, object]]:
@@ -72,13 +75,13 @@ def _doubt(congress: Congress, template: Template, text: str) -> Doubt | None:
     return doubt_of(template, text, set(reported.values_list(subject_value("name"), flat=True)))
 
 
-def _text_of(checked: bytes) -> str:
-    """Only of a file that has been compiled, and so has passed the limits for templates."""
-    return "\n".join(map(plain, lines_of_draft(checked)))
+def _opened(kind: str, data: bytes, *, is_new: bool = False) -> tuple[Template, str]:
+    opened = open_template(kind, data, is_new=is_new)
+    return opened.template, "\n".join(map(plain, opened.lines))
 
 
 @lru_cache(maxsize=64)
 def _compiled(number: int, _uploaded_at: datetime) -> tuple[Template, str]:
     """With its text. Compiled once a process: a template never changes. After a restore its number may be reused."""
     own = OwnTemplate.objects.get(pk=number)
-    return compile_template(own.kind, bytes(own.file)), _text_of(bytes(own.file))
+    return _opened(own.kind, bytes(own.file))

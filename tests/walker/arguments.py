@@ -92,7 +92,7 @@ def _by_name(world: World) -> dict[str, Any]:
         "scheme": "town", "level": "town", "channel": "visit", "series": "十五届人大三次会议", "role": "teller",
         "group_role": "member", "process": "satisfied", "result": "satisfied", "decision": "agenda",
         "supervision": "chair", "retention_class": "notice", "address": "http://10.0.0.2", "field": "name",
-        "data": b"x", "file_name": "x.docx", "files": [("x.docx", b"x")],
+        "data": b"x", "file_name": "x.docx", "files": [("x.docx", b"x")], "unpacked": [],
         "sheet": {}, "marks": {}, "answers": {}, "facts": {}, "parameters": {}, "opinions": [], "passed_on": [],
         "problems": [], "lines": [], "todos": [], "parts": ["news"], "content_items": ["履职情况"], "schedule": None,
         "comes": True, "granted": True, "there": True, "one_check": True, "reminds": True, "resolved": True,

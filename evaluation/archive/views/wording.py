@@ -17,7 +17,7 @@ from evaluation.archive import actions
 from evaluation.archive.forms import TemplateForm
 from evaluation.archive.previews import final_version_page, preview
 from evaluation.archive.tables import TemplatesTable
-from evaluation.archive.templating import doubted_templates, own_template, own_templates
+from evaluation.archive.templating import checked_template, doubted_templates, own_template, own_templates
 from evaluation.archive.transitions import TAKE_TEMPLATE
 from evaluation.core.papers import WORD, send_word
 from evaluation.core.tables import render_list
@@ -93,7 +93,9 @@ def take_template(request: MemberRequest, kind: str) -> HttpResponse:
     _check(request, kind)
 
     def take(*, file: IO[bytes], by: Membership) -> None:
-        actions.take_template(congress=by.congress, kind=kind, file_name=file.name, data=file.read(), by=by)
+        data = file.read()
+        checked_template(by.congress, kind, data)  # the slow part, before the action locks anything
+        actions.take_template(congress=by.congress, kind=kind, file_name=file.name, data=data, by=by)
 
     return answer(
         request,

@@ -29,35 +29,43 @@ RETENTION = timedelta(days=2)
 MOST_FILES = 300
 
 
-@action(TAKE_FILES)
-def store_files(*, plan: Plan, files: Sequence[tuple[str, bytes]], by: Membership) -> Logged[ReportBatch]:
+def store_files(*, plan: Plan, files: Sequence[tuple[str, bytes]], by: Membership) -> ReportBatch:
     """Store the files, unpacking zips, and queue text extraction. Raises TooManyFiles, UploadsTooLarge.
 
-    Deletes this user's previous batch for the plan and all expired batches.
+    Zips are opened before the transaction begins, so that nobody waits for them.
     """
-    ReportBatch.objects.filter(plan=plan, by=by).delete()
-    ReportBatch.objects.filter(made_at__lt=timezone.now() - RETENTION).delete()
-    batch = ReportBatch.objects.create(plan=plan, by=by)
+    TAKE_FILES.check(by, plan)
     rows: list[ReportFile] = []
     for name, data in files:
-        rows += _documents(batch, name, data)
+        rows += _documents(name, data)
         if sum(len(row.data) for row in rows) > MAX_REQUEST:  # zips may unpack to much more than was sent
             raise UploadsTooLarge(limit=MAX_REQUEST >> 20)
     if len(rows) > MOST_FILES:
         raise TooManyFiles(count=len(rows), limit=MOST_FILES)
-    ReportFile.objects.bulk_create(rows)
+    return store_unpacked(plan=plan, unpacked=rows, by=by)
+
+
+@action(TAKE_FILES)
+def store_unpacked(*, plan: Plan, unpacked: Sequence[ReportFile], by: Membership) -> Logged[ReportBatch]:
+    """Deletes this user's previous batch for the plan and all expired batches."""
+    ReportBatch.objects.filter(plan=plan, by=by).delete()
+    ReportBatch.objects.filter(made_at__lt=timezone.now() - RETENTION).delete()
+    batch = ReportBatch.objects.create(plan=plan, by=by)
+    for row in unpacked:
+        row.batch = batch
+    ReportFile.objects.bulk_create(unpacked)
     facts: dict[str, str | int | bool | None] = {"batch": batch.pk, "language": get_language()}
-    jobs.enqueue(kind=READ_FILES, key=batch.job_key, congress_id=plan.congress_id, facts=facts, of=len(rows))
-    return Logged(batch, {"files": len(rows)})
+    jobs.enqueue(kind=READ_FILES, key=batch.job_key, congress_id=plan.congress_id, facts=facts, of=len(unpacked))
+    return Logged(batch, {"files": len(unpacked)})
 
 
-def _documents(batch: ReportBatch, name: str, data: bytes) -> list[ReportFile]:
+def _documents(name: str, data: bytes) -> list[ReportFile]:
     try:
-        inside = unpack(data)
+        inside = unpack(data, name)
     except Refusal as refusal:
-        return [ReportFile(batch=batch, name=name[-120:], data=b"", refusal=str(refusal), read_at=timezone.now())]
+        return [ReportFile(name=name[-120:], data=b"", refusal=str(refusal), read_at=timezone.now())]
     return [
-        ReportFile(batch=batch, name=each[-120:], data=content)
+        ReportFile(name=each[-120:], data=content)
         for each, content in (inside if inside is not None else [(name, data)])
     ]
 

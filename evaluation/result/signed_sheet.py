@@ -61,7 +61,7 @@ class Mistake:
     deputy: Assessment | None = None
 
 
-_CELLS = {
+CELL_AND_REASON = {
     counting.PRESENT_OVER_DUE: (
         "present",
         _("More people are present (%(left)s) than expected (%(right)s). Count only those who may vote."),
@@ -158,5 +158,5 @@ def _in_figures(sheet: SignedSheet, plan: Plan) -> Iterator[Mistake]:
         return
     deputies = dict(enumerate((deputy.assessment for deputy in sheet.deputies), start=1))
     for broken in check_totals(figures, rules):
-        field, message = _CELLS[broken.rule]
+        field, message = CELL_AND_REASON[broken.rule]
         yield Mistake(field, message % {"left": broken.left, "right": broken.right}, deputies.get(broken.question))

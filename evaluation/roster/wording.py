@@ -34,6 +34,7 @@ REASONS: dict[str, Promise] = {
     "value_missing": _("This cell must be filled in."),
     "content_missing": _("This cell is empty, so the row was skipped."),
     "day_unreadable": _("“%(value)s” is not a date. Use the format 2026-03-27."),
+    "count_unreadable": _("“%(value)s” is not a number of votes. Enter a whole number, 0 or more."),
     "quantity_unreadable": _("“%(value)s” is not a quantity. Enter a number, or leave blank for 1."),
     "item_unknown": _("“%(value)s” is not in the points table. Enter an item name or code from the table."),
     "points_unreadable": _("“%(value)s” is not a score. Enter a number."),

@@ -124,6 +124,8 @@ def read_yes(value: object, about: str = "") -> bool | None:
 
 def read_number(value: object, units: str = "") -> Decimal | None:
     """88, 88.5 or, with the unit 分, 88分 and 八十八分. 1,234 could be two numbers, and is not read."""
+    if re.search(r"\d \d", text_of(value)):  # two figures in one cell
+        return None
     text = f"{value:.10g}" if isinstance(value, float) else squeezed(value).rstrip(units).replace("−", "-")
     if re.fullmatch(r"[一二两三四五六七八九]|[二三四五六七八九]?十[一二三四五六七八九]?", text):
         return Decimal(number_of(text.replace("两", "二")))

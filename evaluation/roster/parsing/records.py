@@ -100,7 +100,7 @@ def records_of(sheets: Sequence[Sheet], layout: Layout, answers: Mapping[str, st
         _ask_for_header(sheets, layout, answers, reading.findings)
     elif not reading.records and not reading.errors:
         reading.findings.error("no_rows", 0)
-    _drop_repeats(reading)
+    drop_repeats(reading)
     return reading
 
 
@@ -119,7 +119,7 @@ def _usual_words(layout: Layout) -> str:
     return "、".join(column.words[0] for column in layout.columns if not column.repeats)
 
 
-def _drop_repeats(reading: Reading) -> None:
+def drop_repeats(reading: Reading) -> None:
     """A row that repeats another is left out; one that contradicts it is an error."""
     if not reading.layout.unique:
         return

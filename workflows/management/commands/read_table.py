@@ -67,12 +67,12 @@ class Command(BaseCommand):
             for row in data["rows"]:
                 self.stdout.write("\t".join("" if value is None else str(value) for value in row.values()))
             for finding in data["findings"]:
-                self.stdout.write(_in_words(finding))
+                self.stdout.write(finding_in_words(finding))
         if errors := [finding for finding in data["findings"] if finding["severity"] == "error"]:
-            raise CommandError("\n".join(map(_in_words, errors[:20])))
+            raise CommandError("\n".join(map(finding_in_words, errors[:20])))
 
 
-def _in_words(finding: dict[str, Any]) -> str:
+def finding_in_words(finding: dict[str, Any]) -> str:
     kind = _("Error") if finding["severity"] == "error" else _("Warning")
     return _("%(kind)s, row %(row)s %(column)s: %(text)s") % {
         **finding,

@@ -91,7 +91,7 @@ test-services: setup  # every test to which the database or the broker could mak
 e2e: setup
 	$(PYTEST) -m e2e tests/e2e
 
-screenshots: setup  # pictures of the documentation, into config/gallery/
+screenshots: setup  # pictures of the documentation, into docs/pictures/
 	E2E_SHARPNESS=2 $(PY) -m pytest -q -p no:randomly tests/e2e/screenshots.py
 
 faults: setup  # servers of a city fail while people vote and work; wants PostgreSQL, Redis, RabbitMQ and PgBouncer, and root for one

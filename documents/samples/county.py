@@ -1,4 +1,4 @@
-"""青溪县: the standing committee evaluates city deputies in one meeting and announces on the spot (S2-A)."""
+"""青溪县: the standing committee evaluates city deputies in one meeting and announces on the spot."""
 
 from datetime import date
 from functools import cache

@@ -1,4 +1,4 @@
-"""云岭镇: district and town deputies report to their voters; the group leader tells them the result (S2-B)."""
+"""云岭镇: district and town deputies report to their voters; the group leader tells them the result."""
 
 from dataclasses import replace
 from datetime import date

@@ -1,4 +1,4 @@
-"""Whom the plan names for a meeting: the committee (S2-A) or the group's voters (S2-B), and who reports."""
+"""Whom the plan names for a meeting: the committee or the group's voters, and who reports."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass

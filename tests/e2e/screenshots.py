@@ -32,7 +32,7 @@ from tests.year import Year
 from voting.actions.cast_ballot import _cached_polls
 from voting.actions.end_casting import end_casting
 
-FOLDER = Path(os.environ.get("GALLERY", Path(__file__).parents[2] / "config" / "gallery"))
+FOLDER = Path(os.environ.get("GALLERY", Path(__file__).parents[2] / "docs" / "pictures"))
 COLOURS = 48  # calm pages need few; a picture stays under 60 KB
 TALLEST = {"desk": 1600, "phone": 1600}
 

@@ -16,7 +16,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 
 def test_a_county_meeting_ends_with_an_announcement(hall: Callable[..., Hall]) -> None:
-    """S2-A: report, questions, vote, announcement on the spot, remarks of the leadership."""
+    """Report, questions, vote, announcement on the spot, remarks of the leadership."""
     here = hall("county").to_certified("00", "00", "01", "01", "02", "02", "--")
 
     results = announce_results(meeting=here.meeting, by=here.by)
@@ -35,7 +35,7 @@ def test_a_county_meeting_ends_with_an_announcement(hall: Callable[..., Hall]) -
 
 
 def test_a_town_meeting_ends_without_one(hall: Callable[..., Hall]) -> None:
-    """S2-B: four grades, nothing announced, no remarks of the leadership."""
+    """Four grades, nothing announced, no remarks of the leadership."""
     here = hall("town").to_certified("00", "01", "01", "11", "11", "13", "23")
 
     results = keep_results_private(meeting=here.meeting, by=here.by)

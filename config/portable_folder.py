@@ -69,7 +69,7 @@ def install(folder: Path, wheels: Path | None, systems: list[str], lists: list[s
 def _copy(source: Path, target: Path) -> None:
     target.parent.mkdir(exist_ok=True)
     if source.is_dir():
-        shutil.copytree(source, target, ignore=shutil.ignore_patterns("__pycache__", "*.po", "pictures"))
+        shutil.copytree(source, target, ignore=shutil.ignore_patterns("__pycache__", "*.po"))
     else:
         shutil.copy(source, target)
 

@@ -2,17 +2,17 @@
 
 from django.contrib.auth.backends import ModelBackend
 
+from evaluation.roster.lapsing import roles_in_force
 from evaluation.roster.models import User
-from evaluation.roster.queries import memberships_of
 
 BACKEND = "evaluation.roster.backend.Accounts"
 
 
 class Accounts(ModelBackend):
-    """Django's own, but it reads an account and its roles in one query: every page needs both."""
+    """Django's own, but it reads an account and its roles together: every page needs both."""
 
     def get_user(self, user_id: int) -> User | None:
-        roles = list(memberships_of(user_id))
+        roles = roles_in_force(user_id)
         user = roles[0].user if roles else User.objects.filter(pk=user_id).first()
         if user is None or not user.is_active:
             return None

@@ -35,6 +35,14 @@ def in_force() -> QuerySet[Membership]:
     return Membership.objects.filter(~lapsed(), ended_at=None)
 
 
+def roles_in_force(user_id: int) -> list[Membership]:
+    """`in_force` for one person. Every request asks, and most people hold no role that could lapse."""
+    roles = Membership.objects.filter(user=user_id, ended_at=None).select_related("congress", "group", "user")
+    if any(role.role in WITH_A_SEAT for role in roles):
+        return list(roles.exclude(lapsed()))
+    return list(roles)
+
+
 def end_lapsed_roles(mandate: Mandate, by: Membership) -> None:
     """End what rested on this mandate, so that its open work goes to the office."""
     holders = Membership.objects.filter(deputy=mandate.deputy_id).values("user")

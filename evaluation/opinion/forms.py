@@ -5,6 +5,7 @@ from typing import Any
 
 from django import forms
 from django.utils import timezone
+from django.utils.text import format_lazy
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import UploadField
@@ -25,6 +26,7 @@ from evaluation.roster.models import Membership
 from evaluation.roster.parsing.sheets import LARGEST_FILE
 from evaluation.roster.states import Role
 
+READERS = _("Read by the office and the reviewer, and passed to the deputy in a summary of opinions.")
 NO_LONGER = _(
     "Opinion collection for this deputy has closed. Your text is still below. Choose another deputy or contact the "
     "congress office."
@@ -42,7 +44,7 @@ class OpinionForm(forms.Form):
     place = forms.CharField(label=_("Place"), required=False, max_length=80)
     text = forms.CharField(
         label=_("Opinion"), max_length=LONGEST, widget=forms.Textarea(attrs={"rows": 5}),
-        help_text=_("Use the person's own words. Do not record who said it."),
+        help_text=format_lazy("{} {}", _("Use the person's own words. Do not record who said it."), READERS),
     )  # fmt: skip
     tags = forms.CharField(
         label=_("Topics"),
@@ -109,7 +111,9 @@ class PostForm(forms.Form):
         label=_("Your opinion"),
         max_length=LONGEST,
         widget=forms.Textarea(attrs={"rows": 6}),
-        help_text=_("We do not ask who you are. Do not include your name or phone number."),
+        help_text=format_lazy(
+            "{} {}", _("We do not ask who you are. Do not include your name or phone number."), READERS
+        ),
     )
     is_problem = forms.BooleanField(label=_("I am raising a problem that needs fixing"), required=False)
 

@@ -4,6 +4,7 @@ from datetime import date
 
 from django import forms
 from django.utils import timezone
+from django.utils.text import format_lazy
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
@@ -11,6 +12,8 @@ from evaluation.rectification.evidence import EvidenceField
 from evaluation.rectification.states import ItemSource
 
 NOT_CHOSEN = {ItemSource.UNSTATED, ItemSource.LAST_YEAR}
+READERS = _("Read by the deputy, their group leader and reviewer, the office and the presidium.")
+WITH_VOTER = format_lazy("{} {}", READERS, _("A voter who raised the problem reads it too."))
 
 
 def day_input() -> forms.DateInput:
@@ -24,14 +27,14 @@ def source_field() -> forms.ChoiceField:
 
 
 class ProblemForm(forms.Form):
-    problem = LongTextField(label=_("Problem"), widget=forms.Textarea(attrs={"rows": 3}))
+    problem = LongTextField(label=_("Problem"), help_text=READERS, widget=forms.Textarea(attrs={"rows": 3}))
     source = source_field()
 
 
 class MeasureForm(forms.Form):
     """The measure, person responsible and deadline, with an optimistic lock."""
 
-    measure = LongTextField(label=_("Measure"), widget=forms.Textarea(attrs={"rows": 4}))
+    measure = LongTextField(label=_("Measure"), help_text=WITH_VOTER, widget=forms.Textarea(attrs={"rows": 4}))
     responsible = forms.CharField(label=_("Person responsible"), max_length=60)
     due_on = forms.DateField(label=_("Complete by"), widget=day_input())
     lock_version = forms.IntegerField(widget=forms.HiddenInput, min_value=0)
@@ -46,7 +49,7 @@ class MeasureForm(forms.Form):
 
 
 class ProgressForm(forms.Form):
-    text = LongTextField(label=_("Progress so far"), widget=forms.Textarea(attrs={"rows": 4}))
+    text = LongTextField(label=_("Progress so far"), help_text=WITH_VOTER, widget=forms.Textarea(attrs={"rows": 4}))
     evidence = EvidenceField(
         label=_("Evidence"),
         required=False,
@@ -57,12 +60,23 @@ class ProgressForm(forms.Form):
 class SuggestForm(forms.Form):
     title = forms.CharField(label=_("Suggestion title"), max_length=100)
     proposal = forms.CharField(
-        label=_("What the department should do"), widget=forms.Textarea(attrs={"rows": 3}), max_length=10_000
+        label=_("What the department should do"),
+        help_text=_("Once the suggestion is accepted, all deputies and the handling unit can read it."),
+        widget=forms.Textarea(attrs={"rows": 3}),
+        max_length=10_000,
     )
 
 
 class WordsForm(forms.Form):
-    words = LongTextField(label=_("Written details"), widget=forms.Textarea(attrs={"rows": 3}))
+    words = LongTextField(
+        label=_("Written details"),
+        help_text=format_lazy(
+            "{} {}",
+            READERS,
+            _("A voter who raised the problem reads it too, if you submit the item for sign-off or sign it off."),
+        ),
+        widget=forms.Textarea(attrs={"rows": 3}),
+    )
 
 
 class LookUpForm(forms.Form):

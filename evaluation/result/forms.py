@@ -2,9 +2,12 @@ from typing import cast
 
 from django import forms
 from django.http import QueryDict
+from django.utils.text import format_lazy
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
+
+READERS = _("Read by the deputy, their reviewer, the office and the presidium.")
 
 
 class SharedForm(forms.Form):
@@ -17,21 +20,27 @@ class FeedbackForm(SharedForm):
     text = LongTextField(
         label=_("Written evaluation"),
         widget=forms.Textarea(attrs={"rows": 6}),
-        help_text=_(
-            "What the evaluators value and what they would like improved. This appears in the feedback letter."
+        help_text=format_lazy(
+            "{} {}",
+            _("What the evaluators value and what they would like improved. This appears in the feedback letter."),
+            READERS,
         ),
     )
 
 
 class ObjectionForm(SharedForm):
-    text = LongTextField(label=_("Your objection and reasons"), widget=forms.Textarea(attrs={"rows": 4}))
+    text = LongTextField(
+        label=_("Your objection and reasons"), help_text=READERS, widget=forms.Textarea(attrs={"rows": 4})
+    )
 
 
 class AnswerForm(SharedForm):
     answer = LongTextField(
         label=_("Answer"),
         widget=forms.Textarea(attrs={"rows": 4}),
-        help_text=_("The certified figures will not change. Say what was checked and how."),
+        help_text=format_lazy(
+            "{} {}", _("The certified figures will not change. Say what was checked and how."), READERS
+        ),
     )
 
 
@@ -45,7 +54,7 @@ class ReplyForm(forms.Form):
     )
     text = LongTextField(
         label=_("The objection and its reasons"),
-        help_text=_("You can attach the deputy's letter instead."),
+        help_text=format_lazy("{} {}", _("You can attach the deputy's letter instead."), READERS),
         required=False,
         widget=forms.Textarea(attrs={"rows": 4}),
     )

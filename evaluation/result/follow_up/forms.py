@@ -23,7 +23,10 @@ class TalkForm(forms.Form):
     day = _day(_("Day of the talk or decision"))
     talked_by = forms.CharField(label=_("Who talked or decided"), max_length=120)
     summary = forms.CharField(
-        label=_("Summary of the talk, or the reason"), max_length=5000, widget=forms.Textarea(attrs={"rows": 5})
+        label=_("Summary of the talk, or the reason"),
+        help_text=_("Read by the deputy, their reviewer and the office."),
+        max_length=5000,
+        widget=forms.Textarea(attrs={"rows": 5}),
     )
     scans = ScansField()
 

@@ -7,6 +7,7 @@ from datetime import date, datetime
 from typing import Any
 
 from django.utils.formats import date_format
+from django.utils.functional import lazy
 from django.utils.translation import gettext, pgettext
 
 Fact = str | int | date
@@ -48,3 +49,10 @@ def _shown(fact: object) -> object:
         with suppress(ValueError):
             return date_format(datetime.fromisoformat(fact), "DATETIME_FORMAT")
     return fact
+
+
+def _sentences(*sentences: object) -> str:
+    return " ".join(map(str, sentences)).replace("。 ", "。")  # no space after a Chinese full stop
+
+
+join_sentences = lazy(_sentences, str)

@@ -5,7 +5,6 @@ from typing import Any
 
 from django import forms
 from django.utils import timezone
-from django.utils.text import format_lazy
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import UploadField
@@ -14,6 +13,7 @@ from evaluation.core.recording import (
     Owner,
 )
 from evaluation.core.recording_forms import DAY, NOTE, OWNER, SCANS, add_recording_fields
+from evaluation.core.wording import join_sentences
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import collectable, collecting
 from evaluation.opinion.recording import collectors
@@ -44,7 +44,7 @@ class OpinionForm(forms.Form):
     place = forms.CharField(label=_("Place"), required=False, max_length=80)
     text = forms.CharField(
         label=_("Opinion"), max_length=LONGEST, widget=forms.Textarea(attrs={"rows": 5}),
-        help_text=format_lazy("{} {}", _("Use the person's own words. Do not record who said it."), READERS),
+        help_text=join_sentences(_("Use the person's own words. Do not record who said it."), READERS),
     )  # fmt: skip
     tags = forms.CharField(
         label=_("Topics"),
@@ -111,9 +111,7 @@ class PostForm(forms.Form):
         label=_("Your opinion"),
         max_length=LONGEST,
         widget=forms.Textarea(attrs={"rows": 6}),
-        help_text=format_lazy(
-            "{} {}", _("We do not ask who you are. Do not include your name or phone number."), READERS
-        ),
+        help_text=join_sentences(_("We do not ask who you are. Do not include your name or phone number."), READERS),
     )
     is_problem = forms.BooleanField(label=_("I am raising a problem that needs fixing"), required=False)
 

@@ -4,16 +4,16 @@ from datetime import date
 
 from django import forms
 from django.utils import timezone
-from django.utils.text import format_lazy
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
+from evaluation.core.wording import join_sentences
 from evaluation.rectification.evidence import EvidenceField
 from evaluation.rectification.states import ItemSource
 
 NOT_CHOSEN = {ItemSource.UNSTATED, ItemSource.LAST_YEAR}
 READERS = _("Read by the deputy, their group leader and reviewer, the office and the presidium.")
-WITH_VOTER = format_lazy("{} {}", READERS, _("A voter who raised the problem reads it too."))
+WITH_VOTER = join_sentences(READERS, _("A voter who raised the problem reads it too."))
 
 
 def day_input() -> forms.DateInput:
@@ -70,8 +70,7 @@ class SuggestForm(forms.Form):
 class WordsForm(forms.Form):
     words = LongTextField(
         label=_("Written details"),
-        help_text=format_lazy(
-            "{} {}",
+        help_text=join_sentences(
             READERS,
             _("A voter who raised the problem reads it too, if you submit the item for sign-off or sign it off."),
         ),

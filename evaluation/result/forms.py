@@ -2,10 +2,10 @@ from typing import cast
 
 from django import forms
 from django.http import QueryDict
-from django.utils.text import format_lazy
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
+from evaluation.core.wording import join_sentences
 
 READERS = _("Read by the deputy, their reviewer, the office and the presidium.")
 
@@ -20,8 +20,7 @@ class FeedbackForm(SharedForm):
     text = LongTextField(
         label=_("Written evaluation"),
         widget=forms.Textarea(attrs={"rows": 6}),
-        help_text=format_lazy(
-            "{} {}",
+        help_text=join_sentences(
             _("What the evaluators value and what they would like improved. This appears in the feedback letter."),
             READERS,
         ),
@@ -38,9 +37,7 @@ class AnswerForm(SharedForm):
     answer = LongTextField(
         label=_("Answer"),
         widget=forms.Textarea(attrs={"rows": 4}),
-        help_text=format_lazy(
-            "{} {}", _("The certified figures will not change. Say what was checked and how."), READERS
-        ),
+        help_text=join_sentences(_("The certified figures will not change. Say what was checked and how."), READERS),
     )
 
 
@@ -54,7 +51,7 @@ class ReplyForm(forms.Form):
     )
     text = LongTextField(
         label=_("The objection and its reasons"),
-        help_text=format_lazy("{} {}", _("You can attach the deputy's letter instead."), READERS),
+        help_text=join_sentences(_("You can attach the deputy's letter instead."), READERS),
         required=False,
         widget=forms.Textarea(attrs={"rows": 4}),
     )

@@ -69,6 +69,11 @@ class Round(Office):
         "述职评议会"
     )
     channels: Annotated[str, P("征求意见方式", "how opinions are collected (走访、座谈)")] = "走访、座谈"
+    in_groups: bool = True  # those who report belong to deputies' groups
+
+    @property
+    def run_by_groups(self) -> Annotated[bool, P("小组承办", "deputies' groups keep the papers; otherwise the office")]:
+        return self.in_groups and not self.by_committee
 
     @property
     def grades_text(self) -> Annotated[str, P("等次列举", "the grades in a sentence: “满意”“基本满意”“不满意”")]:

@@ -188,7 +188,7 @@ class Attendee(models.Model):
     @property
     def marks(self) -> tuple[str, ...]:
         """The name as the roster has it, or as it was typed, and what tells the person from a namesake."""
-        line = self.member or self.voter or self.deputy
+        line = self.member or self.voter or self.deputy or self.assessment
         born = getattr(self.voter or self.deputy, "birth_month", "")
         with override("zh-hans"):
             return line.name if line else self.name, self.title[:LONGEST_MARK], born, self.capacity

@@ -1,12 +1,33 @@
+from django.db.models import Q, QuerySet
+from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.site_map import (
     EVALUATION,
     Chapter,
+    Hit,
     add_guide,
     add_menu_entry,
+    add_search,
 )
+from evaluation.core.tables import by_name
+from evaluation.plan.models import Assessment
+from evaluation.plan.queries import assessments_opened_by
+from evaluation.plan.subjects import named_by_roster
 from evaluation.roster.audiences import LEADERS
+from evaluation.roster.models import Membership
 
+
+def search(by: Membership, typed: str) -> QuerySet[Assessment]:
+    """Those whom a search of the roster cannot find."""
+    named = Q(*((lookup, typed) for lookup in by_name()), _connector=Q.OR) & ~named_by_roster()
+    return assessments_opened_by(by).filter(named).select_related("plan").order_by("-plan__year", "-pk")
+
+
+def hit(assessment: Assessment) -> Hit:
+    return Hit(assessment.subject.name, reverse("assessment", args=[assessment.code]), assessment.plan.title)
+
+
+add_search(_("Reporting deputies"), "list_plans", search, hit, order=15)
 add_menu_entry(EVALUATION, "list_plans", _("Plans"), LEADERS, order=20)
 add_guide(Chapter.EVALUATION, "draw-up-a-plan", order=10, paths=["plans"])

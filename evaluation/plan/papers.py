@@ -69,6 +69,7 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None) -> Round:
         deputies="、".join(levels) + "人大代表",
         audience=f"{office.organiser}组成人员" if committee else "选民代表",
         by_committee=committee,
+        in_groups=plan.assessments.exclude(group=None).exists(),
         announced=rules.announce == "on_the_spot",
         notified_by=reviewer_words(plan, rules, about),
         grades=rules.scale,

@@ -13,6 +13,7 @@ from evaluation.plan.models import Approval, Assessment, Closing, Plan, SchemeTe
 from evaluation.plan.parameters import Rules
 from evaluation.plan.schemes import Preset, presets
 from evaluation.plan.states import OPTIONAL, Delivery, Participation, PlanState, Stage
+from evaluation.plan.subjects import subject_key
 from evaluation.roster.lapsing import in_force
 from evaluation.roster.models import Congress, Membership, Term
 from evaluation.roster.relations import while_in_office
@@ -103,8 +104,8 @@ def assessments_opened_by(who: Membership) -> QuerySet[Assessment]:
 def list_fingerprint(plan: Plan, group_id: int | None = None) -> str:
     """Changes whenever the list of who reports, and how, does; of one group alone where it is given."""
     listed = plan.assessments.filter(group_id=group_id) if group_id else plan.assessments.all()
-    rows = listed.order_by("name", "mandate_id").values_list("name", "mandate_id", "delivery")
-    keys = ",".join(f"{name or mandate}{'' if how == Delivery.ORAL else how}" for name, mandate, how in rows)
+    rows = listed.values_list(subject_key(), "delivery")
+    keys = ",".join(f"{key}{'' if delivery == Delivery.ORAL else delivery}" for key, delivery in sorted(rows))
     return sha256(keys.encode()).hexdigest()[:16]
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from django.db.models import Case, CharField, F, Q, QuerySet, Value, When
+from django.db.models import BigIntegerField, Case, CharField, F, Q, QuerySet, Value, When
 from django.db.models.functions import Concat
 
 from evaluation.core.recording import Owner
@@ -181,6 +181,11 @@ def subject_name(path: str = "") -> Case:
     has_mark = named_by_roster(path) & Q((f"{deputy}mark__gt", ""))
     marked = Concat(f"{deputy}name", Value("（"), f"{deputy}mark", Value("）"))
     return Case(When(has_mark, then=marked), default=subject_value("name", path), output_field=CharField())
+
+
+def subject_key() -> Case:
+    """A number that tells a plan's subjects apart. Neither a corrected spelling nor a tie changes it."""
+    return Case(When(named_by_roster(), then=F("mandate_id")), default=-F("pk"), output_field=BigIntegerField())
 
 
 def subject_search(path: str = "", *, spelt: bool = True) -> tuple[str, ...]:

@@ -37,7 +37,7 @@ SHOWN = 7  # lines; the others are folded away
 OF_A_KIND = 20  # to-dos; the others are counted, and listed on request
 ELSEWHERE = {Role.DEPARTMENT, Role.KEEPER}  # their work does not follow the year of the evaluation
 UNDER_WAY = ("now", "late")
-READ = ("id", "kind", "subject_type", "subject_id", "period", "due_on", "group_id")  # of a to-do
+READ = ("id", "kind", "role", "subject_type", "subject_id", "period", "due_on", "group_id")  # of a to-do
 
 
 @dataclass(frozen=True, slots=True)

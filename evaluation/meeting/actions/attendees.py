@@ -7,7 +7,7 @@ from evaluation.core.transitions import Logged, action
 from evaluation.meeting.actions.vote import renew_vote
 from evaluation.meeting.constituencies import other_constituency
 from evaluation.meeting.errors import NamesakesResolved, OnTheAgenda
-from evaluation.meeting.invitees import LINKS, LISTS, Invitee, named_by_plan, reporting
+from evaluation.meeting.invitees import LINKS, Invitee, named_by_plan, reporting
 from evaluation.meeting.models import Attendee, Meeting, on_agenda
 from evaluation.meeting.queries import unresolved_namesakes
 from evaluation.meeting.states import Presence
@@ -115,7 +115,7 @@ def _add(meeting: Meeting, people: Iterable[Invitee], by: Membership) -> list[At
 
 def _list_changed(meeting: Meeting, by: Membership, *, voters_change: bool) -> None:
     """Namesakes are shown apart by their unit, and the vote gets the list as it is now."""
-    people = list(meeting.attendees.select_related(*LISTS))
+    people = list(meeting.attendees.select_related(*LINKS))
     for person, name in zip(people, distinct_names([person.marks for person in people]), strict=True):
         person.name = name[:LONGEST_NAME]
     Attendee.objects.bulk_update(people, ["name"])

@@ -16,6 +16,7 @@ from evaluation.plan.models import Assessment, ContentItem, Plan, ScheduleEntry
 from evaluation.plan.reviewing import Reviewing
 from evaluation.plan.schemes import presets
 from evaluation.plan.states import PlanState
+from evaluation.plan.steps import write_steps
 from evaluation.result.models import GradeCount, Result
 from evaluation.roster.actions import Contact, add_departments
 from evaluation.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
@@ -48,6 +49,7 @@ def make_plan(congress: Congress, scheme: str = "town", year: int = 2026, **valu
     for stage, days in preset.schedule.items():
         first, last = days.in_year(year)
         ScheduleEntry.objects.create(plan=plan, stage=stage, starts_on=first, due_on=last)
+    write_steps(plan)
     return plan
 
 

@@ -1,4 +1,4 @@
-"""After each action: the to-dos of its subject are written anew, and the year's process goes on where it may.
+"""After each action: the to-dos of its subject are written anew, and the plan's process goes on where it may.
 
 All in the action's own transaction. An action knows neither to-dos nor processes; `core.audit` tells of it here.
 """
@@ -13,39 +13,34 @@ from viewflow.workflow.models import Process, Task
 from evaluation.core import todos
 from evaluation.core.models import Todo
 from evaluation.core.todos import Subject
-from evaluation.meeting.departures import place_kept
-from evaluation.meeting.models import AgendaItem, Meeting
-from evaluation.opinion.errors import CollectionPast
-from evaluation.plan.errors import RoundVoted
-from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import rules_of
+from evaluation.meeting.earlier_stages import has_met
+from evaluation.meeting.models import Meeting
+from evaluation.plan.models import Assessment, Plan, PlanStep, StepHold
+from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.steps import EVERYBODY, steps_of, write_steps
 from evaluation.plan.todos import plan_reminders
 from evaluation.result.models import Objection
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import system_membership
 from workflows import deployment
-from workflows.conditions import READY
-from workflows.flows import CycleFlow
+from workflows.definitions import actions_that_advance, flow_of, steps_in
+from workflows.graph import nodes_before, runs_in_rounds
 from workflows.nodes import Step
 from workflows.processes import running_cycle
-from workflows.scope import Scope, number_in, scope_of
+from workflows.scope import Scope, round_of, rounds, scope_of
 
 Rounds = dict[int, int | None]  # assessment → its group
 WAITING = (STATUS.NEW, STATUS.STARTED)
 # actions after which more than their own subject has other to-dos
-WHOLE_PLAN = frozenset({"plan.amend_plan", "plan.cancel_plan", "plan.record_paper_stages", "archive.seal_bundle"})
+AMENDING = frozenset({"plan.amend_plan", "plan.revise_meeting_plan"})
+WHOLE_PLAN = AMENDING | {"plan.add_step", "plan.cancel_plan", "plan.record_paper_stages", "archive.seal_bundle"}
 WHOLE_MEETING = frozenset({"result.make_results", "result.announce_results"})
-# actions that may end a step of the process, or change whom it asks
-ROUND = frozenset(action for node in CycleFlow.instance.nodes() if isinstance(node, Step) for action in node.after)
 LIST = frozenset(
     f"plan.{name}"
     for name in ("defer_assessment", "withdraw_assessment", "replace_assessment", "rejoin_round", "name_reviewer")
 )
-# actions that undo what the process may have passed
-BACK = frozenset(
-    {"opinion.reopen_collection", "plan.rejoin_round", "report.return_report", "report.take_back_submission"}
-)
-BEFORE_THE_VOTE = frozenset({"drafting", "review", "opinions", "ready", "meeting"})
+# actions after which the process may belong further on or further back
+ANEW = frozenset({"plan.add_step", "plan.record_paper_stages", "plan.remove_assessment", "result.correct_tally"})
 
 
 def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
@@ -54,21 +49,28 @@ def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
         model = target._meta.model  # noqa: SLF001 - `request.user` is a lazy object of another type
         if todos.has_todos(model) and not isinstance(target, Plan | Assessment):  # theirs follow below
             todos.refresh(model, [target.pk])
-    for plan, found in _subjects(action, targets).items():
-        if action == "plan.publish_plan":
-            CycleFlow.start.run(_process_seed=plan)
-        if action in {"plan.rejoin_round", "plan.replace_assessment"}:
-            found |= _come_in(action, targets[0])  # noqa: PLW2901
-        changed = todos.refresh(Assessment, found) if found else False
-        if action == "plan.cancel_plan" and (process := running_cycle(plan)):
-            CycleFlow.instance.cancel(process)
-        if action in {"plan.record_paper_stages", "plan.remove_assessment", "result.correct_tally"}:  # forwards or back
-            start_anew(plan)
-        if action in BACK:
-            _go_back(plan, action, targets[0])
-        moved = (changed or action in ROUND) and advance(plan, by, set(found.values()))
-        if moved or action in WHOLE_PLAN | ROUND | LIST | {"plan.publish_plan", "opinion.reopen_collection"}:
-            todos.refresh(Plan, [plan.pk])
+    for plan, subjects in _subjects(action, targets).items():
+        if plan.state != PlanState.DRAFT:
+            _follow(plan, subjects, by, action, targets[0])
+
+
+def _follow(plan: Plan, subjects: Rounds, by: Membership, action: str, target: Model) -> None:
+    definition = flow_of(plan)
+    if action == "plan.publish_plan":
+        _start(plan)
+    if action in {"plan.rejoin_round", "plan.replace_assessment"}:
+        subjects |= _come_in(action, target)
+    has_other_steps = action in AMENDING and write_steps(plan)
+    changed = todos.refresh(Assessment, subjects) if subjects else False
+    if action == "plan.cancel_plan" and (process := running_cycle(plan)):
+        definition.instance.cancel(process)
+    undone = [step for step in steps_in(definition) if action in step.undone_by]
+    if action in ANEW or has_other_steps or (undone and _has_passed(plan, undone, target)):
+        start_anew(plan)
+    advances = action in actions_that_advance(definition)
+    moved = (changed or advances) and advance(plan, by, set(subjects.values()))
+    if moved or advances or undone or action in WHOLE_PLAN | LIST | {"plan.publish_plan"}:
+        todos.refresh(Plan, [plan.pk])
 
 
 def _subjects(action: str, targets: Sequence[Model]) -> dict[Plan, Rounds]:
@@ -91,16 +93,10 @@ def _subjects(action: str, targets: Sequence[Model]) -> dict[Plan, Rounds]:
 
 
 def _come_in(action: str, target: Model) -> Rounds:
-    """A deputy takes part again, or in the place of another: a report is opened. Raises RoundVoted."""
+    """A deputy takes part again, or in the place of another: a report is opened."""
     if not isinstance(target, Assessment):
         return {}
     coming = target if action == "plan.rejoin_round" else target.replaced_by or target
-    if action == "plan.rejoin_round" and place_kept(target) is None:
-        places = AgendaItem.objects.filter(assessment__plan=target.plan_id, meeting__practice_of=None)
-        if rules_of(target.plan).evaluators == "voters":
-            places = places.filter(assessment__group=target.group_id)
-        if places.exclude(meeting__poll_code="", meeting__tallies=None).exists():
-            raise RoundVoted(name=target.subject.name)
     deployment.deploy_some([coming], system_membership(target.plan.congress))
     return {coming.pk: coming.group_id}
 
@@ -129,7 +125,7 @@ def waiting(process: Process, rounds: set[int] | None = None) -> list[Task]:
     tasks = list(Task.objects.filter(process=process, status__in=WAITING).order_by("pk"))
     for task in tasks:
         task.process = process
-    here = [task for task in tasks if rounds is None or number_in(task.token.token) in rounds]
+    here = [task for task in tasks if rounds is None or round_of(task) in rounds]
     return [task for task in here if isinstance(task.flow_task, Step)]
 
 
@@ -137,28 +133,39 @@ def _is_over(task: Task) -> bool:
     return bool(task.flow_task.is_over(scope_of(task.flow_task.activation_class(task))))
 
 
+def _start(plan: Plan) -> None:
+    """Hold back every strict step, and run: each is released when the process comes to it."""
+    definition = flow_of(plan)
+    holds = [
+        StepHold(step=step, round=number)
+        for step in PlanStep.objects.filter(plan=plan, is_strict=True)
+        for number in (rounds(plan) if runs_in_rounds(definition.instance.node(step.name)) else [EVERYBODY])
+    ]
+    StepHold.objects.bulk_create(holds, ignore_conflicts=True)
+    definition.start.run(_process_seed=plan)
+    if holds:
+        todos.refresh(Assessment, plan.assessments.values_list("pk", flat=True))
+
+
 def start_anew(plan: Plan) -> None:
-    """Cancel the year's process and begin again: each step asks the rows first, so it stops where the work is."""
+    """Cancel the plan's process and begin again: each step asks the rows first, so it stops where the work is."""
     if (process := running_cycle(plan, lock=True)) is not None:
-        CycleFlow.instance.cancel(process)
-    CycleFlow.start.run(_process_seed=plan)
+        flow_of(plan).instance.cancel(process)
+    StepHold.objects.filter(step__plan=plan).delete()
+    _start(plan)
     todos.refresh(Plan, [plan.pk])
 
 
-def _go_back(plan: Plan, action: str, target: Model) -> None:
-    """Something earlier came undone: the round waits for it again, until its vote. Raises CollectionPast."""
+def _has_passed(plan: Plan, undone: Sequence[Step], target: Model) -> bool:
+    """Whether the round has to wait again for one of these steps. It does not go back behind its meeting."""
     about = target if isinstance(target, Assessment) else getattr(target, "assessment", None)
-    if about is None:
-        return
     process = running_cycle(plan)
-    here = 0 if rules_of(plan).evaluators == "committee" else about.group_id or 0
-    tasks = Task.objects.filter(process=process, status__in=WAITING) if process else ()
-    names = {task.flow_task.name for task in tasks if number_in(task.token.token) == here}
-    met = AgendaItem.with_left.filter(assessment=about, meeting__practice_of=None, meeting__state__in=READY).exists()
-    if action == "opinion.reopen_collection" and (met or (process and not names & BEFORE_THE_VOTE)):
-        raise CollectionPast(name=about.subject.name)
-    if names & {"heard", "ready", "meeting"} and not met:
-        start_anew(plan)
+    if about is None or process is None:
+        return False
+    here = {task.flow_task.name for task in waiting(process, {EVERYBODY, about.group_id or EVERYBODY})}
+    met = Assessment.objects.filter(has_met(), pk=about.pk).exists()
+    may_return = {step.name for step in steps_of(plan) if not met or Stage.MEETING in step.waits_for}
+    return any(step.name in may_return and not here & {step.name, *nodes_before(step)} for step in undone)
 
 
 def _of_plans(plans: Iterable[Plan]) -> list[Todo]:
@@ -169,8 +176,8 @@ def _of_plans(plans: Iterable[Plan]) -> list[Todo]:
         for task in tasks:
             asked += task.flow_task.todos(scope_of(task.flow_task.activation_class(task)))
         names, year = {task.flow_task.name for task in tasks}, Scope(process.seed)
-        for step in CycleFlow.instance.nodes():
-            if isinstance(step, Step) and names and names <= step.beside and not step.is_over(year):
+        for step in steps_in(process.flow_class):
+            if names and names <= step.beside and not step.is_over(year):
                 asked += step.todos(year)
     return asked
 

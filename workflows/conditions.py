@@ -4,26 +4,38 @@ A step asks here whether it is over, so that an action done early, late, twice o
 process and the year at odds.
 """
 
+from collections.abc import Callable
+
 from django.db.models import Q, QuerySet
 
 from evaluation.archive.models import UpwardReport
+from evaluation.meeting.earlier_stages import READY
 from evaluation.meeting.models import AgendaItem
 from evaluation.meeting.queries import rated_in
 from evaluation.meeting.states import MeetingState
 from evaluation.opinion.queries import not_closed
 from evaluation.plan.models import Assessment
+from evaluation.plan.parameters import Rules
 from evaluation.plan.states import Stage
 from evaluation.result.states import ResultState
 from workflows.scope import Scope
 
-READY = (MeetingState.READY, MeetingState.UNDER_WAY, MeetingState.CLOSED)
+# for `when=` and `listed=`
+
+
+def names(stage: Stage) -> Callable[[Rules], bool]:
+    return lambda rules: stage in rules.stages
+
+
+def announces(rules: Rules) -> bool:
+    return rules.announce == "on_the_spot"
+
+
+def tells_in_private(rules: Rules) -> bool:
+    return not announces(rules)
 
 
 # opinions
-
-
-def collects_opinions(scope: Scope) -> bool:
-    return Stage.OPINIONS in scope.rules.stages
 
 
 def opinions_collected(scope: Scope) -> bool:
@@ -57,8 +69,9 @@ def counted(scope: Scope) -> bool:
     return not _rated(scope).filter(result__isnull=True).exists()
 
 
-def announced_on_the_spot(scope: Scope) -> bool:
-    return scope.rules.announce == "on_the_spot"
+def somebody_rated(scope: Scope) -> bool:
+    """As `counted`, but not while the list is empty."""
+    return counted(scope) and scope.deputies().exists()
 
 
 def all_notified(scope: Scope) -> bool:
@@ -66,8 +79,8 @@ def all_notified(scope: Scope) -> bool:
     return not _rated(scope).filter(graded).exists()
 
 
-def rectifies(scope: Scope) -> bool:
-    return Stage.RECTIFICATION in scope.rules.stages
+def notified_or_sealed(scope: Scope) -> bool:
+    return all_notified(scope) or sealed(scope)
 
 
 # the end of the year

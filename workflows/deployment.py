@@ -6,6 +6,8 @@ from evaluation.core import jobs
 from evaluation.core.models import Job
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import taking_part
+from evaluation.plan.states import Stage
+from evaluation.plan.steps import has_step, steps_of
 from evaluation.rectification.actions import carry_over_items
 from evaluation.report.actions import open_reports
 from evaluation.roster.models import Membership
@@ -20,7 +22,8 @@ def deploy(plan: Plan) -> None:
     if len(everybody) <= AT_ONCE:
         deploy_some(everybody, system)
     else:
-        open_reports(assessments=everybody, by=system)
+        if has_step(plan, Stage.DRAFTING):
+            open_reports(assessments=everybody, by=system)
         jobs.enqueue(kind="plan.deploy", key=f"deploy:{plan.pk}", congress_id=plan.congress_id, facts={"plan": plan.pk})
 
 
@@ -32,5 +35,8 @@ def deploy_some(assessments: Sequence[Assessment], system: Membership) -> None:
     """The same for some deputies of one plan, also for one who comes as a replacement."""
     if not assessments:
         return
-    open_reports(assessments=assessments, by=system)
-    carry_over_items(assessments=assessments, by=system)
+    stages = {step.stage for step in steps_of(assessments[0].plan)}
+    if Stage.DRAFTING in stages:
+        open_reports(assessments=assessments, by=system)
+    if Stage.DEPLOYMENT in stages:
+        carry_over_items(assessments=assessments, by=system)

@@ -8,10 +8,11 @@ from evaluation.core.site_map import (
     add_menu_entry,
     link_guide,
 )
+from evaluation.plan.queries import A_YEAR
 from evaluation.roster.audiences import EVERYBODY, LEADERS
 from evaluation.roster.states import Role
 
 add_menu_entry(MenuArea(_("To do"), order=10), "my_todos", _("To do"), EVERYBODY - {Role.AUDITOR})
-add_menu_entry(EVALUATION, "year", pgettext_lazy("menu", "Year"), LEADERS, order=10)
+add_menu_entry(EVALUATION, "year", pgettext_lazy("menu", "Year"), LEADERS, order=10, stage=A_YEAR)
 add_menu_entry(BESIDE_NAME, "list_notices", _("Notifications"), EVERYBODY, order=20)
 link_guide("draw-up-a-plan", paths=["year"])

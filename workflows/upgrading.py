@@ -1,4 +1,4 @@
-"""After an upgrade the stored to-dos follow the new version's rules, without anybody acting."""
+"""After an upgrade the steps of plans and the stored to-dos follow the new version, without anybody acting."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -8,6 +8,7 @@ from django.db.migrations.executor import MigrationExecutor
 
 from evaluation.core import todos
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.steps import write_steps
 
 
 def refresh_todos(*, using: str, plan: Sequence[object] = (), **_signal: Any) -> None:
@@ -17,7 +18,9 @@ def refresh_todos(*, using: str, plan: Sequence[object] = (), **_signal: Any) ->
     executor = MigrationExecutor(connection)
     if executor.migration_plan(executor.loader.graph.leaf_nodes()):
         return
-    for year in Plan.objects.values_list("pk", flat=True):
+    for year in Plan.objects.all():
         with transaction.atomic():
+            if year.published_at:
+                write_steps(year)
             todos.refresh(Assessment, Assessment.objects.filter(plan=year).values_list("pk", flat=True))
-            todos.refresh(Plan, [year])
+            todos.refresh(Plan, [year.pk])

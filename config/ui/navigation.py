@@ -10,10 +10,11 @@ from django.urls import NoReverseMatch, reverse
 from django.utils.functional import Promise, cached_property
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
-from django.utils.translation import get_language
+from django.utils.translation import get_language, pgettext_lazy
 
-from evaluation.core.site_map import BESIDE_NAME, MenuArea, menu_entries
-from evaluation.plan.queries import stages_never_used
+from evaluation.core.site_map import BESIDE_NAME, EVALUATION, MenuArea, menu_entries
+from evaluation.plan.queries import A_YEAR, stages_never_used
+from evaluation.roster.models import Deputy
 
 Line = tuple[str, Promise, frozenset[str]]  # URL name, words, roles
 
@@ -28,6 +29,7 @@ TABLE = tuple((area.label, _pages(area)) for area in _AREAS)
 PERSONAL = _pages(BESIDE_NAME)
 OF_STAGE = {entry.url_name: entry.stage for entry in menu_entries if entry.stage}
 SEE_STAGES = {role for entry in menu_entries if entry.stage for role in entry.roles}
+MORE = pgettext_lazy("menu", "More")
 CODE = re.compile(r"/[A-Z0-9]+/")
 CURRENT = SafeString(' aria-current="page"')
 
@@ -74,11 +76,27 @@ def menu_of(request: HttpRequest | None) -> Menu:
         return Menu(Items(), Items())
     unused = stages_never_used(membership.congress_id) if membership.role in SEE_STAGES else ()
     path = CODE.sub("/-/", request.path)  # the pages of all rows have one menu
-    return _menu(membership.role, frozenset(unused), path, get_language())
+    is_short = A_YEAR in unused and not Deputy.objects.filter(congress=membership.congress_id).exists()
+    return _menu(membership.role, frozenset(unused), path, get_language(), is_short=is_short)
+
+
+def _for_meetings(*, is_short: bool) -> list[tuple[Promise, tuple[Line, ...]]]:
+    """For an office that has held single meetings alone: they come before plans.
+
+    `is_short`: it has no roster either, so plans and every area after the evaluation are folded into one.
+    """
+    place = _AREAS.index(EVALUATION)
+    label, lines = TABLE[place]
+    plans = tuple(line for line in lines if line[0] == "list_plans")
+    own = tuple(line for line in lines if line not in plans)
+    if not is_short:
+        return [*TABLE[:place], (label, own + plans), *TABLE[place + 1 :]]
+    others = tuple(line for _label, pages in TABLE[place + 1 :] for line in pages)
+    return [*TABLE[:place], (label, own), (MORE, plans + others)]
 
 
 @lru_cache(maxsize=1024)
-def _menu(role: str, unused: frozenset[str], path: str, _language: str | None) -> Menu:
+def _menu(role: str, unused: frozenset[str], path: str, _language: str | None, *, is_short: bool = False) -> Menu:
     def items(lines: tuple[Line, ...]) -> Items[MenuItem]:
         return Items(
             MenuItem(str(label), url, path == url or (url != "/" and path.startswith(url)))
@@ -88,7 +106,7 @@ def _menu(role: str, unused: frozenset[str], path: str, _language: str | None) -
 
     main = Items(
         Area(str(label) if len(pages) > 1 else pages[0].label, pages[0].url, any(page.here for page in pages), pages)
-        for label, lines in TABLE
+        for label, lines in (_for_meetings(is_short=is_short) if A_YEAR in unused else TABLE)
         if (pages := items(lines))
     )
     return Menu(main, items(PERSONAL))

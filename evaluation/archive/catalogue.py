@@ -13,7 +13,7 @@ from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.paper_registry import Entry as Entry  # noqa: PLC0414 - released under this path
 from evaluation.plan.paper_registry import deferred_papers, deputy_papers, meeting_papers, plan_papers
-from evaluation.plan.states import Participation
+from evaluation.plan.states import Participation, Stage
 
 
 @plan_papers.register(order=40)
@@ -22,7 +22,7 @@ def bulletin(plan: Plan) -> Iterator[Entry]:
         yield Entry("bulletin", "result_bulletin", "", partial(result_bulletin, plan))
 
 
-@plan_papers.register(order=90)
+@plan_papers.register(order=90, stage=Stage.REPORTING)
 def upward_report(plan: Plan) -> Iterator[Entry]:
     yield Entry("upward", "presidium_report", "", partial(presidium_report, plan))
 

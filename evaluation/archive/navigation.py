@@ -6,10 +6,16 @@ from evaluation.core.site_map import (
     add_guide,
     add_menu_entry,
 )
+from evaluation.plan.states import Stage
 from evaluation.roster.states import Role
 
 add_menu_entry(
-    EVALUATION, "list_archives", pgettext_lazy("menu", "Archive"), {Role.ORGANISER, Role.PRESIDIUM}, order=70
+    EVALUATION,
+    "list_archives",
+    pgettext_lazy("menu", "Archive"),
+    {Role.ORGANISER, Role.PRESIDIUM},
+    order=70,
+    stage=Stage.ARCHIVE,
 )
 add_guide(Chapter.EVALUATION, "archive-and-report", order=70, paths=["archive"])
 add_guide(Chapter.DOCUMENTS, "upload-a-final-version", order=5, paths=["papers"])

@@ -13,7 +13,8 @@ from evaluation.meeting.states import MeetingState
 from evaluation.plan.errors import NotUnderWay
 from evaluation.plan.queries import plans
 from evaluation.plan.relations import office
-from evaluation.plan.states import PlanState
+from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.steps import in_plan, in_turn
 from evaluation.roster.models import Congress
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
@@ -21,9 +22,11 @@ from evaluation.roster.states import Role
 of_year = partial(Transition, rows=plans, who=staff(Role.ORGANISER))
 of_congress = partial(Transition, rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 
+ARCHIVED = [in_plan(Stage.ARCHIVE, "pk"), in_turn(Stage.ARCHIVE, "pk", None)]
+
 FILE_PAPER = of_year("archive.file_paper")
-ASK_TO_SEAL = of_year("archive.ask_for_sealing", within={PlanState.RUNNING}, not_now=Sealed)
-SEAL = of_year("archive.seal_bundle", within={PlanState.RUNNING}, not_now=Sealed, to=PlanState.SEALED)
+ASK_TO_SEAL = of_year("archive.ask_for_sealing", within={PlanState.RUNNING}, not_now=Sealed, needs=ARCHIVED)
+SEAL = of_year("archive.seal_bundle", within={PlanState.RUNNING}, not_now=Sealed, needs=ARCHIVED, to=PlanState.SEALED)
 SUPPLEMENT = of_year("archive.file_supplement", within=SEALED, not_now=NothingToSupplement)
 # before or after sealing, and whatever rectification is still open
 REPORT = of_year(
@@ -32,6 +35,8 @@ REPORT = of_year(
     not_now=NotUnderWay,
     needs=[
         Condition(Q(upward_report=None), AlreadyReported),
+        in_plan(Stage.REPORTING, "pk"),
+        in_turn(Stage.REPORTING, "pk", None),
         Condition(Q(state=PlanState.SEALED) | Q(~Exists(without_result().filter(plan=OuterRef("pk")))), NotReportable),
     ],
 )

@@ -98,6 +98,10 @@ class Transition(Generic[M]):
         if self.recorded:
             recording.RECORDABLE[self.name] = self.recorded
 
+    def also_needs(self, condition: Condition) -> None:
+        """For a later module, when Django starts: a precondition on rows that this one cannot import."""
+        object.__setattr__(self, "needs", [*self.needs, condition])
+
     def people(self, by: Membership) -> list[Condition]:
         """The permission checks, regardless of state."""
         return [

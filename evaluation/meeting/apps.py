@@ -8,10 +8,11 @@ class MeetingConfig(AppConfig):
 
     def ready(self) -> None:
         from evaluation.core import audit  # noqa: PLC0415
-        from evaluation.meeting import events  # noqa: PLC0415
+        from evaluation.meeting import earlier_stages, events  # noqa: PLC0415
         from evaluation.meeting.staff_access import is_rated, staff_access  # noqa: PLC0415 - models are there only now
         from voting.access import hooks  # noqa: PLC0415
 
+        earlier_stages.add_conditions()
         hooks.staff_access, hooks.is_rated = staff_access, is_rated
         audit.on_event(events.on_event)
         post_migrate.connect(events.after_upgrade, sender=self)

@@ -15,10 +15,11 @@ from evaluation.meeting.errors import BeingEvaluated, NotInPractice, PracticeOnl
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.meeting.states import BEFORE, HELD, NOT_OVER, MeetingState
 from evaluation.meeting.tellers import open_to_teller
-from evaluation.plan.errors import NotUnderWay
+from evaluation.plan.errors import NotItsTurn, NotUnderWay
 from evaluation.plan.models import Plan
 from evaluation.plan.relations import of, office, oneself
-from evaluation.plan.states import PlanState
+from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.steps import in_turn
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Role
 
@@ -103,6 +104,7 @@ def accounts_for(transition: AtMeeting, meeting: Meeting) -> list[Membership]:
 OPEN_YEAR = Condition(Q(plan__state=PlanState.RUNNING), NotUnderWay)
 REAL = Condition(Q(practice_of=None), PracticeOnly)
 COPY = Condition(Q(practice_of__isnull=False), NotInPractice)
+IN_TURN = Condition(COPY.holds | in_turn(Stage.MEETING).holds, NotItsTurn)
 
 leading = partial(AtMeeting, rows=meetings, who=leader, never=evaluated, not_now=WrongState, needs=[OPEN_YEAR])
 leading_for_real = partial(leading, needs=[OPEN_YEAR, REAL])
@@ -121,7 +123,7 @@ SETTLE_CHANGES = leading_for_real("meeting.settle_changes", within=NOT_OVER)
 SPLIT = leading_for_real("meeting.split_meeting", within=BEFORE)
 SET_DELIVERY = leading_for_real("meeting.set_delivery", within=NOT_OVER)
 CORRECT_NAME = leading_for_real("meeting.correct_name", within={*NOT_OVER, CLOSED})
-MAKE_READY = leading("meeting.make_ready", within={PREPARING}, to=READY)
+MAKE_READY = leading("meeting.make_ready", within={PREPARING}, to=READY, needs=[OPEN_YEAR, IN_TURN])
 REOPEN = leading_for_real("meeting.reopen_meeting", within={READY}, to=PREPARING)
 CANCEL = leading_for_real("meeting.cancel_meeting", within=NOT_OVER, to=CANCELLED)
 START_PRACTICE = leading_for_real("meeting.start_practice", within=BEFORE)

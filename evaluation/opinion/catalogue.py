@@ -7,21 +7,17 @@ from evaluation.opinion.papers import forum_records, opinion_form, opinion_summa
 from evaluation.opinion.queries import counted_opinions
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.paper_registry import Entry, Offer, deputy_papers, plan_papers, ready_made
-from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Stage
 
 
-@plan_papers.register(order=30)
+@plan_papers.register(order=30, stage=Stage.OPINIONS)
 def forums(plan: Plan) -> Iterator[Entry]:
-    if Stage.OPINIONS in rules_of(plan).stages:
-        for number, forum in enumerate(forum_records(plan), 1):
-            yield Entry(f"forum_record-{number}", "forum_record", forum.place, ready_made(forum))
+    for number, forum in enumerate(forum_records(plan), 1):
+        yield Entry(f"forum_record-{number}", "forum_record", forum.place, ready_made(forum))
 
 
-@deputy_papers.register(order=20)
+@deputy_papers.register(order=20, stage=Stage.OPINIONS)
 def opinions(assessment: Assessment) -> Iterator[Offer]:
-    if Stage.OPINIONS not in rules_of(assessment.plan).stages:
-        return
     yield Offer("opinion_form", partial(opinion_form, assessment))
     if counted_opinions(assessment).exists():
         yield Offer("opinion_summary", partial(opinion_summary, assessment))

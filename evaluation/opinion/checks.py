@@ -10,6 +10,7 @@ from evaluation.opinion.states import Channel
 from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
 from evaluation.plan.states import Stage
+from evaluation.plan.steps import has_step, is_held
 from evaluation.plan.transitions import is_open
 
 
@@ -25,7 +26,7 @@ def check_open(assessment: Assessment) -> None:
 
 def check_collected(assessment: Assessment) -> None:
     """The same about a deputy whose year is known to be open."""
-    if Stage.OPINIONS not in Rules.of(assessment.plan.parameters).stages:
+    if not has_step(assessment.plan, Stage.OPINIONS) or is_held(assessment, Stage.OPINIONS):
         raise NotCollected
     if closing := closing_of(assessment):
         day = date_format(timezone.localdate(closing.closed_at), "DATE_FORMAT")

@@ -17,6 +17,7 @@ from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
 from evaluation.plan.presenters import history_of_closings
 from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.steps import has_step
 
 MOST_TOPICS = 12
 
@@ -68,7 +69,7 @@ class OpinionsPage:
     @property
     def is_open(self) -> bool:
         """Whether anything can still come in, and so whether there is something to close."""
-        return self.closing is None and self.is_running and Stage.OPINIONS in self.rules.stages
+        return self.closing is None and self.is_running and has_step(self.assessment.plan, Stage.OPINIONS)
 
     @property
     def is_running(self) -> bool:

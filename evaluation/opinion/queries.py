@@ -13,9 +13,10 @@ from evaluation.opinion.models import CollectionClosing, Opinion, OpinionPoster,
 from evaluation.opinion.states import OpinionState
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
-from evaluation.plan.queries import current_closing, rules_of
+from evaluation.plan.queries import current_closing
 from evaluation.plan.relations import interested, office, reviewer
 from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.steps import with_step
 from evaluation.plan.transitions import in_open_year
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
@@ -126,7 +127,7 @@ def within_reach(by: Membership) -> QuerySet[Assessment]:
 def collecting(by: Membership) -> list[Plan]:
     """The running plans of the congress that collect opinions."""
     running = Plan.objects.filter(congress_id=by.congress_id, state=PlanState.RUNNING)
-    return [plan for plan in running if Stage.OPINIONS in rules_of(plan).stages]
+    return list(running.filter(with_step(Stage.OPINIONS, "pk")))
 
 
 def collectable(by: Membership, plans: Collection[Plan] | None = None) -> QuerySet[Assessment]:

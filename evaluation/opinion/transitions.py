@@ -17,10 +17,13 @@ from evaluation.plan import relations
 from evaluation.plan.errors import NotUnderWay
 from evaluation.plan.queries import assessments, plans
 from evaluation.plan.recording import for_reviewer
-from evaluation.plan.states import PlanState
+from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.steps import at_step
 from evaluation.plan.transitions import by_reviewer, in_open_year
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
+
+COLLECTED = at_step(Stage.OPINIONS, "", NotCollected)
 
 moderating = partial(by_reviewer, rows=opinions)
 about = partial(Transition, rows=assessments, needs=in_open_year(""), locks=["plan"])
@@ -30,7 +33,7 @@ of_running_plan = partial(Transition, rows=plans, within={PlanState.RUNNING}, no
 ADD = about(
     "opinion.add_opinion",
     who=collector,
-    needs=[Condition(c.holds, NotCollected) for c in in_open_year("")],
+    needs=[*(Condition(c.holds, NotCollected) for c in in_open_year("")), *COLLECTED],
     recorded=FOR_COLLECTOR,
 )
 KEEP = moderating("opinion.keep_opinion", to=OpinionState.KEPT)
@@ -46,5 +49,9 @@ CLOSE_POSTER = Transition(
     needs=[Condition(Q(plan__state=PlanState.RUNNING), NotUnderWay)],
     locks=["plan"],
 )
-CLOSE = reviewing("opinion.close_collection", recorded=for_reviewer(reviewed_by, of_assessment=True))
-REOPEN = reviewing("opinion.reopen_collection")
+CLOSE = reviewing(
+    "opinion.close_collection",
+    needs=[*in_open_year(""), *COLLECTED],
+    recorded=for_reviewer(reviewed_by, of_assessment=True),
+)
+REOPEN = reviewing("opinion.reopen_collection", needs=[*in_open_year(""), *COLLECTED])

@@ -9,7 +9,7 @@ from evaluation.plan.papers import deferral, mobilisation_notice
 from evaluation.plan.states import Stage
 
 
-@plan_papers.register(order=20)
+@plan_papers.register(order=20, stage=Stage.DEPLOYMENT)
 def mobilisation(plan: Plan) -> Iterator[Entry]:
     if Stage.DEPLOYMENT not in plan.on_paper:  # else this notice never went out
         yield Entry("mobilisation", "mobilisation_notice", "", partial(mobilisation_notice, plan))

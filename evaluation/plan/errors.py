@@ -225,3 +225,45 @@ class LastDeputy(Refusal):
     what = _("Nothing was changed.")
     why = _("The plan would have no deputy left.")
     now = _("Choose the deputy who was meant, or cancel the plan.")
+
+
+class NoSuchStep(Refusal):
+    code = "plan.no_such_step"
+    what = _("This step is not part of the procedure.")
+    why = _("The plan leaves it out, or it has not been added to this meeting yet.")
+    now = _("For a single meeting, add the step on the meeting's page.")
+
+
+class NotItsTurn(Refusal):
+    code = "plan.not_its_turn"
+    what = _("This step cannot begin yet.")
+    why = _("It waits for an earlier step that is not finished.")
+    now = _("Finish the earlier step first. The home page shows what is left to do.")
+
+
+class StepNotOffered(Refusal):
+    code = "plan.step_not_offered"
+    what = _("This step cannot be added.")
+    why = _("The procedure does not offer it, or the archive is already sealed.")
+    now = _("Open the meeting's page to see what can still be added.")
+
+
+class OnlyForAYear(Refusal):
+    code = "plan.only_for_a_year"
+    what = _("This can only be done with a year's plan.")
+    why = _("A single meeting has no plan to copy or amend.")
+    now = _("Change or repeat the meeting on its own page.")
+
+
+class OnlyForAMeeting(Refusal):
+    code = "plan.only_for_a_meeting"
+    what = _("This can only be done with a single meeting.")
+    why = _("A year's plan is changed by an amendment with a reason.")
+    now = _("Open the plan and amend it.")
+
+
+class VoteFixesRules(Refusal):
+    code = "plan.vote_fixes_rules"
+    what = _("The rules of this vote can no longer be changed.")
+    why = _("The vote has been prepared or counted under them.")
+    now = _("If voting has not begun, withdraw the vote, change the rules and print again.")

@@ -3,11 +3,21 @@ from typing import ClassVar
 from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from evaluation.core.codes import CodeField
-from evaluation.plan.states import Delivery, Participation, PlanState, Stage, SubjectKind
+from evaluation.plan.states import Delivery, Participation, PlanState, Process, Stage, SubjectKind
 from evaluation.plan.subjects import KINDS, Subject
 from evaluation.roster.models import Congress, DeputyGroup, Mandate, Membership, Term
+
+
+class PlanQuerySet(models.QuerySet["Plan"]):
+    def years(self) -> "PlanQuerySet":
+        """What an office knows as its plans."""
+        return self.exclude(process=Process.MEETING)
+
+    def single_meetings(self) -> "PlanQuerySet":
+        return self.filter(process=Process.MEETING)
 
 
 class Plan(models.Model):
@@ -23,6 +33,7 @@ class Plan(models.Model):
     year = models.PositiveSmallIntegerField(_("year"))
     title = models.CharField(_("title"), max_length=120)
     scheme = models.CharField(_("scheme"), max_length=30)  # key of the preset it was made from
+    process = models.CharField(max_length=30, default="cycle", db_default="cycle")  # name of its definition
     parameters = models.JSONField(_("parameters"), default=dict)
     state = models.CharField(_("state"), max_length=10, choices=PlanState, default=PlanState.DRAFT)
     copied_from = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="copies")
@@ -38,12 +49,62 @@ class Plan(models.Model):
     finished_at = models.DateTimeField(null=True, blank=True)
     cancelled_reason = models.TextField(blank=True)
 
+    objects = PlanQuerySet.as_manager()
+
     class Meta:
         ordering = ["-year", "pk"]
         indexes = [models.Index(fields=["congress", "year"], name="plan_year")]
 
     def __str__(self) -> str:
         return self.title
+
+    @property
+    def is_single_meeting(self) -> bool:
+        return self.process == Process.MEETING
+
+    def get_state_display(self) -> str:
+        """A single meeting owes no report upward."""
+        if self.is_single_meeting and self.state == PlanState.SEALED:
+            return str(pgettext_lazy("a plan", "Sealed"))
+        return str(PlanState(self.state).label)
+
+
+class PlanStep(models.Model):
+    """One step of a published plan, as its process definition wrote it. Read them through `evaluation.plan.steps`."""
+
+    plan = models.ForeignKey(Plan, models.CASCADE, related_name="steps", db_index=False)
+    name = models.CharField(max_length=40)  # of its node in the definition
+    order = models.PositiveSmallIntegerField()
+    stage = models.CharField(max_length=14)  # a `Stage`
+    waits_for = models.JSONField(default=dict)  # stage → the names of its steps that come before this one
+    asks = models.JSONField(default=list)  # the kinds of to-dos about single subjects that belong to it
+    is_strict = models.BooleanField()  # its stage is refused until its turn; otherwise only nobody is asked before
+    is_listed = models.BooleanField()  # its stage has dates, a place on the year's line and a menu entry
+    is_optional = models.BooleanField()  # offered with a button
+    is_taken = models.BooleanField()  # false for an optional step until that button is pressed
+
+    class Meta:
+        ordering = ["order"]
+        constraints = [
+            models.UniqueConstraint(fields=["plan", "name"], name="step_once"),
+            models.CheckConstraint(condition=Q(is_taken=True) | Q(is_optional=True), name="step_taken"),
+        ]
+
+    def __str__(self) -> str:
+        return self.name
+
+
+class StepHold(models.Model):
+    """The process has not come to a strict step yet, in one round. It deletes the row when it does."""
+
+    step = models.ForeignKey(PlanStep, models.CASCADE, related_name="holds", db_index=False)
+    round = models.PositiveBigIntegerField()  # the key of a group, or 0 for everybody
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["step", "round"], name="hold_once")]
+
+    def __str__(self) -> str:
+        return f"{self.step} {self.round}"
 
 
 class ContentItem(models.Model):

@@ -6,7 +6,7 @@ from django.db.models import Q
 
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import Rules
-from evaluation.plan.states import Stage
+from evaluation.plan.states import Process, Stage
 from evaluation.plan.validation import stages_of
 
 ENTERED_ELSEWHERE = (Stage.ARCHIVE, Stage.REPORTING)  # by sealing, and by recording the report upward with its day
@@ -22,6 +22,6 @@ def on_paper(stage: str, plan: str = "plan") -> Q:
     return Q(**{f"{plan}__on_paper__has_key": str(stage)})
 
 
-def possible_on_paper(rules: Rules) -> list[Stage]:
+def possible_on_paper(rules: Rules, process: str = Process.CYCLE) -> list[Stage]:
     """The stages that can be marked as done on paper."""
-    return [stage for stage in stages_of(rules) if stage not in ENTERED_ELSEWHERE]
+    return [stage for stage in stages_of(rules, process) if stage not in ENTERED_ELSEWHERE]

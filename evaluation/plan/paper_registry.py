@@ -5,12 +5,13 @@ A source is a function that yields the papers that can be made now. Lists show s
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Generic, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Generic, NamedTuple, TypeVar, cast
 
 from documents.bundle import Folder
 from documents.facts import KINDS, Paper
 from documents.papers import file_name
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.steps import steps_of
 
 if TYPE_CHECKING:
     from evaluation.meeting.models import Meeting
@@ -62,21 +63,26 @@ class Sources(Generic[Row, Yielded]):
     """The registered sources of the papers about one kind of row."""
 
     def __init__(self) -> None:
-        self._sources: list[tuple[int, Callable[[Row], Iterable[Yielded]]]] = []
+        self._sources: list[tuple[int, Callable[[Row], Iterable[Yielded]], str]] = []
 
     def register(
-        self, *, order: int
+        self, *, order: int, stage: str = ""
     ) -> Callable[[Callable[[Row], Iterable[Yielded]]], Callable[[Row], Iterable[Yielded]]]:
+        """`stage`: the source is asked only about plans that have a step of it."""
+
         def add(source: Callable[[Row], Iterable[Yielded]]) -> Callable[[Row], Iterable[Yielded]]:
-            self._sources.append((order, source))
+            self._sources.append((order, source, stage))
             self._sources.sort(key=lambda pair: (pair[0], pair[1].__module__))
             return source
 
         return add
 
     def papers(self, row: Row) -> Iterator[Yielded]:
-        for _order, source in self._sources:
-            yield from source(row)
+        plan = row if isinstance(row, Plan) else cast("Assessment", row).plan
+        stages = {step.stage for step in steps_of(plan)}
+        for _order, source, stage in self._sources:
+            if not stage or stage in stages:
+                yield from source(row)
 
 
 plan_papers: Sources[Plan, Entry] = Sources()

@@ -31,6 +31,7 @@ from evaluation.plan.queries import approval_of, due_on, list_fingerprint, rules
 from evaluation.plan.reviewing import Reviewing
 from evaluation.plan.scheme_of_record import own_scheme
 from evaluation.plan.states import Delivery, Participation, PlanState, Stage
+from evaluation.plan.steps import listed_stages
 from evaluation.plan.wording import default_title, own_line_words, rule_words, warnings_words
 from evaluation.roster.office import facts_of_office, organiser_of, staff_office_of
 from evaluation.roster.states import Level, Role
@@ -62,7 +63,7 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None) -> Round:
     rules = rules_of(plan)
     levels = [level_word(level, plan) for level in rules.reporting_level]
     committee = rules.evaluators == "committee"
-    congress = plan.congress
+    congress, stages = plan.congress, listed_stages(plan)
     office = facts_of_office(congress, plan.year)
     return Round(
         **asdict(office),
@@ -75,8 +76,8 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None) -> Round:
         grades=rules.scale,
         word_limit=rules.word_limit,
         minutes=rules.minutes_limit,
-        collects=Stage.OPINIONS in rules.stages,
-        rectifies=Stage.RECTIFICATION in rules.stages,
+        collects=Stage.OPINIONS in stages,
+        rectifies=Stage.RECTIFICATION in stages,
         leader_remarks=rules.leadership_remarks,
         blank_abstains=rules.blank_is == "abstain",
         void_ballot=rules.void_scope == "ballot",

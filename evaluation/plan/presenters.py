@@ -289,7 +289,9 @@ class PlanPage:
     def _steps_done(self) -> dict[str, bool]:
         days = schedule_of(self.plan)
         chosen = self.plan.assessments.exists()  # who went on from the schedule has kept its dates
-        dated = not undated(self.rules, days) and (chosen or days[Stage.MEETING][1] >= timezone.localdate())
+        dated = not undated(self.rules, days, self.plan.process) and (
+            chosen or days[Stage.MEETING][1] >= timezone.localdate()
+        )
         saved = {name: name in self.plan.steps_done for name in STEPS}
         if hasattr(self.plan, "scheme_text") and self.plan.scheme_text.confirmed_at:
             saved |= {"edit_grading": not self.unsettled_grading, "edit_plan": True, "edit_schedule": True}

@@ -9,10 +9,10 @@ from django.db.models import Q, QuerySet
 
 from evaluation.core.per_page import once_per_page
 from evaluation.plan.from_text import scheme_in
-from evaluation.plan.models import Approval, Assessment, Closing, Plan, SchemeText
+from evaluation.plan.models import Approval, Assessment, Closing, Plan, PlanStep, SchemeText
 from evaluation.plan.parameters import Rules
 from evaluation.plan.schemes import Preset, presets
-from evaluation.plan.states import OPTIONAL, Delivery, Participation, PlanState, Stage
+from evaluation.plan.states import Delivery, Participation, PlanState, Process, Stage
 from evaluation.plan.subjects import subject_key
 from evaluation.roster.lapsing import in_force
 from evaluation.roster.models import Congress, Membership, Term
@@ -21,6 +21,7 @@ from evaluation.roster.states import Role
 
 C = TypeVar("C", bound=Closing)
 
+A_YEAR = "year"  # in place of a stage, for what an office with single meetings alone has no use for
 HELPERS = frozenset({Role.COLLECTOR, Role.TELLER})  # see a plan's title but cannot open its pages
 OVERSEEING = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM})
 OPENING = OVERSEEING | {Role.GROUP_LEADER, Role.DEPUTY}
@@ -65,21 +66,19 @@ def running_plans(*mine: Membership) -> QuerySet[Plan]:
 
 def open_plans(congress_ids: Collection[int]) -> QuerySet[Plan]:
     """Like `running_plans`, but including drafts. Earliest year first."""
-    own = plans().filter(congress__in=congress_ids)
+    own = Plan.objects.years().select_related("congress").filter(congress__in=congress_ids)
     return own.exclude(state__in=(PlanState.FINISHED, PlanState.CANCELLED)).order_by("year", "pk")
 
 
 @once_per_page
 def stages_never_used(congress_id: int) -> set[str]:
-    """The stages that no published plan of this congress has; none while there is no such plan."""
-    found = _stages_of_plans(congress_id)
-    optional: set[str] = {*OPTIONAL}
-    return optional.difference(*found) if found else set()
-
-
-def _stages_of_plans(congress_id: int) -> QuerySet[Plan, Any]:
-    published = Plan.objects.filter(congress=congress_id).exclude(state__in=(PlanState.DRAFT, PlanState.CANCELLED))
-    return published.order_by().values_list("parameters__stages__value", flat=True).distinct()
+    """The stages that no published plan of this congress lists, and perhaps `A_YEAR`; none without such a plan."""
+    steps = PlanStep.objects.filter(plan__congress=congress_id, is_taken=True, is_listed=True)
+    used = set(
+        steps.exclude(plan__state=PlanState.CANCELLED).order_by().values_list("stage", "plan__process").distinct()
+    )
+    had = {stage for stage, _process in used} | {A_YEAR for _stage, process in used if process != Process.MEETING}
+    return {*Stage.values, A_YEAR} - had if used else set()
 
 
 def assessments_seen_by(who: Membership) -> QuerySet[Assessment]:

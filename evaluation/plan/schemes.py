@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from evaluation.plan.parameters import PARAMETERS
+from evaluation.plan.states import Process
 
 PRESETS = Path(__file__).parent / "presets"
 
@@ -45,6 +46,7 @@ class Preset:
     items_basis: str  # where the scheme states the content items
     schedule: Mapping[str, Days]  # by stage
     parameters: Mapping[str, Mapping[str, Any]]
+    process: str = Process.CYCLE.value  # the definition that its plans follow
 
 
 def presets() -> dict[str, Preset]:
@@ -74,6 +76,7 @@ def _preset(path: Path) -> Preset:
         items_basis=raw["items_basis"],
         schedule={stage: Days(**days) for stage, days in raw["schedule"].items()},
         parameters=_stated(raw["parameters"]),
+        process=raw.get("process", Process.CYCLE.value),
     )
 
 

@@ -1,5 +1,7 @@
 """Choice enums for plans."""
 
+from enum import StrEnum
+
 from django.db.models import TextChoices
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
@@ -11,6 +13,13 @@ class PlanState(TextChoices):
     SEALED = "sealed", pgettext_lazy("a plan", "Sealed, to be reported to higher level")  # changes no more
     FINISHED = "finished", _("Archived and reported")
     CANCELLED = "cancelled", pgettext_lazy("a plan", "Cancelled")
+
+
+class Process(StrEnum):
+    """The process definitions that this layer names. A preset may name any other that `workflows/flows` has."""
+
+    CYCLE = "cycle"
+    MEETING = "meeting"
 
 
 class Stage(TextChoices):
@@ -27,7 +36,7 @@ class Stage(TextChoices):
     REPORTING = "reporting", _("Report to higher level")
 
 
-OPTIONAL = (Stage.OPINIONS, Stage.FEEDBACK, Stage.RECTIFICATION)  # the others are part of every year
+OPTIONAL = (Stage.OPINIONS, Stage.FEEDBACK, Stage.RECTIFICATION)  # the rule `stages` switches them
 
 
 class SubjectKind(TextChoices):

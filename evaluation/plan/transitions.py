@@ -18,11 +18,13 @@ from evaluation.plan.errors import (
     NotTakingPart,
     NotTied,
     NotUnderWay,
+    OnlyForAMeeting,
+    OnlyForAYear,
 )
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import assessments, plans
 from evaluation.plan.relations import interested, leader, of, office, own, reviewer, writer
-from evaluation.plan.states import Participation, PlanState, SubjectKind
+from evaluation.plan.states import Participation, PlanState, Process, SubjectKind
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.relations import ender, staff
 from evaluation.roster.seats import not_ended
@@ -47,6 +49,8 @@ def organiser_or_leader(by: Membership) -> Q:
 planning = partial(Transition, rows=plans, who=staff(Role.ORGANISER))
 about_deputy = partial(Transition, rows=assessments, who=organiser_or_leader, needs=in_open_year(""), locks=["plan"])
 
+OF_A_YEAR = [Condition(~Q(process=Process.MEETING), OnlyForAYear)]
+
 CREATE = Transition("plan.create_plan", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 READ = Transition("plan.read_plan", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 EDIT = planning("plan.edit_plan", within={DRAFT}, not_now=NotADraft)
@@ -56,9 +60,9 @@ CHOOSE = planning(
 CONFIRM = planning("plan.confirm_scheme", within={DRAFT}, not_now=NotADraft)
 RECORD_APPROVAL = planning("plan.record_approval", within={DRAFT}, not_now=NotADraft)
 PUBLISH = planning("plan.publish_plan", within={DRAFT}, not_now=NotADraft, to=RUNNING)
-AMEND = planning("plan.amend_plan", within={RUNNING}, not_now=NotUnderWay)
-RECORD_PAPER_STAGES = planning("plan.record_paper_stages", within={RUNNING}, not_now=NotUnderWay)
-COPY = planning("plan.copy_plan", within={RUNNING, SEALED, FINISHED, CANCELLED}, not_now=NotUnderWay)
+AMEND = planning("plan.amend_plan", within={RUNNING}, not_now=NotUnderWay, needs=OF_A_YEAR)
+RECORD_PAPER_STAGES = planning("plan.record_paper_stages", within={RUNNING}, not_now=NotUnderWay, needs=OF_A_YEAR)
+COPY = planning("plan.copy_plan", within={RUNNING, SEALED, FINISHED, CANCELLED}, not_now=NotUnderWay, needs=OF_A_YEAR)
 CANCEL = planning("plan.cancel_plan", within={DRAFT, RUNNING}, not_now=NotUnderWay, to=CANCELLED)
 FINISH = planning("plan.finish_plan", within={SEALED}, not_now=NotSealed, to=FINISHED)
 REMIND = planning(
@@ -67,6 +71,17 @@ REMIND = planning(
     not_now=NotUnderWay,
     who=staff(Role.ORGANISER, Role.GROUP_LEADER),
 )
+
+CREATE_FOR_MEETING = Transition(
+    "plan.create_meeting_plan", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk")
+)
+REVISE_FOR_MEETING = planning(
+    "plan.revise_meeting_plan",
+    within={DRAFT, RUNNING},
+    not_now=NotUnderWay,
+    needs=[Condition(Q(process=Process.MEETING), OnlyForAMeeting)],
+)
+ADD_STEP = planning("plan.add_step", within={RUNNING, SEALED}, not_now=NotUnderWay)
 
 DEFER = about_deputy("plan.defer_assessment")
 WITHDRAW = about_deputy("plan.withdraw_assessment")

@@ -8,6 +8,7 @@ from evaluation.plan.views import (
     paper_stages,
     reading,
     reading_text,
+    steps,
     ties,
     writing,
 )
@@ -33,6 +34,7 @@ urlpatterns = [
     path("plans/<slug:code>/on-paper/", paper_stages.record_paper_stages, name="record_paper_stages"),
     path("plans/<slug:code>/names/", ties.tie_names, name="tie_names"),
     path("reporting/<slug:code>/unlink/", ties.untie_name, name="untie_name"),
+    path("plans/<slug:code>/steps/", steps.add_step, name="add_step"),
     path("plans/<slug:code>/copy/", editing.copy_plan, name="copy_plan"),
     path("plans/<slug:code>/cancel/", editing.cancel_plan, name="cancel_plan"),
     path("reporting/<slug:code>/", deputies.assessment, name="assessment"),

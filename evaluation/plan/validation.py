@@ -10,13 +10,14 @@ from django.utils.translation import gettext as _
 from evaluation.plan.contradictions import contradiction
 from evaluation.plan.kinds import ResultWarning
 from evaluation.plan.parameters import Rules
-from evaluation.plan.states import OPTIONAL, Stage
+from evaluation.plan.processes import defined_steps
+from evaluation.plan.states import Process, Stage
 from evaluation.plan.wording import contradiction_words
 from voting.rules import GradingRule, Threshold
 
 Schedule = Mapping[str, tuple[date, date]]
 
-# a stage whose end must not come before another's beginning
+# a stage whose end must not come before another's beginning, where the process has them in this order
 IN_ORDER = (
     (Stage.DEPLOYMENT, Stage.DRAFTING),
     (Stage.DRAFTING, Stage.MEETING),
@@ -32,18 +33,29 @@ LONGEST_GRADE = 20
 LONGEST_ITEM = 200
 
 
-def stages_of(rules: Rules) -> list[Stage]:
-    """The stages that take place by these rules."""
-    return [stage for stage in Stage if stage not in OPTIONAL or stage in rules.stages]
+def stages_of(rules: Rules, process: str = Process.CYCLE) -> list[Stage]:
+    """The stages that a plan with these rules would list, in their order."""
+    steps = defined_steps(process, rules)
+    return list(dict.fromkeys(Stage(step.stage) for step in steps if step.is_listed and not step.is_optional))
 
 
-def undated(rules: Rules, schedule: Schedule) -> list[Stage]:
+def comes_before(earlier: Stage, later: Stage, stages: Sequence[Stage]) -> bool:
+    """False only if `stages` has both, the other way round."""
+    return not {earlier, later} <= set(stages) or stages.index(earlier) < stages.index(later)
+
+
+def undated(rules: Rules, schedule: Schedule, process: str = Process.CYCLE) -> list[Stage]:
     """The stages that still lack the dates that they need."""
-    return [stage for stage in stages_of(rules) if stage in DATED and stage not in schedule]
+    return [stage for stage in stages_of(rules, process) if stage in DATED and stage not in schedule]
 
 
 def find_errors(
-    parameters: Mapping[str, Mapping[str, Any]], items: Sequence[str], schedule: Schedule, *, dated: bool = True
+    parameters: Mapping[str, Mapping[str, Any]],
+    items: Sequence[str],
+    schedule: Schedule,
+    *,
+    dated: bool = True,
+    process: str = Process.CYCLE,
 ) -> list[str]:
     """All errors in the parameters, content items and schedule; empty if the plan is valid.
 
@@ -53,9 +65,11 @@ def find_errors(
         rules = Rules.of(parameters)
     except (KeyError, TypeError, ValueError, ZeroDivisionError) as error:
         return [_("A rule is missing or not recognised: %(error)s.") % {"error": error}]
-    missing = undated(rules, schedule) if dated else []
-    errors = [*rule_errors(rules), *_other_errors(rules), *_items(items), *_undated(missing)]
-    return [*errors, *_feedback_errors(rules), *_order(schedule)]
+    stages = stages_of(rules, process)
+    missing = undated(rules, schedule, process) if dated else []
+    of_reports = _items(items) if Stage.DRAFTING in stages else []
+    errors = [*rule_errors(rules), *_other_errors(rules), *of_reports, *_undated(missing)]
+    return [*errors, *_feedback_errors(rules, process), *_order(schedule, stages)]
 
 
 def rule_errors(rules: Rules) -> list[str]:
@@ -147,13 +161,14 @@ def _undated(stages: Sequence[Stage]) -> list[str]:
     return [_("The “%(stage)s” stage has no dates.") % {"stage": stage.label} for stage in stages]
 
 
-def _feedback_errors(rules: Rules) -> list[str]:
-    if rules.announce != "private" or Stage.FEEDBACK in rules.stages:
+def _feedback_errors(rules: Rules, process: str) -> list[str]:
+    steps = defined_steps(process, rules)
+    if rules.announce != "private" or any(step.stage == Stage.FEEDBACK and step.is_listed for step in steps):
         return []
     return [_("If results are not announced, the “%(stage)s” stage is required.") % {"stage": Stage.FEEDBACK.label}]
 
 
-def _order(schedule: Schedule) -> list[str]:
+def _order(schedule: Schedule, stages: Sequence[Stage]) -> list[str]:
     errors = [
         _("“%(stage)s” ends before it starts.") % {"stage": Stage(stage).label}
         for stage, (first, last) in schedule.items()
@@ -163,4 +178,5 @@ def _order(schedule: Schedule) -> list[str]:
         _("“%(later)s” is due before “%(earlier)s” starts.") % {"later": later.label, "earlier": earlier.label}
         for earlier, later in IN_ORDER
         if earlier in schedule and later in schedule and schedule[later][1] < schedule[earlier][0]
+        if comes_before(earlier, later, stages)
     ]

@@ -6,7 +6,6 @@ from functools import partial
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.paper_registry import Entry, Offer, deputy_papers, plan_papers
 from evaluation.plan.papers import implementation_plan, issuing_notice
-from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Stage
 from evaluation.rectification.papers import (
     DEEDS,
@@ -19,7 +18,7 @@ from evaluation.rectification.papers import (
 from evaluation.rectification.queries import items
 
 
-@plan_papers.register(order=10)
+@plan_papers.register(order=10, stage=Stage.DEPLOYMENT)
 def plan_with_open_items(plan: Plan) -> Iterator[Entry]:
     """The plan and its notice list the items left from earlier years, which `evaluation.plan` cannot import."""
     yield Entry("plan", "implementation_plan", "", lambda: implementation_plan(plan, open_items_before(plan)))
@@ -27,16 +26,16 @@ def plan_with_open_items(plan: Plan) -> Iterator[Entry]:
         yield Entry("issuing", "issuing_notice", "", lambda: issuing_notice(plan, open_items_before(plan)))
 
 
-@plan_papers.register(order=50)
+@plan_papers.register(order=50, stage=Stage.RECTIFICATION)
 def ledger(plan: Plan) -> Iterator[Entry]:
-    if Stage.RECTIFICATION in rules_of(plan).stages and items().filter(assessment__plan=plan).exists():
+    if items().filter(assessment__plan=plan).exists():
         yield Entry("ledger", "rectify_ledger", "", partial(rectify_ledger, plan))
 
 
-@deputy_papers.register(order=40)
+@deputy_papers.register(order=40, stage=Stage.RECTIFICATION)
 def rectification(assessment: Assessment) -> Iterator[Offer]:
     """The deputy's two papers exist only once the deputy has set a measure, or reported on one."""
-    if Stage.RECTIFICATION not in rules_of(assessment.plan).stages or not assessment.items.exists():
+    if not assessment.items.exists():
         return
     yield Offer("rectify_notice", partial(rectify_notice, assessment))
     if assessment.items.exclude(measure="").exists():

@@ -14,8 +14,16 @@ from evaluation.plan import relations
 from evaluation.plan.errors import NotTakingPart, NotUnderWay
 from evaluation.plan.queries import assessments
 from evaluation.plan.recording import for_deputy, for_reviewer
-from evaluation.plan.states import Participation, PlanState
-from evaluation.rectification.errors import ClosedAtSealing, NotNow, PartOfAnotherRecord, RaisedByVoter, SealedAsClosed
+from evaluation.plan.states import Participation, PlanState, Stage
+from evaluation.plan.steps import at_step, in_turn
+from evaluation.rectification.errors import (
+    ClosedAtSealing,
+    NotNow,
+    NotRectified,
+    PartOfAnotherRecord,
+    RaisedByVoter,
+    SealedAsClosed,
+)
 from evaluation.rectification.models import ListClosing
 from evaluation.rectification.queries import FOLLOWED, items, lists_visible_to, visible_to
 from evaluation.rectification.signers import OFFICE, signers_of
@@ -103,9 +111,18 @@ correcting = partial(
 CORRECT = correcting("rectification.correct_item", needs=[*YEAR, still_open])
 DELETE = correcting("rectification.delete_item", needs=[*YEAR, still_open, *stands_alone])
 
-ADD = listing("rectification.add_item", who=raiser, recorded=entered_late)
+ADD = listing(
+    "rectification.add_item",
+    who=raiser,
+    needs=[*LIST_YEAR, *at_step(Stage.RECTIFICATION, "", NotRectified)],
+    recorded=entered_late,
+)
 CLOSE_LIST = listing(
-    "rectification.close_list", who=relations.reviewer, never=relations.interested, recorded=for_closer
+    "rectification.close_list",
+    who=relations.reviewer,
+    never=relations.interested,
+    recorded=for_closer,
+    needs=[*LIST_YEAR, in_turn(Stage.RECTIFICATION)],
 )
 REOPEN_LIST = listing(
     "rectification.reopen_list", who=relations.reviewer, never=relations.interested, needs=[*LIST_YEAR, list_not_sealed]

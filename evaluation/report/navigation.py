@@ -6,8 +6,16 @@ from evaluation.core.site_map import (
     add_guide,
     add_menu_entry,
 )
+from evaluation.plan.states import Stage
 from evaluation.roster.audiences import LEADERS
 from evaluation.roster.states import Role
 
-add_menu_entry(EVALUATION, "list_reports", pgettext_lazy("menu", "Reports"), LEADERS | {Role.DEPUTY}, order=30)
+add_menu_entry(
+    EVALUATION,
+    "list_reports",
+    pgettext_lazy("menu", "Reports"),
+    LEADERS | {Role.DEPUTY},
+    order=30,
+    stage=Stage.DRAFTING,
+)
 add_guide(Chapter.EVALUATION, "collect-duty-reports", order=20, paths=["reports"])

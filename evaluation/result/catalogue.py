@@ -10,6 +10,7 @@ from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment
 from evaluation.plan.paper_registry import Offer, deputy_papers, meeting_papers
+from evaluation.plan.states import Stage
 from evaluation.result.models import Result
 from evaluation.result.papers import comment_summary, feedback_letter, objection_answer, result_sheet, tally_sheet
 from evaluation.result.queries import results_of
@@ -31,7 +32,7 @@ def comments(meeting: Meeting) -> Iterator[Offer]:
         yield Offer("comment_summary", partial(comment_summary, meeting))
 
 
-@deputy_papers.register(order=30)
+@deputy_papers.register(order=30, stage=Stage.FEEDBACK)
 def feedback(assessment: Assessment) -> Iterator[Offer]:
     result = Result.objects.filter(assessment=assessment, notified_at__isnull=False).first()
     if result is None:

@@ -5,7 +5,7 @@ from django.db.models import Q, QuerySet
 from evaluation.core.recording import Recordable
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import NOT_OVER, MeetingState
-from evaluation.meeting.transitions import evaluated, leader, leading_for_real
+from evaluation.meeting.transitions import IN_TURN, OPEN_YEAR, REAL, evaluated, leader, leading_for_real
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
@@ -19,7 +19,9 @@ def with_readable_sheet(by: Membership) -> QuerySet[Meeting]:
 
 
 # a meeting that has ended can take a tally if its vote was void
-RECORD_TALLY = leading_for_real("result.record_tally", within={*NOT_OVER, CLOSED}, to=CLOSED)
+RECORD_TALLY = leading_for_real(
+    "result.record_tally", within={*NOT_OVER, CLOSED}, to=CLOSED, needs=[OPEN_YEAR, REAL, IN_TURN]
+)
 CORRECT_TALLY = leading_for_real("result.correct_tally", within={CLOSED})
 FILE_SIGNED_TALLY = leading_for_real(
     "result.file_signed_tally",

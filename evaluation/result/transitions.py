@@ -12,6 +12,8 @@ from evaluation.core.transitions import Condition, Transition
 from evaluation.meeting.transitions import leading
 from evaluation.plan.recording import for_deputy, for_reviewer, recorder
 from evaluation.plan.relations import deputy, of
+from evaluation.plan.states import Stage
+from evaluation.plan.steps import at_step, in_turn
 from evaluation.plan.transitions import YEAR, by_reviewer, by_writer
 from evaluation.result.errors import OnTheSpot, WrongState
 from evaluation.result.models import Objection, Result
@@ -22,6 +24,8 @@ GRADED, ANNOUNCED, FED_BACK, ACKNOWLEDGED, DISPUTED, ANSWERED = ResultState
 NOTIFIED = {ANNOUNCED, FED_BACK, ACKNOWLEDGED, DISPUTED, ANSWERED}
 
 given_in_private = Condition(Q(assessment__plan__parameters__announce__value="private"), OnTheSpot)
+FEEDBACK = [*YEAR, *at_step(Stage.FEEDBACK)]
+in_its_turn = in_turn(Stage.FEEDBACK, "assessment__plan", "assessment__group")  # telling needs no step of its own
 
 reviewing = partial(by_reviewer, rows=results, not_now=WrongState)
 hearing = partial(by_writer, rows=results, not_now=WrongState, who=of(deputy), recorded=for_deputy(with_readable_words))
@@ -32,13 +36,19 @@ ANNOUNCE = leading("result.announce_results")
 KEEP_PRIVATE = leading("result.keep_results_private")
 
 FEED_BACK = reviewing(
-    "result.feed_back", within={GRADED}, to=FED_BACK, needs=[*YEAR, given_in_private], recorded=for_informer
+    "result.feed_back",
+    within={GRADED},
+    to=FED_BACK,
+    needs=[*YEAR, given_in_private, in_its_turn],
+    recorded=for_informer,
 )
-WRITE_LETTER = reviewing("result.write_letter", within=NOTIFIED)
+WRITE_LETTER = reviewing("result.write_letter", within=NOTIFIED, needs=FEEDBACK)
 SORT_REMARKS = reviewing("result.sort_remarks")
 ANSWER = reviewing("result.answer_objection", within={DISPUTED}, to=ANSWERED, recorded=for_informer)
 
-ACKNOWLEDGE = hearing("result.acknowledge_result", within={ANNOUNCED, FED_BACK, ANSWERED}, to=ACKNOWLEDGED)
+ACKNOWLEDGE = hearing(
+    "result.acknowledge_result", within={ANNOUNCED, FED_BACK, ANSWERED}, to=ACKNOWLEDGED, needs=FEEDBACK
+)
 
 
 def _recorded(step: Transition[Result]) -> Q:
@@ -53,7 +63,7 @@ OBJECT = hearing(
     "result.raise_objection",
     within={ANNOUNCED, FED_BACK, ACKNOWLEDGED},
     to=DISPUTED,
-    needs=[*YEAR, Condition(_may_still_object, WrongState)],
+    needs=[*FEEDBACK, Condition(_may_still_object, WrongState)],
 )
 TAKE_BACK_ACKNOWLEDGEMENT = reviewing(
     "result.take_back_acknowledgement",

@@ -17,3 +17,8 @@ def asked(predicate: Callable[[Scope], bool]) -> Callable[[Activation], bool]:
         return predicate(scope_of(activation))
 
     return condition
+
+
+def has(step: str) -> Callable[[Activation], bool]:
+    """For a gateway: whether the plan has the step of this name."""
+    return asked(lambda scope: step in scope.steps)

@@ -18,7 +18,7 @@ from evaluation.core.models import Todo
 from evaluation.core.tables import number_of
 from evaluation.meeting.transitions import CREATE as CREATE_MEETING
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.states import PlanState, Process, Stage
 from evaluation.plan.subjects import subject_name
 from evaluation.plan.todos import period_of
 from evaluation.plan.transitions import CHOOSE, REMIND
@@ -164,7 +164,7 @@ class HomePage:
         """The years under way in the present role; none for who has no part in them."""
         if self.who.role in ELSEWHERE:
             return []
-        own = [plan for plan in self.plans if plan.congress_id == self.who.congress_id]
+        own = [plan for plan in self.plans if plan.congress_id == self.who.congress_id and not plan.is_single_meeting]
         asked = stages_asked(own, self._seen)
         return [Year(plan, self.who, asked[plan.pk]) for plan in own]
 
@@ -283,7 +283,7 @@ class HomePage:
 
 
 def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> QuerySet[Plan]:
-    """Drafts, years under way, and finished years that still have to-dos or results to publish.
+    """Drafts, years under way, and finished years and single meetings that still have to-dos or results to publish.
 
     Each with `reminds`, whether the reader may, and `asked`, how many reports the reader waits for in all.
     """
@@ -291,8 +291,9 @@ def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> Qu
     outlived = Todo.objects.filter(period=Concat(Value("plan:"), Cast(OuterRef("pk"), CharField())))
     own = Plan.objects.filter(congress__in=congresses).exclude(state=PlanState.CANCELLED)
     own = own.annotate(to_publish=Exists(publishable().filter(assessment__plan=OuterRef("pk"))))
-    plans = own.filter(~Q(state=PlanState.FINISHED) | Exists(outlived) | Q(to_publish=True)).order_by("year", "pk")
-    plans = plans.prefetch_related("schedule")
+    is_open_year = ~Q(state=PlanState.FINISHED) & ~Q(process=Process.MEETING)
+    plans = own.filter(is_open_year | Exists(outlived) | Q(to_publish=True)).order_by("year", "pk")
+    plans = plans.prefetch_related("schedule", "steps")
     return plans.annotate(
         has_escalations=Exists(items),
         has_subordinates=Exists(Congress.objects.filter(parent=OuterRef("congress"))),

@@ -58,7 +58,7 @@ def _from_scheme() -> OnboardingStep:
 
 def _from_last_year(who: Membership) -> OnboardingStep | None:
     """A year has been reported: the next begins with the same rules."""
-    last = Plan.objects.filter(congress=who.congress_id, state=PlanState.FINISHED).order_by("-year", "-pk").first()
+    last = Plan.objects.years().filter(congress=who.congress_id, state=PlanState.FINISHED).order_by("year", "pk").last()
     if last is None:
         return None
     return OnboardingStep(

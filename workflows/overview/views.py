@@ -14,13 +14,13 @@ from evaluation.core.tables import as_excel, render_list
 from evaluation.core.views import only_for, only_who_may
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import plans_seen_by, running_plan
-from evaluation.plan.states import PlanState
+from evaluation.plan.states import PlanState, Process
 from evaluation.plan.transitions import REMIND
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 from evaluation.roster.transitions import CREATE_CONGRESS
+from workflows.definitions import flow_of
 from workflows.deployment import unfinished_deployment
-from workflows.flows import CycleFlow
 from workflows.health import further_signs, health_checks
 from workflows.overview.chart import draw
 from workflows.overview.home import HomePage
@@ -87,7 +87,11 @@ def plan_of(request: MemberRequest, code: str) -> Plan:
 def year(request: MemberRequest) -> HttpResponse:
     """The year that runs now, else the latest; where there is none, the list of plans says what to do."""
     own = plans_seen_by(request.membership).filter(congress=request.membership.congress_id)
-    over = own.exclude(state__in=(PlanState.DRAFT, PlanState.CANCELLED)).order_by("-year", "-pk")
+    over = (
+        own.exclude(process=Process.MEETING)
+        .exclude(state__in=(PlanState.DRAFT, PlanState.CANCELLED))
+        .order_by("-year", "-pk")
+    )
     plan = running_plan(request.membership) or over.first()
     return redirect("year_of", plan.code) if plan else redirect("list_plans")
 
@@ -108,6 +112,8 @@ def subordinates(request: MemberRequest) -> HttpResponse:
 @require_safe
 def year_of(request: MemberRequest, code: str) -> HttpResponse:
     plan = plan_of(request, code)
+    if plan.is_single_meeting:
+        return redirect("plan", code)
     deploying = unfinished_deployment(plan)
     if request.htmx and "progress" in request.GET:
         if deploying is None:
@@ -118,7 +124,7 @@ def year_of(request: MemberRequest, code: str) -> HttpResponse:
         "deploying": deploying,
         "year": shown,
         "plan": plan,
-        "drawing": draw(CycleFlow, cycle_of(plan)),
+        "drawing": draw(flow_of(plan), cycle_of(plan)),
     }
     return render_list(request, YearTable(shown), "workflows/year.html", facts)
 

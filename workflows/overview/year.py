@@ -16,12 +16,12 @@ from evaluation.core.tables import number_of
 from evaluation.meeting.models import AgendaItem
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.states import OpinionState
-from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.models import Assessment, Plan, PlanStep
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.queries import own_part, rules_of, schedule_of
 from evaluation.plan.states import Participation, PlanState, Stage
+from evaluation.plan.steps import listed_stages, steps_of
 from evaluation.plan.todos import period_of
-from evaluation.plan.validation import stages_of
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE, ESCALATED
 from evaluation.result.queries import visible_to as results_visible_to
@@ -58,12 +58,22 @@ class Year:
     def schedule(self) -> dict[str, tuple[date, date]]:
         return schedule_of(self.plan)
 
+    @cached_property
+    def steps(self) -> list[PlanStep]:
+        return steps_of(self.plan)
+
+    @cached_property
+    def listed(self) -> list[Stage]:
+        return listed_stages(self.plan)
+
     @property
     def stages_left_out(self) -> list[str]:
         """Columns of `YearTable` that the plan, or a reader from outside, does not have."""
-        opinions = Stage.OPINIONS in self.rules.stages and self.inside
-        items = Stage.RECTIFICATION in self.rules.stages
-        return [*([] if opinions else ["opinions"]), *([] if items else ["items", "items_all", "items_over"])]
+        opinions = Stage.OPINIONS in self.listed and self.inside
+        items = Stage.RECTIFICATION in self.listed
+        shown = {"report": Stage.DRAFTING in self.listed, "opinions": opinions}
+        shown |= dict.fromkeys(("items", "items_all", "items_over"), items)
+        return [column for column, is_shown in shown.items() if not is_shown]
 
     @cached_property
     def _seen(self) -> Q:
@@ -94,12 +104,13 @@ class Year:
         """The stage line: a stage is over when the last deputy has passed it, and late when its day has gone by."""
         open_ones = self._asked
         # what is open may belong to a stage without dates of its own: a county's result is acknowledged, not fed back
-        before_open = set(takewhile(lambda stage: stage not in open_ones, Stage)) if open_ones else set()
+        order = (Stage(step.stage) for step in self.steps)
+        before_open = set(takewhile(lambda stage: stage not in open_ones, order)) if open_ones else set()
         if open_ones and self._collected(open_ones):
             before_open.add(Stage.OPINIONS)
         return [
             {"label": stage.label, "state": self._state(stage, before_open, open_ones), "when": self._last(stage)}
-            for stage in stages_of(self.rules)
+            for stage in self.listed
         ]
 
     @cached_property
@@ -108,7 +119,13 @@ class Year:
 
     def _collected(self, open_ones: set[str]) -> bool:
         """Opinions are collected beside the drafting and review of reports, and may be over before these."""
-        return Stage.OPINIONS not in open_ones and Stage.OPINIONS in self.schedule
+        is_asked = Stage.OPINIONS in open_ones or self._waiting(Stage.OPINIONS, open_ones) is not None
+        return not is_asked and Stage.OPINIONS in self.schedule
+
+    def _waiting(self, stage: Stage, open_ones: set[str]) -> PlanStep | None:
+        """The first step of the stage, if it waits for a stage that is open."""
+        first = next((step for step in self.steps if step.stage == stage), None)
+        return first if first and open_ones & first.waits_for.keys() else None
 
     def _state(self, stage: Stage, before_open: set[Stage], open_ones: set[str]) -> str:
         last = self._last(stage)
@@ -118,9 +135,12 @@ class Year:
             passed = last is not None and last < self.today
             return "late" if passed and (stage != Stage.FEEDBACK or self._feedback_is_owed) else "now"
         sealed = self.plan.state == PlanState.SEALED and stage != Stage.REPORTING
-        reported = stage == Stage.REPORTING and Stage.ARCHIVE in open_ones  # both are asked for together
+        waiting = self._waiting(stage, open_ones)
+        reported = stage == Stage.REPORTING and Stage.ARCHIVE in open_ones and not waiting  # asked for together
         if sealed or reported or self.plan.state == PlanState.FINISHED or stage in before_open:
             return "done"
+        if waiting and waiting.is_strict:
+            return "next"
         # reports are reviewed as they come in: without days of its own the review begins with the drafting
         days = self.schedule.get(stage) or (self.schedule.get(Stage.DRAFTING) if stage == Stage.REVIEW else None)
         return "now" if open_ones and days and days[0] <= self.today else "next"

@@ -45,7 +45,7 @@ class YearCharts:
         counts = self.year.counts
         of = counts["deputies"]
         reached = [(self.year.accepted_label, counts["accepted"])]
-        if Stage.OPINIONS in self.year.rules.stages and self.year.inside:
+        if Stage.OPINIONS in self.year.listed and self.year.inside:
             reached.append((_("Opinions gathered"), counts["heard"]))
         reached += [(_("Evaluated"), counts["graded"]), (_("Notified of result"), counts["notified"])]
         title = _("%(done)s of %(of)s deputies have completed evaluation") % {"done": counts["notified"], "of": of}

@@ -28,7 +28,7 @@ from evaluation.archive.queries import (
 from evaluation.archive.register import count_papers, filed_papers, pending_papers
 from evaluation.archive.retention import retained_material
 from evaluation.archive.tables import ArchivesTable, RetentionTable
-from evaluation.archive.transitions import FILE_PAPER, REPORT
+from evaluation.archive.transitions import FILE_PAPER, REPORT, SEAL
 from evaluation.archive.unfinished import going_on, unfinished
 from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.tables import as_excel, render_list
@@ -36,14 +36,21 @@ from evaluation.core.transitions import allowed
 from evaluation.core.views import only_for
 from evaluation.core.wording import join_words
 from evaluation.plan.models import Plan
-from evaluation.plan.states import PlanState
+from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.steps import with_step
 from evaluation.roster.requests import MemberRequest
 
 
 @require_safe
 def list_archives(request: MemberRequest) -> HttpResponse:
     fields = [str(column.accessor or name) for name, column in ArchivesTable.base_columns.items()]
-    rows = plans_visible_to(request.membership).order_by("-year", "pk", "bundles__pk").values("code", *fields)
+    archived = with_step(Stage.ARCHIVE, "pk") | with_step(Stage.REPORTING, "pk")
+    rows = (
+        plans_visible_to(request.membership)
+        .filter(archived)
+        .order_by("-year", "pk", "bundles__pk")
+        .values("code", *fields)
+    )
     return render_list(request, ArchivesTable(rows), "archive/list_archives.html")
 
 
@@ -78,6 +85,7 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
         "destruction": DestructionForm(plan=plan, by=request.membership, auto_id="destroy_%s"),
         "destroyed": _destroyed(plan),
         "organises": allowed(request.membership, FILE_PAPER, plan),
+        "seals": allowed(request.membership, SEAL, plan),
         "reports": allowed(request.membership, REPORT, plan),
         **sent,
     }

@@ -3,13 +3,11 @@ from django.utils.translation import gettext as _
 
 from evaluation.core.recording import check_not_before, discard_recording, recording_of
 from evaluation.core.transitions import Logged, action
-from evaluation.opinion.errors import CollectionOpen, NotCollected
+from evaluation.opinion.errors import CollectionOpen
 from evaluation.opinion.models import CollectionClosing, OpinionPoster
 from evaluation.opinion.transitions import CLOSE, REOPEN
 from evaluation.plan.actions.closing import close, reopen
 from evaluation.plan.models import Assessment
-from evaluation.plan.queries import rules_of
-from evaluation.plan.states import Stage
 from evaluation.roster.models import Membership
 
 
@@ -19,8 +17,6 @@ def close_collection(*, assessment: Assessment, by: Membership) -> Logged[Assess
 
     Closing what is closed changes nothing. Raises NotCollected where the plan has no such stage.
     """
-    if Stage.OPINIONS not in rules_of(assessment.plan).stages:
-        raise NotCollected
     closing = close(CollectionClosing, assessment, by)
     if closing is None:
         discard_recording(by)
@@ -40,8 +36,8 @@ def close_collection(*, assessment: Assessment, by: Membership) -> Logged[Assess
 def reopen_collection(*, assessment: Assessment, reason: str, by: Membership) -> Logged[Assessment]:
     """Open a collection again that was closed by mistake or too early; the posters that came down hang again.
 
-    Honest only until the meeting at which the deputy reports is ready: its papers carry what was collected. The
-    process knows how far that is and raises CollectionPast. Raises CollectionOpen, ReasonMissing.
+    Honest only until the meeting at which the deputy reports is ready: its papers carry what was collected.
+    Raises CollectionPast, CollectionOpen, ReasonMissing.
     """
     closing = reopen(CollectionClosing, assessment, reason, by)
     if closing is None:

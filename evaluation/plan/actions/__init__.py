@@ -1,3 +1,4 @@
+from evaluation.plan.actions.add_step import add_step
 from evaluation.plan.actions.choose_deputies import choose_deputies
 from evaluation.plan.actions.create_plan import copy_plan, create_plan
 from evaluation.plan.actions.edit_plan import amend_plan, edit_plan
@@ -9,6 +10,7 @@ from evaluation.plan.actions.leave_round import (
     replace_assessment,
     withdraw_assessment,
 )
+from evaluation.plan.actions.meeting_plan import create_meeting_plan, revise_meeting_plan
 from evaluation.plan.actions.name_reviewer import name_reviewer
 from evaluation.plan.actions.publish_plan import publish_plan
 from evaluation.plan.actions.read_plan import confirm_scheme, read_plan
@@ -19,11 +21,13 @@ from evaluation.plan.actions.set_delivery import set_delivery
 from evaluation.plan.actions.tie_names import tie_names, untie_name
 
 __all__ = [
+    "add_step",
     "amend_plan",
     "cancel_plan",
     "choose_deputies",
     "confirm_scheme",
     "copy_plan",
+    "create_meeting_plan",
     "create_plan",
     "defer_assessment",
     "edit_plan",
@@ -37,6 +41,7 @@ __all__ = [
     "rejoin_round",
     "remove_assessment",
     "replace_assessment",
+    "revise_meeting_plan",
     "set_delivery",
     "tie_names",
     "untie_name",

@@ -24,6 +24,7 @@ def create_plan(*, congress: Congress, scheme: str, year: int, by: Membership, t
         term=open_term(congress),
         year=year,
         scheme=scheme,
+        process=preset.process,
         title=title.strip() or default_title(year),
         parameters=dict(preset.parameters),
     )
@@ -44,6 +45,7 @@ def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
         term=open_term(plan.congress),
         year=year,
         scheme=plan.scheme,
+        process=plan.process,
         title=plan.title.replace(str(plan.year), str(year)),
         # the scheme's values for parameters that were added to the product after `plan` was drawn up
         parameters={**(preset.parameters if preset else {}), **plan.parameters},

@@ -42,7 +42,7 @@ def edit_plan(
     merged = with_changes(plan, parameters or {})
     items = content_items if content_items is not None else [item.text for item in plan.content_items.all()]
     dates = schedule if schedule is not None else schedule_of(plan)
-    if errors := find_errors(merged, items, dates, dated=schedule is not None):
+    if errors := find_errors(merged, items, dates, dated=schedule is not None, process=plan.process):
         raise InvalidPlan(errors)
     if content_items is not None:
         replace_items(plan, items)
@@ -79,7 +79,7 @@ def amend_plan(
     before, after = _difference(plan, merged, dates)
     if frozen := sorted(FROZEN & after.get("parameters", {}).keys()):
         raise FrozenRule(names=join_words(frozen))
-    if errors := find_errors(merged, [item.text for item in plan.content_items.all()], dates):
+    if errors := find_errors(merged, [item.text for item in plan.content_items.all()], dates, process=plan.process):
         raise InvalidPlan(errors)
     if not after:
         raise NothingAmended

@@ -19,6 +19,7 @@ from evaluation.plan.errors import InvalidPlan, LeftOffWithoutReason, NobodyRepo
 from evaluation.plan.models import Plan, SchemeText
 from evaluation.plan.proposal import left_off
 from evaluation.plan.queries import draft_fingerprint, frozen_facts, schedule_of, taking_part
+from evaluation.plan.steps import write_steps
 from evaluation.plan.transitions import PUBLISH
 from evaluation.plan.validation import find_errors
 from evaluation.roster.models import Membership
@@ -34,7 +35,7 @@ def publish_plan(
     reviewer: Membership | None = None,
     on_paper: Mapping[str, date] | None = None,
 ) -> Logged[Plan]:
-    """Put the plan under way: reviewers are named and the digest of what is frozen is kept.
+    """Put the plan under way: its steps are written, reviewers are named and the digest of what is frozen is kept.
 
     `reason`: why people do not report who must, where any are left off without a leave on record.
     `seen`: the `draft_fingerprint` of the draft that the publisher saw; None where nobody looked at one.
@@ -58,6 +59,7 @@ def publish_plan(
     plan.frozen_digest = digest(plan)
     plan.lock_version += 1
     plan.save()
+    write_steps(plan)
     missing = {"left_off": plan.left_off, "reason": plan.left_off_reason} if names else {}
     done = {"on_paper": as_logged(plan.on_paper)} if plan.on_paper else {}
     return Logged(plan, {"digest": plan.frozen_digest, **missing, **done})
@@ -70,7 +72,7 @@ def check_complete(plan: Plan) -> None:
     if SchemeText.objects.filter(plan=plan, confirmed_at=None).exists():
         raise NotConfirmed
     items = [item.text for item in plan.content_items.all()]
-    if errors := find_errors(plan.parameters, items, schedule_of(plan)):
+    if errors := find_errors(plan.parameters, items, schedule_of(plan), process=plan.process):
         raise InvalidPlan(errors, what=NobodyReports.what)
 
 

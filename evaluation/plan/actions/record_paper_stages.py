@@ -15,6 +15,7 @@ from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.rescheduling import FOLLOWS
 from evaluation.plan.states import Stage
 from evaluation.plan.transitions import RECORD_PAPER_STAGES
+from evaluation.plan.validation import comes_before
 from evaluation.roster.models import Membership
 
 
@@ -43,7 +44,7 @@ def as_logged(on_paper: Mapping[str, str]) -> str:
 
 def checked_stages(plan: Plan, days: Mapping[str, date]) -> dict[str, str]:
     """The days as `Plan.on_paper` keeps them. Raises WrongPaperStages."""
-    possible = possible_on_paper(rules_of(plan))
+    possible = possible_on_paper(rules_of(plan), plan.process)
     if days.keys() - set(possible):
         raise WrongPaperStages([_("Only this plan's stages before archiving can be recorded here.")])
     marked = {stage: days[stage] for stage in possible if stage in days}
@@ -52,11 +53,12 @@ def checked_stages(plan: Plan, days: Mapping[str, date]) -> dict[str, str]:
     for stage, day in marked.items():
         if day > timezone.localdate():
             errors.append(_("The date of “%(stage)s” is in the future.") % {"stage": stage.label})
-        if Stage.MEETING in FOLLOWS.get(stage, ()) and not met:
+        follows = [earlier for earlier in FOLLOWS.get(stage, ()) if comes_before(earlier, stage, possible)]
+        if Stage.MEETING in follows and not met:
             errors.append(_("“%(stage)s” follows the meeting, which is not recorded yet.") % {"stage": stage.label})
         errors += [
             _("“%(later)s” is dated before “%(earlier)s”.") % {"later": stage.label, "earlier": earlier.label}
-            for earlier in FOLLOWS.get(stage, ())
+            for earlier in follows
             if marked.get(earlier, day) > day
         ]
     if errors:

@@ -20,7 +20,7 @@ class PaperStagesFields(forms.Form):
     paper_stages: tuple[Stage, ...] = ()
 
     def ask_about(self, plan: Plan) -> None:
-        self.paper_stages = tuple(possible_on_paper(rules_of(plan)))
+        self.paper_stages = tuple(possible_on_paper(rules_of(plan), plan.process))
         marked, today = stages_on_paper(plan), timezone.localdate()
         passed = {stage: last for stage, (_first, last) in schedule_of(plan).items() if last <= today}
         for stage in self.paper_stages:

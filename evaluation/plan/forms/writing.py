@@ -59,7 +59,7 @@ class WritingForm(DetailsForm, WithoutBasis):
 
     def __init__(self, data: Any = None, *, plan: Plan) -> None:
         rules = rules_of(plan)
-        stages = stages_of(rules)
+        stages = stages_of(rules, plan.process)
         self.lines = _text(plan)
         named = {part.name for line in self.lines for part in line.parts if isinstance(part, Blank)}
         super().__init__(
@@ -118,5 +118,5 @@ class WritingForm(DetailsForm, WithoutBasis):
 def _text(plan: Plan) -> list[Line]:
     """With all stages, also those that have no days yet."""
     paper = implementation_plan(plan)
-    rows = tuple(schedule_row(stage, "", paper.round) for stage in stages_of(rules_of(plan)))
+    rows = tuple(schedule_row(stage, "", paper.round) for stage in stages_of(rules_of(plan), plan.process))
     return text_with_blanks(replace(paper, schedule=rows), {ITEMS, DAYS, DEPUTIES, *RULES})

@@ -103,7 +103,7 @@ def edit_schedule(request: MemberRequest, code: str) -> HttpResponse:
     form = DetailsForm(
         posted(request),
         schedule={**days, **moved},
-        stages=stages_of(page.rules),
+        stages=stages_of(page.rules, plan.process),
         initial={"lock_version": plan.lock_version, "title": plan.title, "items": items},
     )
     dates = ScheduleTable(form, () if form.is_bound else moved)

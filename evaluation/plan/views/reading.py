@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from django.http import HttpResponse
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
@@ -13,7 +13,7 @@ from evaluation.plan.choosing import Choosing
 from evaluation.plan.forms.simulation import SimulationForm
 from evaluation.plan.grading import Simulation
 from evaluation.plan.models import Assessment
-from evaluation.plan.states import Participation
+from evaluation.plan.states import Participation, Process
 from evaluation.plan.tables import PlansTable
 from evaluation.plan.transitions import CHOOSE, CREATE
 from evaluation.plan.views.common import page_of, plans_for
@@ -27,14 +27,24 @@ if TYPE_CHECKING:
 def list_plans(request: MemberRequest) -> HttpResponse:
     """Every plan that the asking person may see, with how many deputies report."""
     active = number_of(Assessment.objects.filter(participation=Participation.ACTIVE), "plan")
-    plans = plans_for(request).annotate(reporting=active).order_by("-year", "congress__code", "-pk")
+    plans = (
+        plans_for(request)
+        .exclude(process=Process.MEETING)
+        .annotate(reporting=active)
+        .order_by("-year", "congress__code", "-pk")
+    )
     creates = allowed(request.membership, CREATE, request.membership.congress)
     return render_list(request, PlansTable(plans), "plan/list_plans.html", {"creates": creates})
 
 
 @require_safe
 def plan(request: MemberRequest, code: str) -> HttpResponse:
-    return render(request, "plan/plan.html", {"page": page_of(request, code)})
+    page = page_of(request, code)
+    if page.plan.is_single_meeting and (
+        meeting := page.plan.meetings.filter(plan__congress=request.membership.congress_id).last()
+    ):
+        return redirect("meeting", meeting.code)
+    return render(request, "plan/plan.html", {"page": page})
 
 
 @require_safe

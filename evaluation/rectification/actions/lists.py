@@ -15,13 +15,10 @@ from evaluation.core.todos import refresh
 from evaluation.core.transitions import Logged, action
 from evaluation.plan.actions.closing import close, reopen
 from evaluation.plan.models import Assessment
-from evaluation.plan.queries import rules_of
-from evaluation.plan.states import Stage
 from evaluation.rectification.days import check_day
 from evaluation.rectification.errors import (
     ListClosed,
     ListOpen,
-    NotRectified,
     StillOpen,
     WordsNeeded,
 )
@@ -60,8 +57,6 @@ def add_item(
     is always self-identified (自查), regardless of `source`.
     Raises NotRectified if the plan has no rectification stage, and ListClosed if the list is closed.
     """
-    if Stage.RECTIFICATION not in rules_of(assessment.plan).stages:
-        raise NotRectified
     if closing := closing_of(assessment):
         day = date_format(timezone.localdate(closing.closed_at), "DATE_FORMAT")
         raise ListClosed(name=assessment.subject.name, day=day)

@@ -6,6 +6,7 @@ from evaluation.core.transitions import allowed
 from evaluation.plan.parameters import Rules
 from evaluation.plan.relations import reader, stands_to
 from evaluation.plan.states import Stage
+from evaluation.plan.steps import has_step
 from evaluation.result.follow_up.queries import talks_visible_to
 from evaluation.result.follow_up.transitions import PUBLISH, RECORD_TALK
 from evaluation.result.models import Result
@@ -24,7 +25,7 @@ class FollowUp:
 def follow_up_of(result: Result, rules: Rules, by: Membership) -> FollowUp:
     reads = stands_to(result.assessment, reader(by))
     return FollowUp(
-        rectifies=reads and Stage.RECTIFICATION in rules.stages,
+        rectifies=reads and has_step(result.assessment.plan, Stage.RECTIFICATION),
         talks=reads and (allowed(by, RECORD_TALK, result) or talks_visible_to(by).filter(result=result).exists()),
         reports_again=reads and "report_again" in rules.after_poor and is_poor_result(result, rules),
         publishes=result.publication_id is not None and allowed(by, PUBLISH, result.assessment.plan),

@@ -10,9 +10,10 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.models import Todo
 from evaluation.core.todos import Kind
-from evaluation.plan.models import Assessment
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Participation, PlanState, Stage
+from evaluation.plan.steps import all_steps
 from evaluation.plan.todos import about_deputies, ask_office
 from evaluation.result.follow_up.transitions import RECORD_TALK
 from evaluation.result.poor import with_poor_result
@@ -32,5 +33,10 @@ def follow_up_todos(assessments: Sequence[Assessment]) -> Iterator[Todo]:
             continue
         if "talk" in rules.after_poor:
             yield ask_office(TALK, about, None)
-        elif Stage.RECTIFICATION not in rules.stages and about.plan.state != PlanState.FINISHED:
+        elif about.plan.state != PlanState.FINISHED and not _may_rectify(about.plan):
             yield ask_office(DECIDE, about, None)
+
+
+def _may_rectify(plan: Plan) -> bool:
+    """Where rectification is one button away, nobody is chased to decide."""
+    return any(step.stage == Stage.RECTIFICATION for step in all_steps(plan))

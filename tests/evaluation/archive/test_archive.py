@@ -46,6 +46,7 @@ from evaluation.meeting.states import RemarkKind
 from evaluation.plan.actions import finish_plan
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import PlanState
+from evaluation.plan.steps import write_steps
 from evaluation.rectification.actions import add_item
 from evaluation.result.models import Result
 from evaluation.roster.models import Membership
@@ -106,6 +107,7 @@ def test_a_problem_that_nobody_listed_yet_is_reported_upward(finished: Assessmen
     """Said at the meeting and not yet an item: the paper must not say that there was none."""
     finished.plan.parameters["stages"]["value"] = ["rectification"]
     finished.plan.save()
+    write_steps(finished.plan)
     place = AgendaItem.objects.filter(assessment=finished).first() or AgendaItem.objects.create(
         meeting=Meeting.objects.create(plan=finished.plan, title="述职评议大会", starts_at=timezone.now()),
         assessment=finished,

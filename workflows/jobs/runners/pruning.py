@@ -9,7 +9,7 @@ from evaluation.core import jobs
 from evaluation.core.models import Job, Notice
 from evaluation.log.archiving import move_old_events
 from evaluation.plan.models import Plan
-from evaluation.plan.states import PlanState
+from evaluation.plan.states import PlanState, Process
 from evaluation.report.models import ReportVersion
 from evaluation.roster.models import Congress
 from voting.database import scrub
@@ -56,7 +56,11 @@ def _move_to_files(congress: Congress) -> None:
 
 def _move_log(congress: Congress, before: datetime) -> None:
     # the record of a year under way stays at hand, however long the year takes
-    begun = congress.plans.filter(state=PlanState.RUNNING).values_list("published_at", flat=True)
+    begun = (
+        congress.plans.filter(state=PlanState.RUNNING)
+        .exclude(process=Process.MEETING)
+        .values_list("published_at", flat=True)
+    )
     needed_from = timezone.localdate(min([before, *filter(None, begun)]))
     move_old_events(congress, needed_from.replace(day=1))  # one file a month, not one a night
 

@@ -1,0 +1,43 @@
+"""What this layer knows of the definitions in `workflows/flows`, which register themselves when Django starts."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+
+from django.utils.functional import Promise
+
+from evaluation.plan.parameters import Rules
+
+
+@dataclass(frozen=True, slots=True)
+class DefinedStep:
+    """A step as its definition states it; the columns of `PlanStep`, where they are explained."""
+
+    name: str
+    stage: str
+    waits_for: dict[str, list[str]]
+    asks: list[str]
+    is_strict: bool
+    is_listed: bool
+    is_optional: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Offer:
+    """The button of an optional step, what follows from pressing it, and the URL name of the page that it leads to."""
+
+    label: Promise
+    about: Promise
+    page: str
+
+
+@dataclass(frozen=True, slots=True)
+class Definition:
+    steps: Callable[[Rules], list[DefinedStep]]  # those of a plan with these rules, in their order
+    offers: Mapping[str, Offer]  # by the name of the step
+
+
+DEFINITIONS: dict[str, Definition] = {}  # by `Plan.process`
+
+
+def defined_steps(process: str, rules: Rules) -> list[DefinedStep]:
+    return DEFINITIONS[process].steps(rules)

@@ -1,0 +1,16 @@
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.views.decorators.http import require_POST
+
+from evaluation.plan import actions
+from evaluation.plan.later_steps import page_of_step
+from evaluation.plan.views.common import plans_for
+from evaluation.roster.requests import MemberRequest
+
+
+@require_POST
+def add_step(request: MemberRequest, code: str) -> HttpResponse:
+    """Take an optional step and go to where it is done."""
+    plan = get_object_or_404(plans_for(request), code=code)
+    step = actions.add_step(plan=plan, name=request.POST.get("step", ""), by=request.membership)
+    return redirect(page_of_step(plan, step.name))

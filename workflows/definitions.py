@@ -1,0 +1,67 @@
+"""A flow as a process definition: its steps in their order, what each waits for, and which run once in each round."""
+
+from collections.abc import Callable
+from functools import cache, partial
+from typing import Any
+
+from viewflow.workflow import flow
+
+from evaluation.plan.models import Plan
+from evaluation.plan.parameters import Rules
+from evaluation.plan.processes import DEFINITIONS, DefinedStep, Definition
+from evaluation.plan.states import Stage
+from workflows.graph import nodes_before, nodes_in_order
+from workflows.nodes import Launch, Step
+
+FLOWS: dict[str, Any] = {}  # by `Plan.process`
+
+
+def defines(process: str) -> Callable[[Any], Any]:
+    """Register a flow under the name that plans store."""
+
+    def register(definition: type[flow.Flow]) -> type[flow.Flow]:
+        FLOWS[process] = definition
+        offers = {step.name: step.offer for step in steps_in(definition) if step.offer}
+        DEFINITIONS[process] = Definition(partial(_defined_steps, definition), offers)
+        return definition
+
+    return register
+
+
+def flow_of(plan: Plan) -> Any:
+    return FLOWS[plan.process]
+
+
+@cache
+def steps_in(definition: Any) -> tuple[Step, ...]:
+    return tuple(node for node in nodes_in_order(definition) if isinstance(node, Step))
+
+
+@cache
+def actions_that_advance(definition: Any) -> frozenset[str]:
+    """Those that may end a step, or change whom it asks."""
+    return frozenset(action for step in steps_in(definition) for action in step.after)
+
+
+def _defined_steps(definition: Any, rules: Rules) -> list[DefinedStep]:
+    nodes = [node for node in nodes_in_order(definition) if isinstance(node, Step | Launch)]
+    had = [node for node in nodes if isinstance(node, Launch) or node.applies(rules)]
+    return [_defined(node, had[:place], rules) for place, node in enumerate(had)]
+
+
+def _defined(node: Step | Launch, earlier: list[Step | Launch], rules: Rules) -> DefinedStep:
+    step = node if isinstance(node, Step) else None
+    waits_for: dict[str, list[str]] = {}
+    for other in earlier:
+        if other.name in nodes_before(node) and not (step and other.name in step.beside):
+            waits_for.setdefault(Stage(other.stage).value, []).append(other.name)
+    return DefinedStep(
+        name=node.name,
+        stage=Stage(node.stage).value,
+        waits_for=waits_for,
+        asks=[kind.name for kind in step.asks] if step else [],
+        # guards know stages: it is the first step of a stage that holds it back
+        is_strict=bool(step and not step.early and all(other.stage != node.stage for other in earlier)),
+        is_listed=step.is_listed(rules) if step else True,
+        is_optional=bool(step and step.offer),
+    )

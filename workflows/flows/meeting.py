@@ -1,0 +1,128 @@
+"""A single meeting: prepare, hold and count, announce or tell. What may follow is there when the office asks for it."""
+
+from django.utils.translation import gettext_lazy as _
+from viewflow import this
+from viewflow.workflow import Activation, flow
+
+from evaluation.plan.actions import finish_plan
+from evaluation.plan.processes import Offer
+from evaluation.plan.states import Process, Stage
+from evaluation.rectification import todos as rectification
+from evaluation.result import todos as result
+from evaluation.roster.queries import system_membership
+from workflows import conditions
+from workflows.definitions import defines
+from workflows.flows.common import LOCK
+from workflows.flows.who import the_organiser, who_announces_late, who_holds
+from workflows.nodes import Meet, Step
+from workflows.scope import scope_of
+
+
+@defines(Process.MEETING)
+class SingleMeetingFlow(flow.Flow):
+    """One meeting without a year's plan"""
+
+    process_title = _("A single meeting")
+    lock_impl = LOCK
+
+    start = flow.StartHandle().Annotation(title=_("Meeting set up")).Next(this.prepare)
+
+    prepare = Step(
+        _("Prepare for the meeting"),
+        stage=Stage.MEETING,
+        early=True,
+        who=who_holds,
+        page="plan",
+        over=conditions.meetings_ready,
+        after=["meeting.make_ready", "meeting.set_agenda", "meeting.cancel_meeting", "meeting.create_meeting"],
+    ).Next(this.count)
+
+    # by phone or on paper: a recorded tally ends it like a certified vote
+    count = Step(
+        _("Hold the meeting and count the votes"),
+        stage=Stage.MEETING,
+        who=who_holds,
+        page="plan",
+        over=conditions.somebody_rated,
+        after=["result.make_results"],
+    ).Next(this.afterwards)
+
+    afterwards = (
+        flow.Split()
+        .Annotation(title=_("The result is there"))
+        .Next(this.announce)
+        .Next(this.tell)
+        .Next(this.feedback)
+        .Next(this.rectification)
+        .Next(this.archive)
+        .Next(this.report_upward)
+    )
+
+    # -- the office is not chased for either, unless it has asked for a step that needs the deputies to know
+    announce = Step(
+        _("Record that the results were announced"),
+        stage=Stage.MEETING,
+        when=conditions.announces,
+        who=who_announces_late,
+        has_deadline=False,
+        page="plan",
+        over=conditions.notified_or_sealed,
+        after=["result.announce_results", "archive.seal_bundle"],
+    ).Next(this.all_done)
+
+    tell = Step(
+        _("Give the results in private"),
+        stage=Stage.MEETING,
+        when=conditions.tells_in_private,
+        over=conditions.notified_or_sealed,
+        after=["result.feed_back", "archive.seal_bundle"],
+    ).Next(this.all_done)
+
+    # -- one button each
+    feedback = Step(
+        _("Give results and handle objections"),
+        stage=Stage.FEEDBACK,
+        offer=Offer(_("Feedback letters"), _("A letter for each person who has been told the result."), "list_papers"),
+        asks=[result.GIVE_RESULT, result.ANSWER, result.READ_REMARKS],
+    ).Next(this.all_done)
+
+    rectification = Step(
+        _("Rectification: plan, carry out, sign off, close lists"),
+        stage=Stage.RECTIFICATION,
+        offer=Offer(_("Follow up problems"), _("List the problems raised and follow each to its end."), "list_items"),
+        asks=[result.GIVE_RESULT, *rectification.KINDS],
+        over=lambda scope: conditions.notified_or_sealed(scope) and not rectification.holds_up(scope.deputies()),
+        after=["rectification.close_list"],
+    ).Next(this.all_done)
+
+    archive = Step(
+        _("Archive the meeting"),
+        stage=Stage.ARCHIVE,
+        offer=Offer(_("Archive the meeting"), _("All documents in one sealed bundle with an index."), "archive"),
+        who=the_organiser,
+        page="archive",
+        over=conditions.sealed,
+        after=["archive.seal_bundle"],
+    ).Next(this.all_done)
+
+    report_upward = Step(
+        _("Report to higher level"),
+        stage=Stage.REPORTING,
+        offer=Offer(_("Report to higher level"), _("A report on the meeting, drafted for you."), "report_upward"),
+        who=the_organiser,
+        page="archive",
+        over=conditions.reported_upward,
+        after=["archive.report_upward"],
+    ).Next(this.all_done)
+
+    all_done = Meet().Annotation(title=_("Nothing left to do")).Next(this.finish)
+
+    finish = flow.Function(this.finish_if_final).Annotation(title=_("Close the record")).Next(this.end)
+
+    end = flow.End().Annotation(title=_("End"))
+
+    def finish_if_final(self, activation: Activation) -> None:
+        """Until it is sealed and reported the plan stays open: taking another step starts the process anew."""
+        scope = scope_of(activation)
+        if conditions.sealed(scope) and conditions.reported_upward(scope):
+            finish_plan(plan=scope.plan, by=system_membership(scope.plan.congress))

@@ -73,7 +73,7 @@ def _results(year: int, mandates: Collection[int]) -> Iterator[tuple[int, Decima
     )
     for result in notified.select_related("assessment").prefetch_related("grades"):
         worth = worth_of([grade.count for grade in result.grades.all()])
-        if worth is not None:
+        if worth is not None and result.assessment.mandate_id:
             yield result.assessment.mandate_id, worth
 
 

@@ -21,7 +21,7 @@ from evaluation.report.actions import submit_report
 from evaluation.result.actions import raise_objection
 from evaluation.roster.actions import end_mandate
 from workflows.rehearsal import texts
-from workflows.rehearsal.mishaps import Mishap
+from workflows.rehearsal.mishaps import Mishap, mandate_of
 
 if TYPE_CHECKING:
     from evaluation.meeting.models import AgendaItem, Meeting
@@ -54,23 +54,23 @@ def _next_morning(world: World, paper: str) -> Membership:
 
 def report_on_paper(world: World, assessment: Assessment) -> None:
     submit_report(report=assessment.report, on_paper=True, by=_next_morning(world, "述职报告"))
-    world.mishaps.note(Mishap.PAPER_REPORT, assessment.mandate.deputy.name)
+    world.mishaps.note(Mishap.PAPER_REPORT, assessment.subject.plain_name)
 
 
 def object_on_paper(world: World, assessment: Assessment) -> None:
     raise_objection(result=assessment.result, text=texts.OBJECTION, by=_next_morning(world, "异议书"))
-    world.mishaps.note(Mishap.PAPER_OBJECTION, assessment.mandate.deputy.name)
+    world.mishaps.note(Mishap.PAPER_OBJECTION, assessment.subject.plain_name)
 
 
 def before_meeting(world: World, meeting: Meeting) -> None:
     """The agenda is set, and no ballot is printed yet."""
     by, mishaps = world.organiser, world.mishaps
     if leaving := _on_agenda(world, meeting, Mishap.RESIGNED):
-        end_mandate(mandate=leaving.assessment.mandate, ended_on=world.clock.today, reason=RESIGNATION, by=by)
-        mishaps.note(Mishap.RESIGNED, leaving.deputy.name)
+        end_mandate(mandate=mandate_of(leaving.assessment), ended_on=world.clock.today, reason=RESIGNATION, by=by)
+        mishaps.note(Mishap.RESIGNED, leaving.subject.plain_name)
     if ill := _on_agenda(world, meeting, Mishap.WRITTEN):
         set_delivery(agenda_item=ill, delivery=Delivery.WRITTEN, reason=WHY_WRITTEN, by=by)
-        mishaps.note(Mishap.WRITTEN, ill.deputy.name)
+        mishaps.note(Mishap.WRITTEN, ill.subject.plain_name)
     if mishaps.meets_round(Mishap.MOVED, meeting.group_id):
         later = meeting.starts_at + timedelta(days=mishaps.chance.randint(2, 4))
         change_meeting(meeting=meeting, starts_at=later, place=OTHER_PLACE, by=by)
@@ -82,9 +82,9 @@ def before_meeting(world: World, meeting: Meeting) -> None:
 def after_meeting(world: World, meeting: Meeting) -> None:
     """The results are signed, and the minutes are not filed yet."""
     if misspelt := _on_agenda(world, meeting, Mishap.NAME_CORRECTED):
-        was, now = misspelt.deputy.name, world.mishaps.new_spelling
+        was, now = misspelt.subject.plain_name, world.mishaps.new_spelling
         listed = meeting.attendees.filter(deputy=misspelt.deputy).first()
-        as_listed = listed.name if listed else misspelt.deputy.distinct_name
+        as_listed = listed.name if listed else misspelt.subject.name
         correct_name(meeting=meeting, was=as_listed, now=now, by=world.organiser)
         world.mishaps.note(Mishap.NAME_CORRECTED, now, was=was)
 

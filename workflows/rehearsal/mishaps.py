@@ -7,7 +7,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from enum import StrEnum
 from random import Random
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.utils.translation import gettext_lazy as _
 
@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
 
     from evaluation.plan.models import Assessment
+    from evaluation.roster.models import Mandate
 
 ALL = "all"
 
@@ -131,7 +132,7 @@ class Mishaps:
         too_few = TooFewDeputies(needed=self.deputies_needed, count=len(assessments))
         free = self.chance.sample(list(assessments), len(assessments))
         # a reader of the papers must be able to tell who is meant, and a round needs its leader
-        free.sort(key=lambda about: (_is_ambiguous(about, roster), about.mandate.group_role == GroupRole.LEADER))
+        free.sort(key=lambda about: (_is_ambiguous(about, roster), mandate_of(about).group_role == GroupRole.LEADER))
         sizes = Counter(about.group_id if about.group_id in halls else None for about in assessments)
         for mishap in filter(self.__contains__, PERSONAL):
             fitting = (about for about in free if mishap != Mishap.RESIGNED or sizes.get(about.group_id, len(free)) > 1)
@@ -140,7 +141,7 @@ class Mishaps:
             free.remove(met)
             self.deputies[mishap] = met.pk
             if mishap == Mishap.NAME_CORRECTED:
-                self.new_spelling = names.respelt(met.mandate.deputy.name, roster)
+                self.new_spelling = names.respelt(met.subject.plain_name, roster)
         largest = [group for group, voters in halls.items() if voters == max(halls.values())]
         counted, moved = self.chance.choice(largest), self.chance.choice(list(halls))
         rounds = {Mishap.MOVED: moved, Mishap.LOST_SLIP: counted, Mishap.TALLY_BY_HAND: counted}
@@ -154,6 +155,11 @@ class Mishaps:
         return json.dumps(rows, ensure_ascii=False, indent=2) + "\n"
 
 
+def mandate_of(assessment: Assessment) -> Mandate:
+    """A rehearsed year is played by the deputies of a roster."""
+    return cast("Mandate", assessment.mandate)
+
+
 def _is_ambiguous(assessment: Assessment, roster: Sequence[str]) -> bool:
-    name = assessment.mandate.deputy.name
+    name = assessment.subject.plain_name
     return sum(name in other for other in roster) > 1

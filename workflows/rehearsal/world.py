@@ -31,7 +31,7 @@ from evaluation.roster.setting_up import set_up_congress
 from evaluation.roster.states import GroupRole, Level, Role
 from workflows.rehearsal import names
 from workflows.rehearsal.clock import Clock
-from workflows.rehearsal.mishaps import Mishap, Mishaps
+from workflows.rehearsal.mishaps import Mishap, Mishaps, mandate_of
 
 if TYPE_CHECKING:
     from evaluation.plan.models import Assessment, Plan
@@ -90,7 +90,7 @@ class World:
 
     def as_deputy(self, assessment: "Assessment") -> "Membership":
         """The deputy of this assessment, in that role; the account is made when it is first needed."""
-        deputy = assessment.mandate.deputy
+        deputy = mandate_of(assessment).deputy
         if deputy.pk not in self._deputies:
             self._deputies[deputy.pk] = enrol(self, deputy, Role.DEPUTY)
         return self._deputies[deputy.pk]

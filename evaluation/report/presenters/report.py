@@ -143,7 +143,7 @@ class ReportPage:
         if not self.own or self.report.state == ReportState.ACCEPTED or self.reader.role == Role.DEPUTY:
             return None
         mine = memberships_of(self.reader.user).filter(congress_id=self.plan.congress_id, role=Role.DEPUTY)
-        return mine.filter(deputy_id=self.reader.deputy_id).first()
+        return mine.filter(pk__in=self.subject.accounts).first()
 
     @cached_property
     def versions(self) -> list[ReportVersion]:

@@ -1,22 +1,28 @@
-"""Reading a roster of 3,000 rows and a ledger of 50,000, against a tenth of each.
+"""Reading a roster of 3,000 rows and a ledger of 50,000, against a tenth of each; and refusing tables past each limit.
 
-    python -m tests.bench.tables
+    python -m tests.bench.tables [refusals]
 
 Processor time of both processes: the sandbox, and the one that reads its cells. Needs no database.
+A refusal is timed by the clock, as the user waits for it.
 """
 
+import io
 import os
 import resource
 import sys
-from collections.abc import Callable
+import time
+import zipfile
+from collections.abc import Callable, Iterator
 from datetime import date, timedelta
 
+from documents.sandbox.tables import grid
 from evaluation.points.ledger_file import read_ledger
 from evaluation.points.schemes import presets
 from evaluation.roster.parsing import ReadOptions, read_table
-from tests.table_habits import xlsx
+from evaluation.roster.parsing.sheets import UnreadableFile, open_file
+from tests.table_habits import delimited, web_page, word_file, xlsx
 
-MOST_TIMES, MOST_MEGABYTES = 10, 500
+MOST_TIMES, MOST_MEGABYTES, REFUSAL_SECONDS = 10, 500, 2
 
 
 def name(number: int) -> str:
@@ -41,7 +47,55 @@ def seconds(read: Callable[[], int], rows: int) -> float:
     return sum(os.times()[:4]) - before
 
 
-def main() -> int:
+def with_part(data: bytes, name: str, xml: str) -> bytes:
+    packed = io.BytesIO()
+    with zipfile.ZipFile(io.BytesIO(data)) as old, zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as new:
+        for each in old.namelist():
+            new.writestr(each, xml if each == name else old.read(each))
+    return packed.getvalue()
+
+
+def workbook(rows: int, columns: int) -> bytes:
+    """Written as XML: a library would take a minute."""
+    letters = [f"{chr(64 + n // 26) if n >= 26 else ''}{chr(65 + n % 26)}" for n in range(columns)]
+    row = '<row r="#">' + "".join(f'<c r="{letter}#"><v>7</v></c>' for letter in letters) + "</row>"
+    lines = "".join(row.replace("#", str(number + 1)) for number in range(rows))
+    sheet = f'<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>{lines}'
+    return with_part(xlsx([[1]]), "xl/worksheets/sheet1.xml", f"{sheet}</sheetData></worksheet>")
+
+
+def past_limits() -> Iterator[tuple[str, str, bytes]]:
+    """(format, the limit that must be named, file), each just past it."""
+    rows, wide = grid.MOST_ROWS + 1, grid.MOST_CELLS // 100 + 1
+    yield "csv", "file", b"a" * (grid.LARGEST_FILE + 1)
+    yield "xlsx", "unpacked", with_part(xlsx([[1]]), "xl/styles.xml", " " * grid.LARGEST_UNPACKED)
+    yield "xlsx", "sheets", xlsx(*[[[1]]] * (grid.MOST_SHEETS + 1))
+    yield "xlsx", "rows", workbook(rows, 10)
+    yield "xlsx", "cells", workbook(wide, 100)
+    lines = [[name(number % 500), "2025-03-05", "走访选民", 1] for number in range(rows)]
+    yield "csv", "rows", delimited(lines)
+    yield "csv", "cells", delimited([[7] * 100] * wide)
+    yield "html", "rows", web_page(lines)
+    line = "<w:tr>" + "<w:tc><w:p><w:r><w:t>7</w:t></w:r></w:p></w:tc>" * 4 + "</w:tr>"
+    body = f'<w:document xmlns:w="urn:w"><w:body><w:tbl>{line * rows}</w:tbl></w:body></w:document>'
+    yield "docx", "rows", with_part(word_file([[1]]), "word/document.xml", body)
+
+
+def refusals() -> int:
+    missed = 0
+    for kind, limit, data in past_limits():
+        began, named = time.perf_counter(), "nothing"
+        try:
+            open_file(data)
+        except UnreadableFile as refusal:
+            named = refusal.limit
+        taken = time.perf_counter() - began
+        missed += named != limit or taken > REFUSAL_SECONDS
+        sys.stdout.write(f"{kind} past the limit of {limit}: names {named} after {taken:.2f} s\n")
+    return int(missed > 0)
+
+
+def growth() -> int:
     worst = 0.0
     for table, rows in ((roster, 3_000), (ledger, 50_000)):
         tenth, whole = seconds(table(rows // 10), rows // 10), seconds(table(rows), rows)
@@ -55,4 +109,4 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(refusals() if sys.argv[1:] == ["refusals"] else growth() | refusals())

@@ -13,12 +13,15 @@ from documents.extraction import unpack
 from documents.extraction.errors import TooDemanding
 from documents.facts import PAPERS
 from documents.samples import sample
+from documents.sandbox import FileError
+from documents.sandbox.tables.opening import open_table
 from documents.templates import InvalidTemplate, NotATemplate, compile_template, default_file, default_template
 from documents.templates.sandboxed import open_template
 from documents.templates.transfer import from_data, to_data
 from documents.templates.upload import MAIN, MAX_TAGS, read_parts
 from tests.documents.templating import agenda, with_part
 from tests.golden.reading_back import lines_of
+from tests.table_habits import web_page, word_file
 
 R = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
 RELS = "word/_rels/document.xml.rels"
@@ -119,3 +122,12 @@ def test_on_windows_the_process_joins_a_job_with_a_memory_limit(monkeypatch):
     job, _kind, limits = jobs.SetInformationJobObject.call_args.args
     assert limits == {"BasicLimitInformation": {"LimitFlags": 0x200}, "JobMemoryLimit": 5000}
     jobs.AssignProcessToJobObject.assert_called_once_with(job, api.GetCurrentProcess())
+
+
+@pytest.mark.parametrize(("write", "walker"), [(web_page, "markup.read_markup"), (word_file, "word.WordReader.walk")])
+def test_too_many_rows_are_refused_before_they_are_parsed(monkeypatch, write, walker):
+    data = write([["柳承安", 1], ["", ""], ["石晚晴", 2], ["霍知远", 3]])
+    assert len(open_table(data, 3)["sheets"][0]["rows"]) == 3
+    monkeypatch.setattr(f"documents.sandbox.tables.{walker}", None)
+    with pytest.raises(FileError, match="too_large"):
+        open_table(data, 2)

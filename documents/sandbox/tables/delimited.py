@@ -15,6 +15,7 @@ def read_delimited(text: str, book: Book) -> None:
     declared = re.fullmatch(r'"?sep=([^"])"?', lines[0])  # Excel's hint, which it does not show as a row
     lines = lines[1:] if declared else lines
     delimiter = declared[1] if declared else _delimiter(lines)
+    book.expect(cells=sum(sum(map(bool, line.split(delimiter))) for line in lines if '"' not in line))
     grid = book.add()
     for row, cells in enumerate(_records(lines, delimiter)):
         for column, cell in enumerate(cells):

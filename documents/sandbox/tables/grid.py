@@ -40,14 +40,14 @@ class Book:
     def count(self, *, rows: int = 0, cells: int = 0) -> None:
         self._rows += rows
         self._cells += cells
-        self.expect(self._rows)
-        if self._cells > MOST_CELLS:
-            raise too_large("cells", MOST_CELLS)
+        self.expect(self._rows, cells=self._cells)
 
-    def expect(self, rows: int) -> None:
-        """Refuse before the work is done, where a quick count shows too many rows."""
+    def expect(self, rows: int = 0, *, cells: int = 0) -> None:
+        """Refuse before the work is done, where a quick count shows too many rows or cells."""
         if rows > self.most_rows:
             raise too_large("rows", self.most_rows)
+        if cells > MOST_CELLS:
+            raise too_large("cells", MOST_CELLS)
 
 
 class Grid:

@@ -10,6 +10,8 @@ from documents.wordcount.plaintext import decode
 
 _AS_HTML = {"row": "tr", "cell": "td", "th": "td", "w:tbl": "table", "w:tr": "tr", "w:tc": "td", "w:p": "p"}
 _LINES = frozenset(["br", "p", "div", "li", "h1", "h2", "h3", "h4", "h5", "h6", "caption", "section", "dd", "dt"])
+_ROW = re.compile(r"<(?:tr|row|w:tr)(?=[\s>])", re.IGNORECASE)
+_WORDS = re.compile(r">\s{0,80}[^<&\s]")
 _UNSEEN = frozenset(
     ["script", "style", "title", "xml", "comment", "documentproperties", "o:documentproperties", "worksheetoptions",
      "excelworkbook", "officedocumentsettings", "w:bindata", "select"]
@@ -21,6 +23,11 @@ def pages_in(data: bytes) -> list[str]:
     parts = (part for part in email.message_from_bytes(data).walk() if part.get_content_type() == "text/html")
     bodies = (part.get_payload(decode=True) for part in parts)
     return [decode(body) or "" for body in bodies if isinstance(body, bytes)]
+
+
+def filled_rows(text: str) -> int:
+    """A quick count, without parsing."""
+    return sum(_WORDS.search(row) is not None for row in _ROW.split(text)[1:])
 
 
 def read_markup(text: str, flow: Flow) -> None:

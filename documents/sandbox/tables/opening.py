@@ -49,12 +49,12 @@ def _read(data: bytes, book: Book) -> str | None:
 
 
 def _read_compound(data: bytes, book: Book) -> str | None:
-    from documents.sandbox.tables import xls  # noqa: PLC0415 - its libraries take time to load
+    from documents.sandbox.tables import binary_word, xls  # noqa: PLC0415 - its libraries take time to load
 
     if "EncryptedPackage".encode("utf-16-le") in data:
         raise FileError("locked")
     if xls.is_word_file(data):
-        return "doc"
+        return None if binary_word.read_binary_word(data, Flow(book)) else "doc"
     xls.read_xls(data, book)
     return None
 
@@ -73,15 +73,18 @@ def _read_package(data: bytes, book: Book) -> str | None:
     if "xl/workbook.xml" in entries:
         read_xlsx(part, book)
     elif "word/document.xml" in entries:
-        flow = Flow(book)
-        WordReader(flow).walk(part("word/document.xml"))
+        flow, body = Flow(book), part("word/document.xml")
+        book.expect(sum(b"</w:t>" in row for row in body.split(b"</w:tr>")[:-1]))
+        WordReader(flow).walk(body)
         flow.close()
     elif b"encryption-data" in part("META-INF/manifest.xml"):
         raise FileError("locked")
     elif part("mimetype").endswith(b"opendocument.text"):
         return "odt"
     elif "content.xml" in entries:
-        OdsReader(book).walk(part("content.xml"))
+        content = part("content.xml")
+        book.expect(sum(b"</text:p>" in row for row in content.split(b"</table:table-row>")[:-1]))
+        OdsReader(book).walk(content)
     else:
         from documents.sandbox.tables import xls  # noqa: PLC0415 - as above
 
@@ -101,5 +104,6 @@ def _read_text(data: bytes, book: Book) -> None:
 
     flow = Flow(book)
     for page in markup.pages_in(data) if is_one_file else [text]:
+        book.expect(markup.filled_rows(page))
         markup.read_markup(page, flow)
     flow.close()

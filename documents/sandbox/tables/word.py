@@ -5,7 +5,7 @@ from documents.sandbox.tables.flow import Cell, Flow
 
 _LEFT_OUT = frozenset(["Fallback", "moveFrom", "pPr", "rt"])  # second copies, settings of a paragraph, pinyin
 _SIGNS = {"tab": "\t", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
-_SYMBOLS = {"F0FC": "√", "F0FE": "√", "F050": "√", "F052": "√", "0052": "√", "F0FB": "×", "F0FD": "×", "F04F": "×"}
+SYMBOLS = {"F0FC": "√", "F0FE": "√", "F050": "√", "F052": "√", "0052": "√", "F0FB": "×", "F0FD": "×", "F04F": "×"}
 
 
 class WordReader(Walker):
@@ -24,7 +24,7 @@ class WordReader(Walker):
         if tag in _SIGNS:
             self._flow.write(_SIGNS[tag])
         elif tag == "sym":  # a tick or a cross in Wingdings
-            self._flow.write(_SYMBOLS.get(local_names(attributes).get("char", "").upper(), "□"))
+            self._flow.write(SYMBOLS.get(local_names(attributes).get("char", "").upper(), "□"))
         elif tag in {"strike", "dstrike"}:
             self._flow.row.struck |= is_on(attributes)
         else:

@@ -26,10 +26,11 @@ def read_xlsx(part: Callable[[str], bytes], book: Book) -> None:
     by_kind = {kind: paths[key] for key, kind in kinds.items()}
     workbook = elements_of(part("xl/workbook.xml"))
     sheets = [
-        (each, _without_empty_cells(part(paths[each["id"]])))
+        (each, part(paths[each["id"]]))
         for tag, each in workbook
         if tag == "sheet" and kinds.get(each.get("id", "")) == "worksheet"
     ]
+    book.expect(cells=sum(data.count(b"<v>") - data.count(b"<v></v>") + data.count(b"<is>") for _each, data in sheets))
     book.expect(sum(bool(_FILLED_ROW.search(row)) for _each, data in sheets for row in data.split(b"</row>")))
     from_1904 = any(each.get("date1904") in {"1", "true"} for _tag, each in workbook)
     styles = _Styles(part(by_kind.get("styles", "xl/styles.xml")), from_1904=from_1904)
@@ -38,7 +39,7 @@ def read_xlsx(part: Callable[[str], bytes], book: Book) -> None:
         strings.walk(shared)
     for each, data in sheets:
         grid = book.add(each.get("name", ""), visible=each.get("state", "visible") == "visible")
-        _Cells(grid, strings.shared, styles).walk(data)
+        _Cells(grid, strings.shared, styles).walk(_without_empty_cells(data))
 
 
 def _without_empty_cells(data: bytes) -> bytes:

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from documents.tables import Sheet, to_xlsx
-from evaluation.roster.parsing.cells import squeezed
+from evaluation.roster.parsing.cells import squeezed, text_of
 from evaluation.roster.parsing.days import read_date
 from evaluation.roster.parsing.layouts import Column, Layout, read_text
 from evaluation.roster.parsing.records import Record, read_records
@@ -37,6 +37,12 @@ def answer_sheet(waiting: Iterable[Suggestion], rules: Rules, contact: str) -> b
     lines = [[one.code, one.number, one.title, "", "", "", None, contact, ""] for one in waiting]
     classes = [[one.letter or one.words, one.words] for one in rules.classes]
     return to_xlsx([Sheet("答复", HEADINGS, lines), Sheet(CLASSES, ("填写", "含义"), classes)])
+
+
+def _read_contact(value: object) -> str | None:
+    """A CSV may have a phone as a number: 13900000001.0, or 1.39E+10, of which the last digits are lost."""
+    text = text_of(value)
+    return None if re.search(r"\d\.\d+[Ee]\+\d", text) else re.sub(r"(?<=\d{7})\.0+(?!\S)", "", text)
 
 
 def replies_layout(classes: Iterable[AnswerClass] | None) -> Layout:
@@ -73,6 +79,8 @@ def replies_layout(classes: Iterable[AnswerClass] | None) -> Layout:
             "contact",
             ("联系人和电话", "联系人", "联系方式", "联系电话"),
             like=r"电话|手机|^(?:联系|经办)人",
+            read=_read_contact,
+            wrong="phone_lost",
             empty="",
             joined=True,
         ),

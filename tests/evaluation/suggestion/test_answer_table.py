@@ -15,8 +15,10 @@ from openpyxl import load_workbook
 from evaluation.core.models import Notice, Todo
 from evaluation.public.models import Approval
 from evaluation.roster.models import Membership, TableImport
+from evaluation.roster.parsing.records import read_records
 from evaluation.suggestion import actions
 from evaluation.suggestion.models import Suggestion
+from evaluation.suggestion.sheet import replies_layout
 from tests.factories import hand_over, make_department, make_suggestion
 from tests.people import People
 
@@ -107,3 +109,10 @@ def test_no_reply_is_undone_when_something_rests_on_one(assigned, people: People
         Approval.objects.create(suggestion=suggestions[1], is_public=True, version=0, seen_turn=1, turn=1)
     assert client.post(undo).status_code == 409
     assert [each.replies.count() for each in suggestions] == [1, 1]
+
+
+def test_a_phone_that_excel_took_for_a_number_is_mended_or_asked_for() -> None:
+    table = "识别码,答复,联系人,电话\nk3f9,已办,路平,13900000001.0\nm7q2,已办,路平,1.39E+10".encode()
+    reading = read_records(table, replies_layout(None))
+    assert reading.records[0].values["contact"] == "路平 13900000001"
+    assert [(error.code, error.row) for error in reading.errors] == [("phone_lost", 3)]

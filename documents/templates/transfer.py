@@ -12,7 +12,7 @@ _CLASSES: dict[str, Any] = {
     each.__name__: each
     for each in (
         Template, TemplateError, Location, zipping.Part, variables.Attribute, variables.Counter, variables.Itself,
-        *(node for node in vars(nodes).values() if is_dataclass(node) and hasattr(node, "render")),
+        *(node for node in vars(nodes).values() if isinstance(node, type) and is_dataclass(node)),
     )
 }  # fmt: skip
 

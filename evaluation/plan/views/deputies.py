@@ -18,6 +18,7 @@ from evaluation.plan.presenters import PlanPage
 from evaluation.plan.proposal import replacements
 from evaluation.plan.queries import assessments_opened_by, reviewers
 from evaluation.plan.states import Participation
+from evaluation.plan.steps import steps_of
 from evaluation.plan.transitions import DEFER, NAME_REVIEWER, REJOIN, REMOVE, REPLACE, SET_DELIVERY, WITHDRAW
 from evaluation.roster.requests import MemberRequest
 
@@ -62,7 +63,8 @@ def _facts(request: MemberRequest, about: Assessment, **sent: forms.Form) -> dic
         about.reviewer = page.reviewing.of(about)
     possible = allowed_among(request.membership, FORMS.values(), about)
     offered = {name: _form(name, about) for name, able in FORMS.items() if able in possible}
-    return {"assessment": about, "page": page, "forms": {**offered, **sent}}
+    stages = {step.stage for step in steps_of(about.plan)}
+    return {"assessment": about, "page": page, "stages": stages, "forms": {**offered, **sent}}
 
 
 @require_safe

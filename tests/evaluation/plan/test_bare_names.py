@@ -5,10 +5,12 @@ from datetime import timedelta
 import pytest
 from django.db import IntegrityError, transaction
 from django.urls import reverse
+from django.utils import timezone
 
+from documents.errors import Refusal
 from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.models import AuditEvent
-from evaluation.plan.actions import tie_names, untie_name
+from evaluation.plan.actions import create_meeting_plan, publish_plan, tie_names, untie_name
 from evaluation.plan.actions.bare_names import add_name
 from evaluation.plan.errors import NotTied, ReportsTwice, WrongDeputies, WrongTies
 from evaluation.plan.matching import Matching
@@ -16,7 +18,9 @@ from evaluation.plan.models import Assessment
 from evaluation.plan.proposal import heard_on, replacements, reported_years
 from evaluation.plan.relations import interested, own, stands_to
 from evaluation.plan.subjects import subject_name
-from evaluation.roster.models import Deputy, Mandate
+from evaluation.roster.actions import undo_import
+from evaluation.roster.models import Deputy, Mandate, RosterImport
+from tests.evaluation.roster.taking import NEW, roster, take
 from tests.factories import make_assessment, make_plan, make_result
 
 
@@ -125,3 +129,24 @@ def test_the_page_proposes_a_sure_match_and_asks_about_namesakes(plan, people, s
     assert [about.mandate for about in plan.assessments.all()] == [people.other_mandate, twin, None]
     assert "已撤销唐小溪" in clerk.post(reverse("untie_name", args=[doubtful.code]), follow=True).text
     assert [about.mandate for about in plan.assessments.all()] == [people.other_mandate, None, None]
+
+
+def test_a_name_of_a_single_meeting_is_found_and_its_page_offers_no_report(people, signed_in):
+    plan = create_meeting_plan(congress=people.town, title="述职评议会", day=timezone.localdate(), by=people.insider)
+    about = add_name(plan, "路无册")
+    publish_plan(plan=plan, by=people.insider)
+    clerk, address = signed_in(people.insider), reverse("assessment", args=[about.code])
+    assert address in clerk.get("/find/", {"q": "lwc"}).text
+    assert address not in signed_in(people.stranger).get("/find/", {"q": "lwc"}).text
+    assert reverse("report", args=[about.code]) not in clerk.get(address).text
+
+
+def test_an_import_is_not_undone_from_under_a_tie(plan, people):
+    take(people, roster(NEW))
+    mandate = Mandate.objects.latest("pk")
+    [about] = tie_names(plan=plan, ties={add_name(plan, "路无册"): mandate}, by=people.insider)
+    with pytest.raises(Refusal):
+        undo_import(done=RosterImport.objects.get(), by=people.insider)
+    untie_name(assessment=about, by=people.insider)
+    undo_import(done=RosterImport.objects.get(), by=people.insider)
+    assert not Mandate.objects.filter(pk=mandate.pk).exists()

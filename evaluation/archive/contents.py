@@ -39,7 +39,7 @@ BY_THE_DEPUTY = OF_ITEMS | {"duty_report"}
 FROM_PAPER = "据代录内容生成，非本人原件"
 PHOTOS = (".jpg", ".png", ".bmp", ".webp", ".heic")  # one page each
 MAY_BECOME_JPEG = (".webp", ".heic")  # by losing their position
-BODY = "RD"  # 机构代码 in a 档号; a supplement adds B and its number
+BODY = "RD"  # 机构代码 in a 档号; a single meeting adds H and its number in the year, a supplement B and its own
 
 
 def papers(plan: Plan) -> list[Paper]:
@@ -128,13 +128,21 @@ def polls(plan: Plan) -> Iterator[Poll]:
 
 def index_rows(plan: Plan) -> Iterator[IndexRow]:
     """归档目录: one line a paper (its PDF is not another), numbered through each retention period."""
-    return _numbered(plan, papers(plan), attachments(plan), BODY)
+    return _numbered(plan, papers(plan), attachments(plan), _body(plan))
 
 
 def supplement_rows(
     plan: Plan, filed: Sequence[Paper], attached: Sequence[Attachment], number: int
 ) -> Iterator[IndexRow]:
-    return _numbered(plan, filed, attached, f"{BODY}B{number}")
+    return _numbered(plan, filed, attached, f"{_body(plan)}B{number}")
+
+
+def _body(plan: Plan) -> str:
+    """A year may hold several single meetings beside its plan, and no two papers share a 档号."""
+    if not plan.is_single_meeting:
+        return BODY
+    so_far = Plan.objects.single_meetings().filter(congress=plan.congress_id, year=plan.year, pk__lte=plan.pk)
+    return f"{BODY}H{so_far.count()}"
 
 
 def _numbered(plan: Plan, filed: Sequence[Paper], attached: Sequence[Attachment], body: str) -> Iterator[IndexRow]:

@@ -173,8 +173,12 @@ def _rectification(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
     items = list(Item.objects.filter(assessment__plan=plan).order_by("pk").values_list("problem", "state"))
     problems, states = [problem for problem, _state in items], Counter(state for _problem, state in items)
     main = _main_problems(problems or _raised(plan))  # also what nobody has made an item of
-    # of a stage on paper, or a meeting that was only entered afterwards, no row tells what was raised
-    unknown = any(stage in plan.on_paper for stage in RAISING) or results.exclude(tally=None).exists()
+    # of a stage on paper, a single meeting or one that was entered afterwards, no row tells what was raised
+    unknown = (
+        plan.is_single_meeting
+        or any(stage in plan.on_paper for stage in RAISING)
+        or results.exclude(tally=None).exists()
+    )
     due: dict[str, list[date | None]] = defaultdict(list)
     for item in open_items(plan).select_related("assessment__mandate__deputy").order_by("assessment__order", "pk"):
         due[item.assessment.subject.name].append(item.due_on)

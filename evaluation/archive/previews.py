@@ -22,7 +22,9 @@ def preview(congress: Congress, kind: str, data: bytes) -> bytes:
 
 def final_version_page(congress: Congress, kind: str) -> str:
     """Where a finished paper of this kind belongs: its upload page, or the last year's papers if there are several."""
-    plan = Plan.objects.filter(congress=congress).exclude(state=PlanState.CANCELLED).order_by("year", "pk").last()
+    plan = (
+        Plan.objects.years().filter(congress=congress).exclude(state=PlanState.CANCELLED).order_by("year", "pk").last()
+    )
     if plan is None:
         return ""
     of_meetings = [entry for meeting in meetings_of(plan)[:2] for entry in of_meeting(meeting)]

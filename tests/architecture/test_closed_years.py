@@ -41,6 +41,7 @@ CLOSED = (PlanState.CANCELLED, PlanState.SEALED, PlanState.FINISHED)
 AFTERWARDS = {
     "create_plan": "another year begins",
     "copy_plan": "another year begins",
+    "create_meeting_plan": "another meeting begins",
     "report_upward": "a sealed year may be reported upward",
     "correct_upward": "so that record may be corrected; a new file is a supplement",
     "finish_plan": "the report upward ends a sealed year",
@@ -117,6 +118,7 @@ def given(people: People) -> dict[str, Any]:
         "assessments": [about], "opinions": [posted.opinion], "code": posted.private_code,
         "mandate": people.leader_mandate, "mandates": [people.leader_mandate], "reviewer": people.insider,
         "first": key, "second": key, "people": [], "rows": [], "parameters": {"objection_days": {"value": 9}},
+        "name": "x", "day": day,
         "lock_version": 0, "year": 2027, "reason": "x", "remarks": "x", "text": "x", "title": "x", "answer": "x",
         "problem": "x", "proposal": "x", "measure": "x", "responsible": "x", "source": "question", "channel": "visit",
         "kind": "question",

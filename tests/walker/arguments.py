@@ -157,6 +157,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
             "address": "https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=693a91f6-7000-4bc4-97a0-0ec2aaaa5aaa"
         },
         opinion.import_opinions: {"rows": []},
+        plan.add_step: {"name": "report_upward"},
         plan.amend_plan: {"parameters": {"objection_days": {"value": 9}}},
         plan.publish_plan: {"reason": "其余代表明年述职"},
         plan.read_plan: {"text": SCHEME},

@@ -19,8 +19,10 @@ from evaluation.duty.models import Activity, Attendance, Record
 from evaluation.library.actions import add_text
 from evaluation.library.models import Text
 from evaluation.meeting.models import Meeting
+from evaluation.plan.actions import create_meeting_plan
 from evaluation.plan.actions.bare_names import add_name
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.steps import write_steps
 from evaluation.points import actions as points
 from evaluation.points.ledger import count_year
 from evaluation.points.models import PointsTable, Quarter
@@ -79,6 +81,14 @@ class World(Cycle):
     @cached_property
     def plan_of_a_bare_name(self) -> Plan:
         return add_name(factories.make_plan(self.people.town, year=next(self.cast.years)), "路无册").plan
+
+    @cached_property
+    def plan_of_a_single_meeting(self) -> Plan:
+        day = self.today.replace(year=next(self.cast.years), day=1)
+        draft = create_meeting_plan(congress=self.people.town, title="述职评议会", day=day, by=self.by)
+        add_name(draft, "路无册")
+        write_steps(draft)
+        return update(draft, state="running")
 
     @cached_property
     def tied_name(self) -> Assessment:

@@ -1,30 +1,202 @@
 """A single meeting asks for nothing but itself, and each later step is one button."""
 
+import re
+from datetime import timedelta
+
+import pytest
+import time_machine
+from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.plan.actions import choose_deputies, create_meeting_plan, publish_plan
-from evaluation.plan.models import Plan
+from evaluation.archive.actions import report_upward, seal_bundle
+from evaluation.archive.catalogue import entries
+from evaluation.archive.contents import index_rows
+from evaluation.archive.papers import presidium_report
+from evaluation.core.models import Todo
+from evaluation.meeting.actions import cancel_meeting
+from evaluation.plan.actions import (
+    add_step,
+    amend_plan,
+    copy_plan,
+    create_meeting_plan,
+    publish_plan,
+    revise_meeting_plan,
+)
+from evaluation.plan.actions.bare_names import add_name
+from evaluation.plan.errors import InvalidPlan, NoSuchStep, NotItsTurn, OnlyForAYear, StepNotOffered, VoteFixesRules
+from evaluation.plan.models import Plan, PlanStep
+from evaluation.plan.queries import rules_of
+from evaluation.plan.states import PlanState
 from evaluation.report.models import DutyReport
-from tests.people import People
+from evaluation.result.tally_actions import record_held_meeting
+from evaluation.roster.models import Congress, Membership
+from tests.evaluation.result.sheets import signed_sheet
 from tests.workflows import play
+from workflows.overview.subordinates import progress_of_subordinates
+from workflows.upgrading import refresh_todos
 
 TITLE = "石桥村述职评议会"
+LATER = ["feedback", "rectification", "archive", "report_upward"]
 
 
-def set_up(people: People, **rules: object) -> Plan:
-    rules |= {"reporting_level": ["town", "district"]}
-    plan = create_meeting_plan(
-        congress=people.town, title=TITLE, day=timezone.localdate(), rules=rules, by=people.insider
-    )
-    choose_deputies(plan=plan, mandates=[people.deputy_mandate, people.other_mandate], by=people.insider)
-    return publish_plan(plan=plan, by=people.insider)
+def set_up(by, **rules):
+    plan = create_meeting_plan(congress=by.congress, title=TITLE, day=timezone.localdate(), rules=rules, by=by)
+    for name in ("路无册", "田有年"):
+        add_name(plan, name)
+    return publish_plan(plan=plan, by=by)
 
 
-def test_it_asks_only_for_the_meeting(people: People) -> None:
-    plan = set_up(people)
-    assert play.waiting(plan) == ["singlemeeting.prepare"]
-    assert not DutyReport.objects.exists()
+def held(by, *, told=False, best=20, **rules):
+    plan = set_up(by, **rules)
+    sheet = signed_sheet(list(plan.assessments.all()), best, notified_on=timezone.localdate() if told else None)
+    record_held_meeting(plan=plan, sheet=sheet, by=by)
+    return Plan.objects.get(pk=plan.pk)
+
+
+def papers(plan):
+    return {entry.kind for entry in entries(plan)}
+
+
+def test_it_asks_only_for_the_meeting(people):
+    plan = set_up(people.insider)
+    assert (play.waiting(plan), DutyReport.objects.count(), papers(plan)) == (["singlemeeting.prepare"], 0, set())
     meeting = play.ready_meeting(plan)
-    assert play.waiting(plan) == ["singlemeeting.count"]
-    play.counted(meeting)
+    assert list(Todo.objects.values_list("kind", "due_on")) == [("singlemeeting.count", timezone.localdate())]
+    with pytest.raises(NotItsTurn):
+        add_step(plan=plan, name="archive", by=people.insider)
+    cancel_meeting(meeting=meeting, reason="改期", by=people.insider)
     assert play.waiting(plan) == []
+
+
+@pytest.mark.parametrize(("announce", "told"), [("on_the_spot", True), ("on_the_spot", False), ("private", False)])
+def test_with_the_result_nothing_is_pending_however_poor_it_is(people, signed_in, announce, told):
+    plan = held(people.insider, announce=announce, told=told, best=2)
+    assert not Todo.objects.exists()
+    assert not papers(plan) & {"implementation_plan", "mobilisation_notice", "feedback_letter", "presidium_report"}
+    with time_machine.travel(timezone.now() + timedelta(days=40)):
+        home = signed_in(people.insider).get("/")
+    assert (home.context["home"].years, home.context["home"].todos) == ([], [])
+    assert "逾期" not in home.content.decode()
+
+
+def test_each_later_step_is_one_button(people, signed_in):
+    plan, client = held(people.insider, told=True), signed_in(people.insider)
+    for refused in (seal_bundle, report_upward):
+        with pytest.raises(NoSuchStep):
+            refused(plan=plan, by=people.insider)
+    asked = []
+    for place, (name, todos) in enumerate(
+        zip(
+            LATER,
+            ([], ["rectification.close"] * 2, ["singlemeeting.archive"], ["singlemeeting.report_upward"]),
+            strict=True,
+        )
+    ):
+        page = client.get(reverse("archive", args=[plan.code])).content.decode()
+        assert re.findall(r'<button name="step" value="(\w+)"', page) == LATER[place:]
+        for _twice in range(2):
+            assert client.post(reverse("add_step", args=[plan.code]), {"step": name}, follow=True).status_code == 200
+        assert play.waiting(plan) == sorted(asked := asked + todos)
+    assert not Todo.objects.exclude(due_on=None).exists(), "no deadline is made up"
+    assert {"feedback_letter", "presidium_report"} <= papers(plan)
+    assert not presidium_report(plan).none_raised
+    seal_bundle(plan=plan, by=people.insider)
+    report_upward(plan=plan, by=people.insider)
+    assert (Plan.objects.get().state, play.waiting(plan)) == (PlanState.FINISHED, [])
+
+
+@pytest.mark.parametrize("step", ["feedback", "rectification"])
+@pytest.mark.parametrize(
+    ("announce", "asked"), [("private", ["outcome.feed_back"] * 2), ("on_the_spot", ["singlemeeting.announce"])]
+)
+def test_a_step_that_needs_the_results_to_be_known_asks_for_that_first(people, step, announce, asked):
+    plan = held(people.insider, announce=announce)
+    add_step(plan=plan, name=step, by=people.insider)
+    assert list(Todo.objects.values_list("kind", "due_on")) == [(kind, None) for kind in asked]
+
+
+def test_a_sealed_meeting_owes_no_report_and_can_still_make_one(people):
+    plan = held(people.insider, announce="private")
+    add_step(plan=plan, name="archive", by=people.insider)
+    seal_bundle(plan=plan, by=people.insider)
+    assert (Plan.objects.get().get_state_display(), play.waiting(plan)) == ("已封存", [])
+    for name in ("feedback", "count", ""):
+        with pytest.raises(StepNotOffered):
+            add_step(plan=plan, name=name, by=people.insider)
+    add_step(plan=plan, name="report_upward", by=people.insider)
+    report_upward(plan=plan, by=people.insider)
+    assert Plan.objects.get().state == PlanState.FINISHED
+
+
+def test_rules_change_until_there_is_a_vote(people):
+    plan, later = set_up(people.insider), timezone.localdate() + timedelta(days=400)
+    change = {"title": "改名", "day": later, "by": people.insider}
+    with pytest.raises(InvalidPlan):
+        revise_meeting_plan(plan=plan, rules={"scale": ["好"]}, **change)
+    plan = revise_meeting_plan(plan=plan, rules={"scale": ["好", "差"], "announce": "private"}, **change)
+    assert (plan.year, rules_of(plan).scale, Todo.objects.get().due_on) == (later.year, ("好", "差"), later)
+    assert set(plan.steps.values_list("name", flat=True)) == {"prepare", "count", "tell", *LATER}
+    play.meeting_held(plan)
+    with pytest.raises(VoteFixesRules):
+        revise_meeting_plan(plan=plan, rules={"scale": ["优", "劣"]}, **change)
+    with pytest.raises(OnlyForAYear):
+        copy_plan(plan=plan, year=2030, by=people.insider)
+
+
+def test_meetings_beside_a_year_are_not_its_plan(town_plan, people, signed_in):
+    asked = play.waiting(town_plan)
+    meetings = [held(people.insider, told=True) for _each in range(2)]
+    client = signed_in(people.insider)
+    assert [year.plan for year in client.get("/").context["home"].years] == [town_plan]
+    assert client.get(reverse("year")).url == reverse("year_of", args=[town_plan.code])
+    for page in ("list_plans", "list_archives", "create_meeting", "record_held_meeting"):
+        assert TITLE not in client.get(reverse(page)).content.decode(), page
+    assert town_plan.code in [below.code for below in progress_of_subordinates(people.superior)]
+    assert play.waiting(town_plan) == asked
+    codes = []
+    for plan in meetings:
+        add_step(plan=plan, name="report_upward", by=people.insider)
+        report_upward(plan=plan, by=people.insider)
+        codes += [row.code.rsplit("-", 2)[1] for row in index_rows(plan)]
+    assert codes == ["RDH1", "RDH2"], "档号 of the year's own papers have RD"
+
+
+def test_the_menu_of_an_office_with_meetings_alone_is_short_and_hides_nothing(people, signed_in):
+    from config.ui.navigation import menu_of  # noqa: PLC0415 - it reads what all apps have registered
+
+    congress = Congress.objects.create(code="xiaohe", name="小河镇人大", level="town")
+    people.insider.user.memberships.update(ended_at=timezone.now())
+    clerk = Membership.objects.create(user=people.insider.user, congress=congress, role="organiser")
+
+    def menu():
+        areas = menu_of(signed_in(clerk).get("/").wsgi_request).main
+        return [area.label for area in areas], {page.url for area in areas for page in area.pages}
+
+    _areas, everything = menu()
+    plan = held(clerk)
+    areas, pages = menu()
+    assert areas == ["我的事项", "会议", "更多"]
+    of_a_year = ("year", "list_reports", "list_opinions", "list_items", "list_archives")
+    assert everything - pages == {reverse(name) for name in of_a_year}
+    add_step(plan=plan, name="archive", by=clerk)
+    assert menu()[1] - pages == {reverse("list_archives")}
+
+
+def test_an_amendment_writes_the_steps_anew(town_plan, people):
+    assert "cycle.opinions" in play.waiting(town_plan)
+    stages = {"stages": {"value": ["feedback", "rectification"]}}
+    amend_plan(plan=town_plan, lock_version=town_plan.lock_version, parameters=stages, reason="从简", by=people.insider)
+    assert not town_plan.steps.filter(stage="opinions").exists()
+    assert play.waiting(town_plan) == ["report.draft"] * 2
+
+
+def test_a_plan_from_before_there_were_steps_gets_them_on_upgrading(town_plan):
+    rows = PlanStep.objects.values_list("name", "order", "waits_for")
+    written, asked = list(rows.all()), play.waiting(town_plan)
+    PlanStep.objects.all().delete()
+    refresh_todos(using="default", plan=["a migration"])
+    assert (list(rows.all()), play.waiting(town_plan)) == (written, asked)
+    waits = {name: waits_for for name, _order, waits_for in written}
+    assert "opinions" not in waits["ready"]
+    assert "opinions" in waits["feedback"]
+    assert not {"rectification", "archive"} & waits["report_upward"].keys()

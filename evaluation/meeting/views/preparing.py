@@ -51,7 +51,7 @@ from evaluation.meeting.transitions import (
 from evaluation.meeting.views.common import Page, meeting_of
 from evaluation.meeting.views.sheet import SHEET, pressed_there
 from evaluation.meeting.wording import WORDING, default_sentence
-from evaluation.plan.states import PlanState
+from evaluation.plan.states import PlanState, Process
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from voting.models import Poll
@@ -70,7 +70,7 @@ def meetings(request: MemberRequest) -> HttpResponse:
 def create_meeting(request: MemberRequest) -> HttpResponse:
     member = request.membership
     CREATE.permit_role(member)
-    plans = CREATE.open_to(member)
+    plans = CREATE.open_to(member).exclude(process=Process.MEETING)
     return answer(
         request,
         actions.create_meeting,

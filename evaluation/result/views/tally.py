@@ -26,7 +26,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.queries import rules_of
 from evaluation.plan.relations import leader, office
-from evaluation.plan.states import Stage
+from evaluation.plan.states import Process, Stage
 from evaluation.result import tally_actions
 from evaluation.result.doubts import left_standing, rated_poorly
 from evaluation.result.signed_sheet import SignedSheet
@@ -47,7 +47,7 @@ def record_held_meeting(request: MemberRequest) -> HttpResponse:
     """For a meeting of which nothing was entered. Those that were prepared here are offered first."""
     member = request.membership
     CREATE.permit_role(member)
-    plans = CREATE.open_to(member).order_by("year", "pk")
+    plans = CREATE.open_to(member).exclude(process=Process.MEETING).order_by("year", "pk")
     if code := request.GET.get("plan"):  # a year that was sealed meanwhile is refused, with the form as typed
         plan: Plan | None = get_object_or_404(Plan, congress=member.congress_id, code=code)
     else:

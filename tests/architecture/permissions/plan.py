@@ -46,6 +46,7 @@ tie_names          POST   422     403    403    403    403   404     404    403 
 untie_name         POST   409     403    404    403    404   404     404    403    403   | 404    404   404    | in
 copy_plan          GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
 copy_plan          POST   set     403    403    403    403   404     404    403    403   | 404    404   403    | in
+add_step           POST   409     403    403    403    403   404     404    403    403   | 404    404   403    | in
 cancel_plan        GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
 cancel_plan        POST   set     403    403    403    403   404     404    403    403   | 404    404   403    | in
 assessment         GET    200     200    404    200    404   404     404    200    200   | 404    404   404    | in
@@ -80,6 +81,7 @@ UNDER_WAY = (
     "choose_delivery",
     "tie_names",
     "copy_plan",
+    "add_step",
     "cancel_plan",
 )
 OF_A_DEPUTY = (

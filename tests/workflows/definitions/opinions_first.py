@@ -1,0 +1,78 @@
+"""A process for `test_third_definition.py`, which imports it as if it lay in `workflows/flows`.
+
+Unlike the yearly one it has no rectification, opinions come before the reports, and the report upward before the
+archive. No step may be done early.
+"""
+
+from viewflow import this
+from viewflow.workflow import flow
+
+from evaluation.plan.actions import finish_plan
+from evaluation.plan.states import Stage
+from evaluation.report import todos as report
+from evaluation.result import todos as result
+from evaluation.roster.queries import system_membership
+from workflows import conditions, deployment
+from workflows.definitions import defines
+from workflows.flows.common import LOCK
+from workflows.flows.who import the_organiser
+from workflows.nodes import ForEach, Launch, Meet, Step
+from workflows.scope import rounds, scope_of
+
+
+@defines("opinions_first")
+class OpinionsFirstFlow(flow.Flow):
+    lock_impl = LOCK
+
+    start = flow.StartHandle().Next(this.deploy)
+    deploy = Launch(this.open_reports).Next(this.each_round)
+    each_round = ForEach(this.rounds).Next(this.opinions)
+    opinions = Step(
+        "先听意见",
+        stage=Stage.OPINIONS,
+        who=the_organiser,
+        page="list_opinions",
+        over=conditions.opinions_collected,
+        after=["opinion.close_collection"],
+        undone_by=["opinion.reopen_collection"],
+    ).Next(this.drafting)
+    drafting = Step("再写报告", stage=Stage.DRAFTING, asks=[report.DRAFT, report.REVISE]).Next(this.review)
+    review = Step("审核", stage=Stage.REVIEW, asks=[report.DRAFT, report.REVISE, report.REVIEW]).Next(this.count)
+    count = Step(
+        "开会计票",
+        stage=Stage.MEETING,
+        who=the_organiser,
+        page="meetings",
+        over=conditions.counted,
+        after=["result.make_results"],
+    ).Next(this.feedback)
+    feedback = Step("反馈", stage=Stage.FEEDBACK, asks=[result.GIVE_RESULT, result.ANSWER]).Next(this.rounds_over)
+    rounds_over = Meet().Next(this.report_upward)
+    report_upward = Step(
+        "先上报",
+        stage=Stage.REPORTING,
+        who=the_organiser,
+        page="archive",
+        over=conditions.reported_upward,
+        after=["archive.report_upward"],
+    ).Next(this.archive)
+    archive = Step(
+        "后归档",
+        stage=Stage.ARCHIVE,
+        who=the_organiser,
+        page="archive",
+        over=conditions.sealed,
+        after=["archive.seal_bundle"],
+    ).Next(this.finish)
+    finish = flow.Function(this.finish_year).Next(this.end)
+    end = flow.End()
+
+    def open_reports(self, activation):
+        deployment.deploy(scope_of(activation).plan)
+
+    def rounds(self, activation):
+        return rounds(scope_of(activation).plan)
+
+    def finish_year(self, activation):
+        plan = scope_of(activation).plan
+        finish_plan(plan=plan, by=system_membership(plan.congress))

@@ -19,7 +19,8 @@ from evaluation.core.recording import (
 )
 from evaluation.core.recording_forms import OWNER, add_recording_fields
 from evaluation.duty.attendance_text import ABSENT, PARTLY, PRESENT, Mark
-from evaluation.duty.kinds import ACTIVITIES, CLAIMS, Kind
+from evaluation.duty.kinds import ACTIVITIES, CLAIMS, WITH_OPINIONS, Kind
+from evaluation.duty.mandates import MandatesByName
 from evaluation.duty.models import Activity
 from evaluation.duty.states import Presence, Reason
 from evaluation.roster.models import DeputyGroup, Mandate, Membership
@@ -106,7 +107,7 @@ class RecordForm(forms.Form):
             self.fields[OWNER].help_text = _("An entry that the deputy reports is checked before it counts.")
 
     def clean(self) -> dict[str, Any]:
-        """Add `mandate`: the deputy's own, or the one matching the name that the office entered."""
+        """Add `mandate`: the deputy's own, or the one that the named deputy held on the day."""
         data = super().clean() or {}
         running = Mandate.objects.filter(not_ended(), deputy__congress=self.member.congress_id).order_by("pk")
         if self.member.role == Role.DEPUTY:
@@ -116,11 +117,18 @@ class RecordForm(forms.Form):
             return data | {"mandate": own}
         name = data.pop("name", "")
         named = {one.deputy_id: one for one in running.filter(deputy__name=name.partition("（")[0])}
-        found = [one for one in named.values() if name in (one.deputy.name, one.deputy.distinct_name)]
+        namesakes = MandatesByName.of(self.member.congress_id, deputy__name=name.partition("（")[0])
+        found = namesakes.serving(name, data.get("day") or timezone.localdate()) or [
+            one for one in named.values() if name in (one.deputy.name, one.deputy.distinct_name)
+        ]
         if name and len(found) != 1:
             several = _("Several deputies have this name. Enter it as it appears on the roster.")
             self.add_error("name", several if found else _("No deputy has this name."))
         data[OWNER] = data.get(OWNER) or THE_OFFICE
+        if data[OWNER] == THE_OFFICE and data.get("quantity", 1) > 1 and data.get("kind") not in WITH_OPINIONS:
+            self.add_error(
+                "quantity", _("Enter 1. Record the opinions in an entry of their own, as opinions collected.")
+            )
         if data[OWNER] != THE_OFFICE and len(found) == 1:
             data[OWNER] = Owner.of_deputy(found[0].deputy)
             if data.get("kind") and data["kind"] not in CLAIMS:

@@ -70,4 +70,7 @@ CLAIMS = (
     Kind.VISIT_NEEDY, Kind.HELP_SCHOOLING, Kind.VOLUNTEERING, Kind.DONATION, Kind.RESEARCH, Kind.GROUP_ACTIVITY,
     Kind.LECTURE, Kind.STUDY_NOTE, Kind.WRITTEN_SPEECH, Kind.FORUM_SPEECH, Kind.HONOUR, Kind.OTHER,
 )  # fmt: skip
+SIGNED = (Kind.MOTION, Kind.SUGGESTION, Kind.KEY_SUGGESTION)  # their records say who led and who co-signed
+WITH_OPINIONS = (Kind.VISIT_VOTERS, Kind.OPINION_COLLECTED)  # the office, too, enters a number of opinions with these
 REVIEWS = (Kind.SESSION, Kind.COMMITTEE_SESSION)  # speaking at these counts as a deliberation speech (审议发言)
+OPENING_ITEM = "opening"  # `Record.item` of an opening balance, which is points and no piece of work

@@ -166,6 +166,11 @@ class Record(models.Model):
     source = models.CharField(max_length=60, null=True, unique=True)  # noqa: DJ001 - key set by the source app, if any
     state = models.CharField(max_length=12, choices=RecordState, default=RecordState.CLAIMED)
     made_at = models.DateTimeField(auto_now_add=True)
+    # What a points ledger says beyond the kind: the code of an item that the kind does not lead to, a role or level,
+    # and a quantity that is no whole number, or the points of an opening balance.
+    item = models.CharField(max_length=40, blank=True, default="", db_default="")
+    role = models.CharField(max_length=20, blank=True, default="", db_default="")
+    amount = models.DecimalField(max_digits=8, decimal_places=2, null=True, blank=True)
 
     class Meta:
         ordering = ["day", "pk"]

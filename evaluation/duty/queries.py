@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
+from decimal import Decimal
 from functools import cache, reduce
 from operator import or_
 from typing import Any
@@ -11,9 +12,9 @@ from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Sum
 from django.utils import timezone
 
 from evaluation.core.tables import by_name
-from evaluation.duty.kinds import REVIEWS, Kind
+from evaluation.duty.kinds import OPENING_ITEM, REVIEWS, WITH_OPINIONS, Kind
 from evaluation.duty.models import Activity, Attendance, DutyYear, Record
-from evaluation.duty.states import THERE, ActivityState, Answer, Presence, RecordState
+from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence, RecordState
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.queries import SEES_WHOLE_CONGRESS, of_visible_mandates, reads_personal_data
 from evaluation.roster.seats import not_ended
@@ -35,6 +36,11 @@ class Fact:
     quantity: int = 1
     half_days: int = 1
     part: str = ""
+    opinions: int = 0  # collected on this one occasion
+    origin: str = ""  # of a record
+    item: str = ""  # these three as in `Record`
+    role: str = ""
+    amount: Decimal | None = None
 
 
 def verified(congress: Congress, first: date, last: date, mandates: Collection[int] | None = None) -> Iterator[Fact]:
@@ -44,11 +50,24 @@ def verified(congress: Congress, first: date, last: date, mandates: Collection[i
     """
     of = {} if mandates is None else {"mandate__in": mandates}
     yield from _attended(congress, first, last, of)
-    found = Record.objects.filter(
+    records = Record.objects.filter(
         month__congress=congress, day__range=(first, last), state=RecordState.VERIFIED, **of
-    ).values_list("pk", "mandate_id", "kind", "day", "title", "quantity", "part")
-    for pk, mandate, kind, day, title, quantity, part in found.iterator():
-        yield Fact(f"record:{pk}", mandate, kind, day, title, quantity=quantity, part=part)
+    )
+    yield from facts_of(records.exclude(item=OPENING_ITEM))
+
+
+def facts_of(records: QuerySet[Record]) -> Iterator[Fact]:
+    """One visit with five opinions is one visit: the form asks for the number of opinions, not of occasions."""
+    rows = records.values_list(
+        "pk", "mandate_id", "kind", "day", "title", "quantity", "part", "origin", "item", "role", "amount"
+    )
+    for pk, mandate, kind, day, title, quantity, part, origin, item, role, amount in rows.iterator():
+        asked_for_opinions = origin == Origin.SELF or (origin == Origin.OFFICE and kind in WITH_OPINIONS)
+        opinions = quantity if asked_for_opinions and kind != Kind.OPINION_COLLECTED else 0
+        yield Fact(
+            f"record:{pk}", mandate, kind, day, title, quantity=1 if opinions else quantity, part=part,
+            opinions=opinions, origin=origin, item=item, role=role, amount=amount,
+        )  # fmt: skip
 
 
 def _attended(congress: Congress, first: date, last: date, of: dict[str, Collection[int]]) -> Iterator[Fact]:

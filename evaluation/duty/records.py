@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from datetime import date
 
+from evaluation.duty.mandates import mandate_on
 from evaluation.duty.models import Month, Record
 from evaluation.duty.states import Origin, RecordState
 from evaluation.roster.models import Congress, Mandate
@@ -20,7 +21,7 @@ def record(
     saved, _made = Record.objects.update_or_create(
         source=source,
         defaults={
-            "mandate": mandate, "congress_id": mandate.deputy.congress_id, "day": day, "kind": kind,
+            "mandate": mandate_on(mandate, day), "congress_id": mandate.deputy.congress_id, "day": day, "kind": kind,
             "month": month_of(mandate.deputy.congress, day),
             "title": title[:120], "quantity": quantity, "part": part, "origin": Origin.SYSTEM,
             "state": RecordState.VERIFIED,

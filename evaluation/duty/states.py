@@ -34,6 +34,7 @@ class Origin(TextChoices):
     SELF = "self", _("The deputy")
     OFFICE = "office", _("The office")
     SYSTEM = "system", _("Recorded automatically")
+    LEDGER = "ledger", _("The office's points ledger")
 
 
 class RecordState(TextChoices):

@@ -4,15 +4,18 @@ In Shigu, deputies submit entries at the end of a month and get their points ear
 """
 
 from collections.abc import Iterator, Sequence
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 
+from django.db.models import Min, OuterRef, Subquery
+from django.db.models.functions import Coalesce
+from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.core import todos
 from evaluation.core.calendar import working_days_from
 from evaluation.core.models import Todo
 from evaluation.core.todos import Kind, Reminders, Subject, Who
-from evaluation.duty.models import Month, Record
+from evaluation.duty.models import Decision, Month, Record
 from evaluation.duty.states import UNDECIDED, RecordState
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
@@ -32,18 +35,24 @@ def month_todos(months: Sequence[Month]) -> Iterator[Todo]:
     """Assign the first check to group leaders or the office, and the second to the office."""
     waiting = Record.objects.filter(month__in=months, state__in=UNDECIDED).order_by()
     leaders = _leaders({month.congress_id for month in months})
-    asked: set[tuple[int, str, int | None]] = set()
-    rows = waiting.values_list("month", "state", "mandate__group", "mandate__deputy").distinct()
-    for month_id, state, group, deputy in rows:
+    since: dict[tuple[int, str, int | None], datetime] = {}  # when the oldest entry came to this checker
+    came = Coalesce(
+        Subquery(Decision.objects.filter(record=OuterRef("pk")).order_by("-pk").values("at")[:1]), "made_at"
+    )
+    rows = waiting.values_list("month", "state", "mandate__group", "mandate__deputy").annotate(came=Min(came))
+    for month_id, state, group, deputy, came_at in rows:
         first = state == RecordState.CLAIMED
         # The office checks a leader's own entries, unless the group has another leader.
         led = first and leaders.get(group, {deputy}) - {deputy}
-        asked.add((month_id, (FIRST if first else AGAIN).name, group if led else None))
+        asked = (month_id, (FIRST if first else AGAIN).name, group if led else None)
+        since[asked] = min(came_at, since.get(asked, came_at))
     found = {month.pk: month for month in months}
-    for month_id, kind, group_id in sorted(asked, key=str):
+    for (month_id, kind, group_id), came_at in sorted(since.items(), key=str):
         month, who = found[month_id], Who(Role.GROUP_LEADER if group_id else Role.ORGANISER, group_id=group_id)
-        part = str(group_id or "")
-        yield todos.KINDS[kind].ask(who, month, congress_id=month.congress_id, part=part, due_on=due_on(month))
+        due = due_on(month)
+        if (came_on := timezone.localdate(came_at)) > due:  # a late entry is not the checker's delay
+            due = working_days_from(came_on, WORKING_DAYS)
+        yield todos.KINDS[kind].ask(who, month, congress_id=month.congress_id, part=str(group_id or ""), due_on=due)
 
 
 def month_to_check(by: Membership) -> Month | None:

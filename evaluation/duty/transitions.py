@@ -140,6 +140,7 @@ COUNT_AT_ONCE = of_record(  # where the office has decided that one check is eno
 )  # fmt: skip
 VERIFY = second_look("duty.verify_record", within={CHECKED, DISPUTED}, to=VERIFIED)
 REJECT = second_look("duty.reject_record", within={CHECKED, DISPUTED}, to=NOT_COUNTED)
+STRIKE = of_record("duty.strike_record", who=rechecker, never=oneself, within={VERIFIED}, to=NOT_COUNTED)
 OBJECT = of_record(
     "duty.object_to_record", who=own, within={VERIFIED, NOT_COUNTED}, to=DISPUTED, recorded=recording.FOR_CLAIMANT,
     needs=[Condition(~Q(Exists(OBJECTIONS)), ObjectedBefore)],

@@ -19,6 +19,7 @@ from evaluation.duty.actions.records import (
     refuse_record,
     reject_record,
     set_rules,
+    strike_record,
     verify_record,
     withdraw_record,
 )
@@ -46,6 +47,7 @@ __all__ = [
     "set_rules",
     "sign_in",
     "sign_in_at_desk",
+    "strike_record",
     "verify_record",
     "withdraw_record",
 ]

@@ -221,7 +221,7 @@ def _write(activity: Activity, marks: Mapping[int, Mark], rest: str) -> bool:
     for one in (*known.values(), *new):
         if mark := marks.get(one.mandate_id):
             _mark(one, mark)
-        elif one.presence == Presence.UNKNOWN:
+        if one.presence == Presence.UNKNOWN and (one.invited or not mark):  # a mark may say nothing about presence
             one.presence = Presence.ABSENT if rest == Presence.PRESENT and one.answer == Answer.EXCUSED else rest
     Attendance.objects.bulk_update(known.values(), ["answer", "presence", "spoke"], batch_size=500)
     Attendance.objects.bulk_create(new, batch_size=500)

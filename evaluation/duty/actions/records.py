@@ -4,11 +4,14 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db import transaction
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop
 
 from evaluation.core import todos
 from evaluation.core.errors import ReasonMissing
+from evaluation.core.notices import announce
 from evaluation.core.photos import shrunk
 from evaluation.core.recording import (
     backdate,
@@ -20,10 +23,22 @@ from evaluation.core.recording import (
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.duty.errors import DayAhead
+from evaluation.duty.mandates import mandate_on
 from evaluation.duty.models import Decision, DutyRules, Month, Photo, Record
 from evaluation.duty.records import month_of
 from evaluation.duty.states import Origin, Reason, RecordState
-from evaluation.duty.transitions import ADD, CHECK, COUNT_AT_ONCE, OBJECT, REFUSE, REJECT, SET_RULES, VERIFY, WITHDRAW
+from evaluation.duty.transitions import (
+    ADD,
+    CHECK,
+    COUNT_AT_ONCE,
+    OBJECT,
+    REFUSE,
+    REJECT,
+    SET_RULES,
+    STRIKE,
+    VERIFY,
+    WITHDRAW,
+)
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.states import Role
 
@@ -31,6 +46,8 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from django.core.files.base import File
+
+NOT_COUNTED = gettext_noop("Your duty record of %(day)s does not count. Open it to see why, or to object.")
 
 
 @action(ADD)
@@ -53,7 +70,7 @@ def add_record(
     check_not_before(by, day, _("That is the day of the activity."))
     claims = by.role == Role.DEPUTY or owner_of(by) is not None
     record, made = Record.objects.get_or_create(
-        mandate=mandate, kind=kind, day=day, title=clean_text(title, 120), quantity=quantity,
+        mandate=mandate_on(mandate, day), kind=kind, day=day, title=clean_text(title, 120), quantity=quantity,
         state=RecordState.CLAIMED if claims else RecordState.VERIFIED,
         defaults={
             "congress": mandate.deputy.congress,
@@ -121,6 +138,12 @@ def reject_record(*, record: Record, by: Membership, reason: str, words: str = "
     return _decided(record, by, RecordState.NOT_COUNTED, reason, words)
 
 
+@action(STRIKE)
+def strike_record(*, record: Record, by: Membership, reason: str, words: str = "") -> Logged[Record]:
+    """Correct a mistake: an entry that counted no longer does. The deputy is told, and can object."""
+    return _decided(record, by, RecordState.NOT_COUNTED, reason, words)
+
+
 @action(OBJECT)
 def object_to_record(*, record: Record, by: Membership, words: str) -> Logged[Record]:
     """Dispute a decision, so that someone else reviews it. Allowed once per entry."""
@@ -142,7 +165,14 @@ def _decided(
         last = record.decisions.last()
         check_not_before(by, last.at if last else record.day, _("That is the day of the entry or of its last check."))
     words = clean_text(words, 300)
-    backdate(Decision.objects.create(record=record, by=by, state_after=state, reason=reason, words=words), by, "at")
+    decision = Decision.objects.create(record=record, by=by, state_after=state, reason=reason, words=words)
+    backdate(decision, by, "at")
+    if state == RecordState.NOT_COUNTED:
+        accounts = Membership.objects.filter(deputy=record.mandate.deputy_id, role=Role.DEPUTY, ended_at=None)
+        announce(  # not outward: a telephone call for each entry would cost more than checking it
+            congress_id=record.congress_id, to=accounts.values_list("user", flat=True), key=f"refused:{decision.pk}",
+            text=NOT_COUNTED, facts={"day": record.day}, link=reverse("record", args=[record.code]), outward=False,
+        )  # fmt: skip
     return Logged(record)
 
 

@@ -20,7 +20,7 @@ from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Attendance, Record
 from evaluation.duty.queries import attended_by, invitations_of, records_visible_to
 from evaluation.duty.states import THERE, Answer, RecordState
-from evaluation.duty.transitions import ADD, CHECK, OBJECT, VERIFY, WITHDRAW
+from evaluation.duty.transitions import ADD, CHECK, OBJECT, STRIKE, VERIFY, WITHDRAW
 from evaluation.duty.wording import MARKS, STEPS, state_of
 from evaluation.roster.models import Membership
 
@@ -148,6 +148,10 @@ class RecordPage:
     def decidable(self) -> bool:
         """Whether this user can do the first or second check now."""
         return any(allowed(self.reader, transition, self.record) for transition in (CHECK, VERIFY))
+
+    @cached_property
+    def strikable(self) -> bool:
+        return allowed(self.reader, STRIKE, self.record)
 
     @cached_property
     def withdrawable(self) -> bool:

@@ -91,6 +91,8 @@ def count_record(request: MemberRequest, code: str) -> HttpResponse:
 def refuse_record(request: MemberRequest, code: str) -> HttpResponse:
     found = record_of(request.membership, code)
     do = actions.refuse_record if found.state == RecordState.CLAIMED else actions.reject_record
+    if "strike" in request.POST:
+        do = actions.strike_record
     return _step(request, found, do, "refuse", RefuseForm(request.POST), _("The deputy will see your reason."))
 
 

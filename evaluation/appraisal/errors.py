@@ -9,13 +9,13 @@ class AlreadyFinal(Refusal):
     code = "appraisal.already_final"
     what = _("This year's appraisal is final.")
     why = _("Deputies have seen the results.")
-    now = _("Make any corrections in next year's appraisal.")
+    now = _("To correct it, reopen it and give the reason.")
 
 
 class AppraisalExists(Refusal):
     code = "appraisal.exists"
     what = _("There is already an appraisal for %(year)s.")
-    why = _("There is only one appraisal a year.")
+    why = _("There is only one appraisal a year for each term.")
     now = _("Open it from the list.")
 
 
@@ -32,3 +32,66 @@ class BadTable(Refusal):
     what = _("Nothing was imported from the spreadsheet.")
     why = _("%(findings)s")
     now = _("Correct the spreadsheet and choose it again.")
+
+
+class NotFinal(Refusal):
+    code = "appraisal.not_final"
+    what = _("This appraisal is not final.")
+    why = _("It has not been finalised, or somebody has just reopened it.")
+    now = _("Open it and make your corrections.")
+
+
+class BuiltOn(Refusal):
+    code = "appraisal.built_on"
+    what = _("This appraisal cannot be reopened yet.")
+    why = _("The final appraisal for %(year)s has counted poor years in a row with it.")
+    now = _("Reopen the later appraisal first.")
+
+
+class NoSuchTerm(Refusal):
+    code = "appraisal.no_such_term"
+    what = _("The appraisal was not started.")
+    why = _("That term did not run in %(year)s.")
+    now = _("Choose another term or year.")
+
+
+class DeputiesChecking(Refusal):
+    code = "appraisal.deputies_checking"
+    what = _("The appraisal cannot be finalised yet.")
+    why = _("Deputies were told that they can check their scores until %(day)s.")
+    now = _("Finalise it after that day.")
+
+
+class CheckTooShort(Refusal):
+    code = "appraisal.check_too_short"
+    what = _("Deputies were not asked to check.")
+    why = _("The deadline cannot be in the past, or earlier than the one that they were given.")
+    now = _("Choose %(day)s or a later day.")
+
+
+class ObjectionsOpen(Refusal):
+    code = "appraisal.objections_open"
+    what = _("The appraisal cannot be finalised yet.")
+    why = _("These deputies have objected and have had no reply: %(names)s.")
+    now = _("Reply to each objection, then finalise it.")
+
+
+class NotShown(Refusal):
+    code = "appraisal.not_shown"
+    what = _("There is nothing to object to yet.")
+    why = _("Deputies have not been asked to check this appraisal.")
+    now = _("Wait until they are asked.")
+
+
+class ObjectionWaiting(Refusal):
+    code = "appraisal.objection_waiting"
+    what = _("An objection is already waiting for a reply.")
+    why = _("The office replies to one at a time.")
+    now = _("Object again after the reply, if need be.")
+
+
+class RepliedBefore(Refusal):
+    code = "appraisal.replied_before"
+    what = _("This objection has already had a reply.")
+    why = _("The deputy has been sent it.")
+    now = _("Reload the page to read it.")

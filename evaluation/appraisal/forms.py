@@ -3,13 +3,15 @@
 from typing import Any
 
 from django import forms
-from django.utils.translation import get_language
+from django.utils.translation import get_language, gettext
 from django.utils.translation import gettext_lazy as _
 
-from documents.limits import UploadField
-from evaluation.appraisal.schemes import presets
+from documents.limits import LongTextField, UploadField
+from evaluation.appraisal.schemes import AS_BEFORE, presets
+from evaluation.points.forms import day_field
 from evaluation.points.wording import COMPLETENESS
 from evaluation.roster.forms.tables import ENDINGS
+from evaluation.roster.models import Congress, Term
 from evaluation.roster.parsing.sheets import LARGEST_FILE
 
 
@@ -25,6 +27,48 @@ def scheme_choices() -> list[tuple[str, str]]:
 class BeginForm(forms.Form):
     year = forms.IntegerField(label=_("Year"), min_value=2000, max_value=2100)
     scheme = forms.ChoiceField(label=_("Assessors and weightings"), choices=scheme_choices, widget=forms.RadioSelect)
+
+    def __init__(self, *args: Any, congress: Congress | None = None, **options: Any) -> None:
+        super().__init__(*args, **options)
+        if congress is None:
+            return
+        if congress.appraisals.exists():
+            self.fields["scheme"].choices = [(AS_BEFORE, _("As in the last appraisal")), *scheme_choices()]  # type: ignore[attr-defined]
+            self.initial["scheme"] = AS_BEFORE
+        if congress.terms.count() > 1:
+            self.fields["term"] = TermField(
+                congress.terms.all(), label=_("Whose deputies"), required=False,
+                empty_label=_("The term that had most of the year"),
+            )  # fmt: skip
+            self.order_fields(["year", "term"])
+
+
+class TermField(forms.ModelChoiceField):  # type: ignore[type-arg]  # generic in the stubs only
+    def label_from_instance(self, obj: Term) -> str:
+        return gettext("The deputies of term %(number)s") % {"number": obj.number}
+
+
+class AskToCheckForm(forms.Form):
+    check_until = day_field(_("Deadline for deputies to check"))
+
+
+class ReopenForm(forms.Form):
+    reason = forms.CharField(label=_("Reason for reopening"), max_length=300)
+
+
+class ExemptionForm(forms.Form):
+    is_exempt = forms.BooleanField(label=_("Not appraised this year"), required=False)
+    reason = forms.CharField(
+        label=_("Reason"), max_length=200, required=False, help_text=_("For example, a long illness or a secondment.")
+    )
+
+
+class ObjectionForm(forms.Form):
+    words = LongTextField(longest=500, label=_("What is wrong?"), widget=forms.Textarea(attrs={"rows": 3}))
+
+
+class ReplyForm(forms.Form):
+    reply = LongTextField(longest=500, label=_("Reply to the objection"), widget=forms.Textarea(attrs={"rows": 3}))
 
 
 class AllowanceForm(forms.Form):

@@ -41,7 +41,7 @@ class RatingsImporter(Importer):
         return reverse("appraisal", args=[self.target])
 
     def check(self, reading: Reading) -> None:
-        actions.mandates_in(reading, self.by.congress)
+        actions.mandates_in(reading, self.by.congress, self.appraisal.term)
 
     def save(self, reading: Reading) -> Saved:
         TAKE_RATINGS.lock(self.by, self.appraisal)

@@ -6,15 +6,18 @@ from evaluation.appraisal.rules import Scheme
 from evaluation.appraisal.schemes import scheme_from
 from evaluation.appraisal.states import AppraisalState
 from evaluation.core.codes import CodeField
-from evaluation.roster.models import Congress, Mandate, Membership
+from evaluation.roster.models import Congress, Mandate, Membership, Term
 
 
 class Appraisal(models.Model):
-    """The appraisal (年度考核) of all deputies of a congress for one year."""
+    """The appraisal (年度考核) of the deputies of one term for one year."""
 
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="appraisals")
     year = models.PositiveSmallIntegerField(_("Year"))
+    # null: no term ran in the year, or the appraisal was finalised for the deputies of all its terms together
+    term = models.ForeignKey(Term, models.PROTECT, null=True, blank=True, related_name="appraisals")
+    check_until = models.DateField(null=True, blank=True)  # set once deputies are asked to check their own rows
     data = models.JSONField()  # parsed by `schemes.scheme_from`
     state = models.CharField(max_length=10, choices=AppraisalState, default=AppraisalState.OPEN)
     worked_out_at = models.DateTimeField(null=True)  # when the rows were last calculated
@@ -22,9 +25,9 @@ class Appraisal(models.Model):
     finalised_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
 
     class Meta:
-        ordering = ["-year"]
+        ordering = ["-year", "-pk"]
         constraints = [
-            models.UniqueConstraint(fields=["congress", "year"], name="appraisal_once"),
+            models.UniqueConstraint(fields=["congress", "year", "term"], name="appraisal_once_a_term"),
             models.CheckConstraint(
                 name="appraisal_finalised_by_somebody",
                 condition=Q(finalised_at__isnull=True, finalised_by__isnull=True)
@@ -66,6 +69,10 @@ class DeputyAppraisal(models.Model):
     band = models.CharField(max_length=20, blank=True)
     is_poor = models.BooleanField(default=False)
     talk = models.BooleanField(default=False)
+    veto = models.CharField(max_length=200, blank=True, default="", db_default="")  # the lines of the points table
+    exempt = models.CharField(max_length=200, blank=True, default="", db_default="")  # why there is no band
+    averaged = models.BooleanField(default=False, db_default=False)  # no turn to report: the others' average is used
+    rank = models.PositiveIntegerField(null=True, blank=True)  # only if the scheme has ranks
 
     class Meta:
         ordering = ["pk"]
@@ -74,6 +81,57 @@ class DeputyAppraisal(models.Model):
 
     def __str__(self) -> str:
         return f"{self.appraisal_id} {self.mandate_id} {self.total}"
+
+
+class Exemption(models.Model):
+    """The office's decision that a deputy is not appraised (不参加考核), or is appraised despite short service."""
+
+    appraisal = models.ForeignKey(Appraisal, models.CASCADE, related_name="exemptions")
+    mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="+")
+    is_exempt = models.BooleanField()
+    reason = models.CharField(max_length=200, blank=True)
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [models.UniqueConstraint(fields=["appraisal", "mandate"], name="exemption_once")]
+
+    def __str__(self) -> str:
+        return f"{self.appraisal_id} {self.mandate_id}"
+
+
+class AppraisalObjection(models.Model):
+    """A deputy's objection to their appraisal, and the office's reply."""
+
+    appraisal = models.ForeignKey(Appraisal, models.PROTECT, related_name="objections")
+    mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="+")
+    words = models.CharField(max_length=500)
+    made_at = models.DateTimeField(auto_now_add=True)
+    reply = models.CharField(max_length=500, blank=True)
+    replied_at = models.DateTimeField(null=True, blank=True)
+    replied_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return str(self.mandate.deputy)
+
+
+class Reopening(models.Model):
+    """A final appraisal was opened again. What had been final is kept here."""
+
+    appraisal = models.ForeignKey(Appraisal, models.PROTECT, related_name="reopenings")
+    reason = models.CharField(max_length=300)
+    made_at = models.DateTimeField(auto_now_add=True)
+    made_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
+    finalised_at = models.DateTimeField(null=True)
+    results = models.JSONField()  # mandate ID → [total, band]
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.reason
 
 
 class YearOutcome(models.Model):

@@ -2,11 +2,13 @@
 
 from django.db.models import Q, QuerySet
 
-from evaluation.appraisal.models import Appraisal, DeputyAppraisal, YearOutcome
+from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, YearOutcome
+from evaluation.appraisal.states import AppraisalState
 from evaluation.core.models import Job
+from evaluation.points.terms import terms_in
 from evaluation.roster.audiences import READ_APPRAISALS
 from evaluation.roster.lapsing import lapsed
-from evaluation.roster.models import Congress, Mandate, Membership
+from evaluation.roster.models import Congress, Mandate, Membership, Term
 from evaluation.roster.seats import not_ended
 from evaluation.roster.states import Role
 
@@ -17,17 +19,49 @@ def last_job(congress: Congress) -> Job | None:
 
 
 def appraisals_of(by: Membership) -> QuerySet[Appraisal]:
-    here = Appraisal.objects.filter(congress=by.congress_id).select_related("congress")
+    here = Appraisal.objects.filter(congress=by.congress_id).select_related("congress", "term")
     return here if by.role in {*READ_APPRAISALS, Role.SYSTEM} else here.none()
 
 
+def free_term(congress: Congress, year: int) -> Term | None:
+    """Of the year's terms that have no appraisal for it, the one that had most of the year."""
+    taken = set(congress.appraisals.filter(year=year).values_list("term", flat=True))
+    return next((term for term in terms_in(congress.pk, year) if term.pk not in taken), None)
+
+
+SHOWN = Q(appraisal__check_until__isnull=False) | Q(appraisal__state=AppraisalState.FINAL)
+
+
+def rows_visible_to(by: Membership) -> QuerySet[DeputyAppraisal]:
+    """All for the office and the presidium; a deputy's own once deputies are asked to check, or it is final."""
+    own = by.role == Role.DEPUTY and by.ended_at is None
+    seen = SHOWN & Q(mandate__deputy=by.deputy_id or 0) if own else Q(appraisal__in=appraisals_of(by))
+    rows = DeputyAppraisal.objects.filter(seen, appraisal__congress=by.congress_id)
+    return rows.select_related("appraisal__congress", "appraisal__term", "mandate__deputy")
+
+
+def objections_visible_to(by: Membership) -> QuerySet[AppraisalObjection]:
+    own = by.role == Role.DEPUTY and by.ended_at is None
+    seen = Q(mandate__deputy=by.deputy_id or 0) if own else Q(appraisal__in=appraisals_of(by))
+    return AppraisalObjection.objects.filter(seen, appraisal__congress=by.congress_id)
+
+
+def without_score(appraisal: Appraisal) -> QuerySet[DeputyAppraisal]:
+    """Those for whom a source is missing. An exemption or a veto needs no score."""
+    return deputy_appraisals(appraisal).filter(total=None, exempt="", veto="")
+
+
 def deputy_appraisals(appraisal: Appraisal, show: str = "") -> QuerySet[DeputyAppraisal]:
-    """In the order of the roster. `show`: “best” for the highest band (先进推荐), “talk” where a talk is due."""
+    """In the order of the roster. `show`: “best” for the highest band (先进推荐), “talk” where a talk is due,
+    “exempt” for those who are not appraised.
+    """
     found = appraisal.deputy_appraisals.select_related("mandate__deputy", "mandate__group")
     if show == "best":
         found = found.filter(band=appraisal.scheme.bands[0].title, talk=False)
     if show == "talk":
         found = found.filter(talk=True)
+    if show == "exempt":
+        found = found.exclude(exempt="")
     return found.order_by("mandate__group__order", "mandate__deputy__pinyin", "pk")
 
 

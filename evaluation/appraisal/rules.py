@@ -1,13 +1,16 @@
 """A year's appraisal: sources with weights, bands, and when a talk is due. Pure."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import ROUND_HALF_UP, Decimal
+from typing import Literal
 
-from evaluation.points.rules import Band, Completeness
+from evaluation.points.rules import LEAST_MONTHS, Band, Completeness, Table, highest_first
 
 HUNDRED = Decimal(100)
 RESULT, RECORDS = "result", "records"  # computed by the system; other sources are imported
+VETOED, NOT_APPRAISED = "一票否决", "不参加考核"  # in place of a band
+HIGHEST_TOTAL = Decimal("9999.9")  # that can be stored
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,7 +24,13 @@ class Source:
 
 @dataclass(frozen=True, slots=True)
 class Scheme:
-    """`poor_years` consecutive poor years in a term call for a talk. There are no automatic consequences."""
+    """`poor_years` consecutive poor years in a term call for a talk. There are no automatic consequences.
+
+    full_points   the points that count as 100. Without it, points alone count as they are, and beside others up to 100
+    without_turn  whoever had no turn to report gets the average of those who did, or is judged by the other sources
+    least_months  of service in the year; with fewer a deputy is not appraised (不参加考核)
+    by_service    the points of part of a year are converted to a whole year
+    """
 
     key: str
     name: str
@@ -32,6 +41,23 @@ class Scheme:
     bands: tuple[Band, ...]
     poor_years: int = 2
     note: str = ""
+    full_points: Decimal | None = None
+    without_turn: Literal["average", "others"] = "others"
+    least_months: int = LEAST_MONTHS
+    by_service: bool = False
+    ranks: bool = False
+
+    def weighs(self, key: str) -> bool:
+        return any(source.key == key for source in self.sources)
+
+    @property
+    def is_points_alone(self) -> bool:
+        return [source.key for source in self.sources] == [RECORDS]
+
+    def out_of_hundred(self, key: str, score: Decimal) -> Decimal:
+        if key == RECORDS and self.full_points:
+            return min(score * HUNDRED / self.full_points, HUNDRED)
+        return min(score, HIGHEST_TOTAL if self.is_points_alone else HUNDRED)
 
     @property
     def handed_in(self) -> tuple[Source, ...]:
@@ -46,8 +72,22 @@ class Scheme:
         """The weighted mean of the available scores, to one decimal place."""
         there = [source for source in self.sources if source.key in scores]
         weight = sum(source.weight for source in there)
-        summed = sum((min(scores[source.key], HUNDRED) * source.weight for source in there), Decimal(0))
-        return (summed / (weight or 1)).quantize(Decimal("0.1"), ROUND_HALF_UP)
+        summed = sum(self.out_of_hundred(source.key, scores[source.key]) * source.weight for source in there)
+        return (Decimal(summed) / (weight or 1)).quantize(Decimal("0.1"), ROUND_HALF_UP)
+
+
+def with_bands_of(scheme: Scheme, table: Table) -> Scheme:
+    """The scheme with the bands that the office has adopted for its points, where they fit the scheme's scale."""
+    bands = highest_first(table.bands)
+    if not bands or not scheme.weighs(RECORDS) or bands[0].at_least is None:
+        return scheme
+    if not scheme.is_points_alone and bands[0].at_least > HUNDRED:
+        return scheme
+    if bands[-1].at_least is not None:
+        bands = (*bands, Band(f"不满{bands[-1].at_least.normalize():f}分", talk=True))
+    if not any(band.talk for band in bands):  # else no year could ever be a poor one
+        bands = (*bands[:-1], replace(bands[-1], talk=True))
+    return replace(scheme, bands=bands)
 
 
 def worth_of(counts: Sequence[int]) -> Decimal | None:

@@ -1,7 +1,10 @@
 """Appraisals as data: the TOML files in `presets/`, and the same form in the database."""
 
+import json
 import tomllib
 from collections.abc import Mapping
+from dataclasses import asdict
+from decimal import Decimal
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -10,6 +13,7 @@ from evaluation.appraisal.rules import Scheme, Source
 from evaluation.points.schemes import band_from
 
 PRESETS = Path(__file__).parent / "presets"
+AS_BEFORE = "as_before"  # in place of a preset's key: the rules of the latest appraisal
 
 
 def raw_presets() -> dict[str, dict[str, Any]]:
@@ -25,4 +29,11 @@ def presets() -> dict[str, Scheme]:
 
 def scheme_from(data: Mapping[str, Any]) -> Scheme:
     sources = tuple(Source(**source) for source in data["sources"])
-    return Scheme(**{**data, "sources": sources, "bands": tuple(map(band_from, data["bands"]))})
+    full_points = Decimal(str(data["full_points"])) if data.get("full_points") else None
+    bands = tuple(map(band_from, data["bands"]))
+    return Scheme(**{**data, "sources": sources, "bands": bands, "full_points": full_points})
+
+
+def scheme_data(scheme: Scheme) -> dict[str, Any]:
+    """Plain values, with decimals as text."""
+    return dict(json.loads(json.dumps(asdict(scheme), default=str)))

@@ -10,6 +10,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
+from evaluation.appraisal.rules import RESULT
 from evaluation.core.tables import Column, NumberColumn, Table, by_name
 from evaluation.core.wording import join_words
 from evaluation.points.wording import number
@@ -30,8 +31,10 @@ class SourceColumn(NumberColumn):
         super().__init__(source.title, accessor="scores")
         self.key = source.key
 
-    def render(self, value: Any, record: object, bound_column: Any) -> object:  # noqa: ARG002 - as the library calls it
-        return number(round(Decimal(value[self.key]), 1)) if self.key in value else ""
+    def render(self, value: Any, record: Any, bound_column: Any) -> object:  # noqa: ARG002 - as the library calls it
+        score = number(round(Decimal(value[self.key]), 1)) if self.key in value else ""
+        is_average = self.key == RESULT and record.averaged
+        return gettext("%(score)s (average)") % {"score": score} if is_average else score
 
     def value(self, value: Any) -> object:
         return Decimal(value[self.key]) if self.key in value else None
@@ -42,7 +45,7 @@ class DeputyAppraisalsTable(Table):
     looks = "cards brief named"
     name = Column(
         _("Deputy"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin",
-        linkify=("duty_file", [A("mandate_id")]),
+        linkify=("deputy_appraisal", [A("appraisal__code"), A("mandate_id")]),
     )  # fmt: skip
     group = Column(_("Group"), accessor="mandate__group__name", visible=False)
     total = NumberColumn(_("Total score"), order_by="total")
@@ -51,9 +54,14 @@ class DeputyAppraisalsTable(Table):
 
     def __init__(self, rows: QuerySet[DeputyAppraisal], appraisal: Appraisal) -> None:
         self.scheme, self.title = appraisal.scheme, gettext("%(year)s appraisal") % {"year": appraisal.year}
-        sources = [(f"source_{source.key}", SourceColumn(source)) for source in self.scheme.sources]
+        sources: list[tuple[str, NumberColumn]] = [
+            (f"source_{source.key}", SourceColumn(source)) for source in self.scheme.sources
+        ]
         names = [name for name, _column in sources]
-        super().__init__(rows, extra_columns=sources, sequence=("name", "group", *names, "total", "band", "talk"))
+        sources += [("rank", NumberColumn(_("Rank"), order_by="rank"))] if self.scheme.ranks else []
+        super().__init__(
+            rows, extra_columns=sources, sequence=("name", "group", *names, "total", "band", "...", "talk")
+        )
 
     def render_total(self, value: Decimal | None) -> str:
         return "" if value is None else number(value)
@@ -63,7 +71,9 @@ class DeputyAppraisalsTable(Table):
 
     def render_talk(self, record: DeputyAppraisal) -> SafeString | str:
         if record.talk:
-            return format_html('<span class="state late">{}</span>', gettext("Formal talk needed"))
+            return format_html('<span class="state late">{}</span> {}', gettext("Formal talk needed"), record.veto)
+        if record.exempt:
+            return record.exempt
         missing = join_words(source.title for source in self.scheme.missing(record.scores))
         return gettext("missing: %(sources)s") % {"sources": missing} if missing else ""
 

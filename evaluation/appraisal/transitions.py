@@ -2,10 +2,16 @@
 
 from functools import partial
 
-from evaluation.appraisal.errors import AlreadyFinal
-from evaluation.appraisal.models import Appraisal
+from django.db.models import Exists, OuterRef, Q
+
+from evaluation.appraisal.errors import AlreadyFinal, NotFinal, NotShown, ObjectionWaiting, RepliedBefore
+from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal
+from evaluation.appraisal.queries import SHOWN, objections_visible_to
 from evaluation.appraisal.states import AppraisalState
-from evaluation.core.transitions import Transition
+from evaluation.core.recording import Owner, Recordable
+from evaluation.core.transitions import Condition, Transition
+from evaluation.duty.recording import recorder
+from evaluation.duty.relations import oneself, own
 from evaluation.roster.models import Congress
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
@@ -26,3 +32,26 @@ MAKE_FILES = of_congress("appraisal.make_duty_files")
 TAKE_RATINGS = of_appraisal("appraisal.take_ratings")
 WORK_OUT = of_appraisal("appraisal.work_out")
 FINALISE = of_appraisal("appraisal.finalise", to=AppraisalState.FINAL)
+EDIT_SCHEME = of_appraisal("appraisal.edit_scheme")
+ASK_TO_CHECK = of_appraisal("appraisal.ask_to_check")
+REOPEN = of_appraisal("appraisal.reopen", within={AppraisalState.FINAL}, not_now=NotFinal, to=AppraisalState.OPEN)
+
+OFFICE = staff(Role.ORGANISER, congress="appraisal__congress")
+WAITING = AppraisalObjection.objects.filter(appraisal=OuterRef("appraisal"), mandate=OuterRef("mandate"), reply="")
+of_row = partial(
+    Transition, rows=DeputyAppraisal.objects.select_related("appraisal__congress", "mandate__deputy").all,
+    locks=["appraisal"],
+)  # fmt: skip
+
+EXEMPT = of_row(
+    "appraisal.set_exemption", who=OFFICE, never=oneself,
+    needs=[Condition(Q(appraisal__state=AppraisalState.OPEN), AlreadyFinal)],
+)  # fmt: skip
+OBJECT = of_row(
+    "appraisal.object", who=own, needs=[Condition(SHOWN, NotShown), Condition(~Q(Exists(WAITING)), ObjectionWaiting)],
+    recorded=Recordable(recorder, lambda row: [Owner.of_deputy(row.mandate.deputy)], objections_visible_to),
+)  # fmt: skip
+REPLY = Transition(
+    "appraisal.reply_to_objection", rows=AppraisalObjection.objects.select_related("appraisal", "mandate__deputy").all,
+    who=OFFICE, never=oneself, needs=[Condition(Q(reply=""), RepliedBefore)],
+)  # fmt: skip

@@ -1,6 +1,6 @@
 from django.urls import path
 
-from evaluation.appraisal import views
+from evaluation.appraisal import fixing_views, views
 
 urlpatterns = [
     path("duty-file/<int:number>/", views.duty_file, name="duty_file"),
@@ -17,4 +17,20 @@ urlpatterns = [
     path("appraisals/<slug:code>/ratings/", views.take_ratings, name="take_ratings"),
     path("appraisals/<slug:code>/work-out/", views.work_out_anew, name="work_out_appraisal"),
     path("appraisals/<slug:code>/finalise/", views.finalise_appraisal, name="finalise_appraisal"),
+    path("appraisals/<slug:code>/rules/", fixing_views.edit_scheme, name="edit_appraisal_rules"),
+    path("appraisals/<slug:code>/check/", fixing_views.ask_to_check, name="ask_to_check_appraisal"),
+    path("appraisals/<slug:code>/confirm/", fixing_views.confirm_appraisal, name="confirm_appraisal"),
+    path("appraisals/<slug:code>/reopen/", fixing_views.reopen_appraisal, name="reopen_appraisal"),
+    path("appraisals/<slug:code>/own/", fixing_views.own_appraisal, name="own_appraisal"),
+    path("appraisals/<slug:code>/of/<int:number>/", fixing_views.deputy_appraisal, name="deputy_appraisal"),
+    path("appraisals/<slug:code>/of/<int:number>/exempt/", fixing_views.set_exemption, name="set_exemption"),
+    path(
+        "appraisals/<slug:code>/of/<int:number>/object/", fixing_views.object_to_appraisal, name="object_to_appraisal"
+    ),
+    path("appraisals/objections/<int:number>/", fixing_views.appraisal_objection, name="appraisal_objection"),
+    path(
+        "appraisals/objections/<int:number>/reply/",
+        fixing_views.reply_to_appraisal_objection,
+        name="reply_to_appraisal_objection",
+    ),
 ]

@@ -16,7 +16,7 @@ from evaluation.appraisal import actions, papers
 from evaluation.appraisal.forms import AllowanceForm, BeginForm, TableFileForm
 from evaluation.appraisal.importers import EarlierResultsImporter, RatingsImporter
 from evaluation.appraisal.models import Appraisal, FileKit
-from evaluation.appraisal.presenters.appraisal import AppraisalPage
+from evaluation.appraisal.presenters.appraisal import AppraisalPage, title_of
 from evaluation.appraisal.presenters.duty_file import DutyFile
 from evaluation.appraisal.presenters.term_change import TermChange
 from evaluation.appraisal.queries import appraisals_of, deputy_appraisals, last_job
@@ -26,6 +26,7 @@ from evaluation.appraisal.transitions import (
     END_ACCOUNTS,
     FINALISE,
     MAKE_FILES,
+    REOPEN,
     TAKE_EARLIER,
     TAKE_RATINGS,
     WORK_OUT,
@@ -36,7 +37,9 @@ from evaluation.core.tables import as_excel, render_list, wants_excel
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.duty.queries import people_in
+from evaluation.points.ledger import counts_quickly
 from evaluation.points.queries import is_running
+from evaluation.points.queries import last_job as last_points_job
 from evaluation.points.wording import number
 from evaluation.roster.audiences import READ_APPRAISALS, READ_DUTY_FILES
 from evaluation.roster.importing import Importer
@@ -83,13 +86,17 @@ def appraisals(request: MemberRequest) -> HttpResponse:
     by = request.membership
     if request.method == "POST":
         BEGIN.permit(by, by.congress)
-    facts = {"appraisals": appraisals_of(by), "begins": BEGIN.role_may(by), "earlier": TableFileForm(prefix="earlier")}
+    several = by.congress.terms.count() > 1
+    listed = [(each, title_of(each, with_term=several)) for each in appraisals_of(by)]
+    facts = {"appraisals": listed, "begins": BEGIN.role_may(by), "earlier": TableFileForm(prefix="earlier")}
     job = last_job(by.congress)
     facts |= {"job": job if is_running(job) else None, "kit": FileKit.objects.filter(congress=by.congress_id).first()}
     return answer(
         request,
         partial(actions.begin_appraisal, congress=by.congress),
-        BeginForm(posted(request), initial={"year": timezone.localdate().year, "scheme": "halves"}),
+        BeginForm(
+            posted(request), congress=by.congress, initial={"year": timezone.localdate().year, "scheme": "halves"}
+        ),
         template="appraisal/appraisals.html",
         facts=facts,
         then=lambda appraisal: redirect("appraisal", appraisal.code),
@@ -103,7 +110,9 @@ def appraisal(request: MemberRequest, code: str) -> HttpResponse:
     page = AppraisalPage(found, request.GET.get("show", ""))
     may_finalise = allowed(request.membership, FINALISE, found)
     form = TableFileForm() if may_finalise and page.scheme.handed_in else None
-    facts = {"page": page, "may_finalise": may_finalise, "form": form}
+    job = last_points_job(found.congress) if may_finalise else None
+    facts = {"page": page, "may_finalise": may_finalise, "form": form, "job": job if is_running(job) else None}
+    facts["may_reopen"] = allowed(request.membership, REOPEN, found)
     table = DeputyAppraisalsTable(deputy_appraisals(found, page.show), found)
     return render_list(request, table, "appraisal/appraisal.html", facts)
 
@@ -142,13 +151,15 @@ def take_ratings(request: MemberRequest, code: str) -> HttpResponse:
 @only_who_may(WORK_OUT)
 def work_out_anew(request: MemberRequest, code: str) -> HttpResponse:
     actions.work_out_anew(appraisal=_appraisal(request, code), by=request.membership)
-    return redirect("appraisal", code)
+    return redirect("confirm_appraisal" if "confirm" in request.POST else "appraisal", code)
 
 
 @require_POST
 @only_who_may(FINALISE)
 def finalise_appraisal(request: MemberRequest, code: str) -> HttpResponse:
-    actions.finalise_appraisal(appraisal=_appraisal(request, code), by=request.membership)
+    asked = _appraisal(request, code)
+    finalise = actions.finalise_appraisal if counts_quickly(asked.congress, asked.year) else actions.ask_to_finalise
+    finalise(appraisal=asked, by=request.membership)
     return redirect("appraisal", code)
 
 

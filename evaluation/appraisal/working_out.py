@@ -2,20 +2,30 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
+from datetime import date
 from decimal import Decimal
+from typing import Any
 
 from django.db import transaction
+from django.db.models import F, QuerySet
 from django.utils import timezone
 
-from evaluation.appraisal.models import Appraisal, DeputyAppraisal, YearOutcome
-from evaluation.appraisal.rules import RECORDS, RESULT, Scheme, is_reason_to_talk, worth_of
+from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Exemption, YearOutcome
+from evaluation.appraisal.queries import free_term
+from evaluation.appraisal.rules import NOT_APPRAISED, RECORDS, RESULT, VETOED, Scheme, is_reason_to_talk, worth_of
 from evaluation.appraisal.states import AppraisalState
-from evaluation.points.queries import counted_mandates, points_in
-from evaluation.points.rules import band_of
+from evaluation.core import todos
+from evaluation.duty.mandates import days_served
+from evaluation.points.models import YearScore
+from evaluation.points.queries import counted_mandates, table_of
+from evaluation.points.rules import band_of, ranks_of
+from evaluation.points.terms import months_served
 from evaluation.result.models import Result
-from evaluation.roster.models import Congress
+from evaluation.roster.models import Congress, Mandate
 
 Scores = dict[str, Decimal]
+NOT_IN_IT = "该代表已不在本次考核范围内。"
+CALCULATED = ("scores", "total", "band", "is_poor", "talk", "veto", "exempt", "averaged", "rank")
 
 
 def work_out_open(congress: Congress) -> None:
@@ -27,57 +37,112 @@ def work_out_open(congress: Congress) -> None:
 
 
 def work_out(appraisal: Appraisal) -> None:
-    """Replace all rows with ones calculated from the current scores."""
-    people = counted_mandates(appraisal.congress, appraisal.year)
-    mandates, scheme = list(people.order_by("pk").values_list("pk", flat=True)), appraisal.scheme
-    earlier, scores = poor_years(mandates, appraisal.year), _scores(appraisal, scheme, mandates)
-    appraisal.deputy_appraisals.all().delete()
-    rows = (_appraise(appraisal, scheme, mandate, scores[mandate], earlier.get(mandate, [])) for mandate in mandates)
-    DeputyAppraisal.objects.bulk_create(rows, batch_size=1000)
-    appraisal.worked_out_at = timezone.now()
-    appraisal.save(update_fields=["worked_out_at"])
-
-
-def _appraise(
-    appraisal: Appraisal, scheme: Scheme, mandate: int, scores: Scores, earlier: list[bool]
-) -> DeputyAppraisal:
-    total = scheme.total(scores) if scores and not scheme.missing(scores) else None
-    band = band_of(scheme.bands, total) if total is not None else None
-    poor = band is not None and band.talk
-    return DeputyAppraisal(
-        appraisal=appraisal, mandate_id=mandate, total=total, band=band.title if band else "", is_poor=poor,
-        talk=is_reason_to_talk([*earlier, poor], scheme.poor_years),
-        scores={source: str(points) for source, points in scores.items()},
-    )  # fmt: skip
-
-
-def _scores(appraisal: Appraisal, scheme: Scheme, mandates: Collection[int]) -> defaultdict[int, Scores]:
-    """Collect each mandate's scores by source."""
-    found: defaultdict[int, Scores] = defaultdict(dict)
-    sources = {source.key for source in scheme.sources}
-    if RECORDS in sources:
-        for mandate, points in points_in(appraisal.year, mandates).items():
-            found[mandate][RECORDS] = points
-    if RESULT in sources:
-        for mandate, points in _results(appraisal.year, mandates):
-            found[mandate][RESULT] = points
-    for rating in appraisal.ratings.filter(mandate__in=mandates, source__in=sources):
-        found[rating.mandate_id][rating.source] = rating.points
-    return found
-
-
-def _results(year: int, mandates: Collection[int]) -> Iterator[tuple[int, Decimal]]:
-    """Yield evaluation results as scores. A result only counts once the deputy has been told."""
-    notified = Result.objects.filter(
-        assessment__plan__year=year, assessment__mandate__in=mandates, notified_at__isnull=False
+    """Calculate all rows from the current scores."""
+    scheme, year = appraisal.scheme, appraisal.year
+    appraisal.term = appraisal.term or free_term(appraisal.congress, year)
+    mandates = counted_mandates(appraisal.congress, year, appraisal.term).select_related("term").order_by("pk")
+    points = {score.mandate_id: score for score in YearScore.objects.filter(year=year, mandate__in=mandates)}
+    seats: defaultdict[int, list[Mandate]] = defaultdict(list)  # a deputy of two levels is appraised once
+    for mandate in mandates:
+        seats[mandate.deputy_id].append(mandate)
+    scores, earlier = _scores(appraisal, mandates), poor_years(mandates.values("pk"), year)
+    average = (
+        _average([of[RESULT] for of in scores.values() if RESULT in of]) if scheme.without_turn == "average" else None
     )
-    for result in notified.select_related("assessment").prefetch_related("grades"):
-        worth = worth_of([grade.count for grade in result.grades.all()])
-        if worth is not None and result.assessment.mandate_id:
-            yield result.assessment.mandate_id, worth
+    decided = {exemption.mandate_id: exemption for exemption in appraisal.exemptions.all()}
+    rows, given = [], _given_points(appraisal)
+    for own in seats.values():
+        mandate = max(own, key=lambda mandate: months_served(mandate, year))
+        counted = [points[each.pk] for each in own if each.pk in points]
+        of = {source: score for each in own for source, score in scores[each.pk].items()}
+        if counted and scheme.weighs(RECORDS):
+            of[RECORDS] = max(score.points for score in counted)
+            if scheme.by_service:
+                of[RECORDS] = _for_whole_year(of[RECORDS], given, mandate, year)
+        row = DeputyAppraisal(
+            appraisal=appraisal, mandate_id=mandate.pk, veto=max((score.veto for score in counted), default=""),
+            exempt=_why_exempt(scheme, months_served(mandate, year), decided.get(mandate.pk)),
+        )  # fmt: skip
+        if average is not None and RESULT not in of and not row.exempt:
+            of[RESULT], row.averaged = average, True
+        rows.append(_appraised(row, scheme, of, earlier.get(mandate.pk, [])))
+    _save(appraisal, scheme, rows)
 
 
-def poor_years(mandates: Collection[int], before: int) -> dict[int, list[bool]]:
+def _appraised(row: DeputyAppraisal, scheme: Scheme, scores: Scores, earlier: list[bool]) -> DeputyAppraisal:
+    """A veto stands above any score, and above an exemption."""
+    row.scores = {source: str(points) for source, points in scores.items()}
+    row.total = scheme.total(scores) if scores and not scheme.missing(scores) and not row.exempt else None
+    band = band_of(scheme.bands, row.total) if row.total is not None else None
+    row.band = VETOED if row.veto else NOT_APPRAISED if row.exempt else band.title if band else ""
+    row.is_poor = bool(row.veto) or (band is not None and band.talk)
+    row.talk = bool(row.veto) or is_reason_to_talk([*earlier, row.is_poor], scheme.poor_years)
+    return row
+
+
+def _save(appraisal: Appraisal, scheme: Scheme, rows: list[DeputyAppraisal]) -> None:
+    """Rows keep their IDs: a deputy may have one open."""
+    ranked = {row.mandate_id: row.total for row in rows if scheme.ranks and row.total is not None and not row.veto}
+    ranks = ranks_of(ranked.values())
+    for row in rows:
+        row.rank = ranks[ranked[row.mandate_id]] if row.mandate_id in ranked else None
+    gone = {*appraisal.deputy_appraisals.values_list("mandate", flat=True)} - {row.mandate_id for row in rows}
+    appraisal.deputy_appraisals.filter(mandate__in=gone).delete()
+    unanswerable = appraisal.objections.filter(mandate__in=gone, reply="")
+    for objection in unanswerable:  # its page is gone, and it must not hold up the others
+        objection.reply, objection.replied_at = NOT_IN_IT, timezone.now()
+        objection.save(update_fields=["reply", "replied_at"])
+        todos.refresh(AppraisalObjection, [objection.pk])
+    DeputyAppraisal.objects.bulk_create(
+        rows, 1000, update_conflicts=True, unique_fields=["appraisal", "mandate"], update_fields=CALCULATED
+    )
+    appraisal.worked_out_at = timezone.now()
+    appraisal.save(update_fields=["worked_out_at", "term"])
+
+
+def _why_exempt(scheme: Scheme, months: int, decided: Exemption | None) -> str:
+    """Stored with the result, so in the language of the papers."""
+    if decided:
+        return decided.reason if decided.is_exempt else ""
+    return f"当年任职不满{scheme.least_months}个月" if months < scheme.least_months else ""
+
+
+def _given_points(appraisal: Appraisal) -> Decimal:
+    """What everybody starts the year with."""
+    table = table_of(appraisal.congress, appraisal.year)
+    return sum((line.points for line in table.rules.lines if line.granted), table.rules.base) if table else Decimal(0)
+
+
+def _for_whole_year(points: Decimal, given: Decimal, mandate: Mandate, year: int) -> Decimal:
+    """Given points are not earned by the day, and a deduction is not made larger."""
+    first, last = date(year, 1, 1), date(year, 12, 31)
+    days, whole = max(days_served(mandate, first, last), 1), (last - first).days + 1
+    return max(points, round(given + (points - given) * whole / days, 2))
+
+
+def _average(scores: Collection[Decimal]) -> Decimal | None:
+    return sum(scores, Decimal(0)) / len(scores) if scores else None
+
+
+def _scores(appraisal: Appraisal, mandates: QuerySet[Mandate]) -> defaultdict[int, Scores]:
+    """Each mandate's evaluation result and imported scores. A result only counts once the deputy has been told."""
+    scores: defaultdict[int, Scores] = defaultdict(dict)
+    sources = {source.key for source in appraisal.scheme.sources}
+    results: defaultdict[int, list[Decimal]] = defaultdict(list)
+    notified = Result.objects.filter(
+        assessment__plan__year=appraisal.year, assessment__mandate__in=mandates, notified_at__isnull=False
+    ).annotate(mandate=F("assessment__mandate"))
+    for result in notified.prefetch_related("grades") if RESULT in sources else ():
+        if (worth := worth_of([grade.count for grade in result.grades.all()])) is not None:
+            results[result.mandate].append(worth)
+    for mandate, worths in results.items():
+        scores[mandate][RESULT] = sum(worths, Decimal(0)) / len(worths)
+    for rating in appraisal.ratings.filter(mandate__in=mandates, source__in=sources):
+        scores[rating.mandate_id][rating.source] = rating.points
+    return scores
+
+
+def poor_years(mandates: Collection[int] | QuerySet[Mandate, Any], before: int) -> dict[int, list[bool]]:
     """Flag each preceding year as poor or not, oldest first, back to the nearest gap. A mandate covers one term."""
     known: defaultdict[int, dict[int, bool]] = defaultdict(dict)
     earlier = YearOutcome.objects.filter(mandate__in=mandates, year__lt=before)

@@ -2,14 +2,11 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from datetime import date
 from decimal import Decimal
-from functools import cache
 
 from evaluation.duty.models import Attendance
-from evaluation.duty.queries import Fact, verified
 from evaluation.points.counting import Entry
-from evaluation.points.facts import entry_of
+from evaluation.points.facts import done_in
 from evaluation.points.ledger_file import ledger_layout, ledger_of
 from evaluation.points.queries import counted_mandates
 from evaluation.points.replay import Outcome, replay
@@ -58,13 +55,17 @@ def compare_year(congress: Congress, year: int, new: Table, old: Table | None) -
     """
     mandates = list(counted_mandates(congress, year).order_by("pk").values_list("pk", flat=True))
     asked = _at_once(year, mandates)
-    facts: dict[int, list[Fact]] = {}
-    for fact in verified(congress, date(year, 1, 1), date(year, 12, 31), asked):
-        facts.setdefault(fact.mandate_id, []).append(fact)
-    known = Mandate.objects.select_related("deputy").in_bulk(facts)
-    people = {known[pk].deputy.distinct_name: done for pk, done in facts.items()}
-    moves = compare(new, _entries(people, new), old, _entries(people, old) if old else {})
-    return moves, len(mandates) - len(asked)
+    known = Mandate.objects.select_related("deputy").in_bulk(asked)
+
+    def people(rules: Table) -> People:
+        """Somebody who was elected again within the year is one person."""
+        entries: dict[str, list[Entry]] = {}
+        for mandate, done in done_in(congress, year, asked, rules).items():
+            if done.entries or done.uncounted:
+                entries.setdefault(known[mandate].deputy.distinct_name, []).extend(done.entries)
+        return entries
+
+    return compare(new, people(new), old, people(old) if old else {}), len(mandates) - len(asked)
 
 
 def _at_once(year: int, mandates: list[int]) -> list[int]:
@@ -72,11 +73,6 @@ def _at_once(year: int, mandates: list[int]) -> list[int]:
     facts = Attendance.objects.filter(mandate__in=mandates, activity__begins_at__year=year).count()
     every = facts // MOST_FACTS + 1
     return mandates[::every]
-
-
-def _entries(people: Mapping[str, list[Fact]], rules: Table) -> People:
-    counting = cache(rules.counting)
-    return {name: [entry for fact in done if (entry := entry_of(fact, counting))] for name, done in people.items()}
 
 
 def compare_ledger(data: bytes, new: Table, old: Table | None) -> tuple[list[Move], list[Finding]]:

@@ -5,19 +5,21 @@ entries' points always add up to the score.
 """
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
-from decimal import Decimal
+from decimal import ROUND_HALF_UP, Decimal
 from itertools import groupby
 from typing import Literal
 
-from evaluation.points.rules import ZERO, Heading, Line, Period, Table
+from evaluation.points.rules import BASE, OPENING, ZERO, Heading, Line, Period, Table
 
-OWN_JOB, REFUSED = "本职", "不计"  # roles marking claims that score nothing
+OWN_JOB, REFUSED, TWICE = "本职", "不计", "重复"  # roles marking claims that score nothing
+ALL_SO_FAR = "累计"  # the role of an opening balance that stands for everything up to its day
+CENT = Decimal("0.01")
 MONTHS: dict[Period, int] = {"month": 1, "quarter": 3, "half_year": 6, "year": 12}
 
-Limit = Literal["own_job", "refused", "once", "cap", "heading", "total", "floor"]
-WORTHLESS: dict[str, Limit] = {OWN_JOB: "own_job", REFUSED: "refused"}
+Limit = Literal["own_job", "refused", "once", "cap", "heading", "total", "floor", "twice", "opening"]
+WORTHLESS: dict[str, Limit] = {OWN_JOB: "own_job", REFUSED: "refused", TWICE: "twice"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,6 +54,7 @@ class Score:
 
     awards: list[Award] = field(default_factory=list)
     talk: list[Line] = field(default_factory=list)
+    vetoes: list[Line] = field(default_factory=list)  # those of them that do so whatever the score
 
     @property
     def claimed(self) -> Decimal:
@@ -65,14 +68,30 @@ class Score:
 def count(table: Table, entries: Iterable[Entry]) -> Score:
     """Score one deputy's entries for a year. Entries for unknown lines are ignored."""
     by_line: dict[str, list[Entry]] = {line.code: [] for line in table.lines}
+    entries = list(entries)
     for entry in sorted(entries, key=lambda entry: (entry.day, entry.key)):
         by_line.get(entry.line, []).append(entry)
-    limited: list[Award] = []
+    limited = [Award(BASE, None, table.base, table.base)] if table.base else []
     bonus: list[Award] = []
     for heading in table.headings:
         (bonus if heading.bonus else limited).extend(_under(heading, by_line))
-    _fit(limited, None, table.cap, "total")
-    return Score([*limited, *bonus], [line for line in table.lines if _asks_for_talk(line, by_line[line.code])])
+    cap, talk = table.cap, [line for line in table.lines if _asks_for_talk(line, by_line[line.code])]
+    if opening := next((entry for entry in reversed(entries) if entry.line == OPENING.code), None):
+        if opening.role == ALL_SO_FAR:
+            _cover([*limited, *bonus], opening.day)
+        limited.insert(0, Award(OPENING, opening, opening.quantity, opening.quantity))
+        cap = None if cap is None else max(cap, opening.quantity)  # it may hold bonus points
+        talk = [line for line in talk if _is_veto(line, by_line[line.code])]  # a balance does not say what is missing
+    _fit(limited, None, cap, "total")
+    return Score([*limited, *bonus], talk, [line for line in talk if _is_veto(line, by_line[line.code])])
+
+
+def _cover(awards: Iterable[Award], until: date) -> None:
+    """An opening balance holds these points already."""
+    for award in awards:
+        if award.points and (award.entry is None or award.entry.day <= until):
+            award.claimed = award.points = ZERO
+            award.limited_by = "opening"
 
 
 def _under(heading: Heading, by_line: dict[str, list[Entry]]) -> list[Award]:
@@ -81,7 +100,7 @@ def _under(heading: Heading, by_line: dict[str, list[Entry]]) -> list[Award]:
         found = _of_line(line, by_line[line.code])
         _fit(found, None, line.cap, "cap")
         awards += found
-    emptied = any(line.empties and by_line[line.code] for line in heading.lines)
+    emptied = any(line.empties and _done(by_line[line.code]) for line in heading.lines)
     _fit(awards, heading.floor, ZERO if emptied else heading.cap, "heading")
     return awards
 
@@ -99,7 +118,8 @@ def _of_line(line: Line, entries: Sequence[Entry]) -> list[Award]:
 
 
 def _raw(line: Line, entry: Entry) -> Decimal:
-    return line.worth(entry.role) * entry.quantity
+    """To the hundredth, as the ledger stores it: else each count would post the remainder again."""
+    return (line.worth(entry.role) * entry.quantity).quantize(CENT, ROUND_HALF_UP)
 
 
 def _together(line: Line, entries: Sequence[Entry]) -> list[Award]:
@@ -108,7 +128,7 @@ def _together(line: Line, entries: Sequence[Entry]) -> list[Award]:
     awards = [Award(line, None, so_far, so_far)] if so_far else []
     for entry in entries:
         quantity += entry.quantity
-        value = line.value(quantity)
+        value = line.value(quantity).quantize(CENT, ROUND_HALF_UP)
         awards.append(Award(line, entry, value - so_far, value - so_far))
         so_far = value
     return awards
@@ -119,7 +139,7 @@ def _first_of_each(line: Line, entries: Sequence[Entry], period: Period) -> list
     for _number, same in groupby(entries, key=lambda entry: (entry.day.month - 1) // MONTHS[period]):
         for place, entry in enumerate(same):
             raw = _raw(line, entry)
-            points = ZERO if place else line.worth(entry.role) * min(entry.quantity, Decimal(1))
+            points = ZERO if place else _raw(line, replace(entry, quantity=min(entry.quantity, Decimal(1))))
             awards.append(Award(line, entry, raw, points, None if points == raw else "once"))
     return awards
 
@@ -142,6 +162,13 @@ def _fit(awards: Sequence[Award], low: Decimal | None, high: Decimal | None, lim
             missing -= spared
 
 
+def _done(entries: Sequence[Entry]) -> Decimal:
+    return sum((entry.quantity for entry in entries if entry.role not in WORTHLESS), ZERO)
+
+
+def _is_veto(line: Line, entries: Sequence[Entry]) -> bool:
+    return line.veto and _done(entries) > 0
+
+
 def _asks_for_talk(line: Line, entries: Sequence[Entry]) -> bool:
-    done = sum((entry.quantity for entry in entries if entry.role not in WORTHLESS), ZERO)
-    return (line.veto and done > 0) or done < line.least
+    return _is_veto(line, entries) or _done(entries) < line.least

@@ -27,8 +27,19 @@ def _line(line: Line, values: Mapping[str, Any]) -> Line:
 
 
 def with_line(table: Table, heading: str, line: Line) -> Table:
-    """Return a copy with `line` added under `heading`, creating the heading if needed."""
-    if all(one.title != heading for one in table.headings):
-        return replace(table, headings=(*table.headings, Heading(heading, (line,))))
-    headings = (replace(one, lines=(*one.lines, line)) if one.title == heading else one for one in table.headings)
-    return replace(table, headings=tuple(headings))
+    """Return a copy with `line` added under `heading`, creating the heading if needed.
+
+    A line that counted the new line's kind among others leaves that kind to it.
+    """
+    headings = [replace(old, lines=tuple(_making_way(each, line) for each in old.lines)) for old in table.headings]
+    if all(old.title != heading for old in headings):
+        headings.append(Heading(heading, ()))
+    added = (replace(old, lines=(*old.lines, line)) if old.title == heading else old for old in headings)
+    return replace(table, headings=tuple(added))
+
+
+def _making_way(old: Line, new: Line) -> Line:
+    left = tuple(kind for kind in old.counts if kind not in new.counts)
+    if new.by_hand or new.role != old.role or not left or left == old.counts:
+        return old
+    return replace(old, kinds=left, origin="local")

@@ -52,3 +52,24 @@ class QuarterShown(Refusal):
     what = _("Deputies have already been asked to check this quarter.")
     why = _("Each quarter is published once.")
     now = _("Open it from the list and publish it after the deadline.")
+
+
+class NeverScores(Refusal):
+    code = "points.never_scores"
+    what = _("This table cannot be adopted yet.")
+    why = _("These items could never score: %(titles)s.")
+    now = _("Open the draft. Say which records each one counts, or tick “Entered by hand”.")
+
+
+class NoSuchItem(Refusal):
+    code = "points.no_such_item"
+    what = _("Nothing was entered.")
+    why = _("The points table for %(year)s has no such item.")
+    now = _("Check the date, and choose an item of that year's table.")
+
+
+class LedgerBusy(Refusal):
+    code = "points.ledger_busy"
+    what = _("Another ledger is still being imported.")
+    why = _("Until it is in, rows that both have would count twice.")
+    now = _("Wait for it to finish, or undo it. Then confirm this one.")

@@ -1,62 +1,135 @@
 """Converts duty facts into entries for scoring."""
 
-from collections.abc import Callable, Collection, Iterator
-from dataclasses import dataclass
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from functools import cache
 
-from evaluation.duty.kinds import Part
-from evaluation.duty.models import Record
-from evaluation.duty.queries import Fact, verified
-from evaluation.duty.states import Reason, RecordState
-from evaluation.points.counting import OWN_JOB, REFUSED, Entry
-from evaluation.points.rules import Line, Table
+from django.db.models import Count
+
+from evaluation.duty.kinds import OPENING_ITEM, Kind, Part
+from evaluation.duty.models import Decision, Record
+from evaluation.duty.queries import Fact, facts_of, verified
+from evaluation.duty.states import Origin, Reason, RecordState
+from evaluation.points.counting import OWN_JOB, REFUSED, TWICE, WORTHLESS, Entry
+from evaluation.points.reports import REPORTED, reports_given
+from evaluation.points.rules import (
+    AMONG_OTHERS,
+    CO_SIGNER,
+    FIRST_OF_SEVERAL,
+    LEAD,
+    ON_LEAVE,
+    OPENING,
+    ZERO,
+    Line,
+    Table,
+)
 from evaluation.roster.models import Congress
 
-ROLES = {Part.LEAD: "领衔", Part.CO_SIGNER: "附议"}  # the role names used in points tables
+ROLES = {Part.LEAD: LEAD, Part.CO_SIGNER: CO_SIGNER}  # the role names used in points tables
+Counting = Callable[[str, str], Line | None]
+Signers = Mapping[tuple[str, date, str], int]  # kind, day and title of a suggestion or motion → how many signed
 
 
 @dataclass(frozen=True, slots=True)
 class YearEntries:
-    """What one deputy did in a year, with the titles by key."""
+    """What one deputy did in a year, with the titles by key. No line scores the `uncounted` facts."""
 
     entries: list[Entry]
     titles: dict[str, str]
+    uncounted: list[Fact] = field(default_factory=list)
 
 
-def entry_of(fact: Fact, counting: Callable[[str, str], Line | None], *, worthless: str = "") -> Entry | None:
+def entry_of(
+    fact: Fact, counting: Counting, *, worthless: str = "", line: Line | None = None, signers: int = 1
+) -> Entry | None:
     """Convert a fact, or return None if no line scores its kind. `worthless` is the reason it scores zero, if any.
 
-    `counting` is a cached `Table.counting`: there are millions of facts but only about thirty kinds.
+    `counting` is a cached `Table.counting`: there are millions of facts but only about thirty kinds. `line` is the one
+    that the fact names itself.
     """
-    role = ROLES.get(Part(fact.part), "") if fact.part else ""
-    line = counting(fact.kind, role)
+    role = fact.role or (ROLES.get(Part(fact.part), "") if fact.part else "")
+    if line is None and not (fact.item and fact.kind == Kind.OTHER):
+        line = counting(fact.kind, role)
+    if line is None and fact.kind == Kind.SESSION_LEAVE:
+        session = counting(Kind.SESSION, "")
+        line, role = session if session and ON_LEAVE in session.by_role else None, ON_LEAVE
     if line is None:
         return None
-    quantity = fact.quantity * (fact.half_days if line.unit == "half_day" else 1)
-    return Entry(line.code, fact.day, Decimal(quantity), worthless or role, fact.key)
+    quantity = _quantity(fact, line)
+    if signers > 1 and role == LEAD and FIRST_OF_SEVERAL in line.by_role:
+        role = FIRST_OF_SEVERAL
+    elif role == CO_SIGNER and AMONG_OTHERS in line.by_role:
+        role, quantity = AMONG_OTHERS, quantity / max(signers - 1, 1)
+    return Entry(line.code, fact.day, quantity, worthless or role, fact.key)
+
+
+def _quantity(fact: Fact, line: Line) -> Decimal:
+    """In the line's unit. A ledger states it so; an attendance has the length of its activity."""
+    if fact.amount is not None:
+        return fact.amount
+    if line.unit == "item" and fact.opinions and Kind.OPINION_COLLECTED in line.counts:
+        return Decimal(fact.opinions)
+    if line.unit == "day" and fact.key.startswith("attendance:"):
+        return Decimal(fact.half_days) / 2
+    return Decimal(fact.quantity * (fact.half_days if line.unit == "half_day" else 1))
 
 
 def done_in(congress: Congress, year: int, mandates: Collection[int], rules: Table) -> dict[int, YearEntries]:
     """Everything that these deputies did or claimed in the year."""
     first, last, counting = date(year, 1, 1), date(year, 12, 31), cache(rules.counting)
-    found = {mandate: YearEntries([], {}) for mandate in mandates}
-    counted = ((fact, "") for fact in verified(congress, first, last, mandates))
-    for fact, worthless in (*counted, *_refused(first, last, mandates)):
-        if entry := entry_of(fact, counting, worthless=worthless):
-            found[fact.mandate_id].entries.append(entry)
-            found[fact.mandate_id].titles[fact.key] = fact.title
-    return found
+    lines = {line.code: line for line in (*rules.lines, OPENING)}
+    records = Record.objects.filter(mandate__in=mandates, day__range=(first, last))
+    openings = facts_of(records.filter(item=OPENING_ITEM, state=RecordState.VERIFIED).order_by("pk"))
+    counted = (*verified(congress, first, last, mandates), *reports_given(year, mandates), *openings)
+    signers = _signers(congress, year) if any(AMONG_OTHERS in line.by_role for line in rules.lines) else {}
+    years = {mandate: YearEntries([], {}) for mandate in mandates}
+    second_hand: dict[int, dict[str, list[Entry]]] = defaultdict(lambda: {REPORTED: [], Origin.LEDGER: []})
+    for fact, worthless in (*((fact, "") for fact in counted), *_refused(first, last, mandates)):
+        done, signed_by = years[fact.mandate_id], signers.get((fact.kind, fact.day, fact.title), 1)
+        entry = entry_of(fact, counting, worthless=worthless, line=lines.get(fact.item), signers=signed_by)
+        if entry is None:
+            done.uncounted.extend([] if worthless else [fact])
+            continue
+        done.titles[fact.key] = fact.title
+        may_repeat = fact.origin in {REPORTED, Origin.LEDGER} and not worthless
+        (second_hand[fact.mandate_id][fact.origin] if may_repeat else done.entries).append(entry)
+    for mandate, origins in second_hand.items():
+        for entries in origins.values():
+            years[mandate].entries.extend(list(_beyond(years[mandate].entries, entries, lines)))
+    return years
+
+
+def _beyond(known: Iterable[Entry], further: Iterable[Entry], lines: Mapping[str, Line]) -> Iterator[Entry]:
+    """The further entries, less what is known already: the same item, on the same day, for the same points."""
+
+    def occasion(entry: Entry) -> tuple[str, date, Decimal]:
+        return entry.line, entry.day, lines[entry.line].worth(entry.role)
+
+    unmatched: dict[tuple[str, date, Decimal], Decimal] = defaultdict(Decimal)
+    for entry in known:
+        unmatched[occasion(entry)] += ZERO if entry.role in WORTHLESS else entry.quantity
+    for entry in further:
+        repeated = max(min(unmatched[occasion(entry)], entry.quantity), ZERO)
+        unmatched[occasion(entry)] -= repeated
+        if repeated and repeated == entry.quantity:
+            yield replace(entry, role=TWICE)
+        else:
+            yield replace(entry, quantity=entry.quantity - repeated)
+
+
+def _signers(congress: Congress, year: int) -> Signers:
+    signed = Record.objects.filter(congress=congress, day__year=year, state=RecordState.VERIFIED).exclude(part="")
+    rows = signed.order_by().values_list("kind", "day", "title").annotate(Count("pk"))
+    return {(kind, day, title): signers for kind, day, title, signers in rows}
 
 
 def _refused(first: date, last: date, mandates: Collection[int]) -> Iterator[tuple[Fact, str]]:
     """Yield rejected claims. They are listed with zero points so that they do not appear to be missing."""
     refused = Record.objects.filter(mandate__in=mandates, day__range=(first, last), state=RecordState.NOT_COUNTED)
-    for record in refused.prefetch_related("decisions"):
-        fact = Fact(
-            f"record:{record.pk}", record.mandate_id, record.kind, record.day, record.title,
-            quantity=record.quantity, part=record.part,
-        )  # fmt: skip
-        reasons = [decision.reason for decision in record.decisions.all() if decision.reason]
-        yield fact, OWN_JOB if reasons[-1:] == [Reason.OWN_JOB] else REFUSED
+    decisions = Decision.objects.filter(record__in=refused).exclude(reason="").order_by("pk")
+    reasons = {f"record:{record}": reason for record, reason in decisions.values_list("record", "reason")}
+    for fact in facts_of(refused.exclude(item=OPENING_ITEM)):
+        yield fact, OWN_JOB if reasons.get(fact.key) == Reason.OWN_JOB else REFUSED

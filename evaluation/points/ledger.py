@@ -12,14 +12,16 @@ from django.db import connection, transaction
 from django.db.models import Max, Sum
 from django.utils import timezone
 
-from evaluation.points.counting import Score, count
+from evaluation.points.counting import CENT, Score, count
 from evaluation.points.facts import YearEntries, done_in
 from evaluation.points.models import Entry, PointsTable, YearScore
 from evaluation.points.queries import counted_mandates, table_of
-from evaluation.points.rules import ZERO
-from evaluation.roster.models import Congress
+from evaluation.points.rules import LEAST_MONTHS, ZERO
+from evaluation.points.terms import months_served
+from evaluation.roster.models import Congress, Mandate
 
 AT_ONCE = 200  # deputies in one transaction
+WHILE_WAITING = 600  # deputies; any county
 COLUMNS = (
     "mandate_id", "table_id", "year", "key", "line", "turn", "day", "title", "claimed", "points", "limited_by",
 )  # fmt: skip
@@ -52,6 +54,11 @@ def count_year(congress: Congress, year: int, progress: Callable[[int, int], obj
     return added
 
 
+def counts_quickly(congress: Congress, year: int) -> bool:
+    """Whether somebody can wait for the count on a page. Otherwise a job does it, and shows its progress."""
+    return counted_mandates(congress, year).count() <= WHILE_WAITING
+
+
 def _count(congress: Congress, year: int, table: PointsTable, mandates: Collection[int]) -> int:
     """Count a batch of deputies. Without the lock, concurrent runs could post twice and a seal could miss entries."""
     lock_ledger(congress)
@@ -69,7 +76,7 @@ def _count(congress: Congress, year: int, table: PointsTable, mandates: Collecti
     ]
     if new:
         _post(new)
-    _write_scores(year, table, scores)
+    _write_scores(year, table, scores, done)
     return len(new)
 
 
@@ -87,7 +94,7 @@ def _posted(mandates: Collection[int], year: int) -> dict[int, dict[EntryKey, Po
     found: dict[int, dict[EntryKey, Posted]] = {mandate: {} for mandate in mandates}
     entries = Entry.objects.filter(mandate__in=mandates, year=year).order_by().values_list("mandate", "key", "line")
     for mandate, key, line, points, turn in entries.annotate(Sum("points"), Max("turn")):
-        found[mandate][key, line] = Posted(points, turn)
+        found[mandate][key, line] = Posted(points.quantize(CENT), turn)
     return found
 
 
@@ -113,30 +120,35 @@ def _missing(
 
 def _taken_back(mandate: int, year: int, left: dict[EntryKey, Posted]) -> Iterator[dict[str, object]]:
     """Yield reversals for the items in `left`, which were posted earlier but no longer count."""
+    if not any(known.points for known in left.values()):
+        return
+    entries = Entry.objects.filter(mandate=mandate, year=year).values_list("key", "line", "day", "title")
+    latest = {(key, line): {"day": day, "title": title, "claimed": ZERO} for key, line, day, title in entries}
     for (key, line), known in left.items():
         if known.points:
-            last = Entry.objects.get(mandate=mandate, year=year, key=key, line=line, turn=known.turn)
-            facts = {"day": last.day, "title": last.title, "claimed": ZERO}
-            yield {"key": key, "line": line, "turn": known.turn + 1, "points": -known.points, **facts}
+            yield {"key": key, "line": line, "turn": known.turn + 1, "points": -known.points, **latest[key, line]}
 
 
-def _write_scores(year: int, table: PointsTable, scores: dict[int, Score]) -> None:
+def _write_scores(year: int, table: PointsTable, scores: dict[int, Score], done: dict[int, YearEntries]) -> None:
     """Save the yearly totals shown in lists.
 
-    Bands and reasons for a talk are only set once the year is over, but a breach is flagged immediately.
+    Bands and reasons for a talk are only set once the year is over, and not after short service. A breach is flagged
+    immediately.
     """
-    is_over = year < timezone.localdate().year
+    past = Mandate.objects.filter(pk__in=scores).select_related("term") if year < timezone.localdate().year else ()
+    judged = {mandate.pk for mandate in past if months_served(mandate, year) >= LEAST_MONTHS}
     rules = table.rules
     rows = []
     for mandate, score in scores.items():
-        band = rules.band(score.points) if is_over else None
-        talk = "；".join(line.title for line in score.talk if is_over or line.veto)
+        band = rules.band(score.points) if mandate in judged else None
+        talk = "；".join(line.title for line in (score.talk if mandate in judged else score.vetoes))
         rows.append(
             YearScore(
                 mandate_id=mandate, congress_id=table.congress_id, year=year, claimed=score.claimed,
-                points=score.points,
+                points=score.points, uncounted=len(done[mandate].uncounted),
+                veto="；".join(line.title for line in score.vetoes)[:200],
                 band=band.title if band else "", talk=talk[:200],
             )
         )  # fmt: skip
-    values = ["claimed", "points", "band", "talk"]
+    values = ["claimed", "points", "band", "talk", "veto", "uncounted"]
     YearScore.objects.bulk_create(rows, update_conflicts=True, unique_fields=["mandate", "year"], update_fields=values)

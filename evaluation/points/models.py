@@ -77,6 +77,8 @@ class YearScore(models.Model):
     points = models.DecimalField(max_digits=8, decimal_places=2)
     band = models.CharField(max_length=20, blank=True)
     talk = models.CharField(max_length=200, blank=True)  # titles of the lines that call for a reminder talk
+    veto = models.CharField(max_length=200, blank=True, default="", db_default="")  # those of them that are vetoes
+    uncounted = models.PositiveIntegerField(default=0, db_default=0)  # verified records that no line scores
 
     class Meta:
         ordering = ["pk"]
@@ -85,6 +87,27 @@ class YearScore(models.Model):
 
     def __str__(self) -> str:
         return f"{self.mandate_id} {self.year}: {self.points}"
+
+
+class LedgerImport(models.Model):
+    """A ledger or a list of opening balances on its way into the duty records, and afterwards, to be undone."""
+
+    congress = models.ForeignKey(Congress, models.PROTECT, related_name="ledger_imports")
+    rows = models.JSONField(default=list)  # `entering.LedgerRow`s; emptied once they count
+    years = models.JSONField(default=list)
+    counts_since = models.DateTimeField(null=True, blank=True)
+    undone_at = models.DateTimeField(null=True, blank=True)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.source
+
+    @property
+    def source(self) -> str:
+        """How the `source` of its duty records begins."""
+        return f"ledger:{self.pk}:"
 
 
 class Seal(models.Model):

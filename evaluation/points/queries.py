@@ -14,7 +14,7 @@ from evaluation.duty.queries import start_of
 from evaluation.duty.states import THERE, ActivityState, Answer, Presence, RecordState
 from evaluation.points.models import PointsTable, Quarter, QuarterLine, YearScore
 from evaluation.points.states import QuarterState, TableState
-from evaluation.roster.models import Congress, Mandate, Membership
+from evaluation.roster.models import Congress, Mandate, Membership, Term
 from evaluation.roster.queries import SEES_WHOLE_CONGRESS, of_visible_mandates
 from evaluation.roster.relations import while_in_office
 from evaluation.roster.states import Role
@@ -29,12 +29,12 @@ def draft_of(congress: Congress) -> PointsTable | None:
     return congress.points_tables.filter(state=TableState.DRAFT).first()
 
 
-def counted_mandates(congress: Congress, year: int) -> QuerySet[Mandate]:
-    """The deputies who had a mandate in the year, in whole or in part."""
+def counted_mandates(congress: Congress, year: int, term: Term | None = None) -> QuerySet[Mandate]:
+    """The mandates that were held in the year, in whole or in part: of one term, or of all."""
     first, last = date(year, 1, 1), date(year, 12, 31)
     begun = Q(started_on=None, term__started_on__lte=last) | Q(started_on__lte=last)
     ended = Q(ended_on__lt=first) | Q(term__ended_on__lt=first)
-    return Mandate.objects.filter(begun, deputy__congress=congress).exclude(ended)
+    return Mandate.objects.filter(begun, Q(term=term) if term else Q(), deputy__congress=congress).exclude(ended)
 
 
 def points_in(year: int, mandates: Collection[int]) -> dict[int, Decimal]:

@@ -6,7 +6,7 @@ from decimal import Decimal
 from itertools import groupby
 
 from evaluation.points.counting import Entry, Limit, Score, count
-from evaluation.points.rules import ZERO, Band, Line, Table
+from evaluation.points.rules import BASE, OPENING, ZERO, Band, Line, Table
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +42,7 @@ def _by_year(table: Table, entries: Iterable[Entry]) -> list[Score]:
 
 def _outcome(name: str, table: Table, scores: list[Score]) -> Outcome:
     claimed, points = (sum((getattr(score, sort) for score in scores), ZERO) for sort in ("claimed", "points"))
-    lines = [total for line in table.lines if (total := _total(line, scores))]
+    lines = [total for line in (BASE, OPENING, *table.lines) if (total := _total(line, scores))]
     return Outcome(name, claimed, points, lines, table.band(scores[-1].points) if scores else None)
 
 

@@ -12,9 +12,10 @@ Period = Literal["month", "quarter", "half_year", "year"]
 Unit = Literal["time", "half_day", "day", "item"]
 Subject = Literal["deputy", "group", "village"]
 Origin = Literal["scheme", "ours", "local"]  # stated by the scheme, proposed by this product, changed by the office
-Completeness = Literal["complete", "partial", "reconstructed", "ours"]
+Completeness = Literal["complete", "partial", "reconstructed", "ours", "local"]
 
 ZERO = Decimal(0)
+LEAST_MONTHS = 6  # of service in a year, for it to be given a band. Our suggestion: no scheme that we know says
 PERIODS: tuple[Period, ...] = ("month", "quarter", "half_year", "year")
 
 
@@ -35,6 +36,7 @@ class Line:
     least        a yearly quantity below this calls for a reminder talk
     veto         any entry calls for a reminder talk, whatever the score
     empties      any entry caps the heading at zero
+    by_hand      no duty record scores it by itself: the office enters it, or imports it with a ledger
     """
 
     code: str
@@ -56,6 +58,7 @@ class Line:
     least: int = 0
     veto: bool = False
     empties: bool = False
+    by_hand: bool = False
 
     @property
     def counts(self) -> tuple[str, ...]:
@@ -70,6 +73,15 @@ class Line:
         if quantity >= self.expected:
             return self.points + (quantity - self.expected) * self.per_extra
         return self.points - (self.expected - quantity) * self.per_missing if self.per_missing else ZERO
+
+
+# What a score may hold besides the lines of its table. An opening balance has its points as its quantity.
+BASE = Line("base", "基础分", ZERO, granted=True)
+OPENING = Line("opening", "期初积分", Decimal(1), by_hand=True)
+LEAD, CO_SIGNER = "领衔", "附议"
+FIRST_OF_SEVERAL, AMONG_OTHERS = "联名第一人", "联名其他人"  # the others share one such award
+ON_LEAVE = "请假"  # from a session
+SIGNING_ROLES = (LEAD, CO_SIGNER, FIRST_OF_SEVERAL, AMONG_OTHERS)
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,6 +119,7 @@ class Table:
     cap: Decimal | None = None
     ranks: bool = False  # whether the published sheet is sorted by points and shows ranks
     note: str = ""
+    base: Decimal = ZERO  # everybody begins the year with these points (基础分)
 
     @property
     def lines(self) -> Iterator[Line]:
@@ -117,8 +130,9 @@ class Table:
         return _of_role(role, [line for line in self.lines if written in {line.code, line.title, *line.also}])
 
     def counting(self, kind: str, role: str = "") -> Line | None:
-        """The line that counts records of this kind."""
-        return _of_role(role, [line for line in self.lines if kind in line.counts])
+        """The line that counts records of this kind. One for another role does not."""
+        lines = [line for line in self.lines if kind in line.counts and not (line.by_hand or line.granted)]
+        return _of_role(role, [line for line in lines if not role or line.role in {role, ""}])
 
     def band(self, points: Decimal) -> Band | None:
         return band_of(self.bands, points)
@@ -126,8 +140,11 @@ class Table:
 
 def band_of(bands: Sequence[Band], points: Decimal) -> Band | None:
     """The highest band that these points reach."""
-    highest_first = sorted(bands, key=lambda band: (band.at_least is None, -(band.at_least or ZERO)))
-    return next((band for band in highest_first if band.at_least is None or points >= band.at_least), None)
+    return next((band for band in highest_first(bands) if band.at_least is None or points >= band.at_least), None)
+
+
+def highest_first(bands: Iterable[Band]) -> tuple[Band, ...]:
+    return tuple(sorted(bands, key=lambda band: (band.at_least is None, -(band.at_least or ZERO))))
 
 
 def ranks_of(scores: Iterable[Decimal]) -> dict[Decimal, int]:
@@ -137,5 +154,6 @@ def ranks_of(scores: Iterable[Decimal]) -> dict[Decimal, int]:
 
 
 def _of_role(role: str, lines: Sequence[Line]) -> Line | None:
-    """Pick the line for this role, falling back to the first."""
-    return next((line for line in lines if line.role == role), lines[0] if lines else None)
+    """Pick the line for this role, else the one for any role, else the first."""
+    fitting = (line for wanted in (role, "") for line in lines if line.role == wanted)
+    return next(fitting, lines[0] if lines else None)

@@ -14,7 +14,7 @@ from typing import Any, TypeVar
 from evaluation.points.rules import Band, Heading, Line, Table
 
 PRESETS = Path(__file__).parent / "presets"
-NUMBERS = {"points", "cap", "floor", "at_least", "per_extra", "per_missing"}
+NUMBERS = {"points", "cap", "floor", "at_least", "per_extra", "per_missing", "base"}
 
 R = TypeVar("R", Line, Heading, Band, Table)
 

@@ -39,6 +39,7 @@ class ScoresTable(Table):
     claimed = NumberColumn(_("Claimed"), visible=False)
     band = Column(_("Band"))
     talk = Column(_("Reminder talk"))
+    uncounted = NumberColumn(_("Records without an item"))
 
     def __init__(self, rows: QuerySet[YearScore], year: int) -> None:
         super().__init__(rows)
@@ -47,6 +48,8 @@ class ScoresTable(Table):
             self.columns.hide("band")
         if not rows.exclude(talk="").exists():
             self.columns.hide("talk")
+        if not rows.filter(uncounted__gt=0).exists():
+            self.columns.hide("uncounted")
 
     def complete(self, rows: Sequence[Any]) -> None:
         known = duty_years(self.year, [score.mandate_id for score in rows])

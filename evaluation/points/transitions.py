@@ -2,11 +2,14 @@
 
 from functools import partial
 
+from django.db.models import Q
+
 from evaluation.core.transitions import Transition
 from evaluation.points.errors import NotADraft, QuarterPublished
 from evaluation.points.models import PointsTable, Quarter
 from evaluation.points.states import QuarterState, TableState
-from evaluation.roster.models import Congress
+from evaluation.roster.models import Congress, Mandate
+from evaluation.roster.queries import deputies_behind
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
 
@@ -33,6 +36,14 @@ DRAW_UP = of_congress("points.draw_up_table")
 EDIT = of_table("points.edit_table")
 DISCARD = of_table("points.discard_table", to=TableState.DISCARDED)
 ADOPT = of_table("points.adopt_table", to=TableState.ADOPTED)
+
+ENTER = Transition(
+    "points.enter_points",
+    rows=Mandate.objects.select_related("deputy__congress", "term").all,
+    who=staff(Role.ORGANISER, congress="deputy__congress"),
+    never=lambda by: Q(deputy__in=deputies_behind(by.user)),
+)
+IMPORT_LEDGER = of_congress("points.import_ledger")
 
 COUNT = of_congress("points.count_now")
 SHOW = of_congress("points.show_quarter")

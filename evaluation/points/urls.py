@@ -5,6 +5,9 @@ from evaluation.points import views
 urlpatterns = [
     path("points/", views.points, name="points"),
     path("points/of/<int:number>/", views.points_of, name="points_of"),
+    path("points/enter/", views.enter_points, name="enter_points"),
+    path("points/ledger/", views.import_ledger, name="import_ledger"),
+    path("points/balances/", views.import_ledger, {"balances": True}, name="import_balances"),
     path("points/count/", views.count_now, name="count_now"),
     path("points/counting/", views.counting, name="counting"),
     path("points/quarters/", views.quarters, name="quarters"),

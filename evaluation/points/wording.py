@@ -23,6 +23,8 @@ LIMITS: dict[Limit, Promise] = {
     "heading": _("category cap"),
     "total": _("overall cap"),
     "floor": _("deduction limit"),
+    "twice": _("already counted from another record"),
+    "opening": _("included in the opening balance"),
 }
 UNITS: dict[Unit, Promise] = {
     "time": pgettext_lazy("unit", "occasion"),
@@ -46,6 +48,7 @@ COMPLETENESS: dict[Completeness, Promise] = {
     "partial": _("As published, but incomplete"),
     "reconstructed": _("Reconstructed: only some values are published"),
     "ours": _("Suggested by the system"),
+    "local": _("This office's own rules"),
 }
 
 
@@ -95,6 +98,8 @@ def _worth(line: Line) -> Iterator[str]:
             yield _each(line) % facts
         for role, points in line.by_role.items():
             yield gettext("%(points)s as %(role)s") % {"role": role, "points": number(points)}
+    if line.role:
+        yield gettext("only as %(role)s") % {"role": line.role}
 
 
 def _each(line: Line) -> str:

@@ -117,6 +117,8 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
     template = {"kind": "mobilisation_notice"}
     return {
         appraisal.begin_appraisal: {"scheme": "rongchang"},
+        appraisal.edit_scheme: {"rules": lambda row: row.scheme},
+        appraisal.set_exemption: {"is_exempt": True},
         appraisal.take_earlier_years: {"data": workbook(("姓名", "年度", "得分"), ("唐小溪", 2018, 80))},
         appraisal.take_ratings: {"data": workbook(("姓名", "主席团评分"), ("唐小溪", 90))},
         archive.issue_letter: letter | {"number": 1},
@@ -167,6 +169,8 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         plan.tie_names: {"ties": lambda row: dict(zip(bare_names(row), free_mandates(row), strict=False))},
         points.draw_up_table: {"rules": points_presets()["default"]},
         points.edit_table: {"rules": points_presets()["default"]},
+        points.enter_points: {"line": "station_duty"},
+        points.import_ledger: {"rows": []},
         points.show_quarter: {"year": 2026, "number": 1},
         public.edit_article: article,
         public.write_article: article,

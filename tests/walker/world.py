@@ -10,7 +10,7 @@ from django.db.models import Model
 from django.utils import timezone
 
 from evaluation.appraisal.actions import begin_appraisal
-from evaluation.appraisal.models import Appraisal
+from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal
 from evaluation.archive.models import UpwardReport
 from evaluation.core.models import Call, GroupChat, Job, Notice, Recording
 from evaluation.core.recording import recording as as_recorder
@@ -139,6 +139,16 @@ class World(Cycle):
     def appraisal_with_ratings(self) -> Appraisal:
         year = next(self.cast.years)
         return begin_appraisal(congress=self.people.town, year=year, scheme="tianhuangping", by=self.by)
+
+    @cached_property
+    def deputy_appraisal(self) -> DeputyAppraisal:
+        year = 4060 - next(self.cast.years)  # one that the term has
+        begun = begin_appraisal(congress=self.people.town, year=year, scheme="rongchang", by=self.by)
+        return update(begun, check_until=self.today).deputy_appraisals.get(mandate=self.mandate)
+
+    @cached_property
+    def appraisal_objection(self) -> AppraisalObjection:
+        return self.deputy_appraisal.appraisal.objections.create(mandate=self.people.other_mandate, words="漏记")
 
     # -- suggestions and stations
 

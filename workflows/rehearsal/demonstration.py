@@ -9,7 +9,7 @@ from evaluation.plan.schemes import presets
 from evaluation.roster.actions import change_password
 from evaluation.roster.states import Level
 from workflows.rehearsal.clock import made_up_time
-from workflows.rehearsal.duty_year import live_a_year
+from workflows.rehearsal.duty_year import bring_in_ledger, live_a_year
 from workflows.rehearsal.play import OnProgress, play
 from workflows.rehearsal.stations import open_stations, publish
 from workflows.rehearsal.suggestions import raise_suggestions
@@ -39,6 +39,7 @@ def demonstrate(out: Path, password: str, today: date, on_progress: OnProgress, 
             play(world, on_progress, until=until, most=most)
             live_a_year(world)
             raise_suggestions(world)
+            bring_in_ledger(world)
             open_stations(world)
             publish(world)
             _open_accounts(world, password)

@@ -19,7 +19,8 @@ from evaluation.duty.attendance_text import ABSENT, PARTLY, PRESENT, Mark
 from evaluation.duty.kinds import Kind
 from evaluation.duty.queries import invitations_of, people_of
 from evaluation.duty.states import Reason
-from evaluation.points.actions import adopt_table, draw_up_table
+from evaluation.points.actions import adopt_table, draw_up_table, import_ledger
+from evaluation.points.entering import LedgerRow
 from evaluation.points.ledger import count_year
 from evaluation.points.schemes import presets
 from evaluation.roster.queries import mandates_visible_to
@@ -74,6 +75,15 @@ DEEDS = (
     (Kind.REPORT_TO_VOTERS, "向选区选民报告一年履职情况", 1),
     (Kind.THEMED_ACTIVITY, "接待单位安排的参观学习", 1),
 )
+# what the groups noted on paper: the kind, how often the keenest deputy did it, and the ledger's words
+ON_PAPER = (
+    (Kind.GROUP_ACTIVITY, 4, "参加代表小组活动"),
+    (Kind.OPINION_COLLECTED, 6, "收集群众意见"),
+    (Kind.SPEECH, 2, "分组审议时发言"),
+    (Kind.STATION_DUTY, 1, "进站接待群众"),
+    (Kind.REPORT_TO_VOTERS, 1, "向选民报告履职情况"),
+    (Kind.TRAINING, 2, "参加线上履职培训"),
+)
 REASONS = ("出差在外", "单位有重要会议", "身体不适", "家中有事")
 
 
@@ -93,6 +103,19 @@ def live_a_year(world: "World") -> None:
             answer_invitation(attendance=invitation, by=deputy, comes=not reason, reason=reason)
         _add_deeds(world, deputy, chance)
     _count_points(world)
+
+
+def bring_in_ledger(world: "World") -> None:
+    """Most deputies have no account: what they did besides the activities comes from the office's ledger."""
+    chance, today = Random(world.office.code), world.clock.today  # noqa: S311 - who did what
+    rows = []
+    for mandate in mandates_visible_to(world.organiser):
+        zeal = chance.triangular(0.2, 1, 0.9)
+        for kind, most, title in ON_PAPER:
+            for _ in range(round(most * zeal)):
+                day = today - timedelta(days=chance.randrange(today.timetuple().tm_yday))
+                rows.append(LedgerRow(mandate.pk, day.isoformat(), kind.value, "", "", "1", title))
+    import_ledger(congress=world.congress, rows=rows, by=world.organiser)
 
 
 def _count_points(world: "World") -> None:

@@ -1,17 +1,43 @@
-"""Presenter for the appraisal page."""
+"""Presenters for the appraisal's pages."""
 
-from django.db.models import Count
+from collections.abc import Iterator
+from datetime import date
+from decimal import Decimal
+
+from django.db.models import Count, QuerySet
+from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
-from evaluation.appraisal.models import Appraisal
+from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Reopening
+from evaluation.appraisal.rules import HUNDRED, NOT_APPRAISED, RECORDS, RESULT, VETOED
+from evaluation.core.recording import recordings_of
+from evaluation.duty.models import Record
+from evaluation.duty.states import UNDECIDED
+from evaluation.points.models import YearScore
+from evaluation.points.terms import terms_in
+from evaluation.points.wording import number
+from evaluation.result.models import Result
+
+
+def title_of(appraisal: Appraisal, *, with_term: bool | None = None) -> str:
+    """The term is named in a year that had two."""
+    if with_term is None:
+        with_term = len(terms_in(appraisal.congress_id, appraisal.year)) > 1
+    if with_term and appraisal.term:
+        return _("%(year)s appraisal, term %(number)s") % {"year": appraisal.year, "number": appraisal.term.number}
+    return _("%(year)s appraisal") % {"year": appraisal.year}
 
 
 class AppraisalPage:
-    """`show` is “best”, “talk” or empty for everyone; see `queries.deputy_appraisals`."""
+    """`show` is “best”, “talk”, “exempt” or empty for everyone; see `queries.deputy_appraisals`."""
 
     def __init__(self, appraisal: Appraisal, show: str = "") -> None:
         self.appraisal, self.scheme, self.show = appraisal, appraisal.scheme, show
+
+    @cached_property
+    def title(self) -> str:
+        return title_of(self.appraisal)
 
     @property
     def sources(self) -> list[tuple[str, str]]:
@@ -22,11 +48,105 @@ class AppraisalPage:
     @cached_property
     def figures(self) -> list[dict[str, object]]:
         """The number of deputies in each band, and the number who need a formal talk."""
-        counted = self.appraisal.deputy_appraisals.order_by().values_list("band", "talk").annotate(Count("pk"))
-        rows = [(band, talk, count) for band, talk, count in counted]
+        rows = list(self.appraisal.deputy_appraisals.order_by().values_list("band", "talk").annotate(Count("pk")))
+        apart = [title for title in (VETOED, NOT_APPRAISED) if any(band == title for band, _talk, _count in rows)]
         bands = [
-            {"label": band.title, "value": sum(count for title, _talk, count in rows if title == band.title)}
-            for band in self.scheme.bands
+            {"label": title, "value": sum(count for band, _talk, count in rows if band == title)}
+            for title in (*(band.title for band in self.scheme.bands), *apart)
         ]
         talks = sum(count for _band, talk, count in rows if talk)
         return [*bands, {"label": _("Formal talk needed"), "value": talks, "late": talks > 0}]
+
+    @cached_property
+    def objections(self) -> QuerySet[AppraisalObjection]:
+        return self.appraisal.objections.filter(reply="").select_related("mandate__deputy")
+
+    @cached_property
+    def reopenings(self) -> QuerySet[Reopening]:
+        return self.appraisal.reopenings.defer("results").select_related("made_by__user")
+
+    @property
+    def beyond_scale(self) -> int:
+        """How many deputies' points are cut off at 100 because nobody has said what counts as 100."""
+        if self.scheme.is_points_alone or self.scheme.full_points or not self.scheme.weighs(RECORDS):
+            return 0
+        mandates = self.appraisal.deputy_appraisals.values("mandate")
+        return YearScore.objects.filter(year=self.appraisal.year, mandate__in=mandates, points__gt=HUNDRED).count()
+
+    @property
+    def cautions(self) -> Iterator[str]:
+        """What the office should know before it finalises. None of it forbids that."""
+        appraisal, year = self.appraisal, self.appraisal.year
+        mandates, term = appraisal.deputy_appraisals.values("mandate"), appraisal.term
+        if timezone.localdate() <= min(date(year, 12, 31), (term and term.ended_on) or date.max):
+            yield _("The year is not over. What deputies do from now on will not be in this appraisal.")
+        if appraisal.check_until is None:
+            yield _("Deputies have not been asked to check their scores.")
+        if waiting := Record.objects.filter(mandate__in=mandates, day__year=year, state__in=UNDECIDED).count():
+            yield _("Duty records that are still waiting for a check, and do not count: %(count)s.") % {
+                "count": waiting
+            }
+        untold = Result.objects.filter(assessment__plan__year=year, assessment__mandate__in=mandates, notified_at=None)
+        if self.scheme.weighs(RESULT) and (count := untold.count()):
+            yield _("Evaluation results that deputies have not been told, and do not count: %(count)s.") % {
+                "count": count
+            }
+
+
+class RowPage:
+    """One deputy's appraisal, with how it came about."""
+
+    def __init__(self, row: DeputyAppraisal) -> None:
+        self.row, self.appraisal, self.scheme = row, row.appraisal, row.appraisal.scheme
+        self.whole = AppraisalPage(row.appraisal)
+
+    @property
+    def figures(self) -> list[dict[str, object]]:
+        total = None if self.row.total is None else number(self.row.total)
+        figures = ((_("Total score"), total), (_("Band"), self.row.band), (_("Rank"), self.row.rank))
+        return [{"label": label, "value": value} for label, value in figures if value]
+
+    @property
+    def scores(self) -> list[tuple[str, str]]:
+        return list(self._scores())
+
+    def _scores(self) -> Iterator[tuple[str, str]]:
+        for source, (_title, share) in zip(self.scheme.sources, self.whole.sources, strict=True):
+            score = self.row.scores.get(source.key)
+            words = "—" if score is None else number(round(Decimal(score), 1))
+            if source.key == RESULT and self.row.averaged:
+                words = _("%(score)s, the average of those who reported") % {"score": words}
+            elif score is not None and (scaled := self.scheme.out_of_hundred(source.key, Decimal(score))) != Decimal(
+                score
+            ):
+                words = _("%(score)s, which counts as %(scaled)s") % {
+                    "score": words,
+                    "scaled": number(round(scaled, 1)),
+                }
+            yield f"{source.title} {share}", words
+
+    @cached_property
+    def objections(self) -> QuerySet[AppraisalObjection]:
+        return self.appraisal.objections.filter(mandate=self.row.mandate_id).select_related("replied_by__user")
+
+    @property
+    def waiting(self) -> AppraisalObjection | None:
+        return next((objection for objection in self.objections if not objection.reply), None)
+
+    @property
+    def history(self) -> list[dict[str, object]]:
+        recorded = {recording.target_id: recording for recording in recordings_of(self.objections)}
+        events: list[dict[str, object]] = []
+        for objection in self.objections:
+            made = {"at": objection.made_at, "what": _("Deputy objected"), "note": objection.words}
+            events.append({**made, "recording": recorded.get(objection.pk)})
+            if objection.replied_by:
+                who = str(objection.replied_by.user)
+                events.append(
+                    {"at": objection.replied_at, "what": _("The office replied"), "who": who, "note": objection.reply}
+                )
+        for reopening in self.appraisal.reopenings.select_related("made_by__user"):
+            before = " ".join(reopening.results.get(str(self.row.mandate_id), [])).strip() or "—"
+            what = _("Reopened. The result had been: %(result)s") % {"result": before}
+            events.append({"at": reopening.made_at, "what": what, "who": str(reopening.made_by.user)})
+        return sorted(events, key=lambda event: str(event["at"]))

@@ -4,13 +4,14 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import date
 
-from django.db.models import OuterRef, Subquery
+from django.db.models import OuterRef, QuerySet, Subquery
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
-from evaluation.appraisal.queries import outcomes_of
+from evaluation.appraisal.models import DeputyAppraisal
+from evaluation.appraisal.queries import outcomes_of, rows_visible_to
 from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Record
 from evaluation.plan.models import Assessment, Plan
@@ -129,7 +130,10 @@ class DutyFile:
                 years[score.year].points = number(score.points)
         for outcome in outcomes_of(self.mandate):
             if outcome.year in years:
-                years[outcome.year].band = outcome.band
+                year, total = years[outcome.year], "" if outcome.points is None else number(outcome.points)
+                year.band = outcome.band
+                if outcome.appraisal_id and total not in {"", year.points}:  # the band is not that of the points
+                    year.band = _("Appraised at %(total)s: %(band)s") % {"total": total, "band": outcome.band}
 
     def _evaluation(self, years: dict[int, FileYear]) -> None:
         for prior in self.mandate.prior_reports.filter(year__in=years):
@@ -169,6 +173,11 @@ class DutyFile:
             if begun and begun.year in years:
                 years[begun.year].followed += 1
                 years[begun.year].solved += state == SuggestionState.SOLVED
+
+    @property
+    def appraisals(self) -> QuerySet[DeputyAppraisal]:
+        """Those in which the reader may open this deputy's row."""
+        return rows_visible_to(self.reader).filter(mandate=self.mandate).order_by("appraisal__year")
 
     @property
     def figures(self) -> Iterator[tuple[str, str, int, str]]:

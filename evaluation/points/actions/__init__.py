@@ -1,5 +1,6 @@
 """Actions on points tables and quarters."""
 
+from evaluation.points.actions.ledgers import enter_points, import_ledger
 from evaluation.points.actions.quarters import ask_to_publish, count_now, publish_quarter, show_quarter
 from evaluation.points.actions.tables import adopt_table, discard_table, draw_up_table, edit_table
 
@@ -10,6 +11,8 @@ __all__ = [
     "discard_table",
     "draw_up_table",
     "edit_table",
+    "enter_points",
+    "import_ledger",
     "publish_quarter",
     "show_quarter",
 ]

@@ -16,8 +16,9 @@ from evaluation.core.transitions import Logged, action
 from evaluation.points.errors import NoTable, QuarterNotOver, QuarterShown, StillChecking
 from evaluation.points.models import Entry, Quarter, QuarterLine
 from evaluation.points.queries import attendance_in, counted_mandates, table_of
-from evaluation.points.rules import ZERO, ranks_of
+from evaluation.points.rules import LEAST_MONTHS, ZERO, ranks_of
 from evaluation.points.sealing import seal
+from evaluation.points.terms import months_served, terms_between
 from evaluation.points.transitions import ASK_TO_PUBLISH, COUNT, PUBLISH, SHOW
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Role
@@ -85,16 +86,21 @@ def publish_quarter(*, quarter: Quarter, by: Membership) -> Logged[Quarter]:
 
 
 def _lines(quarter: Quarter) -> Iterator[QuarterLine]:
-    mandates = list(counted_mandates(quarter.congress, quarter.year).values_list("pk", flat=True))
+    """Of the terms that ran in the quarter, the sheet is about the one that has had most of the year so far."""
+    new_year, first = date(quarter.year, 1, 1), date(quarter.year, quarter.number * 3 - 2, 1)
+    term = next(iter(terms_between(quarter.congress_id, first, quarter.last_day, since=new_year)), None)
+    serving = counted_mandates(quarter.congress, quarter.year, term).exclude(started_on__gt=quarter.last_day)
+    months = {mandate.pk: months_served(mandate, quarter.year) for mandate in serving.select_related("term")}
+    mandates = list(months)
     counted = Entry.objects.filter(mandate__in=mandates, year=quarter.year, day__lte=quarter.last_day)
     points = dict(counted.values("mandate").annotate(sum=Sum("points")).values_list("mandate", "sum"))
-    attended = attendance_in(date(quarter.year, 1, 1), quarter.last_day, mandates)
+    attended = attendance_in(new_year, quarter.last_day, mandates)
     table = table_of(quarter.congress, quarter.year)
     rules = table.rules if table else None
     ranks = ranks_of([points.get(mandate, ZERO) for mandate in mandates]) if rules and rules.ranks else {}
     for mandate in mandates:
         reached = points.get(mandate, ZERO)
-        band = rules.band(reached) if rules and quarter.number == LAST else None
+        band = rules.band(reached) if rules and quarter.number == LAST and months[mandate] >= LEAST_MONTHS else None
         facts = {"points": reached, "band": band.title if band else "", "rank": ranks.get(reached)}
         facts |= attended.get(mandate, {})
         yield QuarterLine(quarter=quarter, mandate_id=mandate, **facts)

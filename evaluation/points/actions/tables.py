@@ -5,8 +5,10 @@ from django.utils import timezone
 from evaluation.core import jobs
 from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.transitions import Logged, action
-from evaluation.points.errors import DraftExists
+from evaluation.core.wording import join_words
+from evaluation.points.errors import DraftExists, NeverScores
 from evaluation.points.models import PointsTable
+from evaluation.points.reach import dead_lines
 from evaluation.points.rules import Table
 from evaluation.points.schemes import table_data
 from evaluation.points.states import TableState
@@ -43,8 +45,10 @@ def discard_table(*, table: PointsTable, by: Membership) -> Logged[PointsTable]:
 def adopt_table(*, table: PointsTable, year: int, basis: str, by: Membership) -> Logged[PointsTable]:
     """Adopt a draft with effect from `year` and enqueue a recount. `basis` says who adopted it and when.
 
-    Years before last year are only recounted on request.
+    Years before last year are only recounted on request. Raises NeverScores.
     """
+    if dead := [dead.line.title for dead in dead_lines(table.rules)]:
+        raise NeverScores(titles=join_words(dead))
     this_year, congress = timezone.localdate().year, table.congress_id
     for counted in range(max(year, this_year - 1), this_year + 1):
         facts = {"year": counted, "congress": congress}

@@ -1,22 +1,29 @@
 """Presenters for one deputy's points and ledger entries in a year."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Any
 
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from evaluation.core.wording import labelled
+from evaluation.duty.kinds import Kind
 from evaluation.duty.models import DutyYear
 from evaluation.duty.records import automatic_titles
+from evaluation.points.facts import done_in
 from evaluation.points.models import Entry, YearScore
+from evaluation.points.presenters.years import YearTab, year_label
 from evaluation.points.queries import addresses_of, duty_years, scores_of, table_of
-from evaluation.points.rules import ZERO, Table
+from evaluation.points.rules import BASE, OPENING, ZERO, Table
 from evaluation.points.wording import LIMITS, number, words_of
 from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.queries import mandates_visible_to
 from evaluation.roster.states import Role
 
 MOST_ENTRIES = 12  # lines with more entries start collapsed
@@ -48,8 +55,9 @@ class LineOfYear:
     def rows(self) -> Iterator[dict[str, Any]]:
         for entry in self.entries:
             limit = LIMITS.get(entry.limited_by)  # type: ignore[call-overload]
-            note = limit if entry.points != entry.claimed and limit else ""
-            label = pgettext("points", "Correction") if entry.turn else note
+            note = limit if limit and (entry.points != entry.claimed or entry.limited_by == "opening") else ""
+            label = labelled(pgettext("points", "Correction"), note) if entry.turn and note else note
+            label = label or (pgettext("points", "Correction") if entry.turn else "")
             link = self.links.get(":".join(entry.key.split(":")[:2]), "")
             yield {"link": link, "day": entry.day, "title": entry.title, "points": signed(entry.points), "note": label}
 
@@ -108,6 +116,41 @@ class DeputyPage:
     def years(self) -> list[int]:
         return list(self.scores)
 
+    @cached_property
+    def tabs(self) -> list[YearTab]:
+        """The deputy's years in all terms that the reader may see."""
+        theirs = mandates_visible_to(self.reader).filter(deputy=self.deputy)
+        scores = (
+            YearScore.objects.filter(mandate__in=theirs).select_related("mandate__term").order_by("year", "mandate")
+        )
+        in_year = Counter(score.year for score in scores)
+        return [
+            YearTab(
+                year_label(score.year, score.mandate.term if in_year[score.year] > 1 else None),
+                reverse("points_of", args=[score.mandate_id], query={"year": score.year}),
+                (score.year, score.mandate_id) == (self.year, self.mandate.pk),
+            )
+            for score in scores
+        ]
+
+    @cached_property
+    def links(self) -> dict[str, str]:
+        return addresses_of(self.mandate, self.year)
+
+    @cached_property
+    def uncounted(self) -> list[dict[str, Any]]:
+        """Verified records for which the table has no line."""
+        if not (self.rules and self.score and self.score.uncounted):
+            return []
+        done = done_in(self.deputy.congress, self.year, [self.mandate.pk], self.rules)[self.mandate.pk]
+        return [
+            {
+                "title": fact.title, "kind": Kind(fact.kind).label, "day": fact.day,
+                "link": self.links.get(":".join(fact.key.split(":")[:2]), ""),
+            }
+            for fact in sorted(done.uncounted, key=lambda fact: fact.day)
+        ]  # fmt: skip
+
     @property
     def headings(self) -> Iterator[tuple[str, str, list[LineOfYear]]]:
         """Yield each heading with its total and the lines that have entries. Lines from earlier tables come last."""
@@ -116,7 +159,10 @@ class DeputyPage:
         for entry in Entry.objects.filter(mandate=self.mandate, year=self.year).order_by("day", "pk"):
             entry.title = titles.get(":".join(entry.key.split(":")[:2]), entry.title)
             entries.setdefault(entry.line, []).append(entry)
-        links = addresses_of(self.mandate, self.year)
+        links = self.links
+        brought = (line for line in (BASE, OPENING) if line.code in entries)
+        if start := [LineOfYear(line.code, line.title, "", entries.pop(line.code), links) for line in brought]:
+            yield _("To begin with"), _sum(start), start
         for heading in self.rules.headings if self.rules else ():
             done = (line for line in heading.lines if line.code in entries)
             lines = [
@@ -125,7 +171,9 @@ class DeputyPage:
             ]
             if lines:
                 yield heading.title, _sum(lines), lines
-        if earlier := [LineOfYear(line, line, "", rows, links, line == self.line) for line, rows in entries.items()]:
+        if earlier := [
+            LineOfYear(line, rows[0].title, "", rows, links, line == self.line) for line, rows in entries.items()
+        ]:
             yield _("Under a previous table"), _sum(earlier), earlier
 
 

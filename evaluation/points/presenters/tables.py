@@ -6,8 +6,10 @@ from dataclasses import dataclass
 from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 
+from evaluation.core.wording import join_words
 from evaluation.points.comparing import Move
 from evaluation.points.models import PointsTable
+from evaluation.points.reach import is_automatic, roles_by_hand
 from evaluation.points.rules import Heading, Line, Table
 from evaluation.points.schemes import presets
 from evaluation.points.wording import COMPLETENESS, ORIGINS, limits_of, name_of, number, total_of, words_of
@@ -18,6 +20,7 @@ class LineRow:
     title: str
     words: str
     source: str | Promise
+    by_hand: str = ""
 
 
 class TablePage:
@@ -28,10 +31,16 @@ class TablePage:
         self.completeness = COMPLETENESS[self.rules.completeness]
 
     @property
+    def limits(self) -> list[tuple[str, str]]:
+        """The base points and the ceiling, where the table has them."""
+        limits = ((_("Base points"), self.rules.base or None), (_("Ceiling for the year"), self.rules.cap))
+        return [(label, number(points)) for label, points in limits if points is not None]
+
+    @property
     def headings(self) -> Iterator[tuple[Heading, str, list[LineRow]]]:
         for heading in self.rules.headings:
             limit = _("up to %(points)s a year") % {"points": number(heading.cap)} if heading.cap is not None else ""
-            yield heading, limit, [_row(line) for line in heading.lines]
+            yield heading, limit, [_row(self.rules, line) for line in heading.lines]
 
     @property
     def bands(self) -> Iterator[tuple[str, str]]:
@@ -45,8 +54,13 @@ class TablePage:
             yield band.title, first
 
 
-def _row(line: Line) -> LineRow:
-    return LineRow(line.title, words_of(line), line.basis or ORIGINS[line.origin])
+def _row(table: Table, line: Line) -> LineRow:
+    by_hand = ""
+    if table.subject == "deputy" and not line.granted and not is_automatic(table, line):
+        by_hand = _("Entered by hand")
+    elif table.subject == "deputy" and (roles := roles_by_hand(line)):
+        by_hand = _("Entered by hand: %(roles)s") % {"roles": join_words(roles)}
+    return LineRow(line.title, words_of(line), line.basis or ORIGINS[line.origin], by_hand)
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,3 +1,4 @@
+from evaluation.points.views.entering import enter_points, import_ledger
 from evaluation.points.views.ledger import count_now, counting, points, points_of
 from evaluation.points.views.ledgers import points_of_groups, try_points
 from evaluation.points.views.quarters import publish_quarter, quarter, quarter_sheet, quarters
@@ -17,6 +18,8 @@ __all__ = [
     "discard_points",
     "draw_up_table",
     "edit_points",
+    "enter_points",
+    "import_ledger",
     "points",
     "points_of",
     "points_of_groups",

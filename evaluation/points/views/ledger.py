@@ -1,8 +1,11 @@
 """Views for the points overview and each deputy's entries."""
 
+from collections.abc import Iterator
+
 from django.db.models import QuerySet
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
@@ -10,11 +13,12 @@ from evaluation.core.tables import render_list
 from evaluation.core.views import only_for, only_who_may, year_asked
 from evaluation.points import actions
 from evaluation.points.presenters.deputy import DeputyPage
+from evaluation.points.presenters.years import YearTab, year_label
 from evaluation.points.queries import is_running, last_job, scores_visible_to, table_of
 from evaluation.points.tables import ScoresTable
+from evaluation.points.terms import terms_in
 from evaluation.points.transitions import COUNT
-from evaluation.roster.audiences import READ_APPRAISALS
-from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.models import Mandate, Membership, Term
 from evaluation.roster.queries import mandates_visible_to
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
@@ -27,18 +31,33 @@ READERS = (Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER, Role.DEPUTY)
 def points(request: MemberRequest) -> HttpResponse:
     """List the scores visible to the user. Deputies get their own page instead."""
     by, year = request.membership, year_asked(request)
+    terms = terms_in(by.congress_id, year)
     if by.role == Role.DEPUTY:
-        return _page(request, _seen(by).order_by("-term__number", "pk").first(), year)
-    job = last_job(by.congress)
+        own = _seen(by).order_by("-term__number", "pk")
+        of_year = (mandate for term in terms for mandate in own if mandate.term_id == term.pk)
+        return _page(request, next(of_year, None) or own.first(), year)
+    term = next((term for term in terms if str(term.number) == request.GET.get("term")), terms[0] if terms else None)
+    scores, job = scores_visible_to(by, year), last_job(by.congress)
     facts = {
         "year": year,
-        "years": [year - 1, year, year + 1] if year < timezone.localdate().year else [year - 1, year],
+        "tabs": list(_tabs(by.congress_id, year, term)),
         "table_in_force": table_of(by.congress, year),
         "counts": COUNT.role_may(by),
-        "reads_appraisal": by.role in READ_APPRAISALS,
+        "reads_appraisal": by.role != Role.GROUP_LEADER,
         "job": job if is_running(job) else None,
     }
-    return render_list(request, ScoresTable(scores_visible_to(by, year), year), "points/points.html", facts)
+    table = ScoresTable(scores.filter(mandate__term=term) if len(terms) > 1 else scores, year)
+    return render_list(request, table, "points/points.html", facts)
+
+
+def _tabs(congress_id: int, open_year: int, open_term: Term | None) -> Iterator[YearTab]:
+    for year in range(open_year - 1, open_year + 1 + (open_year < timezone.localdate().year)):
+        terms = sorted(terms_in(congress_id, year), key=lambda term: term.number)
+        if len(terms) <= 1:
+            yield YearTab(str(year), f"?year={year}", year == open_year)
+        for term in terms if len(terms) > 1 else ():
+            is_open = (year, term) == (open_year, open_term)
+            yield YearTab(year_label(year, term), f"?year={year}&term={term.number}", is_open)
 
 
 @require_safe
@@ -64,7 +83,7 @@ def _page(request: MemberRequest, mandate: Mandate | None, year: int) -> HttpRes
 def count_now(request: MemberRequest) -> HttpResponse:
     year = year_asked(request)
     actions.count_now(congress=request.membership.congress, year=year, by=request.membership)
-    return redirect("points")
+    return redirect(reverse("points", query={"year": year} if year != timezone.localdate().year else None))
 
 
 @require_safe

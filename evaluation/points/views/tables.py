@@ -1,10 +1,12 @@
 """Views for reading, drafting, testing and adopting points tables."""
 
 from functools import partial
+from urllib.parse import quote
 
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -12,6 +14,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from documents.forms import posted
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer, check_form, only_who_may
+from evaluation.duty.kinds import Kind
 from evaluation.points import actions
 from evaluation.points.forms import AdoptForm, RulesForm
 from evaluation.points.models import PointsTable
@@ -70,14 +73,17 @@ def points_table(request: MemberRequest, code: str) -> HttpResponse:
 def edit_points(request: MemberRequest, code: str) -> HttpResponse:
     table = _table(request, code)
     check_form(request, EDIT, table)
+    then = reverse("edit_points" if "stay" in request.POST else "try_points", args=[code])
+    if line := request.POST.get("more"):
+        then = reverse("edit_points", args=[code], query={"line": line}, fragment=f"item-{quote(line)}")
     return answer(
         request,
         partial(actions.edit_table, table=table),
         RulesForm(posted(request), rules=table.rules, lock_version=table.lock_version),
         template="points/edit_table.html",
-        facts={"table": table},
+        facts={"table": table, "kinds": [(kind.value, str(kind.label)) for kind in Kind]},
         message=_("Points table saved."),
-        then=redirect("edit_points" if "stay" in request.POST else "try_points", code),
+        then=redirect(then),
     )
 
 

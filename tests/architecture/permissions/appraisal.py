@@ -21,15 +21,34 @@ take_earlier_years  POST   422     404    404    404    404   404     404    404
 appraisal           GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
 take_ratings        POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 work_out_appraisal  POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
+edit_appraisal_rules GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
+edit_appraisal_rules POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
+ask_to_check_appraisal GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
+ask_to_check_appraisal POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
+confirm_appraisal   GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
+reopen_appraisal    GET    409     404    404    404    404   404     404    404    404   | 404    404   404    | in
+reopen_appraisal    POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
+set_exemption       POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
+reply_to_appraisal_objection POST 422 404    404    404    404   404     404    404    404 | 404    404   404    | in
+own_appraisal       GET    404     404    404    set    set   404     404    404    404   | 404    404   404    | in
+deputy_appraisal    GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
+object_to_appraisal POST   422     404    404    404    404   404     404    403    404   | 404    404   404    | in
+appraisal_objection GET    set     404    404    set    404   404     404    set    404   | 404    404   404    | in
 finalise_appraisal  POST   409     404    404    404    404   404     404    404    404   | 404    404   404    | in
 """
 
 
 def arguments(people: People) -> dict[str, dict[str, Any]]:
     appraisal = begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=people.insider)
-    names = ("appraisal", "take_ratings", "work_out_appraisal", "finalise_appraisal")
-    return {name: {"code": appraisal.code} for name in names} | {
-        name: {"number": people.deputy_mandate.pk} for name in ("duty_file", "duty_file_paper")
+    names = ("appraisal", "take_ratings", "work_out_appraisal", "finalise_appraisal", "edit_appraisal_rules")
+    names += ("ask_to_check_appraisal", "confirm_appraisal", "reopen_appraisal", "own_appraisal")
+    code, deputy = {"code": appraisal.code}, {"number": people.deputy_mandate.pk}
+    objection = appraisal.objections.create(mandate=people.deputy_mandate, words="漏记一次视察")
+    return {
+        **dict.fromkeys(names, code),
+        **dict.fromkeys(("duty_file", "duty_file_paper"), deputy),
+        **dict.fromkeys(("deputy_appraisal", "set_exemption", "object_to_appraisal"), code | deputy),
+        **{name: {"number": objection.pk} for name in ("appraisal_objection", "reply_to_appraisal_objection")},
     }
 
 

@@ -1,12 +1,18 @@
 """Points are counted every night, after a new table, and before they are published."""
 
+from contextlib import suppress
+
 from django.utils import timezone
 
+from documents.errors import Refusal
+from evaluation.appraisal.actions import finalise_appraisal
+from evaluation.appraisal.models import Appraisal
 from evaluation.appraisal.working_out import work_out_open
 from evaluation.core import jobs
 from evaluation.points.actions import publish_quarter
+from evaluation.points.entering import enter_rows
 from evaluation.points.ledger import count_year
-from evaluation.points.models import Quarter
+from evaluation.points.models import LedgerImport, Quarter
 from evaluation.points.queries import counting_congresses
 from evaluation.points.sealing import seal
 from evaluation.roster.models import Congress, Membership
@@ -52,7 +58,20 @@ def count_daily(work: Work) -> Ending | None:
 
 @runner("points.count", style=Style.LONG)
 def count(work: Work) -> Ending | None:
-    count_year(Congress.objects.get(pk=work.facts["congress"]), work.facts["year"], work.progress)
+    congress = Congress.objects.get(pk=work.facts["congress"])
+    count_year(congress, work.facts["year"], work.progress)
+    work_out_open(congress)
+    return None
+
+
+@runner("points.import", style=Style.LONG)
+def import_rows(work: Work) -> Ending | None:
+    """Enter a long ledger, then count its years."""
+    imported = LedgerImport.objects.select_related("congress").get(pk=work.facts["import"])
+    enter_rows(imported, work.progress)
+    for year in imported.years:
+        count_year(imported.congress, year, work.progress)
+    work_out_open(imported.congress)
     return None
 
 
@@ -63,3 +82,17 @@ def publish(work: Work) -> Ending | None:
     by = Membership.objects.select_related("user").get(pk=work.facts["by"])
     count_year(quarter.congress, quarter.year, work.progress)
     return lambda: publish_quarter(quarter=quarter, by=by)
+
+
+@runner("points.finalise", style=Style.LONG)
+def finalise(work: Work) -> Ending | None:
+    """Count a large congress, then finalise its appraisal."""
+    appraisal = Appraisal.objects.select_related("congress").get(pk=work.facts["appraisal"])
+    by = Membership.objects.select_related("user").get(pk=work.facts["by"])
+    count_year(appraisal.congress, appraisal.year, work.progress)
+
+    def end() -> None:
+        with suppress(Refusal):  # as for an objection that came meanwhile: the appraisal stays open, and shows why
+            finalise_appraisal(appraisal=appraisal, by=by, counted=True)
+
+    return end

@@ -1,0 +1,37 @@
+"""Actions on annual appraisals."""
+
+from evaluation.appraisal.actions.appraising import (
+    ask_to_finalise,
+    begin_appraisal,
+    check_complete,
+    check_finalising,
+    edit_scheme,
+    finalise_appraisal,
+    reopen_appraisal,
+    work_out_anew,
+)
+from evaluation.appraisal.actions.checking import ask_to_check, object_to_appraisal, reply_to_objection, set_exemption
+from evaluation.appraisal.actions.spreadsheets import mandates_in, outcomes_in, take_earlier_years, take_ratings
+from evaluation.appraisal.actions.term_change import ask_for_files, end_old_accounts, store_duty_files
+
+__all__ = [
+    "ask_for_files",
+    "ask_to_check",
+    "ask_to_finalise",
+    "begin_appraisal",
+    "check_complete",
+    "check_finalising",
+    "edit_scheme",
+    "end_old_accounts",
+    "finalise_appraisal",
+    "mandates_in",
+    "object_to_appraisal",
+    "outcomes_in",
+    "reopen_appraisal",
+    "reply_to_objection",
+    "set_exemption",
+    "store_duty_files",
+    "take_earlier_years",
+    "take_ratings",
+    "work_out_anew",
+]

@@ -1,0 +1,121 @@
+"""Importing ratings, and the outcomes of earlier years."""
+
+from collections import Counter
+from datetime import date
+
+from django.db.models import Q
+
+from evaluation.appraisal.errors import (
+    BadTable,
+)
+from evaluation.appraisal.models import Appraisal, Rating, YearOutcome
+from evaluation.appraisal.schemes import presets
+from evaluation.appraisal.table_files import EARLIER_RESULTS, POOR, earlier_in, ratings_in, ratings_layout
+from evaluation.appraisal.transitions import (
+    TAKE_EARLIER,
+    TAKE_RATINGS,
+)
+from evaluation.appraisal.wording import findings_in_words
+from evaluation.appraisal.working_out import work_out
+from evaluation.core.transitions import Logged, action
+from evaluation.duty.mandates import MandatesByName
+from evaluation.points.rules import band_of
+from evaluation.roster.errors import UnreadableTable
+from evaluation.roster.models import Congress, Mandate, Membership, Term
+from evaluation.roster.parsing.layouts import Layout
+from evaluation.roster.parsing.records import Reading, read_records
+from evaluation.roster.parsing.sheets import UnreadableFile
+
+
+@action(TAKE_RATINGS)
+def take_ratings(
+    *, appraisal: Appraisal, by: Membership, data: bytes = b"", reading: Reading | None = None
+) -> Logged[int]:
+    """Import ratings from a spreadsheet with a column per source, or its reading. Raises BadTable, UnreadableTable."""
+    reading = reading or _read(data, ratings_layout(appraisal.scheme.handed_in))
+    people, lines = mandates_in(reading, appraisal.congress, appraisal.term), ratings_in(reading)
+    _refuse_errors(reading)
+    ratings = [
+        Rating(appraisal=appraisal, mandate_id=people[line.name], source=line.source, points=line.points)
+        for line in lines
+    ]
+    unique = ["appraisal", "mandate", "source"]
+    Rating.objects.bulk_create(ratings, update_conflicts=True, unique_fields=unique, update_fields=["points"])
+    work_out(appraisal)
+    return Logged(len(ratings), {"ratings": len(ratings)})
+
+
+@action(TAKE_EARLIER)
+def take_earlier_years(
+    *, congress: Congress, by: Membership, data: bytes = b"", reading: Reading | None = None
+) -> Logged[int]:
+    """Import historical outcomes, so that the rule on consecutive poor years applies from the start.
+
+    Outcomes of appraisals are kept; imported ones are replaced. Raises BadTable, UnreadableTable.
+    """
+    reading = reading or _read(data, EARLIER_RESULTS)
+    outcomes = outcomes_in(reading, congress)
+    _refuse_errors(reading)
+    YearOutcome.objects.bulk_create(
+        outcomes, update_conflicts=True, unique_fields=["mandate", "year"], update_fields=["points", "band", "is_poor"]
+    )
+    return Logged(len(outcomes), {"outcomes": len(outcomes)})
+
+
+def outcomes_in(reading: Reading, congress: Congress) -> list[YearOutcome]:
+    """The outcomes to save. What is left out is added to the findings."""
+    people, last = MandatesByName.of(congress.pk), congress.appraisals.first()
+    bands = (last.scheme if last else presets()["rongchang"]).bands
+    poor = POOR | {band.title for band in bands if band.talk}
+    appraised = set(YearOutcome.objects.filter(appraisal__congress=congress).values_list("mandate", "year"))
+    outcomes = []
+    for record, line in zip(reading.records, earlier_in(reading), strict=True):
+        if (mandate := _mandate_of(people, line.name, line.year or None)) is None:
+            if line.name:
+                reading.refuse_name(record, people.names)
+            continue
+        if (mandate.pk, line.year) in appraised:
+            reading.findings.warn("outcome_kept", line.row, reading.word("year"), name=line.name, year=line.year)
+            continue
+        reached = band_of(bands, line.points) if line.points is not None else None
+        outcomes.append(
+            YearOutcome(
+                mandate_id=mandate.pk, year=line.year, points=line.points,
+                band=line.band or (reached.title if reached else ""),
+                is_poor=line.band in poor or (reached is not None and reached.talk),
+            )
+        )  # fmt: skip
+    return outcomes
+
+
+def _mandate_of(people: MandatesByName, name: str, year: int | None) -> Mandate | None:
+    """The mandate of that year. For a year before the roster's first term, the deputy's earliest."""
+    serving = people.serving(name, date(year, 1, 1), date(year, 12, 31)) if year else []
+    earliest = {mandate.deputy_id: mandate for mandate in reversed(people.names.get(name, []))}
+    named = serving or list(earliest.values())
+    return named[0] if len(named) == 1 else None
+
+
+def mandates_in(reading: Reading, congress: Congress, term: Term | None = None) -> dict[str, int]:
+    """Map names to mandate IDs in a term, by default the current one. Unknown names are added to the errors."""
+    mandates = Mandate.objects.filter(Q(term=term) if term else Q(term__ended_on=None), deputy__congress=congress)
+    names = list({mandate.deputy: mandate.pk for mandate in mandates.select_related("deputy").reverse()}.items())
+    plain = Counter(deputy.name for deputy, _pk in names)
+    known = {deputy.distinct_name: pk for deputy, pk in names}
+    known |= {deputy.name: pk for deputy, pk in names if plain[deputy.name] == 1}
+    for record in reading.records:
+        if (name := record.values["name"]) and name not in known:
+            reading.refuse_name(record, {*known, *plain})
+    return known
+
+
+def _read(data: bytes, layout: Layout) -> Reading:
+    try:
+        return read_records(data, layout)
+    except UnreadableFile as wrong:
+        raise UnreadableTable.of(wrong) from wrong
+
+
+def _refuse_errors(reading: Reading) -> None:
+    if reading.errors:
+        raise BadTable(findings=findings_in_words(reading.errors))

@@ -1,0 +1,170 @@
+"""Views on the way to a final appraisal: its rules, deputies' checks and objections, confirming and reopening."""
+
+from collections.abc import Callable
+from datetime import timedelta
+from functools import partial
+
+from django.forms import BaseForm
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from documents.errors import Refusal
+from documents.forms import posted
+from evaluation.appraisal import actions
+from evaluation.appraisal.forms import AskToCheckForm, ExemptionForm, ObjectionForm, ReopenForm, ReplyForm
+from evaluation.appraisal.models import Appraisal, DeputyAppraisal
+from evaluation.appraisal.presenters.appraisal import AppraisalPage, RowPage
+from evaluation.appraisal.queries import appraisals_of, objections_visible_to, rows_visible_to
+from evaluation.appraisal.scheme_form import SchemeForm
+from evaluation.appraisal.transitions import ASK_TO_CHECK, EDIT_SCHEME, EXEMPT, FINALISE, OBJECT, REOPEN, REPLY
+from evaluation.core.recording_forms import offer_recording
+from evaluation.core.transitions import Transition, allowed, may_record
+from evaluation.core.views import answer, check_form, only_for, only_who_may
+from evaluation.points.queries import is_running, last_job
+from evaluation.roster.requests import MemberRequest
+from evaluation.roster.states import Role
+
+TIME_TO_CHECK = timedelta(days=7)
+
+
+def _appraisal(request: MemberRequest, code: str, transition: Transition[Appraisal]) -> Appraisal:
+    appraisal = get_object_or_404(appraisals_of(request.membership), code=code)
+    check_form(request, transition, appraisal)
+    return appraisal
+
+
+def _step(
+    request: MemberRequest, appraisal: Appraisal, do: Callable[..., object], form: BaseForm, template: str, message: str
+) -> HttpResponse:
+    return answer(
+        request, partial(do, appraisal=appraisal), form, template=f"appraisal/{template}.html",
+        facts={"page": AppraisalPage(appraisal)}, message=message, then=redirect("appraisal", appraisal.code),
+    )  # fmt: skip
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(EDIT_SCHEME)
+def edit_scheme(request: MemberRequest, code: str) -> HttpResponse:
+    appraisal = _appraisal(request, code, EDIT_SCHEME)
+    form = SchemeForm(posted(request), scheme=appraisal.scheme)
+    return _step(
+        request, appraisal, actions.edit_scheme, form, "edit_scheme", _("Rules saved and scores recalculated.")
+    )
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(ASK_TO_CHECK)
+def ask_to_check(request: MemberRequest, code: str) -> HttpResponse:
+    appraisal = _appraisal(request, code, ASK_TO_CHECK)
+    form = AskToCheckForm(posted(request), initial={"check_until": timezone.localdate() + TIME_TO_CHECK})
+    return _step(
+        request, appraisal, actions.ask_to_check, form, "ask_to_check", _("Deputies have been asked to check.")
+    )
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(REOPEN)
+def reopen_appraisal(request: MemberRequest, code: str) -> HttpResponse:
+    appraisal, form = _appraisal(request, code, REOPEN), ReopenForm(posted(request))
+    return _step(request, appraisal, actions.reopen_appraisal, form, "reopen", _("Appraisal reopened."))
+
+
+@require_safe
+@only_who_may(FINALISE)
+def confirm_appraisal(request: MemberRequest, code: str) -> HttpResponse:
+    """The figures as they would be fixed, with whatever speaks against it."""
+    appraisal, obstacle = _appraisal(request, code, FINALISE), None
+    try:
+        actions.check_finalising(appraisal)
+        actions.check_complete(appraisal)
+    except Refusal as refusal:
+        obstacle = str(refusal)
+    job = last_job(appraisal.congress)
+    context = {"page": AppraisalPage(appraisal), "obstacle": obstacle, "job": job if is_running(job) else None}
+    return render(request, "appraisal/confirm.html", context)
+
+
+@require_safe
+@only_for(Role.DEPUTY)
+def own_appraisal(request: MemberRequest, code: str) -> HttpResponse:
+    """Where a notification leads. While the appraisal is being corrected, to the duty file."""
+    by = request.membership
+    own = DeputyAppraisal.objects.filter(appraisal__code=code, mandate__deputy=by.deputy_id or 0)
+    row = get_object_or_404(own.order_by("pk")[:1])
+    if rows_visible_to(by).filter(pk=row.pk).exists():
+        return redirect("deputy_appraisal", code, row.mandate_id)
+    return redirect("duty_file", row.mandate_id)
+
+
+@require_safe
+def appraisal_objection(request: MemberRequest, number: int) -> HttpResponse:
+    """Where the office's to-do leads."""
+    objection = get_object_or_404(objections_visible_to(request.membership), pk=number)
+    return redirect("deputy_appraisal", objection.appraisal.code, objection.mandate_id)
+
+
+def _row(request: MemberRequest, code: str, number: int) -> DeputyAppraisal:
+    return get_object_or_404(rows_visible_to(request.membership), appraisal__code=code, mandate=number)
+
+
+def _context(request: MemberRequest, row: DeputyAppraisal) -> dict[str, object]:
+    by, page = request.membership, RowPage(row)
+    context: dict[str, object] = {"page": page, "is_own": by.role == Role.DEPUTY}
+    if allowed(by, EXEMPT, row):
+        context["exemption"] = ExemptionForm(initial={"is_exempt": bool(row.exempt), "reason": row.exempt})
+    if allowed(by, OBJECT, row) or may_record(by, OBJECT, row):
+        context["objection"] = offer_recording(ObjectionForm(), request, OBJECT, row)
+    if page.waiting and allowed(by, REPLY, page.waiting):
+        context["reply"] = ReplyForm()
+    return context
+
+
+@require_safe
+def deputy_appraisal(request: MemberRequest, code: str, number: int) -> HttpResponse:
+    return render(request, "appraisal/deputy_appraisal.html", _context(request, _row(request, code, number)))
+
+
+def _on_row(
+    request: MemberRequest, row: DeputyAppraisal, do: Callable[..., object], name: str, form: BaseForm, message: str
+) -> HttpResponse:
+    return answer(
+        request, do, form, template="appraisal/deputy_appraisal.html", message=message,
+        facts=lambda: _context(request, row) | {name: form},
+        then=redirect("deputy_appraisal", row.appraisal.code, row.mandate_id),
+    )  # fmt: skip
+
+
+@require_POST
+@only_who_may(EXEMPT)
+def set_exemption(request: MemberRequest, code: str, number: int) -> HttpResponse:
+    row = _row(request, code, number)
+    check_form(request, EXEMPT, row)
+    do = partial(actions.set_exemption, row=row)
+    return _on_row(request, row, do, "exemption", ExemptionForm(request.POST), _("Decision saved."))
+
+
+@require_POST
+def object_to_appraisal(request: MemberRequest, code: str, number: int) -> HttpResponse:
+    row = _row(request, code, number)
+    check_form(request, OBJECT, row)
+    form, do = offer_recording(ObjectionForm(request.POST), request, OBJECT, row), actions.object_to_appraisal
+    return _on_row(request, row, partial(do, row=row), "objection", form, _("The objection is waiting for a reply."))
+
+
+@require_POST
+@only_who_may(REPLY)
+def reply_to_appraisal_objection(request: MemberRequest, number: int) -> HttpResponse:
+    objection = get_object_or_404(objections_visible_to(request.membership), pk=number)
+    check_form(request, REPLY, objection)
+    row, do = _row(request, objection.appraisal.code, objection.mandate_id), actions.reply_to_objection
+    return _on_row(
+        request,
+        row,
+        partial(do, objection=objection),
+        "reply",
+        ReplyForm(request.POST),
+        _("The deputy can now read the reply."),
+    )

@@ -1,0 +1,95 @@
+"""The form for an appraisal's own rules: sources, weights, scale and bands."""
+
+import hashlib
+from dataclasses import replace
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from evaluation.appraisal.rules import HUNDRED, NOT_APPRAISED, RECORDS, RESULT, VETOED, Scheme, Source
+from evaluation.points.rule_fields import BandRows, points_field, starting, tick
+
+MORE_SOURCES = 2  # empty rows
+BUILT_IN = (Source(RESULT, "述职测评", 0), Source(RECORDS, "履职积分", 0))
+COMES_FROM = {RESULT: _("From the evaluation meeting"), RECORDS: _("From the points")}
+LETTERS = str.maketrans("0123456789", "ghijklmnop")  # a key is also a column's field, which has no digits
+SETTINGS = ("full_points", "without_turn", "least_months", "by_service", "poor_years", "ranks", "note")
+
+
+class SchemeForm(forms.Form):
+    full_points = points_field(
+        _("Points that count as 100"), required=False, min_value=1,
+        help_text=_("If blank, points alone count as they are. Beside other sources they count up to 100."),
+    )  # fmt: skip
+    without_turn = forms.ChoiceField(
+        label=_("Deputies who had no turn to report"), widget=forms.RadioSelect,
+        choices=[
+            ("average", _("Get the average result of those who reported")),
+            ("others", _("Are appraised by the other sources alone")),
+        ],
+    )  # fmt: skip
+    least_months = forms.IntegerField(
+        label=_("Months of service needed to be appraised"), min_value=0, max_value=12,
+        help_text=_("Six is the system's suggestion. You can decide otherwise for any deputy."),
+    )  # fmt: skip
+    by_service = tick(_("Convert the points of part of a year to a whole year"))
+    poor_years = forms.IntegerField(label=_("Poor years in a row that call for a talk"), min_value=1, max_value=5)
+    ranks = tick(_("Show ranks (名次)"))
+    note = forms.CharField(label=_("Note printed below the table"), max_length=300, required=False)
+
+    def __init__(self, data: Any = None, *, scheme: Scheme) -> None:
+        super().__init__(data, initial={name: getattr(scheme, name) for name in SETTINGS})
+        self.scheme = scheme
+        unused = [source for source in BUILT_IN if not scheme.weighs(source.key)]
+        self.sources = [*scheme.sources, *unused, *[Source("", "", 0)] * MORE_SOURCES]
+        for place, source in enumerate(self.sources):
+            self.fields[f"source-{place}-title"] = forms.CharField(
+                label=COMES_FROM.get(source.key, _("Imported from a spreadsheet")), max_length=30, required=False,
+                initial=source.title,
+            )  # fmt: skip
+            self.fields[f"source-{place}-weight"] = forms.IntegerField(
+                label=_("Weight"), min_value=0, max_value=100, required=False, initial=source.weight or None
+            )
+        self.band_rows = BandRows(self, scheme.bands, _("Counts as a poor year"))
+
+    @property
+    def source_rows(self) -> list[list[forms.BoundField]]:
+        return [starting(self, f"source-{place}-") for place in range(len(self.sources))]
+
+    @property
+    def settings(self) -> list[forms.BoundField]:
+        return [self[name] for name in SETTINGS]
+
+    def clean(self) -> dict[str, Any]:
+        """Return the edited scheme as `rules`."""
+        typed = self.cleaned_data
+        sources, bands = self._sources(typed), self.band_rows.cleaned(typed)
+        if self.errors:
+            return {}
+        rules = replace(self.scheme, sources=sources, bands=bands, **{name: typed[name] for name in SETTINGS})
+        if all(source.key == RESULT for source in sources):
+            self.add_error(
+                None, _("Give a weight to the points or to imported scores: not everybody reports each year.")
+            )
+        elif not bands or bands[-1].at_least is not None:
+            self.add_error(None, _("Leave the minimum of the lowest band blank, so that every score has a band."))
+        elif (bands[0].at_least or 0) > HUNDRED and (rules.full_points or not rules.is_points_alone):
+            self.add_error(None, _("These rules give a score out of 100, so nobody could reach a band above 100."))
+        elif {VETOED, NOT_APPRAISED} & {band.title for band in bands}:
+            self.add_error(None, _("“一票否决” and “不参加考核” do not depend on a score. Give the band another name."))
+        return {} if self.errors else {"rules": rules if rules == self.scheme else replace(rules, completeness="local")}
+
+    def _sources(self, typed: dict[str, Any]) -> tuple[Source, ...]:
+        """A source without a weight is left out. A new one is known by its title, so its scores come back with it."""
+        sources: list[Source] = []
+        for place, source in enumerate(self.sources):
+            title, weight = typed.get(f"source-{place}-title"), typed.get(f"source-{place}-weight")
+            key = source.key or "own_" + hashlib.sha256(str(title).encode()).hexdigest()[:12].translate(LETTERS)
+            if weight and (not title or any(title == other.title or key == other.key for other in sources)):
+                self.add_error(f"source-{place}-title", _("Give each source a name of its own."))
+            elif weight and title:
+                sources.append(Source(key, title, weight))
+            elif title and not source.key:
+                self.add_error(f"source-{place}-weight", _("Enter a weight."))
+        return tuple(sources)

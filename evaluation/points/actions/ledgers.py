@@ -1,0 +1,92 @@
+"""Entering points by hand, and bringing in a ledger that was kept elsewhere."""
+
+from collections.abc import Iterable, Sequence
+from datetime import date
+from decimal import Decimal
+
+from django.utils import timezone
+
+from evaluation.core import jobs, todos
+from evaluation.core.texts import clean_text
+from evaluation.core.transitions import Logged, action
+from evaluation.duty.errors import DayAhead
+from evaluation.duty.mandates import mandate_on
+from evaluation.duty.models import Month, Record
+from evaluation.duty.records import month_of
+from evaluation.duty.states import RecordState
+from evaluation.points.entering import AT_ONCE, LedgerRow, enter_rows, meaning_of, records_of
+from evaluation.points.errors import LedgerBusy, NoSuchItem, NoTable
+from evaluation.points.ledger import count_year, counts_quickly
+from evaluation.points.models import LedgerImport
+from evaluation.points.queries import table_of
+from evaluation.points.transitions import ENTER, IMPORT_LEDGER
+from evaluation.roster.models import Congress, Mandate, Membership
+
+
+@action(ENTER)
+def enter_points(
+    *,
+    mandate: Mandate,
+    line: str,
+    day: date,
+    by: Membership,
+    quantity: Decimal = Decimal(1),
+    role: str = "",
+    title: str = "",
+) -> Logged[Record]:
+    """Enter one item of the table (`line` is its code), once. Raises DayAhead, NoTable, NoSuchItem."""
+    congress = mandate.deputy.congress
+    if day > timezone.localdate():
+        raise DayAhead
+    if (table := table_of(congress, day.year)) is None:
+        raise NoTable(year=day.year)
+    rules = table.rules
+    if (item := next((item for item in rules.lines if item.code == line and not item.granted), None)) is None:
+        raise NoSuchItem(year=day.year)
+    row = LedgerRow(
+        mandate_on(mandate, day).pk, day.isoformat(), *meaning_of(rules, item, role), str(quantity),
+        clean_text(title, 120) or item.title,
+    )  # fmt: skip
+    record, made = Record.objects.get_or_create(
+        **row.columns, source=None, state=RecordState.VERIFIED,
+        defaults={"congress": congress, "month": month_of(congress, day)},
+    )  # fmt: skip
+    _count_again(congress, [day.year], f"entered:{record.pk}")
+    return Logged(record, {"kind": record.kind} if made else None, record)
+
+
+@action(IMPORT_LEDGER)
+def import_ledger(*, congress: Congress, rows: Sequence[LedgerRow], by: Membership) -> Logged[LedgerImport]:
+    """Take in all rows or none. A long ledger is left to a job, which shows its progress. Raises LedgerBusy."""
+    if congress.ledger_imports.filter(counts_since=None, undone_at=None).exists():
+        raise LedgerBusy
+    years = sorted({int(row.day[:4]) for row in rows})
+    imported = LedgerImport.objects.create(congress=congress, rows=list(rows), years=years)
+    if len(rows) <= AT_ONCE:
+        enter_rows(imported)
+        _count_again(congress, years, imported.source)
+    else:
+        jobs.enqueue(
+            kind="points.import", key=f"points:{imported.source}", congress_id=congress.pk, of=len(rows),
+            facts={"import": imported.pk},
+        )  # fmt: skip
+    return Logged(imported, {"rows": len(rows)})
+
+
+def withdraw_ledger(imported: LedgerImport, by: Membership) -> None:
+    """Withdraw its records. The next count answers each of their entries with a counter-entry."""
+    IMPORT_LEDGER.lock(by, imported.congress)
+    LedgerImport.objects.filter(pk=imported.pk).update(undone_at=timezone.now(), rows=[])
+    disputed = set(records_of(imported).filter(state=RecordState.DISPUTED).values_list("month", flat=True))
+    withdrawn = records_of(imported).update(state=RecordState.WITHDRAWN)
+    todos.refresh(Month, list(disputed))
+    _count_again(imported.congress, imported.years, f"{imported.source}undone", later=withdrawn > AT_ONCE)
+
+
+def _count_again(congress: Congress, years: Iterable[int], key: str, *, later: bool = False) -> None:
+    for year in years:
+        if not later and counts_quickly(congress, year):
+            count_year(congress, year)
+        else:
+            facts = {"year": year, "congress": congress.pk}
+            jobs.enqueue(kind="points.count", key=f"points:{key}:{year}", congress_id=congress.pk, facts=facts)

@@ -1,0 +1,92 @@
+"""Rows of a ledger become duty records, so that they are counted, shown and disputed like any other."""
+
+from collections.abc import Callable
+from datetime import date
+from decimal import Decimal
+from functools import cache, partial
+from typing import Any, NamedTuple
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from evaluation.duty.kinds import OPENING_ITEM, Kind, Part
+from evaluation.duty.models import Record
+from evaluation.duty.records import month_of
+from evaluation.duty.states import Origin, RecordState
+from evaluation.points.ledger import lock_ledger
+from evaluation.points.models import LedgerImport
+from evaluation.points.reach import KINDS
+from evaluation.points.rules import CO_SIGNER, LEAD, Line, Table
+from evaluation.points.schemes import presets
+
+AT_ONCE = 2_000  # rows in one transaction
+MOST_WHOLE = 32_767  # that `Record.quantity` holds
+PARTS = {LEAD: Part.LEAD, CO_SIGNER: Part.CO_SIGNER}
+
+
+class Meaning(NamedTuple):
+    """What an item and a role of a ledger are in a duty record."""
+
+    kind: str
+    item: str
+    role: str
+
+
+class LedgerRow(NamedTuple):
+    """Plain values, so that it can wait as JSON."""
+
+    mandate: int
+    day: str
+    kind: str
+    item: str
+    role: str
+    quantity: str
+    title: str
+
+    @property
+    def columns(self) -> dict[str, Any]:
+        """Of its duty record."""
+        quantity = Decimal(self.quantity)
+        is_whole = quantity == int(quantity) and 0 < quantity <= MOST_WHOLE and self.item != OPENING_ITEM
+        return {
+            "mandate_id": self.mandate, "day": date.fromisoformat(self.day), "kind": self.kind, "item": self.item,
+            "role": self.role, "part": PARTS.get(self.role, ""), "title": self.title, "origin": Origin.LEDGER,
+            "quantity": int(quantity) if is_whole else 1, "amount": None if is_whole else quantity,
+        }  # fmt: skip
+
+
+def meaning_of(table: Table, line: Line, role: str = "", written: str = "") -> Meaning:
+    """The record names the line only where its kind would not lead there, so that a later table can count it too."""
+    kinds = [kind for kind in line.counts if kind in KINDS] or [Kind.OTHER.value]
+    exact = (named.code for other in presets().values() if (named := other.named(written)))
+    kind, role = next((code for code in exact if code in kinds), kinds[0]), role or line.role
+    counted_by = table.counting(kind, role)
+    is_for_role = counted_by is not None and role and counted_by.role == role and table.counting(kind) is line
+    return Meaning(kind, "" if counted_by is line or is_for_role else line.code, role)
+
+
+def records_of(imported: LedgerImport) -> QuerySet[Record]:
+    return Record.objects.filter(congress=imported.congress_id, source__startswith=imported.source)
+
+
+def enter_rows(imported: LedgerImport, progress: Callable[[int, int], object] = lambda _done, _of: None) -> None:
+    """Write the records in batches as withdrawn, then let all count at once. Safe to repeat after a crash."""
+    month = cache(partial(month_of, imported.congress))
+    for start in range(0, len(imported.rows), AT_ONCE):
+        batch = [LedgerRow(*row).columns for row in imported.rows[start : start + AT_ONCE]]
+        records = [
+            Record(
+                congress_id=imported.congress_id, month_id=month(columns["day"].replace(day=1)).pk,
+                source=f"{imported.source}{number}", state=RecordState.WITHDRAWN, **columns,
+            )
+            for number, columns in enumerate(batch, start)
+        ]  # fmt: skip
+        if not records_of(imported).filter(source=records[0].source).exists():
+            Record.objects.bulk_create(records)
+        progress(start + len(batch), len(imported.rows))
+    with transaction.atomic():
+        lock_ledger(imported.congress)
+        waiting = LedgerImport.objects.filter(pk=imported.pk, counts_since=None, undone_at=None)
+        if waiting.update(counts_since=timezone.now(), rows=[]):
+            records_of(imported).update(state=RecordState.VERIFIED)

@@ -1,0 +1,66 @@
+"""Pages on which the office brings points in: one item by hand, a ledger, or opening balances."""
+
+from django.http import HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from documents.forms import posted
+from evaluation.core.views import answer, only_who_may, year_asked
+from evaluation.points import actions
+from evaluation.points.forms import BalancesForm, HandEntryForm, LedgerForm
+from evaluation.points.importers import BalancesImporter, LedgerImporter
+from evaluation.points.queries import table_of
+from evaluation.points.transitions import ENTER, IMPORT_LEDGER
+from evaluation.roster.errors import UnreadableTable
+from evaluation.roster.models import TableImport
+from evaluation.roster.requests import MemberRequest
+from evaluation.roster.views.table_imports import receive_table
+
+MOST_IMPORTS = 20
+
+
+def _year(request: MemberRequest) -> int:
+    return min(year_asked(request), timezone.localdate().year)
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(ENTER)
+def enter_points(request: MemberRequest) -> HttpResponse:
+    by, year = request.membership, _year(request)
+    if (table := table_of(by.congress, year)) is None:
+        return render(request, "points/enter.html", {"year": year})
+    return answer(
+        request,
+        actions.enter_points,
+        HandEntryForm(posted(request), congress_id=by.congress_id, rules=table.rules, year=year),
+        template="points/enter.html",
+        facts={"year": year},
+        message=_("Entry recorded."),
+        then=redirect(reverse("enter_points", query={"year": year})),
+    )
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(IMPORT_LEDGER)
+def import_ledger(request: MemberRequest, *, balances: bool = False) -> HttpResponse:
+    by, year = request.membership, _year(request)
+    sent = posted(request), request.FILES or None
+    form = BalancesForm(*sent, year=year) if balances else LedgerForm(*sent)
+    importer = BalancesImporter if balances else LedgerImporter
+    if form.is_valid():
+        typed = form.cleaned_data
+        try:
+            return receive_table(
+                request, importer(by, str(typed.get("until") or year)), typed["file_name"], typed["data"]
+            )
+        except UnreadableTable as refusal:
+            form.add_error("table", str(refusal))
+    earlier = TableImport.objects.filter(congress=by.congress_id, kind=importer.kind, target__startswith=str(year))
+    context = {
+        "form": form, "year": year, "balances": balances, "table_in_force": table_of(by.congress, year),
+        "imports": earlier.exclude(saved_at=None).defer("data").select_related("by__user")[:MOST_IMPORTS],
+    }  # fmt: skip
+    return render(request, "points/import.html", context, status=422 if form.errors else 200)

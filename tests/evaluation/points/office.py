@@ -1,0 +1,47 @@
+"""Steps that the tests of points and appraisals share."""
+
+from datetime import date
+
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+
+from evaluation.duty.actions import add_record
+from evaluation.points.actions import adopt_table, draw_up_table
+from evaluation.points.ledger import count_year
+from evaluation.points.models import YearScore
+from evaluation.points.schemes import presets
+from tests.tables import workbook
+
+
+def adopt(people, rules="shigu", year=2025):
+    rules = presets()[rules] if isinstance(rules, str) else rules
+    draft = draw_up_table(congress=people.town, rules=rules, by=people.insider)
+    return adopt_table(table=draft, year=year, basis="主席团通过", by=people.insider)
+
+
+def enter(people, kind, mandate=None, day=date(2025, 5, 6), quantity=1):
+    mandate = mandate or people.deputy_mandate
+    return add_record(mandate=mandate, by=people.insider, kind=kind, day=day, title=kind, quantity=quantity)
+
+
+def points(people, mandate=None, year=2025):
+    count_year(people.town, year)
+    return YearScore.objects.get(mandate=mandate or people.deputy_mandate, year=year).points
+
+
+def upload(client, *rows, page="import_ledger", **fields):
+    """The address of the preview."""
+    sent = {"table": SimpleUploadedFile("台账.xlsx", workbook(*rows)), "preview": "yes", **fields}
+    return client.post(reverse(page, query={"year": 2025}), sent).url
+
+
+def confirm(client, preview):
+    page = client.get(preview).context["page"]
+    assert not page.reading.errors
+    return client.post(preview, {"confirm": page.digest})
+
+
+def as_shown(form, **changes):
+    """What a browser sends when only `changes` are typed."""
+    fields = {name: form[name].value() for name in form.fields} | changes
+    return {name: value for name, value in fields.items() if value is not None and value is not False}

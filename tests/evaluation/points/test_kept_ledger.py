@@ -1,0 +1,132 @@
+"""A ledger kept in Excel, or opening balances alone, comes in whole or not at all, and can be undone."""
+
+from dataclasses import replace
+from datetime import date
+
+import pytest
+from django.urls import reverse
+
+from evaluation.appraisal.actions import begin_appraisal, finalise_appraisal
+from evaluation.duty.models import Record
+from evaluation.points import entering
+from evaluation.points.actions import ledgers
+from evaluation.points.models import Entry, LedgerImport, YearScore
+from evaluation.points.schemes import presets
+from evaluation.points.sealing import broken_seal, seal
+from evaluation.roster.models import TableImport
+from tests.evaluation.points.office import adopt, confirm, enter, points, upload
+from tests.people import sign_in
+from workflows.jobs.run import run_due
+
+HEADING = ("姓名", "日期", "项目")
+# one deputy's ledger, as 红网 quoted it on 2 June 2023, and the lines that a clerk matches it with
+SHIGU = (
+    ("2月16日", "在人大代表联络站接待群众", 5, ""),
+    ("3月27日--30日", "参加区五届人大二次会议", 35, "出席人民代表大会会议"),
+    ("4月23日", "参加人大代表建议办理活动", 5, "参加建议办理活动"),
+    ("5月18日", "参加街道人大组织乡村振兴调研活动", 4, "参加调研"),
+    ("6月30日", "参加牛角巷社区防范非法集资宣传活动", 4, "参加主题活动"),
+    ("7月1日", "慰问困难党员", 5, ""),
+    ("8月18日", "参加捐资助学", 5, "捐资助学"),
+    ("9月2日", "参加清扫街道的志愿服务", 5, "参加志愿服务"),
+)
+
+
+@pytest.fixture
+def clerk(people):
+    adopt(people, "shigu")
+    return sign_in(people.insider)
+
+
+def undo(clerk):
+    return clerk.post(reverse("undo_table_import", args=[TableImport.objects.first().pk]))
+
+
+def receptions(*days):
+    return [("唐小溪", f"2025-05-{day:02}", "进站接待") for day in days]
+
+
+def test_eight_entries_in_their_own_words_give_68_and_are_undone_by_counter_entries(people, clerk):
+    preview = upload(clerk, (*HEADING, "得分"), *(("唐小溪", day, words, worth) for day, words, worth, _line in SHIGU))
+    assert len(clerk.get(preview).context["page"].value_questions) == 6
+    clerk.post(preview, {f"value:item:{words}": line for _day, words, _worth, line in SHIGU if line})
+    assert not clerk.get(preview).context["page"].warnings
+    assert not Record.objects.exists()
+    confirm(clerk, preview)
+    assert YearScore.objects.get(mandate=people.deputy_mandate).points == 68
+    assert Record.objects.get(day=date(2025, 3, 27), kind="session").title == "参加区五届人大二次会议"
+    seal(people.town)
+    undo(clerk)
+    assert (points(people), Entry.objects.count(), broken_seal(people.town)) == (0, 16, None)
+
+
+def test_each_bad_row_is_named_and_nothing_is_saved(people, clerk):
+    bad = [
+        ("无此人", "2025-05-01", "进站接待"),
+        ("唐小溪", "2099-01-01", "进站接待"),
+        ("唐小溪", "2024-10-31", "进站接待"),
+    ]
+    preview = upload(clerk, HEADING, *receptions(1), *bad, ("唐小溪", "2024-11-01", "进站接待"))
+    page = clerk.get(preview).context["page"]
+    assert [(error.row, error.column) for error in page.reading.errors] == [(3, "姓名"), (4, "日期"), (5, "日期")]
+    clerk.post(preview, {"confirm": page.digest})
+    assert not Record.objects.exists()
+
+
+def test_a_ledger_that_has_grown_adds_only_its_new_rows(people, clerk):
+    for days in ((1, 2), (1, 2), (1, 2, 2, 3)):
+        confirm(clerk, upload(clerk, HEADING, *receptions(*days)))
+    assert points(people) == 20
+    undo(clerk)
+    assert points(people) == 10
+
+
+def test_what_the_product_knows_too_counts_once_whichever_came_first(people, clerk):
+    enter(people, "station_duty", day=date(2025, 5, 1))
+    confirm(clerk, upload(clerk, HEADING, *receptions(1, 1, 2)))
+    enter(people, "station_duty", day=date(2025, 5, 2))
+    assert points(people) == 15
+
+
+def test_points_that_differ_from_the_table_are_pointed_out(clerk):
+    preview = upload(clerk, (*HEADING, "得分"), (*receptions(1)[0], 8))
+    (warning,) = clerk.get(preview).context["page"].warnings
+    assert "台账记8分，按积分表为5分" in warning.reason
+
+
+def test_a_long_ledger_counts_only_once_a_job_has_entered_all_of_it(people, clerk, monkeypatch):
+    for module in (entering, ledgers):
+        monkeypatch.setattr(module, "AT_ONCE", 2)
+    confirm(clerk, upload(clerk, HEADING, *receptions(1, 2, 3, 4, 5)))
+    assert clerk.get(reverse("points"), {"year": 2025}).context["job"].of == 5
+    assert confirm(clerk, upload(clerk, HEADING, *receptions(1))).status_code == 409
+
+    def crash(_done, _of):
+        raise OSError
+
+    with pytest.raises(OSError):  # noqa: PT011 - raised just above
+        entering.enter_rows(LedgerImport.objects.get(), crash)
+    assert (Record.objects.count(), points(people)) == (2, 0)
+    run_due()
+    assert (Record.objects.count(), YearScore.objects.get(mandate=people.deputy_mandate, year=2025).points) == (5, 25)
+
+
+def test_a_ledger_under_a_final_appraisal_is_not_undone(people, clerk):
+    confirm(clerk, upload(clerk, HEADING, *receptions(1)))
+    appraisal = begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=people.insider)
+    finalise_appraisal(appraisal=appraisal, by=people.insider)
+    assert (undo(clerk).status_code, points(people)) == (409, 5)
+
+
+@pytest.mark.parametrize(("until", "expected"), [("", 60 + 85 + 15), ("2025-05-02", 85 + 5)])
+def test_an_opening_balance_is_added_or_stands_for_all_up_to_its_day(people, until, expected):
+    adopt(people, replace(presets()["shigu"], base=60))
+    clerk = sign_in(people.insider)
+    for day in (1, 2, 3):
+        enter(people, "station_duty", day=date(2025, 5, day))
+    for balance in (85, 70):
+        confirm(clerk, upload(clerk, ("姓名", "累计积分"), ("唐小溪", balance), page="import_balances", until=until))
+    assert points(people) == expected - 15
+    undo(clerk)
+    assert points(people) == expected
+    assert "期初积分" in sign_in(people.deputy).get(reverse("points"), {"year": 2025}).text

@@ -4,8 +4,6 @@ from collections.abc import Callable
 from functools import cache, partial
 from typing import Any
 
-from viewflow.workflow import flow
-
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import Rules
 from evaluation.plan.processes import DEFINITIONS, DefinedStep, Definition
@@ -19,7 +17,7 @@ FLOWS: dict[str, Any] = {}  # by `Plan.process`
 def defines(process: str) -> Callable[[Any], Any]:
     """Register a flow under the name that plans store."""
 
-    def register(definition: type[flow.Flow]) -> type[flow.Flow]:
+    def register(definition: Any) -> Any:
         FLOWS[process] = definition
         offers = {step.name: step.offer for step in steps_in(definition) if step.offer}
         DEFINITIONS[process] = Definition(partial(_defined_steps, definition), offers)

@@ -62,7 +62,7 @@ class Plan(models.Model):
     def is_single_meeting(self) -> bool:
         return self.process == Process.MEETING
 
-    def get_state_display(self) -> str:
+    def get_state_display(self) -> str:  # type: ignore[no-redef]  # Django adds its own only where there is none
         """A single meeting owes no report upward."""
         if self.is_single_meeting and self.state == PlanState.SEALED:
             return str(pgettext_lazy("a plan", "Sealed"))

@@ -75,7 +75,10 @@ def stages_never_used(congress_id: int) -> set[str]:
     """The stages that no published plan of this congress lists, and perhaps `A_YEAR`; none without such a plan."""
     steps = PlanStep.objects.filter(plan__congress=congress_id, is_taken=True, is_listed=True)
     used = set(
-        steps.exclude(plan__state=PlanState.CANCELLED).order_by().values_list("stage", "plan__process").distinct()
+        steps.exclude(plan__state__in=(PlanState.DRAFT, PlanState.CANCELLED))
+        .order_by()
+        .values_list("stage", "plan__process")
+        .distinct()
     )
     had = {stage for stage, _process in used} | {A_YEAR for _stage, process in used if process != Process.MEETING}
     return {*Stage.values, A_YEAR} - had if used else set()

@@ -20,7 +20,7 @@ from evaluation.plan.presenters import history_of_closings
 from evaluation.plan.states import PlanState, Stage
 from evaluation.plan.subjects import name_contains
 from evaluation.rectification.models import Item, ListClosing
-from evaluation.rectification.queries import DONE, closing_of, has_left_office, lists_visible_to
+from evaluation.rectification.queries import DONE, has_left_office, lists_visible_to
 from evaluation.rectification.raised import Candidate, candidates, voters_behind
 from evaluation.rectification.states import ItemState
 from evaluation.rectification.transitions import (
@@ -240,13 +240,17 @@ class ListPage:
         return bool(self.open_count) and END.role_may(self.reader) and has_left_office(self.assessment)
 
     @cached_property
+    def _closings(self) -> list[ListClosing]:
+        return list(self.assessment.listclosings.select_related("closed_by__user", "reopened_by__user", "recording"))
+
+    @property
     def closing(self) -> ListClosing | None:
-        return closing_of(self.assessment)
+        return next((row for row in reversed(self._closings) if row.reopened_at is None), None)
 
     @property
     def closings(self) -> list[dict[str, object]]:
         """Closings and reopenings, oldest first."""
-        rows = self.assessment.listclosings.select_related("closed_by__user", "reopened_by__user", "recording")
+        rows = self._closings
         events = [history_of_closings([row]) for row in rows]
         for row, (closed, *_reopened) in zip(rows, events, strict=True):
             closed["recording"] = row.recording

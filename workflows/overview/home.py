@@ -30,7 +30,7 @@ from evaluation.roster.models import Congress, DeputyGroup, Membership
 from evaluation.roster.states import Role
 from workflows.overview.inbox import SOON, Line, asked_for, collections_of, lines
 from workflows.overview.waiting import Waiting, awaited_by, todos_seen_by, waiting_for
-from workflows.overview.year import Year, stages_asked
+from workflows.overview.year import Year, stages_asked, steps_with_days
 from workflows.overview.year_charts import YearCharts
 
 SHOWN = 7  # lines; the others are folded away
@@ -293,7 +293,7 @@ def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> Qu
     own = own.annotate(to_publish=Exists(publishable().filter(assessment__plan=OuterRef("pk"))))
     is_open_year = ~Q(state=PlanState.FINISHED) & ~Q(process=Process.MEETING)
     plans = own.filter(is_open_year | Exists(outlived) | Q(to_publish=True)).order_by("year", "pk")
-    plans = plans.prefetch_related("schedule", "steps")
+    plans = plans.prefetch_related(steps_with_days())
     return plans.annotate(
         has_escalations=Exists(items),
         has_subordinates=Exists(Congress.objects.filter(parent=OuterRef("congress"))),

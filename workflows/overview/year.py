@@ -6,7 +6,7 @@ from datetime import date
 from itertools import takewhile
 from typing import Any
 
-from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Count, Exists, OuterRef, Prefetch, Q, QuerySet, Subquery
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
@@ -16,7 +16,7 @@ from evaluation.core.tables import number_of
 from evaluation.meeting.models import AgendaItem
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.states import OpinionState
-from evaluation.plan.models import Assessment, Plan, PlanStep
+from evaluation.plan.models import Assessment, Plan, PlanStep, ScheduleEntry
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.queries import own_part, rules_of, schedule_of
 from evaluation.plan.states import Participation, PlanState, Stage
@@ -44,6 +44,13 @@ def stages_asked(plans: Sequence[Plan], todos: Iterable[Todo] | None = None) -> 
     return {pk: {kinds()[kind][1] for of, kind in asked if of == period} for pk, period in periods.items()}
 
 
+def steps_with_days() -> "Prefetch[Any]":
+    """For `prefetch_related`: all that the line of a year needs, in one query."""
+    days = ScheduleEntry.objects.filter(plan=OuterRef("plan"), stage=OuterRef("stage"))
+    dated = PlanStep.objects.annotate(**{day: Subquery(days.values(day)[:1]) for day in ("starts_on", "due_on")})
+    return Prefetch("steps", dated)
+
+
 class Year:
     """A plan as its overview shows it to one reader. A superior congress sees progress and what was published."""
 
@@ -56,7 +63,10 @@ class Year:
 
     @cached_property
     def schedule(self) -> dict[str, tuple[date, date]]:
-        return schedule_of(self.plan)
+        steps: list[Any] = self.steps
+        if not all(hasattr(step, "due_on") for step in steps):  # not read by `steps_with_days`
+            return schedule_of(self.plan)
+        return {step.stage: (step.starts_on, step.due_on) for step in steps if step.due_on}
 
     @cached_property
     def steps(self) -> list[PlanStep]:

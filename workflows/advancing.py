@@ -177,7 +177,7 @@ def _of_plans(plans: Iterable[Plan]) -> list[Todo]:
             asked += task.flow_task.todos(scope_of(task.flow_task.activation_class(task)))
         names, year = {task.flow_task.name for task in tasks}, Scope(process.seed)
         for step in steps_in(process.flow_class):
-            if names and names <= step.beside and not step.is_over(year):
+            if names and names <= step.beside and step.is_in(year) and not step.is_over(year):
                 asked += step.todos(year)
     return asked
 

@@ -24,8 +24,10 @@ if TYPE_CHECKING:
     from voting.models import Poll, Question
     from voting.rules import QuestionCount
 
-BOOK_FORMAT = "ballot-book/1"
-SHEET_FORMAT = "totals/1"
+# The content is that of the second release. It wrote /1 like the first, whose files have other keys.
+BOOK_FORMAT = "ballot-book/2"
+SHEET_FORMAT = "totals/2"
+EARLIER_FORMATS = ("ballot-book/1", "totals/1")
 RULES = ("blank_is", "void_scope", "k", "members", "recused_count", "grading")  # that decide the result
 
 
@@ -80,6 +82,12 @@ def sha256(content: bytes) -> str:
     return hashlib.sha256(content).hexdigest()
 
 
+def _formats(poll: Poll) -> tuple[str, str]:
+    """Of book and sheet. A count from before an upgrade is certified as it was counted: its digest may be on paper."""
+    counted_earlier = poll.totals and f'"format": "{EARLIER_FORMATS[1]}"' in poll.totals
+    return EARLIER_FORMATS if counted_earlier else (BOOK_FORMAT, SHEET_FORMAT)
+
+
 def _vote_facts(poll: Poll) -> dict[str, Any]:
     """What both files say about the vote: together with the ballots it determines the result."""
     rules = poll.vote_rules.as_facts()
@@ -124,7 +132,7 @@ def book_facts(poll: Poll, ballots: Mapping[int, Sequence[tuple[str, int]]]) -> 
                 "sha256": sha256(json.dumps(body, separators=(",", ":")).encode()),
             }
         )
-    return {"format": BOOK_FORMAT, **vote, "frozen_sha256": poll.frozen_sha256, "questions": questions}
+    return {"format": _formats(poll)[0], **vote, "frozen_sha256": poll.frozen_sha256, "questions": questions}
 
 
 def sheet_facts(
@@ -138,7 +146,7 @@ def sheet_facts(
     """`questions`: counts by question number."""
     vote = _vote_facts(poll)
     return {
-        "format": SHEET_FORMAT,
+        "format": _formats(poll)[1],
         **vote,
         "channels": [asdict(channel) for channel in channels],
         "total": asdict(total_of(channels)),

@@ -7,6 +7,8 @@ counting its ballots again gives the figures and grades on the sheet. Exit statu
 Without the sheet it can only check that the book is consistent: whoever changes a ballot can recompute every digest in
 the book, but not the one on signed paper.
 
+It reads every book that was ever written: ballot-book/2, and ballot-book/1 of both earlier releases.
+
 用法：python -m voting.verify 票册文件 --sheet 结果文件。请再与纸质报告单上印的摘要核对。
 """
 
@@ -16,6 +18,7 @@ import io
 import json
 import re
 import sys
+from fractions import Fraction
 from pathlib import Path
 from typing import Any, NoReturn
 
@@ -23,6 +26,8 @@ from voting.rules import ABSTAIN, INVALID, count, result_facts
 
 FIGURES = ("issued", "returned", "valid", "invalid")
 TRACKER = re.compile(r"[2-9A-HJ-NP-Z]{10}(-[0-9]+)?")
+SHEET_OF = {"ballot-book/1": "totals/1", "ballot-book/2": "totals/2"}
+PERCENT = re.compile(r"[0-9]+\.([0-9]+)")
 MAX_SIZE = 256 * 1024 * 1024  # bytes; 20,000 ballots with 99 questions need a sixth of it
 MAX_LISTED = 20  # errors
 NOT_CHECKED = (
@@ -30,6 +35,7 @@ NOT_CHECKED = (
     "未核验：票册是否就是大家投出的内容，这一点由投票人凭回执码查对"
 )
 VOTE = ("poll", "round", "title", "scale", "rules", "due", "present", "printed")  # equal in book and sheet
+FIRST_VOTE = ("session", "round", "title", "scale")  # the same in the first release
 RESULT = {  # parts of the result of one question, each with the error when it differs
     "recused": ("other people leave the line blank", "回避人数不符"),
     "recused_absent": ("other recused people are absent", "回避人员缺席人数不符"),
@@ -41,6 +47,7 @@ RESULT = {  # parts of the result of one question, each with the error when it d
     "percent": ("a percentage does not fit its count", "百分比与票数不符"),
     "grade": ("the grade does not follow from the rule", "等次与规则不符"),
 }
+FIRST_RESULT = ("grades", "abstain", "invalid", "base", "percent")
 Json = dict[str, Any]
 
 
@@ -86,9 +93,16 @@ def check_number(value: object) -> int:
     return value
 
 
+def is_of_first_release(content: Json) -> bool:
+    """Its book and sheet have no grading rule and no printed ballots. The second release wrote the same number."""
+    return content["format"] in {"ballot-book/1", "totals/1"} and "session" in content and "poll" not in content
+
+
 def check_book(book: Json) -> list[str]:
     """Errors in the book alone."""
-    if book.get("format") != "ballot-book/1":
+    if str(book.get("format")) not in SHEET_OF:
+        if str(book.get("format")).startswith("ballot-book/"):
+            return ["this book is of a newer version: use its verifier / 票册由更新的版本生成，请使用该版本的核验程序"]
         return ["this is not a ballot book / 不是票册"]
     scale, errors = book["scale"], list[str]()
     if not isinstance(scale, list) or len(set(scale)) != len(scale):
@@ -100,7 +114,8 @@ def check_book(book: Json) -> list[str]:
         body = json.dumps(rows, separators=(",", ":")).encode()
         if hashlib.sha256(body).hexdigest() != question["sha256"]:
             errors.append(f"question {name}: the digest does not fit / 第 {name} 题摘要不符")
-        errors += check_rows(name, rows, {*range(len(scale)), ABSTAIN, INVALID}) or check_result(book, question)
+        wrong = check_rows(name, rows, {*range(len(scale)), ABSTAIN, INVALID})
+        errors += wrong if wrong or is_of_first_release(book) else check_result(book, question)
     if len({len(question["ballots"]) for question in book["questions"]}) > 1:
         errors.append("questions have different numbers of ballots / 各题测评票数不一致")
     return errors
@@ -115,9 +130,30 @@ def check_result(book: Json, question: Json) -> list[str]:
     return differences(result_facts(book, recused, counted, recused_absent=absent), question)
 
 
-def differences(counted: Json, stated: Json) -> list[str]:
+def check_first_result(question: Json, signed: Json, sheet: Json) -> list[str]:
+    """Count one question of the first release again: only its sheet states the result."""
+    counted = count((row[1] for row in question["ballots"]), len(sheet["scale"]))
+    base = check_number(signed["base"])
+    bases = {"returned": counted.total, "valid": counted.total - counted.invalid, "marks": sum(counted.grades)}
+    bases |= {"present": sheet["present"], "due": sheet["due"], "members": base}  # no file says how many members
+    again = {"grades": counted.grades, "abstain": counted.abstain, "invalid": counted.invalid}
+    fitting = [text for text, part in zip(signed["percent"], counted.grades, strict=True) if fits(text, part, base)]
+    return differences(signed | again | {"base": bases[sheet["base"]], "percent": fitting}, signed, FIRST_RESULT)
+
+
+def fits(printed: str, part: int, base: int) -> bool:
+    """Whether it is the exact share, rounded, and 0, 50 or 100 only where the share is exactly that."""
+    if not base:
+        return printed == "–"
+    form, exact = PERCENT.fullmatch(printed), Fraction(100 * part, base)
+    if form is None or abs(Fraction(printed) - exact) * 2 * 10 ** len(form[1]) > 1:
+        return False
+    return Fraction(printed) == exact or Fraction(printed) not in {0, 50, 100}
+
+
+def differences(counted: Json, stated: Json, parts: tuple[str, ...] = tuple(RESULT)) -> list[str]:
     """An error for each part in which two results of a question differ."""
-    name, wrong = stated["number"], [texts for part, texts in RESULT.items() if not same(counted, stated, part)]
+    name, wrong = stated["number"], [RESULT[part] for part in parts if not same(counted, stated, part)]
     return [f"question {name}: {english} / 第 {name} 题{chinese}" for english, chinese in wrong]
 
 
@@ -144,12 +180,14 @@ def check_rows(name: int, rows: list[Any], grades: set[int]) -> list[str]:
 
 def check_sheet(raw_book: bytes, book: Json, sheet: Json) -> list[str]:
     """Errors between the book and the signed sheet."""
-    if sheet.get("format") != "totals/1":
+    if sheet.get("format") != SHEET_OF[book["format"]]:
         return ["this is not a sheet of totals / 不是结果文件"]
-    errors: list[str] = []
+    errors, first = list[str](), is_of_first_release(book)
+    if first:
+        sheet = sheet | {"total": sheet["together"], "discrepancies": sheet["breaches"]}
     if hashlib.sha256(raw_book).hexdigest() != sheet["book_sha256"]:
         errors.append("the book is not the one that was signed / 票册不是签字确认的那一册")
-    differ = [part for part in VOTE if not same(book, sheet, part)]
+    differ = [part for part in (FIRST_VOTE if first else VOTE) if not same(book, sheet, part)]
     errors += [f"book and sheet differ in: {part} / 票册与结果文件不一致：{part}" for part in differ]
     if len(book["questions"]) != len(sheet["questions"]):
         errors.append("book and sheet have different questions / 题目数量不一致")
@@ -160,16 +198,16 @@ def check_sheet(raw_book: bytes, book: Json, sheet: Json) -> list[str]:
             errors.append(f"question {name}: number or title differ / 第 {name} 题题目不符")
         if len(question["ballots"]) != returned:
             errors.append(f"question {name}: not as many ballots as were returned / 第 {name} 题票数与收回数不符")
-        errors += differences(question, signed)
+        errors += check_first_result(question, signed, sheet) if first else differences(question, signed)
     names = sheet["signed_by"] if isinstance(sheet["signed_by"], list) else []
     if len({name for name in names if isinstance(name, str) and name.strip()}) < 2:  # noqa: PLR2004 - two people
         errors.append("the sheet is not signed by two / 结果文件未经两人签字")
     if sheet["discrepancies"] != []:
         errors.append("the sheet names a broken rule / 结果文件载明有违反规则之处")
-    return errors + check_figures(sheet)
+    return errors + check_figures(sheet, with_printed=not first)
 
 
-def check_figures(sheet: Json) -> list[str]:
+def check_figures(sheet: Json, *, with_printed: bool = True) -> list[str]:
     """收回 ≤ 发出 ≤ 实到 ≤ 应到; 有效 + 废 = 收回; the channels add up."""
     parts = [
         {figure: check_number(part[figure]) for figure in FIGURES} for part in [*sheet["channels"], sheet["total"]]
@@ -183,15 +221,20 @@ def check_figures(sheet: Json) -> list[str]:
             errors.append("valid and invalid are not the returned / 有效加废票不等于收回")
     sums = {figure: sum(part[figure] for part in channels) for figure in FIGURES}
     errors += [f"the channels do not add up: {f} / 各渠道之和不符：{f}" for f in FIGURES if sums[f] != total[f]]
-    slips = sheet["printed"]
-    missing = check_number(slips["printed"]) - total["issued"] - check_number(slips["destroyed"])
-    if type(slips["missing"]) is not int or slips["missing"] != missing:
-        errors.append("printed is not issued and destroyed / 印制数不等于发出数与销毁数之和")
-    elif missing and not str(slips["reason"]).strip():
-        errors.append("ballots are missing without a reason / 有票缺少而未说明原因")
+    if with_printed:
+        errors += check_printed(sheet["printed"], total["issued"])
     if not total["issued"] <= check_number(sheet["present"]) <= check_number(sheet["due"]):
         errors.append("issued ≤ present ≤ due does not hold / 发出≤实到≤应到不成立")
     return errors
+
+
+def check_printed(slips: Json, issued: int) -> list[str]:
+    missing = check_number(slips["printed"]) - issued - check_number(slips["destroyed"])
+    if type(slips["missing"]) is not int or slips["missing"] != missing:
+        return ["printed is not issued and destroyed / 印制数不等于发出数与销毁数之和"]
+    if missing and not str(slips["reason"]).strip():
+        return ["ballots are missing without a reason / 有票缺少而未说明原因"]
+    return []
 
 
 def verify(raw_book: bytes, raw_sheet: bytes | None = None) -> list[str]:

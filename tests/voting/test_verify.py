@@ -106,6 +106,20 @@ def test_a_signed_book_stays_as_it_was_signed_whatever_a_later_version_writes(
     assert verify(book_bytes(room.poll), totals_bytes(room.poll)) == []
 
 
+def test_a_count_from_before_the_new_format_number_is_certified_as_it_was_counted(hall, monkeypatch, files):
+    assert [json.loads(file)["format"] for file in files] == ["ballot-book/2", "totals/2"]
+    room = hall().print().hand_out(30).open()
+    for slip in room.slips:
+        room.cast(slip, "012")
+    with monkeypatch.context() as earlier:
+        earlier.setattr("voting.book.BOOK_FORMAT", "ballot-book/1")
+        earlier.setattr("voting.book.SHEET_FORMAT", "totals/1")
+        room.close().count()
+    room.certify()
+    assert json.loads(book_bytes(room.poll))["format"] == "ballot-book/1"
+    assert verify(book_bytes(room.poll), totals_bytes(room.poll)) == []
+
+
 def test_a_simple_change_makes_the_book_inconsistent(files: tuple[bytes, bytes]) -> None:
     for attack in ATTACKS[:-1]:
         forged = json.loads(files[0])

@@ -14,9 +14,11 @@ from voting import book
 from voting.counting import ChannelFigures, Discrepancy, reconcile
 from voting.errors import NotPublished
 from voting.models.ballot import Ballot, Remark, SignedBook
-from voting.rules import QuestionCount
+from voting.rules import Base, GradingRule, QuestionCount
+from voting.rules import grade as grade_of
 from voting.specs import CertifiedTally, QuestionTally
 from voting.states import SIGNED, State
+from voting.verify import is_of_first_release
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -149,6 +151,8 @@ def certified_tally(poll: Poll) -> CertifiedTally:
     if poll.state not in SIGNED:
         raise NotPublished
     sheet = json.loads(poll.totals)
+    if is_of_first_release(sheet):
+        sheet = _completed(sheet, poll.vote_rules.grading)
     return CertifiedTally(
         code=poll.code,
         title=poll.title,
@@ -162,6 +166,17 @@ def certified_tally(poll: Poll) -> CertifiedTally:
         book_sha256=sheet["book_sha256"],
         signed_by=tuple(sheet["signed_by"]),
     )
+
+
+def _completed(sheet: dict[str, Any], rule: GradingRule | None) -> dict[str, Any]:
+    """A sheet of the first release, with the bases and grades that it worked out from the plan afterwards."""
+    total, questions = sheet["together"], []
+    for row in sheet["questions"]:
+        bases: dict[Base, int] = {"returned": total["returned"], "valid": total["valid"], "marks": sum(row["grades"])}
+        bases |= {"present": sheet["present"], "due": sheet["due"], "members": sheet["due"]}
+        given = grade_of(dict(zip(sheet["scale"], row["grades"], strict=True)), bases, rule).grade if rule else ""
+        questions.append(row | {"bases": bases, "base": bases[rule.base if rule else "returned"], "grade": given})
+    return sheet | {"total": total, "questions": questions}
 
 
 def _question_tally(row: dict[str, Any]) -> QuestionTally:

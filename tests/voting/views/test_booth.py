@@ -179,7 +179,7 @@ def test_the_book_opens_when_the_result_is_announced(room: Hall) -> None:
     assert trackers[0] not in held
     room.announce()
     assert trackers[0] in Client().get(book).content.decode()
-    assert Client().get(f"{book}file/").json()["format"] == "ballot-book/1"
+    assert Client().get(f"{book}file/").json()["format"] == "ballot-book/2"
     assert Client().get(f"{book}totals/").status_code == 200
     assert 'href="/v/verify.py"' in Client().get(book).content.decode()
     assert Client().get("/v/verify.py").content == verifier()

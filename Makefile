@@ -21,7 +21,7 @@ PIP_EXACTLY := --disable-pip-version-check --require-hashes --no-deps
 PARTS ?= runtime servers develop
 REQUIREMENTS := $(PARTS:%=requirements/%.txt)
 
-.PHONY: setup assets run wheelhouse folder test tools lint types contracts migrations test-sqlite test-services e2e quick faults server bench screenshots
+.PHONY: setup assets run wheelhouse folder test tools lint types contracts migrations test-sqlite test-services e2e journeys quick faults server bench screenshots
 
 setup: .venv/.ready assets
 .venv/.ready: $(REQUIREMENTS)
@@ -90,6 +90,7 @@ test-services: setup  # every test to which the database or the broker could mak
 	$(PY) -m tests.with_services $(PYTEST) --ignore=tests/e2e -m "not once and not faults"
 e2e: setup
 	$(PYTEST) -m e2e tests/e2e
+journeys: e2e  # its name in the first release
 
 screenshots: setup  # pictures of the documentation, into docs/pictures/
 	E2E_SHARPNESS=2 $(PY) -m pytest -q -p no:randomly tests/e2e/screenshots.py

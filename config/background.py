@@ -9,6 +9,7 @@ import environ
 from config import folder_broker
 
 EMBEDDED = "folder://localhost"  # needs no server
+QUEUES = ("sweep", "jobs", "bulk", "outgoing")
 
 
 def celery_settings(env: environ.Env, data: Path, broker: str, secret: str) -> dict[str, Any]:
@@ -26,6 +27,8 @@ def celery_settings(env: environ.Env, data: Path, broker: str, secret: str) -> d
         "CELERY_BROKER_CONNECTION_RETRY_ON_STARTUP": True,
         "CELERY_BROKER_CONNECTION_TIMEOUT": 2,
         "CELERY_TASK_DEFAULT_QUEUE": "jobs",
+        # a worker that is started without --queues takes them all
+        "CELERY_TASK_QUEUES": {name: {"exchange": name, "routing_key": name} for name in QUEUES},
         "CELERY_TASK_IGNORE_RESULT": True,  # the row knows
         "CELERY_TASK_ACKS_LATE": False,  # a lost message is sent again by the sweeper
         "CELERY_TASK_SERIALIZER": "json",

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from django.core.management import CommandError
 
+from config.background import QUEUES
 from documents.portable import locked
 
 CELERY = (sys.executable, "-m", "celery", "--quiet", "-A")
@@ -40,7 +41,7 @@ class Web:
         return [*line, "config.wsgi:application"]
 
 
-def worker(queues: str = "sweep,jobs,bulk,outgoing") -> list[str]:
+def worker(queues: str = ",".join(QUEUES)) -> list[str]:
     """Threads: the work waits for files and other programs, and one process is enough for SQLite."""
     line = [*CELERY, "config", "worker", "--pool", "threads", "--concurrency", "4", "--queues", queues]
     return [*line, "--without-gossip", "--without-mingle", "--without-heartbeat", "--loglevel", "WARNING"]

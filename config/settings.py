@@ -179,7 +179,7 @@ DEFAULT_FROM_EMAIL: str = env("EMAIL_FROM", default="duty@localhost")
 CELERY_BROKER_URL: str = env("CELERY_BROKER_URL", default=EMBEDDED)
 vars().update(celery_settings(env, DATA_DIR, CELERY_BROKER_URL, SECRET_KEY))
 # a worker that gives no sign of life for so long is dead, and its job free again
-JOB_LEASE_SECONDS: float = env.float("JOB_LEASE_SECONDS", default=90.0)
+JOB_LEASE_SECONDS: float = env.float("JOB_LEASE_SECONDS", default=env.float("ERRAND_LEASE_SECONDS", default=90.0))
 
 TLS: bool = env.bool("TLS", default=False)  # yes where browsers reach the site by https
 BEHIND_PROXY: bool = env.bool("BEHIND_PROXY", default=False)  # yes where a proxy of the office stands in front

@@ -2,6 +2,7 @@ from django.contrib.auth.decorators import login_not_required
 from django.urls import URLPattern, URLResolver, include, path
 
 from config import views
+from config.former_urls import former
 from config.routing import ByFirstWord
 
 handler400 = "config.views.bad_request"
@@ -42,4 +43,4 @@ pages: list[URLPattern | URLResolver] = [
     path("", include("evaluation.public.urls")),
     path("", include("voting.urls")),
 ]
-urlpatterns = [ByFirstWord(pages)]
+urlpatterns = [ByFirstWord(pages, former)]

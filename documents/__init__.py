@@ -1,0 +1,25 @@
+"""Facts in, Word files out; text from uploaded files; archive bundles."""
+
+from documents.moved import keep_names
+
+keep_names(
+    {
+        "documents.pdf": {
+            "*": "documents.libreoffice",
+            "converter": "documents.libreoffice.find_libreoffice",
+            "NoConverter": "documents.libreoffice.LibreOfficeMissing",
+        },
+        "documents.reading": {
+            "read": "documents.extraction.extract_text",
+            "Reading": "documents.extraction.ExtractedText",
+            "Note": "documents.extraction.Note",
+            "errors": "documents.reading.errors",
+        },
+        "documents.reading.errors": {
+            "*": "documents.extraction.errors",
+            "OfficeMissing": "documents.libreoffice.LibreOfficeMissing",
+            "ConversionFailed": "documents.libreoffice.ConversionFailed",
+        },
+        "documents.workbooks": {"write": "documents.tables.to_xlsx"},
+    }
+)

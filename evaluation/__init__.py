@@ -1,0 +1,5 @@
+"""The subject: people, their duty and suggestions, and the yearly evaluation."""
+
+from documents.moved import keep_names
+
+keep_names({"evaluation.ground.audit": {"record": "evaluation.core.audit.log_event"}})

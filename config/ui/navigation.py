@@ -14,6 +14,7 @@ from django.utils.translation import get_language, pgettext_lazy
 
 from evaluation.core.site_map import BESIDE_NAME, EVALUATION, MenuArea, menu_entries
 from evaluation.plan.queries import A_YEAR, stages_never_used
+from evaluation.roster.audiences import EVERYBODY, LEADERS, OFFICE  # noqa: F401 - an earlier release had them here
 from evaluation.roster.models import Deputy
 
 Line = tuple[str, Promise, frozenset[str]]  # URL name, words, roles

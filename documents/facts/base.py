@@ -10,6 +10,8 @@ from datetime import date
 from functools import cache
 from typing import Annotated, Any, get_args, get_origin, get_type_hints
 
+from documents.moved import former_arguments
+
 
 @dataclass(frozen=True, slots=True)
 class P:
@@ -48,6 +50,7 @@ class Office:
     phone: Annotated[str, P("联系电话", "office phone number; may be empty")] = ""
 
 
+@former_arguments(told_by="notified_by")
 @dataclass(frozen=True, kw_only=True, slots=True)
 class Round(Office):
     """What all papers of one yearly evaluation have in common."""

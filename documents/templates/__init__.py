@@ -134,3 +134,8 @@ def _compile(kind: str, data: bytes) -> tuple[Template, list[TemplateError]]:
         errors += compiler.errors
         used |= {placeholder.name for placeholder in compiler.placeholders}
     return Template(kind, tuple(parts), frozenset(used)), errors
+
+
+# the names of the first release
+default, standard, check, compiled = default_file, default_template, find_errors, compile_template
+FaultyTemplate, Fault, Place, Wrong = InvalidTemplate, TemplateError, Location, ErrorKind

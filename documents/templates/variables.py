@@ -8,6 +8,7 @@ from typing import Any
 
 from documents.facts import Slot, slots_of
 from documents.facts.base import is_row
+from documents.templates.former import FORMER
 from documents.templates.nodes import Context, Frame, Getter, chinese_number
 
 COUNTERS = {
@@ -64,7 +65,7 @@ class Itself:
 
 @cache
 def _fetcher(path: str) -> Callable[[Any], Any]:
-    return attrgetter(path)
+    return FORMER[path][1] if path in FORMER else attrgetter(path)
 
 
 def find_variable(name: str, scopes: list[type]) -> Variable | None:
@@ -78,4 +79,6 @@ def find_variable(name: str, scopes: list[type]) -> Variable | None:
         slot: Slot | None = slots_of(scopes[depth]).get(name) if is_row(scopes[depth]) else None
         if slot:
             return Variable(Attribute(depth, slot.path), slot.rows, printable=slot.rows is None and not slot.flag)
+        if name in FORMER and issubclass(scopes[depth], FORMER[name][0]):
+            return Variable(Attribute(depth, name), None, printable=True)
     return None

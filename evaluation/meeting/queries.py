@@ -286,3 +286,6 @@ def early_discrepancies_of(meeting: Meeting) -> list[str]:
         return []
     found = early_discrepancies(poll)
     return describe((item for item in found if item.rule != UNACCOUNTED), early=True)
+
+
+foreseen_for = early_discrepancies_of  # its name in the first release

@@ -57,7 +57,8 @@ MEASURES = f"JSON.stringify([{WEIGHT}, [...new Set(({SHAPE})().values())], ({SIZ
 LARGEST_PAGE = 100 * 1024  # bytes of HTML
 REFUSALS = (400, 403, 404, 409, 410, 422, 429)  # answers that are pages too
 HERE = ("127.0.0.1", "localhost")
-PICTURES = os.environ.get("E2E_PICTURES", "")  # a folder: keep a picture of every page that is passed
+# a folder: keep a picture of every page that is passed
+PICTURES = os.environ.get("E2E_PICTURES") or os.environ.get("JOURNEY_PICTURES", "")
 COUNTS = os.environ.get("E2E_COUNTS", "")  # a file: a line for each click and each typed field
 COUNTING = """
 const note = (what) => count(`${location.pathname.split("/")[1] || "first-page"} ${what}`), typed = new WeakSet();

@@ -5,15 +5,19 @@ from typing import Any
 
 from django.db import DEFAULT_DB_ALIAS, connection, transaction
 from django.db.migrations.executor import MigrationExecutor
+from viewflow.workflow.models import Process
 
 from evaluation.core import todos
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.states import PlanState
 from evaluation.plan.steps import write_steps
+from evaluation.roster.saving.namesakes import mark_namesakes
+from workflows.definitions import flow_of
 
 
 def refresh_todos(*, using: str, plan: Sequence[object] = (), **_signal: Any) -> None:
     """post_migrate handler. The rules read today's models, so it waits until every migration is applied."""
-    if not plan or using != DEFAULT_DB_ALIAS:
+    if using != DEFAULT_DB_ALIAS or not (plan or _without_process()):
         return
     executor = MigrationExecutor(connection)
     if executor.migration_plan(executor.loader.graph.leaf_nodes()):
@@ -24,3 +28,17 @@ def refresh_todos(*, using: str, plan: Sequence[object] = (), **_signal: Any) ->
                 write_steps(year)
             todos.refresh(Assessment, Assessment.objects.filter(plan=year).values_list("pk", flat=True))
             todos.refresh(Plan, [year.pk])
+    for stranded in Plan.objects.filter(pk__in=_without_process()):
+        with transaction.atomic():
+            mark_namesakes(stranded.congress)  # it had no marks
+            flow_of(stranded).start.run(_process_seed=stranded)  # it stops where the rows say that the work is
+            todos.refresh(Plan, [stranded.pk])
+
+
+def _without_process() -> list[int]:
+    """Years under way that were converted from the first release, whose processes had other steps."""
+    if not {"plan_plan", "viewflow_process"} <= set(connection.introspection.table_names()):
+        return []
+    seeds = Process.objects.filter(seed_object_id__isnull=False).values("seed_object_id")
+    under_way = Plan.objects.filter(state__in=(PlanState.RUNNING, PlanState.SEALED))
+    return list(under_way.exclude(pk__in=seeds).values_list("pk", flat=True))

@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from django.core.management import BaseCommand, CommandError
+from django.db import connection
 from django.utils import timezone
 
 from config import backup
@@ -53,7 +54,8 @@ class Command(BaseCommand):
         if missing:
             self.stderr.write("\n".join(missing))
             raise CommandError(INCOMPLETE.format(count=len(missing), file=incomplete, folder=folder))
-        backed_up()
+        if "core_lastrun" in connection.introspection.table_names():  # not in data of the first release
+            backed_up()
         self.stdout.write(f"Saved {target} ({target.stat().st_size / 1024**2:.1f} MB).")
         if keep:
             _rotate(folder, keep)

@@ -1,14 +1,26 @@
+from contextlib import ExitStack
 from typing import Any, cast
 
 from django.apps import apps
-from django.core.management.base import no_translations
+from django.conf import settings
+from django.core.files.storage import default_storage
+from django.core.management.base import CommandError, no_translations
 from django.core.management.commands import migrate
 from django.db import connections, transaction
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.operations import RunPython, RunSQL
 from django.db.migrations.state import ProjectState
 
-OURS = ("workflows", "evaluation", "voting")  # the steps of others do nothing to an empty database
+from config import format_one
+from config.programs import is_used
+from config.upgrading import OURS, copy_kept, refuse_unknown_data
+
+RUNS = "The site still runs on this data. Nothing was changed. Stop it first (Ctrl-C). / 网站仍在运行，请先停止。"
+ONLY_WHOLE = (
+    "This data is of the first release. Run migrate without arguments, which takes it over. Nothing was changed."
+)
+CONVERTING = "Taking over the data of the first release. This takes a minute. / 正在转换首个版本的数据，约需一分钟。"
+COPIED = "Upgrading the data. A copy is kept: / 正在升级数据，原数据已留存副本："
 
 
 class Command(migrate.Command):
@@ -16,6 +28,9 @@ class Command(migrate.Command):
 
     Django renders all models anew after each of two hundred steps: an office would wait half a minute for its first
     start. `tests/config/test_migrate.py` holds that both ways make the same tables.
+
+    Data of the first release is converted first, that of a newer version refused. Of a laptop's database a copy is
+    kept, and put back if anything fails.
     """
 
     @no_translations
@@ -27,14 +42,35 @@ class Command(migrate.Command):
             # all of it or nothing; SQLite turns its checks off before a transaction only
             with connection.constraint_checks_disabled(), transaction.atomic(using=connection.alias):
                 self._make_all_tables(MigrationExecutor(connection))
-        super().handle(*args, **options)
+            super().handle(*args, **options)
+            return
+        executor = MigrationExecutor(connection)
+        refuse_unknown_data(executor.loader)
+        if is_first := format_one.is_format_one(executor.loader.applied_migrations):
+            if not everything:
+                raise CommandError(ONLY_WHOLE)
+            format_one.refuse_unfinished_votes(connection)
+        behind = is_first or options["app_label"] or executor.migration_plan(executor.loader.graph.leaf_nodes())
+        changes = behind and executor.loader.applied_migrations and not (options["plan"] or options["check_unapplied"])
+        with ExitStack() as stack:
+            if changes and connection.vendor == "sqlite" and not cast("Any", connection).is_in_memory_db():
+                if self._called_from_command_line and is_used(settings.DATA_DIR):  # `serve` holds the folder itself
+                    raise CommandError(RUNS)
+                self.stdout.write(f"{COPIED}{stack.enter_context(copy_kept(connection))}")
+                if is_first:
+                    stack.push(lambda failure, *_more: failure and default_storage.delete(format_one.RETIRED))
+            if is_first:
+                self.stdout.write(CONVERTING)
+                for note in format_one.convert(connection):
+                    self.stdout.write(note)
+            super().handle(*args, **options)
 
     def _make_all_tables(self, executor: MigrationExecutor) -> None:
         self.verbosity = 0
         self.sync_apps(executor.connection, executor.loader.migrated_apps)
         executor.recorder.ensure_schema()
         for migration, _backwards in executor.migration_plan(executor.loader.graph.leaf_nodes()):
-            if type(migration).__module__.startswith(OURS):
+            if type(migration).__module__.startswith(OURS):  # the steps of others do nothing to an empty database
                 self._run_custom_operations(executor, migration.operations)
             executor.recorder.record_applied(migration.app_label, migration.name)
 

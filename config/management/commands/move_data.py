@@ -12,13 +12,15 @@ from django.core.files import File
 from django.core.files.storage import default_storage
 from django.core.management import BaseCommand, CommandError, call_command
 from django.db import connections, transaction
+from django.db.migrations.loader import MigrationLoader
 
 from config import transfer
 from config.programs import only_program
+from config.upgrading import COPIES, refuse_unknown_data
 
 SOURCE = "source"
 # made anew by each installation
-LEFT_BEHIND = {"db.sqlite3", "db.sqlite3-wal", "db.sqlite3-shm", "static", "queue", "serve.lock"}
+LEFT_BEHIND = {"db.sqlite3", "db.sqlite3-wal", "db.sqlite3-shm", "static", "queue", "serve.lock", COPIES}
 
 
 class Command(BaseCommand):
@@ -58,9 +60,11 @@ class Command(BaseCommand):
         }  # fmt: skip
         with only_program(folder, otherwise="The laptop's site still runs on this folder. Stop it first (Ctrl-C)."):
             try:
+                refuse_unknown_data(MigrationLoader(connections[SOURCE]))
                 if transfer.lacks_migrations(SOURCE):
                     raise CommandError(
-                        "The laptop's data is of an older version. Start this version on it once (make run), then move."
+                        "The laptop's data is of an older version. Nothing was moved. Start this version on it once "
+                        f"(make run), or upgrade it here without DATABASE_URL: DATA_DIR={folder} manage.py migrate"
                     )
                 yield
             finally:

@@ -11,9 +11,12 @@ from typing import Any
 import pyrage
 from django.conf import settings
 from django.core.management import BaseCommand, CommandError, call_command
+from django.db import connection
+from django.db.migrations.loader import MigrationLoader
 
 from config import backup, transfer
 from config.programs import only_program
+from config.upgrading import refuse_unknown_data
 from voting.models import Poll
 from voting.states import State
 
@@ -34,8 +37,9 @@ class Command(BaseCommand):
                 )
             key = getpass("Key of the backups: ") if sys.stdin.isatty() else sys.stdin.readline()
             _restore(options["file"], key.strip())
+            refuse_unknown_data(MigrationLoader(connection))  # restored, for the version that made it
             if transfer.lacks_migrations("default"):  # a backup of an older version
-                call_command("migrate", verbosity=0, interactive=False)
+                call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
         self.stdout.write("Everything is restored.")
         if lost := Poll.objects.filter(state__in=(State.OPEN, State.ENDED)).order_by("pk"):
             self.stdout.write("The keys of these votes are in no backup. Void them, and vote again:")

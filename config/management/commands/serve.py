@@ -9,7 +9,6 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from django.apps import apps
 from django.conf import settings
 from django.core.management import BaseCommand, CommandError, call_command
 from django.db import OperationalError, ProgrammingError, connection, connections
@@ -21,6 +20,7 @@ from config.background import EMBEDDED
 from config.programs import Web, beat, is_used, only_program, worker
 from config.supervisor import CannotKeepAlive, Process, Supervisor
 from config.transfer import tables
+from config.upgrading import refuse_unknown_data, trial_version
 from evaluation.core.addresses import OPEN_TO_PHONES
 from evaluation.roster.models import Congress
 from evaluation.roster.setting_up import set_up_path
@@ -78,7 +78,7 @@ class Command(BaseCommand):
     def _prepare(self, *, demo: bool) -> bool:
         """Return whether the site has demonstration data."""
         refuse_data_of_a_trial_version()
-        call_command("migrate", verbosity=0, interactive=False)
+        call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
         call_command("collectstatic", verbosity=0, interactive=False, clear=True)
         if is_demo := demo and _may_take_demo_data():
             call_command("demo", without_accounts=True)  # creates what is missing
@@ -156,15 +156,11 @@ def _may_take_demo_data() -> bool:
 
 
 def refuse_data_of_a_trial_version() -> None:
-    """Raise CommandError for tables of a time before the first release, whose migrations were written anew."""
+    """Raise CommandError for tables of a time between releases, and for those of a newer version."""
     loader = MigrationLoader(connection)
-    ours = {one.label for one in apps.get_app_configs() if one.name.startswith(("evaluation.", "voting", "workflows"))}
-    applied, known = set(loader.applied_migrations), set(loader.disk_migrations)
-    if any(app in ours for app, _name in applied - known) or (known <= applied and _lacks_columns()):
-        raise CommandError(
-            f"The data in {settings.DATA_DIR} is of a trial version before 0.1.0 and cannot be used any more. It was "
-            "left as it is. Start with another folder: make run DATA_DIR=folder"
-        )
+    refuse_unknown_data(loader)
+    if set(loader.disk_migrations) <= set(loader.applied_migrations) and _lacks_columns():
+        raise trial_version()
 
 
 def _lacks_columns() -> bool:

@@ -6,6 +6,7 @@ Runs `releases/NAME/write.py` on the code in CHECKOUT, with that checkout's `.ve
 import json
 import os
 import re
+import shutil
 import sqlite3
 import subprocess
 import sys
@@ -15,7 +16,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tests.throwaway import Postgres
-from tests.upgrade.stored import FOLDERS, PACKED, RELEASES, digests_of_migrations
+from tests.upgrade.stored import BACKED_UP, FIRST, FOLDERS, PACKED, RELEASES, digests_of_migrations
 
 MADE_ANEW = {"static", "queue", "serve.lock", "db.sqlite3-lock"}
 SECRET_KEY = "the key of a made-up office, published with the tests"
@@ -51,6 +52,12 @@ def make(release: Path, checkout: Path, folder: str) -> None:
         with tarfile.open(release / f"{folder}{PACKED}", "w:xz", preset=9) as packed:
             for entry in sorted(work.iterdir()):
                 packed.add(entry, entry.name, filter=_of_nobody)
+        if folder == BACKED_UP and release.name != FIRST:  # which had no such command
+            shown = run("manage.py", "back_up", "--skip-checks", "--new-key").decode()
+            (release / "backup.txt").write_text(re.search(r"AGE-SECRET-KEY-\w+", shown)[0] + "\n")
+            for database, url in (("sqlite", {}), ("postgresql", {"DATABASE_URL": postgres.url()})):
+                run("manage.py", "back_up", "--skip-checks", work, **url)
+                shutil.move(next(work.glob("*.age")), release / f"backup-{database}.age")
 
 
 def _refuse_paths(work: Path, *others: Path) -> None:
@@ -67,8 +74,9 @@ def _of_nobody(entry: tarfile.TarInfo) -> tarfile.TarInfo | None:
 
 def main(name: str, source: str, *folders: str) -> None:
     release, checkout = RELEASES.resolve() / name, Path(source).resolve()
-    (release / "migrations.json").write_text(json.dumps(digests_of_migrations(checkout), indent=1) + "\n")
-    for folder in folders or FOLDERS:
+    if name != FIRST:  # whose migrations the converter replaces
+        (release / "migrations.json").write_text(json.dumps(digests_of_migrations(checkout), indent=1) + "\n")
+    for folder in folders or FOLDERS[name]:
         make(release, checkout, folder)
 
 

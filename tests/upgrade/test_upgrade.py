@@ -1,55 +1,35 @@
 """What a release has stored opens whole in today's version, and the office goes on working in it."""
 
 import json
-import os
-import subprocess
-import sys
-import tarfile
 
 import pytest
 
-from tests.once import OF_A_SERVER, ROOT
-from tests.throwaway import Postgres
+from tests.once import ROOT
 from tests.upgrade.rows import losses
-from tests.upgrade.stored import FOLDERS, PACKED, RELEASES, digests_of_migrations
+from tests.upgrade.running import DATABASES, installation, run, unpack
+from tests.upgrade.stored import FIRST, FOLDERS, RELEASES, digests_of_migrations
 
-NAMES = sorted(script.parent.name for script in RELEASES.glob("*/write.py"))
-
-
-@pytest.fixture(scope="module")
-def postgres():
-    with Postgres(durable=False) as server:
-        yield server
+NAMES = sorted(FOLDERS.keys() - {FIRST})
 
 
-@pytest.mark.parametrize("database", ["sqlite", pytest.param("postgresql", marks=pytest.mark.services)])
-@pytest.mark.parametrize("folder", FOLDERS)
+@pytest.mark.parametrize("database", DATABASES)
+@pytest.mark.parametrize(("release", "folder"), [(name, folder) for name in NAMES for folder in FOLDERS[name]])
+def test_the_office_goes_on_after_an_upgrade(release, folder, server, tmp_path):
+    unpack(release, folder, tmp_path)
+    run(installation(tmp_path, server), "tests.upgrade.office", folder)
+
+
+@pytest.mark.parametrize("database", DATABASES)
+@pytest.mark.parametrize("folder", FOLDERS[FIRST])
+def test_data_of_the_first_release_is_taken_over_or_left_alone(folder, server, tmp_path):
+    unpack(FIRST, folder, tmp_path)
+    run(installation(tmp_path, server), "tests.upgrade.first_office", folder)
+
+
+@pytest.mark.parametrize("database", DATABASES)
 @pytest.mark.parametrize("release", NAMES)
-def test_the_office_goes_on_after_an_upgrade(release, folder, database, tmp_path, request):
-    with tarfile.open(RELEASES / release / f"{folder}{PACKED}") as packed:
-        packed.extraction_filter = getattr(tarfile, "data_filter", None)  # Debian 12's Python has none
-        packed.extractall(tmp_path)  # noqa: S202 - our own file
-    data = tmp_path / "data"
-    (data / "static").mkdir()
-    environment = {name: value for name, value in os.environ.items() if name not in {*OF_A_SERVER, "SECRET_KEY"}}
-    environment |= {
-        "DATA_DIR": str(data),
-        "DJANGO_SETTINGS_MODULE": "tests.upgrade.settings",
-        "CELERY_BROKER_URL": "memory://localhost",
-        "PATH": str(tmp_path),  # a laptop without LibreOffice: each PDF would take seconds
-    }
-    if database == "postgresql":
-        server, name = request.getfixturevalue("postgres"), f"of_{release}_{folder}"
-        psql = [server.program("psql"), "-qX", "-v", "ON_ERROR_STOP=1", "-o", os.devnull]
-        subprocess.run([*psql, "-c", f'CREATE DATABASE "{name}"', server.url()], check=True)
-        subprocess.run([*psql, "-1", "-f", tmp_path / "postgresql.sql", server.url(name)], check=True)
-        (data / "db.sqlite3").unlink()
-        environment["DATABASE_URL"] = server.url(name)
-    command = [sys.executable, "-m", "tests.upgrade.office", folder]
-    done = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True, check=False)
-    # a sweep logs what fails in it and goes on
-    if done.returncode or "Traceback" in done.stdout + done.stderr:
-        pytest.fail((done.stdout + done.stderr)[-6000:], pytrace=False)
+def test_a_backup_that_a_release_wrote_is_restored(release, database, server, tmp_path):
+    run(installation(tmp_path, server), "tests.upgrade.restoring", RELEASES / release, database)
 
 
 @pytest.mark.parametrize("release", NAMES)

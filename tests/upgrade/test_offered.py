@@ -1,0 +1,77 @@
+"""What a release offered to programs is still there. `offered.py` says how a release is recorded."""
+
+import pkgutil
+import re
+import runpy
+from importlib import import_module
+
+import pytest
+from django.test import RequestFactory
+from django.urls import resolve
+
+from config import celery_app
+from config.background import QUEUES
+from config.former_urls import former
+from documents import moved
+from tests.once import ROOT
+from tests.upgrade.offered import exists, offered, routes
+from tests.upgrade.stored import RELEASES
+from workflows.jobs import registry
+
+LISTS = sorted(RELEASES.glob("*/offered.txt"))
+
+
+@pytest.fixture(scope="module")
+def today():
+    return offered(ROOT) | set(routes(former))
+
+
+@pytest.mark.parametrize("recorded", LISTS, ids=lambda file: file.parent.name)
+def test_all_that_a_release_offered_is_there(recorded, today):
+    lines = recorded.read_text("utf-8").splitlines()
+    assert {line.split()[0] for line in lines} >= {"route", "command", "flag", "setting", "make", "python"}
+    gone = [line for line in lines if line not in today and not (line.startswith("python") and exists(line.split()[1]))]
+    assert not gone, "Keep these: config/former_urls.py redirects, documents/moved.py keeps Python names."
+
+
+@pytest.mark.parametrize("old", former, ids=lambda old: str(old.pattern))
+def test_a_former_address_leads_to_a_page_of_today(old):
+    address = "/" + re.sub(r"<.+?>", "7", str(old.pattern))
+    match = resolve(address)
+    answer = match.func(RequestFactory().get(address, {"q": "甲"}), **match.kwargs)
+    page, _, query = answer["Location"].partition("?")
+    assert answer.status_code == 301
+    assert resolve(page).url_name
+    assert query.startswith("q=%E7%94%B2")
+
+
+def test_a_form_of_the_first_release_is_sent_on_unless_it_would_empty_a_draft(client, db):
+    assert client.post("/look-up/settled/").status_code == 308
+    assert client.post("/reports/A/upload/").status_code == 303
+
+
+def test_a_worker_that_names_no_queues_takes_all():
+    queues = celery_app.amqp.queues.consume_from
+    assert set(queues) == set(QUEUES) >= {"sweep", registry.URGENT, registry.BULK, registry.OUTGOING}
+    assert all(queue.exchange.name == queue.routing_key == name for name, queue in queues.items())
+
+
+def test_the_first_name_of_the_lease_is_read(monkeypatch):
+    monkeypatch.delenv("JOB_LEASE_SECONDS", raising=False)
+    monkeypatch.setenv("ERRAND_LEASE_SECONDS", "7")
+    assert runpy.run_path(str(ROOT / "config/settings.py"))["JOB_LEASE_SECONDS"] == 7
+
+
+def test_every_moved_module_gives_what_took_its_place():
+    for package in ("config", "documents", "evaluation", "workflows"):
+        import_module(package)
+    assert len(moved._moved.modules) > 30
+    for old, names in moved._moved.modules.items():
+        for name, now in names.items():
+            if name == "*":
+                name = next(name for name in vars(import_module(now)) if not name.startswith("_"))  # noqa: PLW2901
+                assert getattr(import_module(old), name) is getattr(import_module(now), name)
+            else:
+                assert getattr(import_module(old), name) is pkgutil.resolve_name(now)
+    assert not exists("workflows.inbox.no_such_name")
+    assert not exists("workflows.no_such_module")

@@ -88,7 +88,7 @@ def replace_tables(connection: BaseDatabaseWrapper, old: Collection[str], new: T
     connection.check_constraints()
     recorder.migration_qs.filter(app__in={*FORMAT_ONE, "sessions", *(app for app, _name in LIBRARIES)}).delete()
     for key in passed:
-        for app, name in (*loader.graph.nodes[key].replaces, key):  # type: ignore[union-attr]
+        for app, name in (*loader.graph.nodes[key].replaces, key):
             recorder.record_applied(app, name)
 
 
@@ -103,7 +103,7 @@ def _make_tables(
                 editor.create_model(model)
     with connection.schema_editor() as editor:  # indexes and triggers that no model states
         for app, name in sorted(FORMAT_TWO):
-            for operation in loader.graph.nodes[app, name].operations:  # type: ignore[union-attr]
+            for operation in loader.graph.nodes[app, name].operations:
                 if isinstance(operation, RunSQL | RunPython):
                     operation.database_forwards(app, editor, state, state)
 
@@ -124,7 +124,7 @@ def _insert(connection: BaseDatabaseWrapper, model: Any, rows: list[Row]) -> Non
         cursor.executemany(f"INSERT INTO {quote(table)} ({names}) VALUES ({places})", values)  # noqa: S608 - our own names
 
 
-def _stored(connection: BaseDatabaseWrapper, field: Any, row: Row) -> object:
+def _stored(connection: BaseDatabaseWrapper, field: Any, row: Row) -> Any:
     value = row[field.column] if field.column in row else field.get_default()
     if isinstance(value, str) and type(field).__module__.startswith("viewflow."):
         return value  # the engine's fields want today's flows in place of their names

@@ -1,6 +1,7 @@
 """Plans with their rules, the lists of meetings, and the processes of years that are over."""
 
 import re
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from config.format_one.rows import Row, Tables, by_id, grouped
@@ -65,10 +66,10 @@ def parameters(old: Row) -> Row:
     return new
 
 
-def _value(key: str, value: object) -> object:
+def _value(key: str, value: Any) -> Any:
     match key, value:
-        case "grading" | "quorum", {"base": "ballots"} as rule:
-            return {**rule, "base": "returned"}
+        case "grading" | "quorum", {"base": "ballots", **rule}:
+            return {"base": "returned", **rule}
         case "told_by", _:
             return "group_leader" if value == "group_leader" else "office"
         case "stages", list(stages):

@@ -26,7 +26,9 @@ from django.test import Client, RequestFactory
 from django.utils import timezone, translation
 
 from config import backup, transfer
+from config.management.commands.migrate import Command as Migrate
 from config.management.commands.serve import Command as Serve
+from config.programs import only_program
 from config.upgrading import COPIES
 from documents.bundle.verify import verify as verify_bundle
 from documents.samples import sample
@@ -69,6 +71,9 @@ def migrate():
 def years(known, clock):
     before, files = read_tables(), office._files()
     a_failure_leaves_all_as_it_was(before, files)
+    if ON_A_LAPTOP:
+        with only_program(settings.DATA_DIR, otherwise=""), pytest.raises(CommandError, match="still runs"):
+            Migrate().run_from_argv(["manage.py", "migrate", "--traceback"])
     said = migrate()
     assert not transfer.lacks_migrations("default")
     compare(before, read_tables())

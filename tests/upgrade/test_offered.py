@@ -3,6 +3,7 @@
 import pkgutil
 import re
 import runpy
+from dataclasses import fields
 from importlib import import_module
 
 import pytest
@@ -13,6 +14,8 @@ from config import celery_app
 from config.background import QUEUES
 from config.former_urls import former
 from documents import moved
+from documents.facts import Round
+from documents.samples import sample
 from tests.once import ROOT
 from tests.upgrade.offered import exists, offered, routes
 from tests.upgrade.stored import RELEASES
@@ -75,3 +78,9 @@ def test_every_moved_module_gives_what_took_its_place():
                 assert getattr(import_module(old), name) is pkgutil.resolve_name(now)
     assert not exists("workflows.inbox.no_such_name")
     assert not exists("workflows.no_such_module")
+
+
+def test_a_round_takes_its_arguments_of_the_first_release():
+    today = sample("meeting_notice").round
+    given = {field.name: getattr(today, field.name) for field in fields(today)}
+    assert Round(told_by=given.pop("notified_by"), **given) == today

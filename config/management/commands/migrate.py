@@ -54,11 +54,12 @@ class Command(migrate.Command):
         changes = behind and executor.loader.applied_migrations and not (options["plan"] or options["check_unapplied"])
         with ExitStack() as stack:
             if changes and connection.vendor == "sqlite" and not cast("Any", connection).is_in_memory_db():
-                if self._called_from_command_line and is_used(settings.DATA_DIR):  # `serve` holds the folder itself
+                # `serve` and `restore` call it while they hold the folder themselves
+                if getattr(self, "_called_from_command_line", False) and is_used(settings.DATA_DIR):
                     raise CommandError(RUNS)
                 self.stdout.write(f"{COPIED}{stack.enter_context(copy_kept(connection))}")
                 if is_first:
-                    stack.push(lambda failure, *_more: failure and default_storage.delete(format_one.RETIRED))
+                    stack.push(_delete_retired_rows_after_a_failure)
             if is_first:
                 self.stdout.write(CONVERTING)
                 for note in format_one.convert(connection):
@@ -81,3 +82,8 @@ class Command(migrate.Command):
                     operation.database_forwards("", editor, ProjectState(), ProjectState())
                 elif isinstance(operation, RunPython):
                     operation.code(cast("Any", apps), editor)
+
+
+def _delete_retired_rows_after_a_failure(failure: object, *_details: object) -> None:
+    if failure:
+        default_storage.delete(format_one.RETIRED)

@@ -99,6 +99,24 @@ class LatePromiseRow:
     lead: Annotated[str, P("主办单位", "lead unit, which replies")]
     promise: Annotated[str, P("承诺事项", "promises made; may be empty")]
     promised_on: Annotated[date | None, P("承诺期限", "completion deadline; may be empty")]
+    progress: Annotated[str, P("落实情况", "what has become of the promise")] = ""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class UnitRow:
+    """The year of one handling unit."""
+
+    name: Annotated[str, P("承办单位名称", "handling unit")]
+    leading: Annotated[int, P("主办件数", "suggestions as lead unit")]
+    supporting: Annotated[int, P("会办件数", "suggestions as supporting unit")]
+    replied: Annotated[int, P("答复件数", "suggestions replied to")]
+    in_time: Annotated[int, P("按期答复件数", "of these, on time")]
+    solved: Annotated[int, P("解决件数", "suggestions resolved")]
+    rated: Annotated[int, P("评价件数", "suggestions rated")]
+    content: Annotated[int, P("满意件数", "of these, satisfied or basically satisfied")]
+    promised: Annotated[int, P("承诺项数", "number of promises")]
+    kept: Annotated[int, P("按期落实项数", "promises kept on time")]
+    missed: Annotated[int, P("未按期项数", "promises not kept on time")]
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -108,7 +126,11 @@ class HandlingReport(Paper):
     total: Annotated[int, P("受理件数", "suggestions accepted in the year")]
     between: Annotated[int, P("闭会期间件数", "of these, between sessions")]
     figures: Annotated[tuple[FigureRow, ...], P("办理统计", "figures in procedural order")]
-    late: Annotated[tuple[LatePromiseRow, ...], P("逾期承诺", "overdue promises still open")] = ()
+    late: Annotated[tuple[LatePromiseRow, ...], P("逾期承诺", "promises not kept on time, one by one")] = ()
+    received: Annotated[tuple[str, ...], P("提出和交办情况", "what was raised and assigned, in paragraphs")] = ()
+    handled: Annotated[tuple[str, ...], P("答复和评价情况", "replies and ratings, in paragraphs")] = ()
+    promised: Annotated[tuple[str, ...], P("承诺落实情况", "promises and their keeping, in paragraphs")] = ()
+    units: Annotated[tuple[UnitRow, ...], P("单位统计", "figures for each handling unit, and their sum")] = ()
 
     @property
     def in_session(self) -> Annotated[int, P("大会期间件数", "of these, during the session")]:

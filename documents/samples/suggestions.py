@@ -18,6 +18,7 @@ from documents.facts import (
     SuggestionReply,
     SuggestionSheet,
 )
+from documents.facts.suggestions import UnitRow
 from documents.samples.county_facts import ROUND
 
 
@@ -71,15 +72,25 @@ def suggestions() -> tuple[Paper, ...]:
         ),
         HandlingReport(
             round=ROUND, made_on=date(2026, 12, 20), total=13, between=2,
+            received=("从提出方式看，代表单独提出8件，联名提出5件。", "已交办13件，由1个单位主办。"),
+            handled=("截至目前，已答复13件，答复率100%；其中按期答复12件，按期答复率92.3%。",),
+            promised=("承办单位在答复中作出承诺4项，其中按期落实3项，逾期未落实1项。",),
+            units=tuple(
+                UnitRow(
+                    name=name, leading=13, supporting=0, replied=13, in_time=12, solved=9, rated=13, content=12,
+                    promised=4, kept=3, missed=1,
+                )
+                for name in ("交通运输局", "合计")
+            ),
             figures=(
                 FigureRow(group="收到建议", words="建议", count=13),
                 FigureRow(group="", words="联名提出", count=5, share="38.5%"),
-                FigureRow(group="承诺事项", words="已落实", count=3, share="75.0%"),
+                FigureRow(group="承诺事项", words="按期落实", count=3, share="75.0%"),
             ),
             late=(
                 LatePromiseRow(
                     title="关于修复柳湾村路灯的建议", lead="交通运输局", promise="更换七盏路灯",
-                    promised_on=date(2026, 9, 30),
+                    promised_on=date(2026, 9, 30), progress="尚未落实",
                 ),
             ),
         ),

@@ -3,14 +3,17 @@
 Each kind of case (`Suggestion`, `Concern`, the rectification `Item`) extends `Case` through multi-table inheritance.
 """
 
+from datetime import date
+
 from django.db import models
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.cases.deadlines import Deadline
 from evaluation.cases.states import Outcome
 from evaluation.core.codes import CodeField
 from evaluation.core.search import SearchText
-from evaluation.roster.models import Congress, Membership
+from evaluation.roster.models import Congress, Department, Membership
 
 
 class Case(models.Model):
@@ -54,6 +57,10 @@ class Promise(models.Model):
     due_on = models.DateField(_("Complete by"))
     outcome = models.CharField(max_length=10, choices=Outcome, default=Outcome.OPEN)
     note = models.CharField(_("Delivery details"), max_length=300, blank=True)  # what was done, or why it was not
+    department = models.ForeignKey(Department, models.PROTECT, null=True, blank=True, related_name="+")  # who promised
+    postponed_from = models.DateField(null=True, blank=True)  # the day named in the reply, if `due_on` is a later one
+    asked_until = models.DateField(null=True, blank=True)  # a postponement on which the office has yet to decide
+    settled_on = models.DateField(null=True, blank=True)  # when it got its outcome
     made_at = models.DateTimeField(auto_now_add=True)
 
     class Meta:
@@ -68,6 +75,15 @@ class Promise(models.Model):
 
     def __str__(self) -> str:
         return self.text
+
+    @property
+    def first_due_on(self) -> date:
+        """The day named in the reply."""
+        return self.postponed_from or self.due_on
+
+    @property
+    def deadline(self) -> Deadline:
+        return Deadline(timezone.localdate(self.made_at), self.first_due_on, self.postponed_from and self.due_on)
 
 
 class Photo(models.Model):

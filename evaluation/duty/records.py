@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
+from typing import NamedTuple
 
 from evaluation.duty.mandates import mandate_on
 from evaluation.duty.models import Month, Record
@@ -28,6 +29,31 @@ def record(
         },
     )  # fmt: skip
     return saved
+
+
+class Automatic(NamedTuple):
+    """The arguments of `record`."""
+
+    mandate: Mandate
+    kind: str
+    day: date
+    title: str
+    source: str
+    part: str = ""
+
+
+def record_many(new: Iterable[Automatic]) -> None:
+    """`record` for many sources that have no record yet, with one query for each month. All of one congress."""
+    wanted = list(new)
+    days = {entry.day.replace(day=1) for entry in wanted}
+    months = {day: month_of(wanted[0].mandate.deputy.congress, day) for day in days}
+    Record.objects.bulk_create(
+        Record(
+            **entry._asdict() | {"title": entry.title[:120]}, congress_id=entry.mandate.deputy.congress_id,
+            month=months[entry.day.replace(day=1)], origin=Origin.SYSTEM, state=RecordState.VERIFIED,
+        )
+        for entry in wanted
+    )  # fmt: skip
 
 
 def take_back(sources: Iterable[str]) -> None:

@@ -5,7 +5,8 @@ from collections.abc import Collection, Iterator
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
-from evaluation.cases.states import Outcome
+from evaluation.cases.promises import with_standing
+from evaluation.cases.states import Standing
 from evaluation.core import personal_details as privacy
 from evaluation.public.models import Approval
 from evaluation.station.models import Concern
@@ -24,7 +25,7 @@ class Preview:
         self.suggestion, self.version = suggestion, version_of(suggestion)
         self.approval = Approval.objects.select_related("by__user").filter(suggestion=suggestion).first()
         self.replies = list(suggestion.replies.all())
-        self.promises = list(suggestion.promises.exclude(outcome=Outcome.REPLACED))
+        self.promises = list(with_standing(suggestion.promises.all()).exclude(standing=Standing.DROPPED))
         self.hidden_before = self.approval.hidden.splitlines() if self.approval else []
 
     @property

@@ -2,12 +2,13 @@
 
 from datetime import date
 
-from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.http import Http404
 from django.utils import timezone
 
 from evaluation.cases.models import Promise
-from evaluation.cases.states import Outcome
+from evaluation.cases.promises import CURRENT, count_promises, with_standing
+from evaluation.cases.states import Standing
 from evaluation.duty.kinds import Kind
 from evaluation.duty.queries import verified
 from evaluation.duty.states import ActivityState
@@ -85,12 +86,13 @@ def awaiting_approval(congress_id: int) -> QuerySet[Suggestion]:
 
 
 def promises_of(congress: Congress) -> QuerySet[Promise]:
-    """Approved promises, except those replaced by a later reply. A postponed one keeps its words and its approval."""
+    """Approved promises, except those dropped before their day. A postponed one keeps its words and its approval."""
     approved = Promise.objects.filter(
         case=OuterRef("case"), text=OuterRef("text"), pk__lte=OuterRef("case__suggestion__approval__last_promise")
     )
     found = Promise.objects.filter(Exists(approved), case__in=suggestions_of(congress).order_by().values("pk"))
-    return found.exclude(outcome=Outcome.REPLACED).select_related("case__suggestion__approval").order_by("due_on", "pk")
+    counted = with_standing(found.filter(CURRENT)).exclude(standing=Standing.DROPPED)
+    return counted.select_related("case__suggestion__approval").order_by("due_on", "pk")
 
 
 def results_of(congress: Congress) -> QuerySet[Result]:
@@ -109,10 +111,6 @@ def receptions_of(congress: Congress) -> QuerySet[Reception]:
 
 
 def sums_of_promises(congress: Congress) -> dict[str, int]:
-    """Count kept, missed and open promises. Overdue ones count as missed."""
-    late = Q(outcome=Outcome.OPEN, due_on__lt=timezone.localdate())
-    missed = Q(outcome=Outcome.MISSED) | late
-    return promises_of(congress).order_by().aggregate(
-        kept=Count("pk", filter=Q(outcome=Outcome.KEPT)), missed=Count("pk", filter=missed),
-        open=Count("pk", filter=Q(outcome=Outcome.OPEN) & ~late),
-    )  # fmt: skip
+    """Count promises kept on time, missed (whatever came of them later) and not yet due."""
+    counts = count_promises(promises_of(congress))
+    return {"kept": counts.kept, "missed": counts.missed, "kept_late": counts.kept_late, "open": counts.not_due}

@@ -11,7 +11,7 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.cases.models import Promise
-from evaluation.cases.states import Outcome
+from evaluation.cases.promises import standing_badge
 from evaluation.core.tables import Column, StateColumn, Table, by_name
 from evaluation.plan.subjects import subject_search
 from evaluation.public.models import Site
@@ -64,7 +64,7 @@ class PromisesTable(Table):
     text = Column(_("Promised action"))
     of = Column(_("Suggestion"), accessor="case__suggestion__approval__title")
     due_on = Column(_("Complete by"), order_by="due_on")
-    outcome = Column(_("Status"), order_by="outcome")
+    outcome = Column(_("Status"), order_by="standing")
 
     def __init__(self, rows: QuerySet[Promise], site: Site) -> None:
         super().__init__(rows)
@@ -84,10 +84,12 @@ class PromisesTable(Table):
         title = record.case.suggestion.approval.title
         return _link("public_suggestion", self.site.congress.code, record.case.code, title)
 
-    def render_outcome(self, record: Promise, value: str) -> SafeString:
-        late = record.outcome == Outcome.OPEN and record.due_on < timezone.localdate()
-        mark = {Outcome.KEPT: "done", Outcome.MISSED: "late"}.get(Outcome(record.outcome), "late" if late else "later")
-        return format_html('<span class="state {}">{}</span>', mark, _("Overdue") if late else value)
+    def render_due_on(self, record: Promise) -> str:
+        first = date_format(record.first_due_on)
+        return f"{first} → {date_format(record.due_on)}" if record.postponed_from else first
+
+    def render_outcome(self, record: Promise) -> SafeString:
+        return standing_badge(record)
 
 
 class ResultsTable(Table):

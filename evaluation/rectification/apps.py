@@ -6,4 +6,4 @@ class RectificationConfig(AppConfig):
     label = "rectification"
 
     def ready(self) -> None:
-        from evaluation.rectification import open_points  # noqa: F401, PLC0415 - registers it; models are there only now
+        from evaluation.rectification import links, open_points  # noqa: F401, PLC0415 - they need the loaded models

@@ -95,3 +95,7 @@ class ResolvedForm(LookUpForm):
         widget=forms.RadioSelect,
     )
     note = forms.CharField(label=_("Further details"), required=False, max_length=300)
+
+
+class ClosingDayForm(forms.Form):
+    closed_on = forms.DateField(required=False)

@@ -1,9 +1,11 @@
 from typing import Any
 
 from django.db import models
+from django.utils import timezone
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.cases.deadlines import Deadline
 from evaluation.cases.models import Case
 from evaluation.core.models import Recording
 from evaluation.meeting.models import Remark
@@ -54,6 +56,11 @@ class Item(Case):
         if self._state.adding:
             self.congress_id, self.title = self.assessment.plan.congress_id, Truncator(self.problem).chars(60)
         super().save(*args, **options)
+
+    @property
+    def deadline(self) -> Deadline:
+        """The measure names the day; each change of it is a step."""
+        return Deadline(timezone.localdate(self.made_at), self.due_on)
 
     @property
     def is_escalated(self) -> bool:

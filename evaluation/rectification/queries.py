@@ -1,9 +1,10 @@
 """Queries about items."""
 
-from datetime import date, timedelta
+from datetime import date
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
+from evaluation.cases.deadlines import Period
 from evaluation.meeting.models import Remark
 from evaluation.meeting.queries import remarks_about
 from evaluation.plan.models import Assessment, Plan
@@ -103,9 +104,7 @@ def overdue(today: date) -> QuerySet[Item]:
 def escalation_day(item: Item) -> date | None:
     """The first day the item can be escalated; None if escalation is off or does not apply to it."""
     days = rules_of(item.assessment.plan).escalate_after_days
-    if not days or item.due_on is None or item.state not in WITH_THE_DEPUTY:
-        return None
-    return item.due_on + timedelta(days=days)
+    return Period(days, "days").after(item.deadline.due_on) if item.state in WITH_THE_DEPUTY else None
 
 
 def unescalated(today: date) -> QuerySet[Item]:

@@ -20,12 +20,14 @@ from evaluation.core.views import actor, answer
 from evaluation.plan.models import Assessment
 from evaluation.rectification import actions
 from evaluation.rectification.evidence import as_handed_out
+from evaluation.rectification.forms import ClosingDayForm
 from evaluation.rectification.item_form import ItemForm
 from evaluation.rectification.ledger import LedgerForm
 from evaluation.rectification.list_form import ListForm
 from evaluation.rectification.models import Item
 from evaluation.rectification.presenters import MOST_TO_CHOOSE, ItemPage, ListPage, lists_to_choose
 from evaluation.rectification.queries import DONE, lists_visible_to, visible_to
+from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.tables import ItemsTable
 from evaluation.rectification.todos import CLOSE
 from evaluation.rectification.transitions import (
@@ -141,10 +143,14 @@ def lists_to_close(by: Membership) -> QuerySet[Assessment]:
 def close_lists(request: MemberRequest) -> HttpResponse:
     """Close all completed lists that this user may close, in one transaction."""
     CLOSE_LIST.permit_role(request.membership)
+    by, form = request.membership, ClosingDayForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, str(form.errors["closed_on"][0]))
+        return redirect("list_items")
+    day = form.cleaned_data["closed_on"]
+    acting = recording(by, on=day, owner=OFFICE) if day and day != timezone.localdate() else by
     with transaction.atomic():
-        closed = [
-            actions.close_list(assessment=one, by=request.membership) for one in lists_to_close(request.membership)
-        ]
+        closed = [actions.close_list(assessment=one, by=acting) for one in lists_to_close(by)]
     messages.success(request, _("Lists closed: %(count)s.") % {"count": len(closed)})
     return redirect("list_items")
 

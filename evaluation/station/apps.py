@@ -6,5 +6,5 @@ class StationConfig(AppConfig):
     label = "station"
 
     def ready(self) -> None:
-        """Register prompts, to-dos, private titles and voter feedback, which need the models to be loaded."""
-        from evaluation.station import asks, feedback, privacy, todos  # noqa: F401, PLC0415
+        """Register prompts, to-dos, private titles, voter feedback and links, which need the loaded models."""
+        from evaluation.station import asks, feedback, links, privacy, todos  # noqa: F401, PLC0415

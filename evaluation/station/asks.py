@@ -18,7 +18,7 @@ from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from evaluation.station.models import Concern, Reception, Station
 from evaluation.station.naming import OF_STAFF, naming
-from evaluation.station.queries import RuleBook
+from evaluation.station.queries import RuleBook, deadline_in, due_on
 from evaluation.station.relations import own_stations
 from evaluation.station.states import State
 
@@ -36,9 +36,13 @@ def at_stations(who: Membership) -> Iterator[Ask]:
         yield from _about_keepers(who, book)
     if who.role == Role.DEPARTMENT:
         waiting = Concern.objects.filter(department=who.department_id, state=State.PASSED_ON)
-        count, first = waiting.aggregate(Count("pk"), Min("clock_from")).values()
-        if count:
-            yield _counted(_("Reply to voters' concerns"), count, working_days_from(first, book.on(first).answer_days))
+        clocks = waiting.order_by().values_list("clock_from", "takes_longer").annotate(Count("pk"))
+        days = [
+            deadline_in(State.PASSED_ON, start, book.on(start), takes_longer=takes_longer).due_on
+            for start, takes_longer, _count in clocks
+        ]
+        if days:
+            yield _counted(_("Reply to voters' concerns"), sum(row[2] for row in clocks), min(filter(None, days)))
 
 
 def _about_keepers(who: Membership, book: RuleBook) -> Iterator[Ask]:
@@ -46,7 +50,7 @@ def _about_keepers(who: Membership, book: RuleBook) -> Iterator[Ask]:
     stations = Station.objects.filter(congress=who.congress_id, keeper__isnull=False).values("pk")
     new = Concern.objects.filter(station__in=stations, state=State.HEARD)
     for concern in new.filter(naming(F("text"), F("station__keeper__user__name"), OF_STAFF)).select_related("station"):
-        last = working_days_from(concern.clock_from, book.on(concern.clock_from).sort_days)
+        last = due_on(concern, book.on(concern.clock_from))
         title = _("Triage a concern that names the liaison officer")
         yield Ask(title, reverse("concern", args=[concern.code]), concern.station.name, last)
 
@@ -56,7 +60,7 @@ def _at_desks(stations: Q, book: RuleBook) -> Iterator[Ask]:
     desks = _desks(timezone.now(), timezone.now() + timedelta(days=LOOK_AHEAD), stations=stations)
     if count := sum(desk["waiting"] for desk in desks):
         first = min(desk["since"] for desk in desks if desk["waiting"])
-        yield _counted(_("Triage voters' concerns"), count, working_days_from(first, book.on(first).sort_days))
+        yield _counted(_("Triage voters' concerns"), count, deadline_in(State.HEARD, first, book.on(first)).due_on)
     if desk := min((desk for desk in desks if desk["begins"]), key=itemgetter("begins"), default=None):
         last = working_days_from(timezone.localdate(desk["begins"]), -book.on().announce_days)
         yield Ask(_("Announce the next reception day"), reverse("station", args=[desk["code"]]), desk["name"], last)
@@ -79,8 +83,8 @@ def _desks(now: datetime, until: datetime, *, stations: Q) -> QuerySet[Station, 
     )
 
 
-def _counted(title: str, count: int, due_on: date) -> Ask:
-    return Ask(title, reverse("concerns"), ngettext("%d concern", "%d concerns", count) % count, due_on)
+def _counted(title: str, count: int, last: date | None) -> Ask:
+    return Ask(title, reverse("concerns"), ngettext("%d concern", "%d concerns", count) % count, last)
 
 
 def _to_close(who: Membership) -> Iterator[Ask]:

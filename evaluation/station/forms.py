@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
+from evaluation.cases.rule_forms import PeriodsForm
 from evaluation.core.photos import PhotosField
 from evaluation.core.wording import join_words
 from evaluation.opinion.rules import LONGEST
@@ -212,18 +213,10 @@ class TakeUpForm(MoveForm):
     )  # fmt: skip
 
 
-class RulesForm(forms.Form):
-    basis = forms.CharField(
-        label=_("Basis"), max_length=200, help_text=_("This is shown next to each rule you change.")
-    )
-
+class RulesForm(PeriodsForm):
     def __init__(self, *args: Any, rules: Rules, **options: Any) -> None:
-        super().__init__(*args, **options)
-        self.rules = rules
-        for name in LIMITS:
-            self.fields[name] = forms.IntegerField(
-                label=LIMIT_WORDS[name], min_value=1, max_value=250, initial=getattr(rules, name)
-            )
+        super().__init__(*args, rules=rules, **options)
+        self.add_periods(LIMIT_WORDS, most=250, required=LIMITS)
         self.order_fields([*LIMITS, "basis"])
 
     def clean(self) -> dict[str, Any]:
@@ -231,9 +224,8 @@ class RulesForm(forms.Form):
         given = super().clean() or {}
         if self.errors:
             return given
-        source = given.pop("basis")
-        changed = {name: source for name in LIMITS if given[name] != getattr(self.rules, name)}
-        return {"rules": Rules(**given, basis={**self.rules.basis, **changed})}
+        values = {name: given[name] for name in LIMITS}
+        return {"rules": Rules(**values, basis=self.basis_with(values))}
 
 
 class EquipmentForm(forms.Form):

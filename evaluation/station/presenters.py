@@ -260,9 +260,10 @@ class SlipPage:
         if self.due_on:
             yield _("Reply by"), self.due_on
         if one.taken_up_as:
-            yield _("Suggestion"), one.taken_up_as.get_state_display()
-            assigned = one.taken_up_as.state in {SuggestionState.HANDED_OVER, SuggestionState.HANDLING}
-            if assigned and not self.due_on and (last := reply_due(one.taken_up_as, rules_of(one.taken_up_as))):
+            followed = one.taken_up_as.merged_into or one.taken_up_as
+            yield _("Suggestion"), followed.get_state_display()
+            assigned = followed.state in {SuggestionState.HANDED_OVER, SuggestionState.HANDLING}
+            if assigned and not self.due_on and (last := reply_due(followed, rules_of(followed))):
                 yield _("Reply by"), last
 
     @property

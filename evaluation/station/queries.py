@@ -7,7 +7,7 @@ from django.db.models import Count, Exists, OuterRef, Prefetch, Q, QuerySet, Sub
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
-from evaluation.core.calendar import working_days_from
+from evaluation.cases.deadlines import Deadline, Period
 from evaluation.core.rule_books import BaseRuleBook
 from evaluation.duty.models import Attendance
 from evaluation.duty.states import ActivityState
@@ -31,14 +31,23 @@ class RuleBook(BaseRuleBook[Rules]):
         return Rules(**(data or {}))
 
 
+def deadline_in(state: str, start: date, rules: Rules, *, takes_longer: bool = False) -> Deadline:
+    """The deadline of a concern in this state, under the rules that were in force at its start."""
+    if state == State.HEARD:
+        return Deadline(start, Period(rules.sort_days, "working days"))
+    if state == State.PASSED_ON:
+        extended_to = Period(rules.longest_days, "working days").after(start) if takes_longer else None
+        return Deadline(start, Period(rules.answer_days, "working days"), extended_to)
+    return Deadline()
+
+
+def deadline_of(concern: Concern, rules: Rules) -> Deadline:
+    return deadline_in(concern.state, concern.clock_from, rules, takes_longer=concern.takes_longer)
+
+
 def due_on(concern: Concern, rules: Rules) -> date | None:
     """The deadline for the current state. Computed, never stored."""
-    if concern.state == State.HEARD:
-        return working_days_from(concern.clock_from, rules.sort_days)
-    if concern.state == State.PASSED_ON:
-        days = rules.longest_days if concern.takes_longer else rules.answer_days
-        return working_days_from(concern.clock_from, days)
-    return None
+    return deadline_of(concern, rules).due_on
 
 
 def stations_visible_to(by: Membership) -> QuerySet[Station]:

@@ -4,19 +4,17 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
-from django.db.models import Q
+from django.db.models import Count
 from django.utils import timezone
 
 from evaluation.core.calendar import working_days_from
-from evaluation.core.tables import number_of
 from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Attendance, Record
 from evaluation.duty.states import THERE, ActivityState, RecordState
 from evaluation.station.models import Equipment, Reception, Station, StationYear
-from evaluation.station.queries import RuleBook
-from evaluation.station.rules import Rules
+from evaluation.station.queries import RuleBook, deadline_in
 from evaluation.station.stars import Line, Share, points_of, scheme, stars_of, total_of
-from evaluation.station.states import WAITING, State
+from evaluation.station.states import WAITING
 from evaluation.station.sums import SUMS, of_year
 
 DEEDS = {  # line → the kinds of duty records that count for it
@@ -24,16 +22,17 @@ DEEDS = {  # line → the kinds of duty records that count for it
     "inspection": (Kind.INSPECTION, Kind.RESEARCH, Kind.LAW_CHECK), "report_to_voters": (Kind.REPORT_TO_VOTERS,),
 }  # fmt: skip
 Shares = dict[str, Share]
+Books = dict[int, RuleBook]  # station → its congress's rules
 
 
 def shares_of(stations: Collection[Station], year: int) -> dict[int, Shares]:
-    """Map station ID → line code → share achieved, in seven queries regardless of the number of stations."""
+    """Map station ID → line code → share achieved, with as many queries for one station as for many."""
     found: dict[int, Shares] = {one.pk: {"keeper": Share(int(one.keeper_id is not None), 1)} for one in stations}
     people = Counter(Station.deputies.through.objects.filter(station__in=found).values_list("station", flat=True))
     deeds = _deputies_who(found, year)
-    rules = {pk: RuleBook(pk).on() for pk in {one.congress_id for one in stations}}
-    days = _days(found, year, next(iter(rules.values()), Rules()))
-    heard = _heard(found, year, next(iter(rules.values()), Rules()))
+    by_congress = {pk: RuleBook(pk) for pk in {station.congress_id for station in stations}}
+    books = {station.pk: by_congress[station.congress_id] for station in stations}
+    days, heard = _days(books, year), _heard(books, year)
     for pk, shares in found.items():
         shares["assigned"] = Share(people[pk], people[pk])
         shares.update({line: Share(len(deeds[pk, line]), people[pk]) for line in DEEDS})
@@ -58,14 +57,15 @@ def _deputies_who(stations: Iterable[int], year: int) -> dict[tuple[int, str], s
     return found
 
 
-def _days(stations: Iterable[int], year: int, rules: Rules) -> dict[int, Shares]:
+def _days(books: Books, year: int) -> dict[int, Shares]:
     """Shares of the year's past receptions that were held, recorded and announced on time."""
     over = Reception.objects.filter(
-        station__in=stations, activity__begins_at__year=year, activity__ends_at__lt=timezone.now()
+        station__in=books, activity__begins_at__year=year, activity__ends_at__lt=timezone.now()
     ).values_list("station", "activity__state", "activity__begins_at", "announced_on")
     sums: dict[int, Counter[str]] = defaultdict(Counter)
     for station, state, begins, announced in over:
-        last = working_days_from(timezone.localdate(begins), -rules.announce_days)
+        day = timezone.localdate(begins)
+        last = working_days_from(day, -books[station].on(day).announce_days)
         sums[station].update(
             planned=1, held=state == ActivityState.HELD, recorded=state != ActivityState.PLANNED,
             announced=bool(announced and announced <= last),
@@ -76,21 +76,20 @@ def _days(stations: Iterable[int], year: int, rules: Rules) -> dict[int, Shares]
             "recorded": Share(sums[pk]["recorded"], sums[pk]["planned"]),
             "announced": Share(sums[pk]["announced"], sums[pk]["planned"]),
         }
-        for pk in stations
+        for pk in books
     }
 
 
-def _heard(stations: Iterable[int], year: int, rules: Rules) -> dict[int, Shares]:
+def _heard(books: Books, year: int) -> dict[int, Shares]:
     """Shares for the year's concerns. Both overdue concerns and late replies count as late."""
     today = timezone.localdate()
-    late = (
-        Q(state=State.HEARD, clock_from__lt=working_days_from(today, -rules.sort_days))
-        | Q(state=State.PASSED_ON, takes_longer=False, clock_from__lt=working_days_from(today, -rules.answer_days))
-        | Q(state=State.PASSED_ON, clock_from__lt=working_days_from(today, -rules.longest_days))
-    )
-    overdue = number_of(of_year(year).filter(late, state__in=WAITING, was_late=False), "station", "station")
-    rows = StationYear.objects.filter(station__in=stations, year=year).values("station", *SUMS, overdue=overdue)
+    rows = StationYear.objects.filter(station__in=books, year=year).values("station", *SUMS)
     sums = {row["station"]: Counter(row) for row in rows}
+    waiting = of_year(year).filter(station__in=sums, state__in=WAITING, was_late=False)
+    clocks = waiting.values_list("station", "state", "clock_from", "takes_longer").annotate(Count("pk"))
+    for station, state, start, takes_longer, count in clocks:
+        if deadline_in(state, start, books[station].on(start), takes_longer=takes_longer).is_late(today):
+            sums[station]["overdue"] += count
     return {
         pk: {
             "heard": Share((of := sums.get(pk, Counter()))["heard"], 0),
@@ -98,7 +97,7 @@ def _heard(stations: Iterable[int], year: int, rules: Rules) -> dict[int, Shares
             "solved": Share(of["solved"], of["handled"]),
             "suggestions": Share(of["taken_up"], 1),
         }
-        for pk in stations
+        for pk in books
     }
 
 

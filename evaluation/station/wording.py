@@ -13,6 +13,7 @@ STEPS = {
     "station.set_aside": _("Declined"),
     "station.restore": _("Reopened by the office"),
     "station.take_up": _("Taken up by a deputy as a suggestion"),
+    "station.release": _("Back at the station: the suggestion was not pursued"),
     "station.lengthen": _("Extend reply deadline"),
     "station.new_slip": _("New receipt issued"),
     "station.confirm_solved": _("Voter feedback: resolved"),

@@ -1,57 +1,63 @@
 """Deadlines are computed from `clock_from`, never stored."""
 
-from calendar import monthrange
 from datetime import date
 
-from evaluation.core.calendar import working_days_from
+from evaluation.cases.deadlines import Deadline, Period
+from evaluation.cases.deadlines import months_after as months_after  # noqa: PLC0414 - released under this path
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.rules import Rules
 from evaluation.suggestion.states import State
 
 
-def months_after(day: date, months: int) -> date:
-    """Add calendar months, clamping to the last day of a shorter month."""
-    year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
-    return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))
-
-
 def after_days(day: date | None, working_days: int | None) -> date | None:
     """Add working days. Returns None if the start date or the period is not set."""
-    return working_days_from(day, working_days) if day and working_days else None
+    return Period(working_days, "working days").after(day)
 
 
 def after_months(day: date | None, months: int | None) -> date | None:
-    return months_after(day, months) if day and months else None
+    return Period(months, "months").after(day)
+
+
+def deadline_of(suggestion: Suggestion, rules: Rules) -> Deadline:
+    """The deadline for the current state. A promise has its own."""
+    if suggestion.state in {State.HANDED_OVER, State.HANDLING}:
+        return reply_deadline(suggestion, rules)
+    periods: dict[str, Period] = {
+        State.SUBMITTED: Period(rules.hand_over_days, "working days"),
+        State.NUMBERED: Period(rules.hand_over_days, "working days"),
+        State.ANSWERED: Period(rules.feedback_days, "working days"),
+        State.STUDIED: Period(rules.motion_months, "months"),
+    }
+    return Deadline(suggestion.clock_from, periods.get(suggestion.state))
+
+
+def reply_deadline(suggestion: Suggestion, rules: Rules) -> Deadline:
+    """Counted from assignment or, for a unit that has replied before, from the return for further handling."""
+    again = rules.again_months if suggestion.turn > suggestion.assigned_in_turn else None
+    return Deadline(suggestion.clock_from, Period(again or rules.reply_months, "months"), suggestion.extended_to)
 
 
 def due_on(suggestion: Suggestion, rules: Rules) -> date | None:
-    """The deadline for the current state, or None if no rule sets one.
-
-    Promises have their own due dates, which are not covered here.
-    """
-    match suggestion.state:
-        case State.SUBMITTED | State.NUMBERED:
-            return after_days(suggestion.clock_from, rules.hand_over_days)
-        case State.HANDED_OVER | State.HANDLING:
-            return reply_due(suggestion, rules)
-        case State.ANSWERED:
-            return after_days(suggestion.clock_from, rules.feedback_days)
-        case State.STUDIED:
-            return after_months(suggestion.clock_from, rules.motion_months)
-    return None
+    """None if no rule sets a deadline for the current state."""
+    return deadline_of(suggestion, rules).due_on
 
 
 def reply_due(suggestion: Suggestion, rules: Rules) -> date | None:
-    """The reply deadline, counted from assignment or, for later replies, from the return for further handling."""
-    months = rules.again_months if suggestion.turn else rules.reply_months
-    return suggestion.extended_to or after_months(suggestion.clock_from, months)
+    return reply_deadline(suggestion, rules).due_on
 
 
 def longest(suggestion: Suggestion, rules: Rules) -> date | None:
     """The last day to which the office may extend."""
-    return None if suggestion.extended_to else after_months(reply_due(suggestion, rules), rules.longer_months)
+    return reply_deadline(suggestion, rules).longest(Period(rules.longer_months, "months"))
 
 
 def return_due(suggestion: Suggestion, rules: Rules) -> date | None:
     """The deadline for a unit to return a suggestion outside its remit."""
     return after_days(suggestion.clock_from, rules.return_days)
+
+
+def restart_clock(suggestion: Suggestion, day: date) -> None:
+    """Begin a new period. Nothing of the last one is carried over."""
+    suggestion.clock_from = day
+    suggestion.extended_to = suggestion.longer_until = suggestion.missed_on = None
+    suggestion.save(update_fields=["clock_from", "extended_to", "longer_until", "missed_on"])

@@ -7,6 +7,7 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from evaluation.core.similar import Likeness
+from evaluation.core.wording import join_words
 from evaluation.roster.models import Congress, Department
 from evaluation.suggestion.models import Handling, Suggestion
 
@@ -33,15 +34,21 @@ class Proposal:
     suggestion: Suggestion
     department_id: int | None = None
     reason: str = ""
+    supporting_id: int | None = None
 
 
 def proposals(congress: Congress, waiting: Iterable[Suggestion]) -> Iterator[Proposal]:
-    """Recommend the deputy's preferred unit, or else the lead unit of the most similar earlier suggestion."""
+    """Recommend the units of the imported list, the deputy's preferred unit, or that of a similar suggestion."""
     departments = Department.objects.filter(congress=congress)
     led = Handling.objects.filter(department__in=departments.values("pk"), leads=True).order_by("-pk")
     earlier = list(led.values_list("suggestion__title", "department")[:LOOKED_AT])
     titles = Likeness([subject_of(title) for title, _department in earlier])
     for one in waiting:
+        names = one.listed_units.splitlines()
+        if listed := [unit.pk for name in names for unit in departments if unit.name == name]:
+            reason = _("in the imported list: %(names)s") % {"names": join_words(names)}
+            yield Proposal(one, listed[0], reason, *listed[1:2])
+            continue
         wish = one.wished.strip()
         wished = next((each for each in departments if wish in each.name), None) if wish else None
         if wished:

@@ -93,3 +93,25 @@ class MergingWouldDisclose(Refusal):
     what = _("The suggestions were not merged.")
     why = _("This suggestion or number %(number)s is confidential. Merging would let more people read it.")
     now = _("Assign both to the same unit, which can send the same reply to each.")
+
+
+class NotLater(Refusal):
+    code = "suggestion.not_later"
+    status = 422
+    what = _("The deadline was not changed.")
+    why = _("It is %(day)s already, so this date would give no more time.")
+    now = _("Choose a later date.")
+
+
+class NoOpenPromise(Refusal):
+    code = "suggestion.no_open_promise"
+    what = _("Nothing was saved.")
+    why = _("“%(name)s” has no promise that awaits this step.")
+    now = _("Reload the page to see its current status.")
+
+
+class PromiseNotDue(Refusal):
+    code = "suggestion.promise_not_due"
+    what = _("The suggestion's status has not changed.")
+    why = _("The unit still has time to keep its promise.")
+    now = _("You can do this once the promised day has passed or been postponed.")

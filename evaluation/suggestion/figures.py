@@ -5,15 +5,14 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import partial
 
-from django.db.models import Case, Count, Exists, F, Max, OuterRef, Q, When
+from django.db.models import Case, Count, Exists, F, Max, OuterRef, Q, QuerySet, When
 from django.db.models.expressions import Combinable
-from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext_lazy
 
 from evaluation.cases.models import Promise, Step
-from evaluation.cases.states import Outcome
+from evaluation.cases.promises import count_promises
 from evaluation.roster.models import Congress, Department
 from evaluation.suggestion.models import Handling, Rating, Reply, Signer, Suggestion
 from evaluation.suggestion.states import Kind, Satisfaction, State, Supervision
@@ -27,7 +26,11 @@ SECTIONS = {
     "satisfaction": pgettext_lazy("section of figures", "Satisfaction"),
     "promises": pgettext_lazy("section of figures", "Promises"),
 }
+UNSOLVED = (State.CLOSED, State.EXPLAINED)
 BETWEEN_SESSIONS = Q(series__contains="闭会")
+JOINTLY = Q(delegation=None) & Exists(Signer.objects.filter(suggestion=OuterRef("pk"), leads=False, by_merger=False))
+# Of replies. The second part lets most rows skip time zone conversion, done in Python on SQLite.
+IN_TIME = Q(due_on=None) | Q(made_at__lt=F("due_on")) | Q(made_at__date__lte=F("due_on"))
 # Keywords that classify a unit by its name. The default is government.
 SYSTEMS = (
     ("court", ("法院",)),
@@ -88,7 +91,7 @@ class Figures:
     """Statistics for one congress and year. The number of queries does not depend on the number of suggestions."""
 
     def __init__(self, congress: Congress, year: int) -> None:
-        self.congress = congress
+        self.congress, self.year = congress, year
         self.accepted = partial(accepted_in, congress, year)
         self.in_scope = partial(self.accepted, Kind.SUGGESTION)
         self.suggestions = Suggestion.objects.filter(self.in_scope()).order_by()
@@ -116,7 +119,7 @@ class Figures:
         counts = self._count(
             between_sessions=BETWEEN_SESSIONS,
             by_delegation=Q(delegation__isnull=False),
-            jointly=Q(delegation=None) & Exists(Signer.objects.filter(suggestion=OuterRef("pk"), leads=False)),
+            jointly=JOINTLY,
             from_motions=Q(was_motion=True),
         )
         total = self.total
@@ -166,22 +169,25 @@ class Figures:
             title = _("Replies: %(whose)s") % {"whose": SYSTEM_WORDS[key]}
             yield Block(title, tuple(Line(words, count, classes.total()) for words, count in classes.items()))
 
+    @property
+    def first_replies(self) -> QuerySet[Reply]:
+        earlier = Reply.objects.filter(suggestion=OuterRef("suggestion"), turn__lt=OuterRef("turn"))
+        return Reply.objects.filter(self.in_scope("suggestion__"), ~Exists(earlier)).order_by()
+
     def _handled(self) -> Iterator[Block]:
         again = Step.objects.filter(case=OuterRef("pk"), action="suggestion.handle_again")
         counts = self._count(
             together=Q(state=State.MERGED), in_person=Q(met_on__isnull=False), published=Q(published_on__isnull=False),
             chair=Q(supervision=Supervision.CHAIR), committee=Q(supervision=Supervision.COMMITTEE),
-            handled_again=Exists(again),
+            handled_again=Exists(again), solved=Q(state=State.SOLVED), closed=Q(state__in=UNSOLVED),
         )  # fmt: skip
-        earlier = Reply.objects.filter(suggestion=OuterRef("suggestion"), turn__lt=OuterRef("turn"))
-        first = Reply.objects.filter(self.in_scope("suggestion__"), ~Exists(earlier))
-        early = Q(made_at__lt=F("due_on"))  # lets most rows skip time zone conversion, done in Python on SQLite
-        in_time = Q(due_on=None) | early | Q(made_at__date__lte=F("due_on"))
-        replies = first.aggregate(all=Count("pk"), in_time=Count("pk", filter=in_time))
+        replies = self.first_replies.aggregate(all=Count("pk"), in_time=Count("pk", filter=IN_TIME))
         yield Block(_("Handled"), (
             Line(_("Merged with another suggestion"), counts["together"], self.total),
             Line(_("Replied"), replies["all"], self.total - counts["together"], leads=True),
             Line(_("Replied on time"), replies["in_time"], replies["all"], leads=True),
+            Line(str(State.SOLVED.label), counts["solved"], self.total - counts["together"]),
+            Line(_("Completed without being resolved"), counts["closed"], self.total - counts["together"]),
             Line(_("Discussed in person"), counts["in_person"], self.total),
             Line(_("Reply published"), counts["published"], self.total),
             Line(_("Handled again"), counts["handled_again"], self.total),
@@ -189,9 +195,18 @@ class Figures:
             Line(_("Key suggestions supervised by committees"), counts["committee"], self.total),
         ))  # fmt: skip
 
+    @property
+    def ratings(self) -> QuerySet[Rating]:
+        return Rating.objects.filter(self.in_scope("signer__suggestion__")).order_by()
+
+    def final_ratings(self) -> dict[int, str]:
+        """Suggestion → the worst rating of what was achieved in its last rated turn."""
+        worst = self.ratings.values_list("signer__suggestion").annotate(worst=_least_content("result", F("turn")))
+        return {suggestion: Satisfaction.values[rank % 10] for suggestion, rank in worst}
+
     def _ratings(self) -> Iterator[Block]:
         """Satisfaction with the first reply and the final outcome, using each suggestion's worst rating."""
-        given = Rating.objects.filter(self.in_scope("signer__suggestion__")).order_by().values("signer__suggestion")
+        given = self.ratings.values("signer__suggestion")
         sides = [(asked, sign) for sign in (-1, 1) for asked in ("process", "result")]  # the first turn, then the last
         worst = {f"{asked}{sign}": _least_content(asked, sign * F("turn")) for asked, sign in sides}
         rated = Counter(given.annotate(**worst).values_list(*worst))
@@ -205,16 +220,19 @@ class Figures:
                 ]
             yield Block(title, tuple(lines))
 
+    @property
+    def promises(self) -> QuerySet[Promise]:
+        """Withdrawing a suggestion does not unmake what was promised in it."""
+        terms = self.congress.terms.values("pk")
+        return Promise.objects.filter(case__suggestion__accepted_on__year=self.year, case__suggestion__term__in=terms)
+
     def _promises(self) -> Iterator[Block]:
-        late = Q(outcome=Outcome.OPEN, due_on__lt=timezone.localdate())
-        promises = Promise.objects.filter(case__in=self.suggestions.values("pk")).exclude(outcome=Outcome.REPLACED)
-        found = promises.aggregate(
-            all=Count("pk"), kept=Count("pk", filter=Q(outcome=Outcome.KEPT)),
-            missed=Count("pk", filter=Q(outcome=Outcome.MISSED) | late),
-        )  # fmt: skip
+        counts = count_promises(self.promises)
         yield Block(_("Promises"), (
-            Line(_("Promised"), found["all"]),
-            Line(_("Kept"), found["kept"], found["all"], leads=True),
-            Line(_("Not delivered on time"), found["missed"], found["all"]),
-            Line(_("Not due yet"), found["all"] - found["kept"] - found["missed"], found["all"]),
+            Line(_("Promised"), counts.total),
+            Line(_("Kept on time"), counts.kept, counts.total, leads=True),
+            Line(_("Not delivered on time"), counts.missed, counts.total, leads=True),
+            Line(_("of which kept late"), counts.kept_late, counts.total),
+            Line(_("Not due yet"), counts.not_due, counts.total),
+            Line(_("Replaced or ended before it was due"), counts.dropped),
         ))  # fmt: skip

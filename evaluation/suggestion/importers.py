@@ -1,21 +1,34 @@
-"""Importing a handling unit's replies."""
+"""Importing a session's suggestions, and replies: a unit's own, or those that the office got on paper."""
+
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from documents.errors import Refusal
-from evaluation.roster.importing import Importer, Saved
+from evaluation.core.errors import DayInFuture, DayTooEarly
+from evaluation.core.recording import recording
+from evaluation.roster.errors import ImportBuiltOn, PreviewGone
+from evaluation.roster.importing import Importer, Saved, is_built_on
 from evaluation.roster.models import Membership, TableImport
 from evaluation.roster.parsing.layouts import Layout
 from evaluation.roster.parsing.records import Reading, Record
 from evaluation.suggestion import actions
+from evaluation.suggestion.actions.importing import undo_list
 from evaluation.suggestion.actions.undoing import before_reply, undo_reply
 from evaluation.suggestion.forms.moves import AnswerForm
+from evaluation.suggestion.intake.checking import ListCheck, ListedSuggestion
+from evaluation.suggestion.intake.columns import WHOLE_LIST
+from evaluation.suggestion.models import Intake
 from evaluation.suggestion.queries import RuleBook
-from evaluation.suggestion.sheet import replies_layout, typed_in
-from evaluation.suggestion.transitions import ANSWER
+from evaluation.suggestion.sheet import paper_replies_layout, replies_layout, typed_in
+from evaluation.suggestion.transitions import ANSWER, IMPORT
+
+if TYPE_CHECKING:
+    from datetime import date
 
 
 class RepliesImporter(Importer):
@@ -27,7 +40,10 @@ class RepliesImporter(Importer):
 
     def __init__(self, by: Membership, target: str = "") -> None:
         super().__init__(by, target)
-        ANSWER.permit_role(by)
+        ANSWER.permit_role(self.acting())
+
+    def acting(self, record: Record | None = None) -> Membership:  # noqa: ARG002 - for the subclass
+        return self.by
 
     @property
     def layout(self) -> Layout:
@@ -55,7 +71,7 @@ class RepliesImporter(Importer):
 
     def save(self, reading: Reading) -> Saved:
         codes = [record.values["code"] for record in reading.records]
-        before = [before_reply(each) for each in ANSWER.open_to(self.by).filter(code__in=codes).order_by("pk")]
+        before = [before_reply(each) for each in ANSWER.open_to(self.acting()).filter(code__in=codes).order_by("pk")]
         for record in reading.records:
             if errors := self._answer(record):
                 raise Refusal(what=errors[0][1])
@@ -63,11 +79,11 @@ class RepliesImporter(Importer):
 
     def undo(self, done: TableImport) -> None:
         for before in done.undo["replies"]:
-            undo_reply(before, self.by)
+            undo_reply(before, self.acting())
 
     def _answer(self, record: Record) -> list[tuple[str, str]]:
         """Send one reply, or say why not: (column, reason)."""
-        suggestion = ANSWER.open_to(self.by).filter(code=record.values["code"]).first()
+        suggestion = ANSWER.open_to(self.acting()).filter(code=record.values["code"]).first()
         if suggestion is None:
             return [("name", _("No suggestion awaiting your reply has this code."))]
         form = AnswerForm(typed_in(record), suggestion=suggestion, by=self.by)
@@ -76,10 +92,69 @@ class RepliesImporter(Importer):
                 (name.replace("__all__", ""), str(error)) for name, errors in form.errors.items() for error in errors
             ]
         try:
-            actions.answer(suggestion=suggestion, by=self.by, **form.cleaned_data)
+            actions.answer(suggestion=suggestion, by=self.acting(record), **form.cleaned_data)
         except Refusal as refusal:
-            return [("", str(refusal))]
+            return [("replied_on" if isinstance(refusal, DayInFuture | DayTooEarly) else "", str(refusal))]
         return []
+
+
+class PaperRepliesImporter(RepliesImporter):
+    """The office records each reply for its unit, on the day of the letter."""
+
+    kind = "paper_replies"
+    button = gettext_lazy("Record replies")
+
+    @property
+    def layout(self) -> Layout:
+        return paper_replies_layout(RuleBook(self.by.congress_id).on().classes)
+
+    def acting(self, record: Record | None = None) -> Membership:
+        return recording(self.by, on=cast("date", record.values["replied_on"]) if record else timezone.localdate())
+
+
+class SuggestionsImporter(Importer):
+    """The session, its days and its Word files wait in the member's `Intake`."""
+
+    kind = "suggestions"
+    button = gettext_lazy("Import suggestions")
+    caution = gettext_lazy("They are saved as accepted, and all deputies can read them.")
+
+    def __init__(self, by: Membership, target: str = "") -> None:
+        super().__init__(by, target)
+        IMPORT.permit(by, by.congress)
+        self.listed: list[ListedSuggestion] = []
+
+    @property
+    def layout(self) -> Layout:
+        return WHOLE_LIST
+
+    @property
+    def back(self) -> str:
+        return reverse("suggestions")
+
+    @property
+    def intake(self) -> Intake:
+        intake = Intake.objects.filter(by=self.by).select_related("by__user").first()
+        if intake is None:
+            raise PreviewGone
+        return intake
+
+    def check(self, reading: Reading) -> None:
+        self.listed = ListCheck(reading, self.intake).run()
+
+    def save(self, reading: Reading) -> Saved:
+        intake = self.intake
+        undo = actions.import_list(congress=self.by.congress, by=self.by, series=intake.series, rows=self.listed)
+        intake.delete()
+        counts = {"made": len(self.listed), "known": len(reading.records) - len(self.listed)}
+        undo["years"] = sorted({row.raised_on.year for row in self.listed})
+        message = _("Suggestions imported: %(made)s. Already recorded: %(known)s.") % counts
+        return Saved(message, undo if self.listed else None)
+
+    def undo(self, done: TableImport) -> None:
+        if any(is_built_on(done, year) for year in done.undo["years"]):
+            raise ImportBuiltOn
+        undo_list(done.undo, self.by)
 
 
 def confirmation(count: int) -> str:

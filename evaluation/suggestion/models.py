@@ -39,6 +39,11 @@ class Suggestion(Case):
     )  # start of the current deadline: the date of submission, assignment or reply
     extended_to = models.DateField(_("Extended to"), null=True, blank=True)
     longer_until = models.DateField(_("Requested deadline"), null=True, blank=True)  # a pending extension request
+    missed_on = models.DateField(null=True, blank=True)  # a deadline that had passed before more time was asked for
+    assigned_in_turn = models.PositiveSmallIntegerField(default=0, db_default=0)  # `turn` when the lead unit got it
+    listed_units = models.CharField(
+        max_length=300, blank=True, default="", db_default=""
+    )  # in the imported list, the lead first
     turn = models.PositiveSmallIntegerField(default=0)  # the rating round; each reply or kept promise starts one
     merged_into = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="merged", db_index=False
@@ -97,6 +102,8 @@ class Signer(models.Model):
     mandate = models.ForeignKey(Mandate, models.PROTECT, related_name="signed_suggestions")
     leads = models.BooleanField(default=False)
     signed_at = models.DateTimeField(null=True, blank=True)
+    # raised a suggestion that was merged into this one: rates its reply, but is no co-signer
+    by_merger = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         ordering = ["-leads", "pk"]
@@ -131,7 +138,7 @@ class Handling(models.Model):
 
 
 class Reply(models.Model):
-    """The lead unit's reply. The category's wording is copied here because the rules can change."""
+    """The lead unit's reply. It never changes, so it keeps its own copy of the category and the promise."""
 
     suggestion = models.ForeignKey(Suggestion, models.CASCADE, related_name="replies")
     turn = models.PositiveSmallIntegerField()
@@ -142,6 +149,10 @@ class Reply(models.Model):
     contact = models.CharField(_("Contact name and phone number"), max_length=80)
     document_number = models.CharField(_("Document number"), max_length=60, blank=True)  # issued by the unit
     due_on = models.DateField(null=True, blank=True)  # the deadline at the time of the reply
+    department = models.ForeignKey(Department, models.PROTECT, null=True, blank=True, related_name="+")
+    is_done = models.BooleanField(default=False, db_default=False)  # it says that the problem has been solved
+    promise = models.CharField(max_length=200, blank=True, default="", db_default="")
+    promised_on = models.DateField(null=True, blank=True)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
     made_at = models.DateTimeField(auto_now_add=True)
 
@@ -174,3 +185,38 @@ class Rating(models.Model):
 
 class LocalRules(RulesVersion):
     """An office's rules for handling suggestions."""
+
+
+class Intake(models.Model):
+    """What the office sent with a list of suggestions, until the list is saved. Each member has at most one."""
+
+    by = models.OneToOneField(Membership, models.CASCADE, related_name="+")
+    series = models.CharField(max_length=60)
+    raised_on = models.DateField(null=True, blank=True)  # for rows that name no day
+    accepted_on = models.DateField(null=True, blank=True)  # None: each on the day it was raised
+    handed_over_on = models.DateField(null=True, blank=True)  # None: not yet
+    made_at = models.DateTimeField(auto_now_add=True)
+
+    def __str__(self) -> str:
+        return self.series
+
+    @property
+    def job_key(self) -> str:
+        return f"intake:{self.pk}"
+
+
+class IntakeFile(models.Model):
+    """A suggestion's own file, and its text once it has been read."""
+
+    intake = models.ForeignKey(Intake, models.CASCADE, related_name="files")
+    name = models.CharField(max_length=200)
+    is_read = models.BooleanField(default=False)
+    refusal = models.TextField(blank=True)  # why it has no text
+    text = models.TextField(blank=True)
+    data = models.BinaryField()
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.name

@@ -1,5 +1,7 @@
 """The actions offered on a suggestion's page, in workflow order."""
 
+from dataclasses import replace
+
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.moves import Move, possible, recordable
@@ -7,6 +9,7 @@ from evaluation.roster.models import Membership
 from evaluation.suggestion import actions, transitions
 from evaluation.suggestion.forms import moves as forms
 from evaluation.suggestion.models import Suggestion
+from evaluation.suggestion.states import State
 
 NOTHING, REASON, TEXT = forms.MoveForm, forms.ReasonForm, forms.TextForm
 
@@ -134,7 +137,16 @@ _ALL = (
     ),
     Move(
         "new-day", transitions.MOVE_PROMISE, actions.move_promise, forms.NewDayForm, _("Report a delay"),
-        _("Give the reason and a new date. Both dates stay on record."),
+        _("Give the reason and ask for a new date. The promised date holds until the office agrees."),
+    ),
+    Move(
+        "postpone", transitions.POSTPONE, actions.postpone, forms.NewDayForm, _("Grant postponement"),
+        _("The deputies are told. The reply stays as it was issued, and the figures count from the date in it."),
+        is_aside=True,
+    ),
+    Move(
+        "refuse-postponement", transitions.REFUSE_POSTPONEMENT, actions.refuse_postponement, REASON,
+        _("Refuse postponement"),
     ),
     Move(
         "withdraw", transitions.WITHDRAW, actions.withdraw, forms.WithdrawForm, _("Withdraw"),
@@ -142,6 +154,12 @@ _ALL = (
     ),
 )  # fmt: skip
 MOVES = {move.name: move for move in _ALL}
+OBJECT = replace(MOVES["reopen"], button=_("Object to the delay"), is_aside=False)
+
+
+def moves_for(suggestion: Suggestion) -> dict[str, Move[Suggestion]]:
+    """`MOVES`, worded for the suggestion's state."""
+    return MOVES | {OBJECT.name: OBJECT} if suggestion.state == State.PROMISED else MOVES
 
 
 def offered(suggestion: Suggestion, by: Membership) -> dict[str, list[Move[Suggestion]]]:
@@ -149,11 +167,13 @@ def offered(suggestion: Suggestion, by: Membership) -> dict[str, list[Move[Sugge
 
     `recorded_moves` are those of signers and units, which the office can record for them.
     """
-    found = possible(MOVES.values(), suggestion, by)
+    moves = moves_for(suggestion).values()
+    found = possible(moves, suggestion, by)
     asked = {"extend"} if suggestion.longer_until else set()
+    asked |= {"postpone"} if MOVES["refuse-postponement"] in found else set()
     asides = [move for move in found if move.is_aside and move.name not in asked]
     return {
         "moves": [move for move in found if move not in asides],
         "asides": asides,
-        "recorded_moves": recordable(MOVES.values(), suggestion, by),
+        "recorded_moves": recordable(moves, suggestion, by),
     }

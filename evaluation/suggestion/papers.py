@@ -5,20 +5,16 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from django.db.models import OuterRef, Subquery
-from django.utils import timezone, translation
+from django.utils import timezone
 
 from documents import zipping
 from documents.bundle import safe_name
 from documents.bundle.content import safe_stem
 from documents.facts import (
     NOT_ISSUED,
-    FigureRow,
-    HandlingReport,
     HandOverList,
     HandOverNotice,
     HandOverRow,
-    LatePromiseRow,
     Letter,
     Paper,
     SignerRow,
@@ -29,15 +25,13 @@ from documents.facts import (
 )
 from documents.names import distinct_names
 from documents.papers import render
-from evaluation.cases.models import Promise
-from evaluation.cases.states import Outcome
 from evaluation.roster.models import Congress
 from evaluation.roster.office import facts_of_office, staff_office_of
 from evaluation.suggestion.deadlines import due_on
-from evaluation.suggestion.figures import BETWEEN_SESSIONS, Figures
-from evaluation.suggestion.models import Handling, Signer, Suggestion
+from evaluation.suggestion.models import Signer, Suggestion
 from evaluation.suggestion.queries import RuleBook, open_promise, signers_of
 from evaluation.suggestion.states import WITH_THE_DEPARTMENT, Kind, State
+from evaluation.suggestion.yearly_report import handling_report as handling_report  # noqa: PLC0414 - released here
 
 AS_THEY_ARE = 0  # zlib level: Word files are compressed already
 
@@ -45,33 +39,40 @@ AS_THEY_ARE = 0  # zlib level: Word files are compressed already
 def suggestion_sheet(one: Suggestion) -> SuggestionSheet:
     """代表建议表: the form sent to the handling unit."""
     return SuggestionSheet(
-        **_about(one), made_on=one.clock_from, is_motion=one.kind == Kind.MOTION, wished=one.wished,
+        **_about(one), made_on=_raised_on(one), is_motion=one.kind == Kind.MOTION, wished=one.wished,
         situation=_paragraphs(one.situation), proposal=_paragraphs(one.proposal),
     )  # fmt: skip
 
 
-def suggestion_reply(one: Suggestion) -> SuggestionReply | None:
-    """代表建议答复: the latest reply, if there is one."""
+def _raised_on(suggestion: Suggestion) -> date | None:
+    submission = suggestion.steps.filter(action="suggestion.submit").last()
+    return timezone.localdate(submission.at) if submission else suggestion.clock_from
+
+
+def suggestion_reply(one: Suggestion, turn: int | None = None) -> SuggestionReply | None:
+    """代表建议答复: the latest reply or that of `turn`, as it was issued. None if there is none."""
     main = one.merged_into or one  # merged suggestions share a reply but each gets its own letter
-    reply = main.replies.last()
+    reply = (main.replies.filter(turn=turn) if turn else main.replies).select_related("department").last()
     if reply is None:
         return None
-    promise, department = open_promise(main), _lead(main)
+    department = reply.department.name if reply.department else _lead(main)
+    issued_on = timezone.localdate(reply.made_at)
     frame = Letter(  # issued and signed by the unit, with a copy to the congress office
         number=reply.document_number, masthead=f"{department}文件", copied_to=staff_office_of(one.congress),
-        printed_by=department, printed_on=timezone.localdate(reply.made_at),
+        printed_by=department, printed_on=issued_on,
         mark=f"{reply.letter}类" if reply.letter else "",
     )  # fmt: skip
     return SuggestionReply(
-        **_about(one), made_on=timezone.localdate(reply.made_at), department=department, class_letter=reply.letter,
+        **_about(one, issued_on.year), made_on=issued_on, department=department, class_letter=reply.letter,
         letter=frame if reply.document_number else NOT_ISSUED, answer=_paragraphs(reply.text), asked=reply.contact,
-        promise=promise.text if promise else "", promised_on=promise.due_on if promise else None,
+        promise=reply.promise, promised_on=reply.promised_on,
     )  # fmt: skip
 
 
 def suggestion_feedback(one: Suggestion) -> SuggestionFeedback | None:
     """办理情况反馈表, for deputies who answer on paper."""
-    return SuggestionFeedback(**_about(one), made_on=None, department=_lead(one)) if one.replies.exists() else None
+    main = one.merged_into or one
+    return SuggestionFeedback(**_about(one), made_on=None, department=_lead(main)) if main.replies.exists() else None
 
 
 def suggestion_reminder(one: Suggestion) -> SuggestionReminder | None:
@@ -138,35 +139,6 @@ def _handed_over(congress: Congress, suggestions: Iterable[Suggestion]) -> tuple
     )  # fmt: skip
 
 
-def handling_report(congress: Congress, year: int) -> HandlingReport:
-    """办理情况报告: the annual handling report. It lists overdue promises, except confidential ones."""
-    figures = Figures(congress, year)
-    late = Promise.objects.filter(
-        figures.in_scope("case__suggestion__"),
-        case__suggestion__state=State.PROMISED,
-        case__suggestion__is_confidential=False,
-        outcome=Outcome.OPEN, due_on__lt=timezone.localdate(),
-    )  # fmt: skip
-    lead = Handling.objects.filter(suggestion=OuterRef("case"), leads=True).values("department__name")[:1]
-    with translation.override("zh-hans"):
-        blocks = figures.blocks()
-    return HandlingReport(
-        round=facts_of_office(congress, year),
-        made_on=timezone.localdate(),
-        total=figures.total,
-        between=figures.suggestions.filter(BETWEEN_SESSIONS).count(),
-        figures=tuple(
-            FigureRow(group="" if number else block.title, words=line.words, count=line.count, share=line.share)
-            for block in blocks
-            for number, line in enumerate(block.lines)
-        ),
-        late=tuple(
-            LatePromiseRow(title=one.case.title, lead=one.lead, promise=one.text, promised_on=one.due_on)
-            for one in late.select_related("case").annotate(lead=Subquery(lead)).order_by("due_on")
-        ),
-    )
-
-
 def hand_over_files(congress: Congress, suggestions: Iterable[Suggestion]) -> bytes:
     """A zip with one folder per unit, containing the list to sign and its suggestion forms."""
     folders: dict[str, list[Suggestion]] = {}
@@ -184,7 +156,7 @@ def hand_over_files(congress: Congress, suggestions: Iterable[Suggestion]) -> by
     return zipping.join(parts)
 
 
-def _about(one: Suggestion) -> dict[str, Any]:
+def _about(one: Suggestion, year: int | None = None) -> dict[str, Any]:
     signers = tuple(
         SignerRow(
             name=each.mandate.deputy.distinct_name,
@@ -192,9 +164,10 @@ def _about(one: Suggestion) -> dict[str, Any]:
             phone=each.mandate.deputy.phone,
         )
         for each in signers_of(one)
+        if not each.by_merger
     )
     return {
-        "round": facts_of_office(one.congress, timezone.localdate().year),
+        "round": facts_of_office(one.congress, year or timezone.localdate().year),
         "title": one.title,
         "series": one.series,
         "suggestion_number": str(one.number or ""),
@@ -203,7 +176,7 @@ def _about(one: Suggestion) -> dict[str, Any]:
 
 
 def _names(signers: Iterable[Signer]) -> str:
-    return "、".join(each.mandate.deputy.distinct_name for each in signers)
+    return "、".join(each.mandate.deputy.distinct_name for each in signers if not each.by_merger)
 
 
 def _lead(one: Suggestion) -> str:

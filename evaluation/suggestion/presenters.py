@@ -1,7 +1,7 @@
 """Presenters for suggestion pages."""
 
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, datetime
 
 from django.urls import reverse
 from django.utils import timezone
@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy
 from evaluation.cases.feedback import VoterFeedback, voter_feedback
 from evaluation.cases.history import WITH_RECORDING, public_step
 from evaluation.cases.models import Photo, Promise
+from evaluation.cases.promises import CURRENT, standing_badge, with_standing
 from evaluation.cases.states import Outcome
 from evaluation.core.transitions import allowed
 from evaluation.core.wording import join_words
@@ -26,7 +27,7 @@ from evaluation.suggestion.privacy import NOTES, SIGNED_IN_CONFIDENCE, VOTER_REA
 from evaluation.suggestion.queries import rules_of, visible_to
 from evaluation.suggestion.rules import motion_signers
 from evaluation.suggestion.states import ACCEPTED, WITH_THE_DEPARTMENT, Kind, State
-from evaluation.suggestion.transitions import EDIT, HAND_OVER
+from evaluation.suggestion.transitions import EDIT, HAND_OVER, MERGE
 from evaluation.suggestion.wording import MARKS, PUBLIC_STEPS, STEPS
 
 # Progress stages, each with the states in which it is current.
@@ -59,6 +60,10 @@ def public_history(suggestion: Suggestion | None) -> list[dict[str, object]]:
         words = next(answers, "") if step.action == "suggestion.answer" else step.words
         note = words if step.action in VOTER_READS and not suggestion.is_confidential else ""
         events.append(public_step(step, STEPS[step.action], note))
+    if suggestion.merged_into and events:  # the reply comes there
+        since = suggestion.steps.filter(action=MERGE.name).latest("pk").at
+        joined = public_history(suggestion.merged_into)
+        events += [event for event in joined if isinstance(event["at"], datetime) and event["at"] >= since]
     return events
 
 
@@ -103,7 +108,7 @@ class SuggestionPage:
 
     @cached_property
     def promises(self) -> list[Promise]:
-        return list(self.suggestion.promises.all())
+        return list(with_standing(self.suggestion.promises.filter(CURRENT)))
 
     @cached_property
     def photos(self) -> dict[int | None, list[Photo]]:
@@ -118,9 +123,9 @@ class SuggestionPage:
         return self.photos.get(None, [])
 
     @property
-    def promises_with_photos(self) -> list[tuple[Promise, list[Photo]]]:
-        """All promises, each with its photo evidence."""
-        return [(one, self.photos.get(one.pk, [])) for one in self.promises]
+    def promises_with_photos(self) -> list[tuple[Promise, str, list[Photo]]]:
+        """All promises, each with its standing and its photo evidence."""
+        return [(one, standing_badge(one), self.photos.get(one.pk, [])) for one in self.promises]
 
     @cached_property
     def signers(self) -> list[Signer]:
@@ -136,7 +141,14 @@ class SuggestionPage:
     def voter_feedback(self) -> list[VoterFeedback]:
         """Feedback from the voters who raised the issue. Only those involved read their words."""
         given = voter_feedback(self.suggestion) if self.suggestion.from_voters else []
-        return given if self.is_involved else [feedback._replace(words="") for feedback in given]
+        merged = [other for other in self.merged if other.from_voters]
+        others = [feedback for other in merged for feedback in voter_feedback(other)]
+        own, wordless = (given, others) if self.is_involved else ([], given + others)
+        return own + [feedback._replace(words="") for feedback in wordless]
+
+    @cached_property
+    def merged(self) -> list[Suggestion]:
+        return list(self.suggestion.merged.all())
 
     @property
     def signed(self) -> int:
@@ -217,8 +229,8 @@ class SuggestionPage:
         one = self.suggestion
         if one.merged_into:
             yield _("Merged into"), self._names([one.merged_into])
-        elif merged := list(one.merged.all()):
-            yield _("Merged suggestions"), self._names(merged)
+        elif self.merged:
+            yield _("Merged suggestions"), self._names(self.merged)
         if one.supervision:
             yield _("Key suggestion supervisor"), one.supervisor
         if one.published_on:
@@ -230,8 +242,11 @@ class SuggestionPage:
         one = self.suggestion
         if one.number:
             yield one.get_kind_display(), _("%(series)s, no. %(number)s") % {"series": one.series, "number": one.number}
-        yield _("Raised by"), join_words(signer.mandate.deputy.distinct_name for signer in self.named_signers)
+        names = [(signer.by_merger, signer.mandate.deputy.distinct_name) for signer in self.named_signers]
+        yield _("Raised by"), join_words(name for by_merger, name in names if not by_merger)
         yield from self._marks()
+        if joined := [name for by_merger, name in names if by_merger]:
+            yield _("Raisers of merged suggestions"), join_words(joined)
         if one.delegation:
             yield _("On behalf of"), one.delegation
         if self.handlings and one.kind == Kind.MOTION:
@@ -264,7 +279,7 @@ class SuggestionPage:
     @property
     def stages(self) -> list[dict[str, object]]:
         """Progress stages with the current one marked. Empty if the suggestion has left the normal workflow."""
-        if self.suggestion.state in {State.LETTER, State.WITHDRAWN, State.EXPLAINED, State.MERGED}:
+        if self.suggestion.state in {State.LETTER, State.WITHDRAWN, State.CLOSED, State.EXPLAINED, State.MERGED}:
             return []
         line = OF_MOTIONS if self.suggestion.kind == Kind.MOTION else LINE
         at = next((n for n, (states, _words) in enumerate(line) if self.suggestion.state in states), len(line))

@@ -19,7 +19,7 @@ from evaluation.suggestion.wording import STEPS
 BEGUN_BY: dict[str, tuple[str, ...]] = {
     State.DRAFT: ("return",),
     State.SUBMITTED: ("submit", "decide"),
-    State.NUMBERED: ("accept", "give_back"),
+    State.NUMBERED: ("accept", "give_back", "take_back", "release"),
     State.REGISTERED: ("register",),
     **dict.fromkeys((State.ON_AGENDA, State.STUDIED), ("decide",)),
     **dict.fromkeys((State.HANDED_OVER, State.HANDLING), ("hand_over", "handle_again")),
@@ -64,7 +64,7 @@ def _leaders(suggestion: Suggestion) -> list[Owner]:
 
 def _withdrawers(suggestion: Suggestion) -> list[Owner]:
     """A joint suggestion is withdrawn by the office, at the request of all its signers."""
-    signers = _signers(suggestion, signed_at__isnull=False)
+    signers = _signers(suggestion, signed_at__isnull=False, by_merger=False)
     return [*signers, THE_OFFICE] if len(signers) == 1 else []
 
 

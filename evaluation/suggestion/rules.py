@@ -3,8 +3,11 @@
 A period is None if no local rule sets it, in which case there is no deadline.
 """
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+
+SAYS_DONE = re.compile(r"(?:已经?|^)(?:得到|基本|部分|全部)*(?:解决|办成|采纳|落实)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -15,6 +18,11 @@ class AnswerClass:
     words: str
     letter: str = ""
     needs_date: bool = False  # requires a promise with a due date
+
+    @property
+    def is_done(self) -> bool:
+        """Whether its words say that the problem has been solved. The page of the rules shows which do."""
+        return not self.needs_date and SAYS_DONE.search(self.words) is not None
 
     def __str__(self) -> str:
         return f"{self.letter}　{self.words}" if self.letter else self.words
@@ -36,7 +44,7 @@ class Rules:
     reply_months: int = 3  # from assignment
     longer_months: int = 3  # the maximum extension the office can grant
     feedback_days: int | None = None  # from the reply, for deputies to rate it
-    again_months: int | None = None  # from the decision to handle it again
+    again_months: int | None = None  # from the decision to handle it again; None: as `reply_months`
     motion_months: int | None = None  # from the end of the session, to report on a motion reviewed afterwards
     delegation_motions: bool = False  # whether a delegation may raise a motion, too
     classes: tuple[AnswerClass, ...] = ()

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from documents.tables import Sheet, to_xlsx
 from evaluation.roster.parsing.cells import squeezed, text_of
@@ -20,6 +20,7 @@ COLUMNS = {
 }  # fmt: skip
 CODE = "识别码"  # identifies the suggestion even if other cells are edited
 HEADINGS = (CODE, "编号", "标题", *COLUMNS)
+DAY = "答复日期"
 CLASSES = "答复类别说明"
 
 
@@ -32,11 +33,12 @@ class AnswerRow:
     typed: dict[str, str]
 
 
-def answer_sheet(waiting: Iterable[Suggestion], rules: Rules, contact: str) -> bytes:
+def answer_sheet(waiting: Iterable[Suggestion], rules: Rules, contact: str, *, on_paper: bool = False) -> bytes:
     """Export one row per suggestion, with a second sheet explaining the reply categories."""
     lines = [[one.code, one.number, one.title, "", "", "", None, contact, ""] for one in waiting]
     classes = [[one.letter or one.words, one.words] for one in rules.classes]
-    return to_xlsx([Sheet("答复", HEADINGS, lines), Sheet(CLASSES, ("填写", "含义"), classes)])
+    headings, lines = ((*HEADINGS, DAY), [[*line, None] for line in lines]) if on_paper else (HEADINGS, lines)
+    return to_xlsx([Sheet("答复", headings, lines), Sheet(CLASSES, ("填写", "含义"), classes)])
 
 
 def _read_contact(value: object) -> str | None:
@@ -90,6 +92,13 @@ def replies_layout(classes: Iterable[AnswerClass] | None) -> Layout:
         "replies", columns, people=False, content="text", begun_by=("answer_class", "promise", "due_on"),
         unique=("code",), passed_over=r"^(?:编号|标题)$",
     )  # fmt: skip
+
+
+def paper_replies_layout(classes: Iterable[AnswerClass]) -> Layout:
+    """For the office: each reply also has the day of the unit's letter."""
+    layout = replies_layout(classes)
+    day = Column("replied_on", (DAY, "答复时间", "成文日期"), read=read_date, wrong="day_unreadable", needed=True)
+    return replace(layout, columns=(*layout.columns, day))
 
 
 def typed_in(record: Record) -> dict[str, str]:

@@ -22,6 +22,7 @@ class State(TextChoices):
     NOT_SATISFIED = "not_satisfied", _("Not satisfied, under review")
     PROMISED = "promised", _("Promised, awaiting action")
     SOLVED = "solved", pgettext_lazy("suggestion", "Resolved")
+    CLOSED = "closed", _("Handling completed")  # the deputies accept a reply that solves nothing
     EXPLAINED = "explained", _("Closed with an explanation")
     LETTER = "letter", _("Treated as a letter")
     WITHDRAWN = "withdrawn", pgettext_lazy("suggestion", "Withdrawn")
@@ -34,7 +35,9 @@ class State(TextChoices):
 
 
 WITH_THE_DEPARTMENT = (State.HANDED_OVER, State.HANDLING, State.PROMISED)
-OVER = (State.SOLVED, State.EXPLAINED, State.LETTER, State.WITHDRAWN, State.MERGED, State.CONCLUDED)
+# A promise runs from the reply on, whether or not the deputies have rated it.
+FOLLOWING_PROMISE = (State.ANSWERED, State.NOT_SATISFIED, State.PROMISED)
+OVER = (State.SOLVED, State.CLOSED, State.EXPLAINED, State.LETTER, State.WITHDRAWN, State.MERGED, State.CONCLUDED)
 UNDER_WAY = tuple(state for state in State if state not in OVER)
 # States visible to deputies who did not sign. By law, handling must be reported and made public (代表法 art. 51).
 ACCEPTED = tuple(state for state in State if state not in {State.DRAFT, State.SUBMITTED, State.LETTER, State.WITHDRAWN})

@@ -1,6 +1,7 @@
 """The list of suggestions."""
 
 from datetime import date
+from typing import Any
 
 from django.db.models import QuerySet
 from django.utils import timezone
@@ -10,7 +11,8 @@ from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
 from evaluation.cases.models import CaseText, Promise
-from evaluation.cases.states import Outcome
+from evaluation.cases.promises import standing_badge
+from evaluation.cases.states import Standing
 from evaluation.core.search import TextSearch
 from evaluation.core.tables import Column, Table
 from evaluation.suggestion.deadlines import due_on
@@ -57,22 +59,25 @@ class SuggestionsTable(Table):
 
 
 class PromisesTable(Table):
-    """Promises with their unit, due date and outcome."""
+    """Promises with their unit, due date and standing. Expects a queryset from `with_standing`."""
 
     title = _("Promises")
     search = ("text__contains", "case__title__contains", "lead__contains")
     text = Column(_("Promised action"), linkify=("suggestion", [A("case__code")]))
     of = Column(_("Suggestion"), accessor="case__title")
     lead = Column(_("Handling unit"), order_by="lead")
-    due_on = Column(_("Complete by"), order_by="due_on")
-    outcome = Column(_("Status"), order_by="outcome")
+    first_due_on = Column(_("Complete by"), order_by="promised_on")
+    due_on = Column(_("Postponed to"), order_by="due_on")
+    outcome = Column(_("Status"), order_by="standing")
     note = Column(_("Delivery details"))
 
-    def render_outcome(self, record: Promise, value: str) -> SafeString:
-        late = record.outcome == Outcome.OPEN and record.due_on < timezone.localdate()
-        mark = {Outcome.KEPT: "done", Outcome.MISSED: "late"}.get(Outcome(record.outcome), "late" if late else "later")
-        words = _("Overdue") if late else value
-        return format_html('<span class="state {}">{}</span>', mark, words)
+    def render_due_on(self, record: Promise) -> date | str:
+        return record.due_on if record.postponed_from else ""
 
-    def value_outcome(self, value: str) -> str:
-        return value
+    value_due_on = render_due_on
+
+    def render_outcome(self, record: Promise) -> SafeString:
+        return standing_badge(record)
+
+    def value_outcome(self, record: Any) -> str:
+        return str(Standing(record.standing).label)

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from django.db.models import prefetch_related_objects
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.cases.models import Promise
 from evaluation.core import todos
 from evaluation.core.models import Todo
 from evaluation.core.todos import Kind, Reminders, Subject, Who
@@ -12,8 +13,8 @@ from evaluation.roster.states import Role
 from evaluation.suggestion.deadlines import after_months, due_on, return_due
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.queries import RuleBook, open_promises
+from evaluation.suggestion.states import FOLLOWING_PROMISE, State
 from evaluation.suggestion.states import Kind as CaseKind
-from evaluation.suggestion.states import State
 
 SIGN = Kind("suggestion.sign", _("Read and co-sign a suggestion"), "suggestion", ("suggestion.sign",))
 REWRITE = Kind("suggestion.rewrite", _("Edit and resubmit your suggestion"), "suggestion", ("suggestion.submit",))
@@ -30,6 +31,12 @@ RECEIVE = Kind(
 OPINION = Kind("suggestion.opinion", _("Send comments to lead unit"), "suggestion", ("suggestion.give_opinion",))
 ANSWER = Kind("suggestion.answer", _("Reply to a suggestion"), "suggestion", ("suggestion.answer",))
 GRANT = Kind("suggestion.grant", _("Decide on an extension"), "suggestion", ("suggestion.extend",))
+POSTPONE = Kind(
+    "suggestion.postpone",
+    _("Decide on postponing a promise"),
+    "suggestion",
+    ("suggestion.postpone", "suggestion.refuse_postponement"),
+)
 RATE = Kind("suggestion.rate", _("Rate the handling"), "suggestion", ("suggestion.rate",))
 STUDY = Kind(
     "suggestion.study",
@@ -69,7 +76,7 @@ Asked = tuple[Kind, Who, str]  # the string distinguishes to-dos of the same kin
 def suggestion_todos(suggestions: Sequence[Suggestion]) -> Iterator[Todo]:
     books = {pk: RuleBook(pk) for pk in {one.congress_id for one in suggestions}}
     prefetch_related_objects(suggestions, "handlings", "signers__mandate", "signers__ratings")
-    promises = open_promises([one for one in suggestions if one.state == State.PROMISED])
+    promises = open_promises([one for one in suggestions if one.state in FOLLOWING_PROMISE])
     for one in suggestions:
         rules = books[one.congress_id].on(one.clock_from)
         days = {
@@ -77,9 +84,10 @@ def suggestion_todos(suggestions: Sequence[Suggestion]) -> Iterator[Todo]:
             OPINION: after_months(one.clock_from, rules.co_opinion_months),
             DELIVER_PROMISE: promises[one.pk].due_on if one.pk in promises else None,
             GRANT: None,
+            POSTPONE: None,
         }
         usual = due_on(one, rules)
-        for kind, who, part in _asked(one):
+        for kind, who, part in (*_asked(one), *_of_promise(one, promises.get(one.pk))):
             yield kind.ask(who, one, congress_id=one.congress_id, part=part, due_on=days.get(kind, usual))
 
 
@@ -91,6 +99,16 @@ def _asked(one: Suggestion) -> Iterator[Asked]:
         yield REGISTER if is_new_motion else OFFICE[State(one.state)], Who(Role.ORGANISER), ""
     if one.longer_until and one.state == State.HANDLING:
         yield GRANT, Who(Role.ORGANISER), ""
+
+
+def _of_promise(suggestion: Suggestion, promise: Promise | None) -> Iterator[Asked]:
+    if promise is None:
+        return
+    for handling in suggestion.handlings.all():
+        if handling.leads:
+            yield DELIVER_PROMISE, Who(Role.DEPARTMENT, department_id=handling.department_id), ""
+    if promise.asked_until:
+        yield POSTPONE, Who(Role.ORGANISER), ""
 
 
 def _of_deputies(one: Suggestion) -> Iterator[Asked]:
@@ -107,7 +125,7 @@ def _of_deputies(one: Suggestion) -> Iterator[Asked]:
 
 
 def _of_departments(one: Suggestion) -> Iterator[Asked]:
-    leading = {State.HANDED_OVER: RECEIVE, State.HANDLING: ANSWER, State.PROMISED: DELIVER_PROMISE}
+    leading = {State.HANDED_OVER: RECEIVE, State.HANDLING: ANSWER}
     for handling in one.handlings.all():
         who = Who(Role.DEPARTMENT, department_id=handling.department_id)
         if handling.leads and one.state == State.REGISTERED and not handling.opinion:

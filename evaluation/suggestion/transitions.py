@@ -2,8 +2,11 @@
 
 from functools import partial
 
-from django.db.models import Model, Q, QuerySet
+from django.db.models import Exists, Model, OuterRef, Q, QuerySet
 
+from evaluation.cases.models import Promise
+from evaluation.cases.promises import delayed
+from evaluation.cases.states import Outcome
 from evaluation.cases.transitions import OfCase
 from evaluation.core.recording import (
     entry_of,
@@ -13,7 +16,7 @@ from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
 from evaluation.suggestion import recording
-from evaluation.suggestion.errors import NoMoreTime, NotNow
+from evaluation.suggestion.errors import NoMoreTime, NoOpenPromise, NotNow, PromiseNotDue
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.relations import (
     asked_to_sign,
@@ -29,7 +32,7 @@ from evaluation.suggestion.relations import (
     withdrawer,
     writer,
 )
-from evaluation.suggestion.states import ACCEPTED, OVER, Kind, State
+from evaluation.suggestion.states import ACCEPTED, FOLLOWING_PROMISE, OVER, Kind, State
 
 (
     DRAFT,
@@ -41,6 +44,7 @@ from evaluation.suggestion.states import ACCEPTED, OVER, Kind, State
     NOT_SATISFIED,
     PROMISED,
     SOLVED,
+    CLOSED,
     EXPLAINED,
     LETTER,
     WITHDRAWN,
@@ -71,6 +75,11 @@ by_office = partial(of, who=office, recorded=recording.ENTERED_LATE)
 by_first_signer = partial(of, who=first_signer, recorded=recording.FOR_FIRST_SIGNER)
 by_lead_unit = partial(of, who=leading_department, recorded=recording.FOR_LEAD_UNIT)
 
+_promised = Promise.objects.filter(case=OuterRef("pk"), outcome=Outcome.OPEN)
+has_promise = Condition(Q(Exists(_promised)), NoOpenPromise)
+asks_postponement = Condition(Q(Exists(_promised.filter(asked_until__isnull=False))), NoOpenPromise)
+not_waiting = Condition(~Q(state=PROMISED) | Q(Exists(delayed().filter(case=OuterRef("pk")))), PromiseNotDue)
+
 # -- deputies
 WRITE = Transition(
     "suggestion.write",
@@ -95,8 +104,9 @@ WITHDRAW = of(
 # the final rating changes the state
 RATE = of("suggestion.rate", who=signer, within={ANSWERED}, recorded=recording.FOR_RATER)
 REOPEN = of(
-    "suggestion.reopen", who=signer, within={SOLVED, EXPLAINED}, to=NOT_SATISFIED, recorded=recording.FOR_SIGNER
-)
+    "suggestion.reopen", who=signer, within={PROMISED, SOLVED, CLOSED, EXPLAINED}, to=NOT_SATISFIED,
+    needs=[not_waiting], recorded=recording.FOR_SIGNER,
+)  # fmt: skip
 
 # -- the office of the congress
 RETURN = by_office("suggestion.return", within={SUBMITTED}, to=DRAFT)
@@ -115,12 +125,15 @@ MERGE = by_office("suggestion.merge", within={NUMBERED}, to=MERGED)
 NAME_KEY = by_office("suggestion.name_key", within={NUMBERED, HANDED_OVER, HANDLING, NOT_SATISFIED, PROMISED})
 CONFINE = of("suggestion.confine", who=office, within=set(ACCEPTED))
 PUBLISH = by_office(
-    "suggestion.publish", within={ANSWERED, NOT_SATISFIED, PROMISED, SOLVED, EXPLAINED},
+    "suggestion.publish", within={ANSWERED, NOT_SATISFIED, PROMISED, SOLVED, CLOSED, EXPLAINED},
     needs=[Condition(Q(is_confidential=False, published_on=None), NotNow)],
 )  # fmt: skip
 CLOSE_RATING = by_office("suggestion.close_rating", within={ANSWERED})
-HANDLE_AGAIN = by_office("suggestion.handle_again", within={NOT_SATISFIED}, to=HANDLING)
+HANDLE_AGAIN = by_office("suggestion.handle_again", within={NOT_SATISFIED, PROMISED}, to=HANDLING, needs=[not_waiting])
+POSTPONE = by_office("suggestion.postpone", within=FOLLOWING_PROMISE, needs=[has_promise])
+REFUSE_POSTPONEMENT = by_office("suggestion.refuse_postponement", within=FOLLOWING_PROMISE, needs=[asks_postponement])
 EXPLAIN = by_office("suggestion.explain", within={NOT_SATISFIED}, to=EXPLAINED)
+IMPORT = Transition("suggestion.import_list", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 SET_RULES = Transition("suggestion.set_rules", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 
 # -- motions: the presidium decides and the office records it
@@ -149,5 +162,5 @@ ASK_FOR_TIME = by_lead_unit(
     needs=[Condition(Q(extended_to=None, longer_until=None), NoMoreTime)],
 )  # fmt: skip
 ANSWER = by_lead_unit("suggestion.answer", within={HANDLING}, to=ANSWERED)
-KEEP_PROMISE = by_lead_unit("suggestion.keep_promise", within={PROMISED}, to=ANSWERED)
-MOVE_PROMISE = by_lead_unit("suggestion.move_promise", within={PROMISED})
+KEEP_PROMISE = by_lead_unit("suggestion.keep_promise", within=FOLLOWING_PROMISE, to=ANSWERED, needs=[has_promise])
+MOVE_PROMISE = by_lead_unit("suggestion.move_promise", within=FOLLOWING_PROMISE, needs=[has_promise])

@@ -1,6 +1,6 @@
 from django.urls import path
 
-from evaluation.suggestion.views import answers, cases, meeting, paper, papers, promises, report, rules
+from evaluation.suggestion.views import answers, bulk, cases, intake, meeting, paper, papers, promises, report, rules
 
 urlpatterns = [
     path("suggestions/", cases.suggestions, name="suggestions"),
@@ -13,6 +13,11 @@ urlpatterns = [
     path("suggestions/hand-over/", meeting.hand_over_meeting, name="hand_over_meeting"),
     path("suggestions/hand-over-list/", papers.print_hand_over_list, name="hand_over_list"),
     path("suggestions/hand-over-files/", papers.hand_over_package, name="hand_over_files"),
+    path("suggestions/import/", intake.import_suggestions, name="import_suggestions"),
+    path("suggestions/import/reading/", intake.reading_suggestions, name="reading_suggestions"),
+    path("suggestions/accept/", bulk.accept_several, name="accept_several"),
+    path("suggestions/receive/", bulk.receive_several, name="receive_several"),
+    path("suggestions/ratings/", bulk.rate_several, name="rate_several"),
     path("suggestions/write/", cases.write_suggestion, name="write_suggestion"),
     path("suggestions/on-paper/", paper.record_paper_suggestion, name="record_paper_suggestion"),
     path("suggestions/<slug:code>/on-paper/", paper.record_revised_suggestion, name="record_revised_suggestion"),

@@ -29,7 +29,10 @@ STEPS = {
     "suggestion.handle_again": _("Returned for further handling"),
     "suggestion.explain": _("Closed with an explanation"),
     "suggestion.keep_promise": _("Promise delivered"),
-    "suggestion.move_promise": _("Promise not delivered on time"),
+    "suggestion.move_promise": _("Unit reported a delay"),
+    "suggestion.postpone": _("Postponement granted"),
+    "suggestion.refuse_postponement": _("Postponement refused"),
+    "suggestion.release": _("Handled separately again: the other suggestion was withdrawn"),
     "suggestion.reopen": _("Still unresolved"),
     "suggestion.merge": _("Merged with another suggestion"),
     "suggestion.name_key": _("Marked as key suggestion"),
@@ -46,7 +49,8 @@ PUBLIC_STEPS = tuple(
     f"suggestion.{name}"
     for name in (
         "submit", "withdraw", "treat_as_letter", "accept", "merge", "hand_over", "receive", "extend", "answer",
-        "handle_again", "explain", "keep_promise", "move_promise", "reopen",
+        "handle_again", "explain", "keep_promise", "move_promise", "postpone", "refuse_postponement", "reopen",
+        "release",
     )
 )  # fmt: skip
 MARKS: dict[str, str] = {
@@ -59,6 +63,7 @@ MARKS: dict[str, str] = {
     State.NOT_SATISFIED: "late",
     State.PROMISED: "now",
     State.SOLVED: "done",
+    State.CLOSED: "later",
     State.EXPLAINED: "later",
     State.LETTER: "later",
     State.WITHDRAWN: "later",
@@ -101,8 +106,17 @@ ASKS_LONGER = gettext_noop("%(department)s has requested an extension: %(title)s
 ANSWERED = gettext_noop("Your suggestion has a reply. Say whether you are satisfied: %(title)s")
 REPLY_UNDONE = gettext_noop("The unit has taken back its reply and will reply again: %(title)s")
 PROMISE_KEPT = gettext_noop("A promise has been kept. Say whether the problem is resolved: %(title)s")
+ASKS_POSTPONEMENT = gettext_noop("The unit reports a delay and asks to postpone its promise to %(date)s: %(title)s")
+POSTPONED = gettext_noop("The office has agreed to postpone a promise to %(date)s: %(title)s")
+NOT_POSTPONED = gettext_noop("The office has refused to postpone a promise, which stays due on %(date)s: %(title)s")
+RECORDED_FROM_LIST = gettext_noop("The office has entered your suggestions of %(series)s. Check that they are right.")
+ASSIGNED_FROM_LIST = gettext_noop("The office has entered the suggestions of %(series)s that were assigned to you.")
+RELEASED = gettext_noop("The suggestion that yours was merged with was withdrawn. Yours will be assigned: %(title)s")
+WITHDRAWN = gettext_noop("A suggestion was withdrawn and needs no further handling: %(title)s")
+AGAIN = gettext_noop("The office has returned this suggestion to you for further handling: %(title)s")
+# Stored in notices of earlier releases.
 MOVED = gettext_noop("A promise was not delivered on time and is now due on %(date)s: %(title)s")
-AGAIN = gettext_noop("The deputies are not satisfied. Handle this suggestion again: %(title)s")
+NOT_SATISFIED = gettext_noop("The deputies are not satisfied. Handle this suggestion again: %(title)s")
 EXPLAINED = gettext_noop("The office has reviewed your suggestion and given an explanation: %(title)s")
 DECIDED = gettext_noop("A decision has been made on your motion: %(title)s")
 A_SUGGESTION = gettext_noop("Your motion will be handled as a suggestion. See its history for the reason: %(title)s")

@@ -23,6 +23,9 @@ BY_HAND = {
         "write_report": "an edit conflict has its own page",
         "_take_file": "the typed text is saved already",
     },
+    "evaluation/rectification/views.py": {"close_lists": "one optional day beside a button"},
+    "evaluation/suggestion/views/bulk.py": {"_answer": BULK, "_run": BULK},
+    "evaluation/suggestion/views/meeting.py": {"hand_over_meeting": BULK},
     "evaluation/suggestion/views/answers.py": {"_answered": BULK},
     "voting/views/booth.py": {"_cast_by_form": BOOTH, "_cast_by_script": BOOTH, "_store": "counts refusals"},
 }

@@ -23,7 +23,7 @@ FOREIGN = {
     "town": ("组成人员", "市人大", "县人大", "常委会主任", "代表团", "原选举单位", "评议会", "青溪", "石桥", "满意"),
 }
 # deputies are satisfied with an answer or not, whatever grades the evaluation has
-OF_BOTH = {"suggestion_feedback": {"满意"}}
+OF_BOTH = {"suggestion_feedback": {"满意"}, "handling_report": {"满意"}}
 
 
 @pytest.mark.parametrize("scheme", SCHEMES)

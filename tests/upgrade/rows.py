@@ -10,6 +10,7 @@ CHANGED = {
     "duty_record.title": "the record of a confidential suggestion names its number instead of its title",
     "cases_step.words": "a merger names the other suggestion's number instead of its title",
     "station_stationyear.solved": "“resolved” with a reissued code is counted apart",
+    "suggestion_suggestion.state": "“resolved” becomes “handling completed” where the reply solved nothing",
     "core_todo.due_on": "derived anew after migrating: a sign-off is not due before the last day of its items",
 }
 

@@ -172,6 +172,15 @@ class World(Cycle):
         return factories.hand_over(submitted, self.by, self.cast.lead_unit, number=submitted.pk)
 
     @cached_property
+    def suggestion_with_delay(self) -> Suggestion:
+        submitted, unit = self._make_suggestion(), self.cast.lead_unit
+        factories.hand_over(submitted, self.people.insider, unit, number=submitted.pk)
+        suggestion.answer(
+            suggestion=submitted, text="将更换", contact="路平", promise="更换", due_on=self.today, by=unit
+        )
+        return suggestion.move_promise(suggestion=submitted, reason="缺料", due_on=self.today + timedelta(9), by=unit)
+
+    @cached_property
     def half_rated_suggestion(self) -> Suggestion:
         submitted, unit = self._make_suggestion(), self.cast.lead_unit
         factories.hand_over(submitted, self.by, unit, number=submitted.pk)

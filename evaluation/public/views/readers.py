@@ -13,6 +13,7 @@ from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
 
 from evaluation.appraisal.public_file import public_years
+from evaluation.cases.promises import standing_badge
 from evaluation.core.tables import Table, render_list
 from evaluation.duty.models import WorkPlan
 from evaluation.duty.queries import planned_in
@@ -126,7 +127,7 @@ def suggestions(request: HttpRequest, site: Site) -> HttpResponse:
 def suggestion(request: HttpRequest, site: Site, code: str) -> HttpResponse:
     """Show a suggestion and its replies. The unit's contact details appear only on the deputies' page."""
     found = get_object_or_404(queries.suggestions_of(site.congress).defer(None), code=code)
-    signers = found.signers.exclude(signed_at=None).exclude(SIGNED_IN_CONFIDENCE)
+    signers = found.signers.filter(by_merger=False).exclude(signed_at=None).exclude(SIGNED_IN_CONFIDENCE)
     shown = found.approval.shown
     texts = {"situation": shown(found.situation), "proposal": shown(found.proposal)}
     replies = [(one, shown(one.text)) for one in found.replies.filter(turn__lte=found.approval.turn).order_by("-turn")]
@@ -134,7 +135,7 @@ def suggestion(request: HttpRequest, site: Site, code: str) -> HttpResponse:
     facts = {
         "suggestion": found, **texts, "replies": replies,
         "signers": signers.select_related("mandate__deputy"),
-        "promises": [(promise, shown(promise.text)) for promise in promises],
+        "promises": [(promise, shown(promise.text), standing_badge(promise)) for promise in promises],
     }  # fmt: skip
     return render(request, "public/suggestion.html", {"site": site, **facts})
 

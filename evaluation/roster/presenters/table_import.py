@@ -126,6 +126,8 @@ def _once(findings: list[Finding], reading: Reading) -> list[Finding]:
 
 
 def _shown(value: object) -> str:
+    if isinstance(value, tuple):
+        return "、".join(value)
     return "—" if value is None or value == "" else str(value)
 
 
@@ -149,6 +151,8 @@ def reading_data(reading: Reading) -> dict[str, Any]:
 
 
 def _plain(value: object) -> object:
+    if isinstance(value, tuple):
+        return list(value)
     if isinstance(value, Decimal):
         return int(value) if value == value.to_integral_value() else float(value)
     return value if value is None or isinstance(value, int) else str(value) or None

@@ -25,7 +25,7 @@ from evaluation.roster.states import Role
 from evaluation.station.errors import EmptyText, TooMany
 from evaluation.station.models import Concern, Station
 from evaluation.station.privacy import neutral_name
-from evaluation.station.queries import RuleBook, due_on
+from evaluation.station.queries import RuleBook, deadline_of
 from evaluation.station.relations import organisers
 from evaluation.station.searching import index_concern
 from evaluation.station.states import Channel
@@ -203,7 +203,8 @@ def take_up(*, concern: Concern, by: Membership, title: str, proposal: str, situ
 
 @action(LENGTHEN)
 def lengthen(*, concern: Concern, by: Membership, words: str) -> Logged[Concern]:
-    """Extend the reply deadline. The voter sees the reason."""
+    """Extend the reply deadline. The voter sees the reason. One that has passed stays missed."""
+    _time(concern, by)
     concern.takes_longer = True
     concern.save(update_fields=["takes_longer"])
     return Logged(concern, {"words": _required_words(words)})
@@ -225,8 +226,7 @@ def reopen(*, concern: Concern, by: Membership, words: str = "") -> Logged[Conce
 
 def _time(concern: Concern, by: Membership) -> None:
     """Set `was_late` if the deadline has passed."""
-    last = due_on(concern, RuleBook(concern.congress_id).on(concern.clock_from))
-    if last and last < happened_on(by):
+    if deadline_of(concern, RuleBook(concern.congress_id).on(concern.clock_from)).is_late(happened_on(by)):
         concern.was_late = True
         concern.save(update_fields=["was_late"])
 

@@ -5,11 +5,10 @@ from evaluation.suggestion.actions.departments import (
     ask_for_time,
     give_back,
     give_opinion,
-    keep_promise,
-    move_promise,
     receive,
     record_contact,
 )
+from evaluation.suggestion.actions.importing import import_list
 from evaluation.suggestion.actions.marks import confine, merge, name_key, publish
 from evaluation.suggestion.actions.motions import advise, conclude, decide, register, take_name_off
 from evaluation.suggestion.actions.office import (
@@ -24,6 +23,7 @@ from evaluation.suggestion.actions.office import (
     treat_as_letter,
 )
 from evaluation.suggestion.actions.paper import record_paper, record_revised_paper
+from evaluation.suggestion.actions.promises import keep_promise, move_promise, postpone, refuse_postponement
 from evaluation.suggestion.actions.raisers import (
     edit,
     rate,
@@ -52,16 +52,19 @@ __all__ = [
     "give_opinion",
     "hand_over",
     "handle_again",
+    "import_list",
     "keep_promise",
     "merge",
     "move_promise",
     "name_key",
+    "postpone",
     "publish",
     "rate",
     "receive",
     "record_contact",
     "record_paper",
     "record_revised_paper",
+    "refuse_postponement",
     "register",
     "reopen",
     "return_to_change",

@@ -7,7 +7,7 @@ from evaluation.core.transitions import Logged, action
 from evaluation.duty import records
 from evaluation.duty.kinds import Kind, Part
 from evaluation.roster.models import Membership
-from evaluation.suggestion.actions.notifications import departments, notify, signers
+from evaluation.suggestion.actions.notifications import departments, notify, occasion, signers
 from evaluation.suggestion.actions.raisers import source
 from evaluation.suggestion.actions.searching import update_search_index
 from evaluation.suggestion.errors import MergingWouldDisclose, NotTogether
@@ -37,7 +37,7 @@ def merge(*, suggestion: Suggestion, by: Membership, into: int) -> Logged[Sugges
     if suggestion.is_confidential != main.is_confidential or (main.is_confidential and adds_readers):
         raise MergingWouldDisclose(number=into)
     Signer.objects.bulk_create(
-        Signer(suggestion=main, mandate=one.mandate, signed_at=one.signed_at)
+        Signer(suggestion=main, mandate=one.mandate, signed_at=one.signed_at, by_merger=True)
         for one in signers_of(suggestion)
         if one.mandate_id not in known
     )
@@ -45,7 +45,7 @@ def merge(*, suggestion: Suggestion, by: Membership, into: int) -> Logged[Sugges
     suggestion.merged_into = main
     suggestion.save(update_fields=["merged_into"])
     suggestion.merged.update(merged_into=main)
-    notify(suggestion, signers(suggestion), TOGETHER, once="merged", **refer("other", main))
+    notify(suggestion, signers(suggestion), TOGETHER, once=occasion(suggestion, "merged"), **refer("other", main))
     return Logged(suggestion, {"words": f"第{main.number}号"})
 
 
@@ -60,7 +60,7 @@ def name_key(*, suggestion: Suggestion, by: Membership, supervision: str, superv
             source=f"{source(signer)}:key", part=Part.LEAD if signer.leads else Part.CO_SIGNER,
         )  # fmt: skip
     people = {*signers(suggestion), *departments(suggestion)}
-    notify(suggestion, people, KEY, once=f"key:{suggestion.supervisor}", name=suggestion.supervisor)
+    notify(suggestion, people, KEY, once=occasion(suggestion, "key"), name=suggestion.supervisor)
     return Logged(suggestion, {"words": suggestion.supervisor})
 
 
@@ -70,7 +70,7 @@ def confine(*, suggestion: Suggestion, by: Membership, is_confidential: bool) ->
     if suggestion.is_confidential != is_confidential:
         people = {*signers(suggestion), *departments(suggestion)}
         text = CONFINED if is_confidential else OPENED
-        notify(suggestion, people, text, once=f"confined:{suggestion.steps.count()}")
+        notify(suggestion, people, text, once=occasion(suggestion, "confined"))
     suggestion.is_confidential = is_confidential
     suggestion.save(update_fields=["is_confidential"])
     sources = [source(signer) + key for signer in suggestion.signers.all() for key in ("", ":key")]

@@ -12,6 +12,7 @@ from evaluation.core.transitions import Logged, action
 from evaluation.duty import records
 from evaluation.duty.kinds import Kind as DutyKind
 from evaluation.roster.models import Department, Membership
+from evaluation.suggestion.actions.ending import end_unanswered
 from evaluation.suggestion.actions.notifications import departments, notify, signers
 from evaluation.suggestion.actions.numbering import on_record, required_reason, take_number
 from evaluation.suggestion.actions.raisers import is_supported, source
@@ -85,4 +86,5 @@ def take_name_off(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestio
         records.take_back(source(one) for one in suggestion.signers.all())
         suggestion.state = State.WITHDRAWN
         suggestion.save(update_fields=["state"])
+        end_unanswered(suggestion, by)
     return Logged(suggestion)

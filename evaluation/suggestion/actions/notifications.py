@@ -20,6 +20,11 @@ def notify(suggestion: Suggestion, to: Iterable[int], text: str, *, once: str, *
     )  # fmt: skip
 
 
+def occasion(suggestion: Suggestion, name: str) -> str:
+    """A `once` for what can happen to a suggestion several times."""
+    return f"{name}:{suggestion.steps.count()}"
+
+
 def signers(suggestion: Suggestion, *, signed: bool = True) -> list[int]:
     """User IDs of the signers or, with `signed=False`, of those yet to sign."""
     people = suggestion.signers.filter(signed_at__isnull=not signed).values("mandate__deputy")

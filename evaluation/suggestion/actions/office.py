@@ -3,8 +3,11 @@
 from collections.abc import Collection
 from datetime import date
 
+from django.utils import timezone
 from django.utils.formats import date_format
 
+from evaluation.cases.promises import end_open_promise
+from evaluation.cases.states import Outcome
 from evaluation.core.recording import (
     happened_on,
 )
@@ -13,17 +16,20 @@ from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
 from evaluation.duty.kinds import Kind
 from evaluation.roster.models import Department, Membership
-from evaluation.suggestion.actions.notifications import departments, notify, signers
+from evaluation.suggestion.actions.days import check_delayed, check_later
+from evaluation.suggestion.actions.ending import end_unanswered
+from evaluation.suggestion.actions.notifications import departments, notify, occasion, signers
 from evaluation.suggestion.actions.numbering import on_record, required_reason, take_number
 from evaluation.suggestion.actions.raisers import go_on
 from evaluation.suggestion.actions.searching import update_search_index
-from evaluation.suggestion.deadlines import longest
-from evaluation.suggestion.errors import DayPast, LongerThanAllowed, NobodyRated, NoMoreTime
+from evaluation.suggestion.deadlines import longest, reply_deadline, restart_clock
+from evaluation.suggestion.errors import LongerThanAllowed, NobodyRated, NoMoreTime
 from evaluation.suggestion.models import Handling, Rating, Suggestion
-from evaluation.suggestion.queries import rules_of
+from evaluation.suggestion.queries import open_promise, rules_of
 from evaluation.suggestion.states import State
 from evaluation.suggestion.transitions import (
     ACCEPT,
+    ASK_FOR_TIME,
     CLOSE_RATING,
     EXPLAIN,
     EXTEND,
@@ -39,7 +45,7 @@ from evaluation.suggestion.wording import A_LETTER, AGAIN, EXPLAINED, FOR_YOU, H
 @action(RETURN)
 def return_to_change(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
     """Return the suggestion for clarification. Signatures stay valid until the text changes."""
-    notify(suggestion, signers(suggestion), RETURNED, once=f"returned:{suggestion.lock_version}")
+    notify(suggestion, signers(suggestion), RETURNED, once=occasion(suggestion, "returned"))
     return Logged(suggestion, {"words": required_reason(reason)})
 
 
@@ -47,6 +53,7 @@ def return_to_change(*, suggestion: Suggestion, by: Membership, reason: str) -> 
 def treat_as_letter(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
     """Treat an out-of-scope suggestion as a letter, giving the reason (上海 art. 8, 北京 art. 12)."""
     notify(suggestion, signers(suggestion), A_LETTER, once="letter")
+    end_unanswered(suggestion, by)
     return Logged(suggestion, {"words": required_reason(reason)})
 
 
@@ -73,38 +80,44 @@ def hand_over(
         Handling(suggestion=suggestion, department=one, leads=one == lead) for one in (lead, *beside)
     )
     update_search_index(suggestion)
-    suggestion.clock_from = happened_on(by)
-    suggestion.save(update_fields=["clock_from"])
-    occasion = f"handed_over:{suggestion.steps.count()}"
-    notify(suggestion, signers(suggestion), HANDED_OVER, once=f"{occasion}:signers", department=lead.name)
-    notify(suggestion, departments(suggestion), FOR_YOU, once=occasion)
+    suggestion.assigned_in_turn, suggestion.listed_units = suggestion.turn, ""
+    suggestion.save(update_fields=["assigned_in_turn", "listed_units"])
+    restart_clock(suggestion, happened_on(by))
+    once = occasion(suggestion, "handed_over")
+    notify(suggestion, signers(suggestion), HANDED_OVER, once=f"{once}:signers", department=lead.name)
+    notify(suggestion, departments(suggestion), FOR_YOU, once=once)
     return Logged(suggestion, {"words": join_words([lead, *beside])})
 
 
 @action(TAKE_BACK)
 def take_back(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
     """Cancel an assignment to a wrong or dissolved unit, so that the suggestion can be reassigned."""
-    notify(suggestion, departments(suggestion), TAKEN_BACK, once=f"taken_back:{suggestion.steps.count()}")
+    notify(suggestion, departments(suggestion), TAKEN_BACK, once=occasion(suggestion, "taken_back"))
     suggestion.handlings.all().delete()
-    suggestion.extended_to = suggestion.longer_until = None
-    suggestion.save(update_fields=["extended_to", "longer_until"])
+    restart_clock(suggestion, happened_on(by))
     return Logged(suggestion, {"words": required_reason(reason)})
 
 
 @action(EXTEND)
 def extend(*, suggestion: Suggestion, by: Membership, until: date) -> Logged[Suggestion]:
-    """Extend the deadline, once only, and notify the signers. Raises DayPast, NoMoreTime, LongerThanAllowed."""
-    last = longest(suggestion, rules_of(suggestion))
+    """Extend the deadline, once only, and notify the signers. Unless it was asked for in time, the reply stays late.
+
+    Raises DayPast, NotLater, NoMoreTime, LongerThanAllowed.
+    """
+    rules = rules_of(suggestion)
+    deadline, last = reply_deadline(suggestion, rules), longest(suggestion, rules)
     if last is None:
         raise NoMoreTime
-    if until < happened_on(by):
-        raise DayPast
+    check_later(deadline, until, by)
     if until > last:
         raise LongerThanAllowed(day=date_format(last, "DATE_FORMAT"))
+    request = suggestion.steps.filter(action=ASK_FOR_TIME.name).last() if suggestion.longer_until else None
+    if deadline.is_late(timezone.localdate(request.at) if request else happened_on(by)):
+        suggestion.missed_on = deadline.due_on
     suggestion.extended_to, suggestion.longer_until = until, None
-    suggestion.save(update_fields=["extended_to", "longer_until"])
+    suggestion.save(update_fields=["extended_to", "longer_until", "missed_on"])
     people = {*signers(suggestion), *departments(suggestion)}
-    notify(suggestion, people, LONGER, once=f"longer:{until}", date=until)
+    notify(suggestion, people, LONGER, once=occasion(suggestion, "longer"), date=until)
     return Logged(suggestion, {"words": date_format(until, "DATE_FORMAT")})
 
 
@@ -112,14 +125,14 @@ def extend(*, suggestion: Suggestion, by: Membership, until: date) -> Logged[Sug
 def close_rating(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion]:
     """Proceed with the ratings so far. Raises NobodyRated if there are none and a signer can still rate.
 
-    If all signers have left, the suggestion is closed without a rating.
+    If all signers have left, the suggestion is closed without a rating, unless a promise is still to be kept.
     """
     if Rating.objects.filter(signer__suggestion=suggestion, turn=suggestion.turn).exists():
         go_on(suggestion)
     elif signers(suggestion):
         raise NobodyRated
     else:
-        suggestion.state = State.EXPLAINED
+        suggestion.state = State.PROMISED if open_promise(suggestion) else State.EXPLAINED
         suggestion.save(update_fields=["state"])
     return Logged(suggestion)
 
@@ -127,14 +140,15 @@ def close_rating(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion
 @action(HANDLE_AGAIN)
 def handle_again(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
     """Send it back to the unit, saying what is missing, and restart the reply period (上海 art. 21, 北京 art. 27)."""
-    suggestion.clock_from, suggestion.extended_to, suggestion.longer_until = happened_on(by), None, None
-    suggestion.save(update_fields=["clock_from", "extended_to", "longer_until"])
-    notify(suggestion, departments(suggestion), AGAIN, once=f"again:{suggestion.turn}")
+    check_delayed(suggestion, by)
+    restart_clock(suggestion, happened_on(by))
+    notify(suggestion, departments(suggestion), AGAIN, once=occasion(suggestion, "again"))
     return Logged(suggestion, {"words": required_reason(reason)})
 
 
 @action(EXPLAIN)
 def explain(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
     """Close the suggestion unresolved and explain the office's findings to the signers (上海 art. 21)."""
-    notify(suggestion, signers(suggestion), EXPLAINED, once="explained")
+    notify(suggestion, signers(suggestion), EXPLAINED, once=occasion(suggestion, "explained"))
+    end_open_promise(suggestion.pk, Outcome.ENDED, happened_on(by))
     return Logged(suggestion, {"words": required_reason(reason)})

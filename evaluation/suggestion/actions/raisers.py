@@ -21,7 +21,9 @@ from evaluation.duty import records
 from evaluation.roster.models import DeputyGroup, Mandate, Membership
 from evaluation.roster.seats import has_ended
 from evaluation.roster.states import Role
-from evaluation.suggestion.actions.notifications import delegation_leaders, notify, signers
+from evaluation.suggestion.actions.days import check_delayed
+from evaluation.suggestion.actions.ending import end_unanswered
+from evaluation.suggestion.actions.notifications import delegation_leaders, departments, notify, signers
 from evaluation.suggestion.actions.searching import update_search_index
 from evaluation.suggestion.errors import OthersSigned, TooFewSigned
 from evaluation.suggestion.models import Rating, Signer, Suggestion
@@ -29,7 +31,7 @@ from evaluation.suggestion.queries import open_promise, rules_of, signers_of
 from evaluation.suggestion.rules import motion_signers
 from evaluation.suggestion.states import Kind, Satisfaction, State
 from evaluation.suggestion.transitions import EDIT, RATE, REOPEN, SIGN, SIGN_AS_DELEGATION, SUBMIT, WITHDRAW, WRITE
-from evaluation.suggestion.wording import TO_AGREE, TO_SIGN
+from evaluation.suggestion.wording import TO_AGREE, TO_SIGN, WITHDRAWN
 
 if TYPE_CHECKING:
     from django.core.files.base import File
@@ -119,10 +121,13 @@ def submit(*, suggestion: Suggestion, by: Membership) -> Logged[Suggestion]:
 @action(WITHDRAW)
 def withdraw(*, suggestion: Suggestion, by: Membership, reason: str = "") -> Logged[Suggestion]:
     """Only the office can withdraw a joint suggestion, at all signers' request (上海 art. 10). Raises OthersSigned."""
-    if by.role == Role.DEPUTY and suggestion.signers.filter(leads=False, signed_at__isnull=False).exists():
+    co_signers = suggestion.signers.filter(leads=False, by_merger=False, signed_at__isnull=False)
+    if by.role == Role.DEPUTY and co_signers.exists():
         raise OthersSigned
     sources = [source(signer) for signer in suggestion.signers.all()]
     records.take_back([*sources, *(f"{one}:key" for one in sources)])
+    notify(suggestion, departments(suggestion), WITHDRAWN, once="withdrawn")
+    end_unanswered(suggestion, by)
     return Logged(suggestion, {"words": clean_text(reason, 300)})
 
 
@@ -161,19 +166,23 @@ def rate(*, suggestion: Suggestion, by: Membership, process: str, result: str, r
 
 @action(REOPEN)
 def reopen(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
-    """Reopen an unresolved suggestion for the office to review. Raises ReasonMissing."""
+    """Object to an unresolved suggestion or a missed promise, for the office to review. Raises ReasonMissing."""
     if not reason.strip():
         raise ReasonMissing
+    check_delayed(suggestion, by)
     return Logged(suggestion, {"words": clean_text(reason, 1000)})
 
 
 def go_on(suggestion: Suggestion) -> None:
-    """Set the state from the ratings: resolved if no signer is dissatisfied and no promise is open."""
+    """Set the state from the ratings: resolved only if no signer is dissatisfied and it has been done."""
     given = Rating.objects.filter(signer__suggestion=suggestion, turn=suggestion.turn).values_list("process", "result")
     if any(Satisfaction.NOT in one for one in given):
         suggestion.state = State.NOT_SATISFIED
+    elif open_promise(suggestion):
+        suggestion.state = State.PROMISED
     else:
-        suggestion.state = State.PROMISED if open_promise(suggestion) else State.SOLVED
+        reply = suggestion.replies.filter(turn=suggestion.turn).first()  # none: a kept promise was rated
+        suggestion.state = State.SOLVED if reply is None or reply.is_done else State.CLOSED
     suggestion.save(update_fields=["state"])
 
 

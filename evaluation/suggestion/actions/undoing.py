@@ -6,7 +6,8 @@ from typing import Any
 from evaluation.cases.models import Step
 from evaluation.cases.states import Outcome
 from evaluation.core import todos
-from evaluation.core.models import Notice
+from evaluation.core.models import Notice, Recording
+from evaluation.core.recording import withdraw_recordings
 from evaluation.roster.errors import ImportBuiltOn
 from evaluation.roster.models import Membership
 from evaluation.suggestion.actions.notifications import notify, signers
@@ -38,11 +39,12 @@ def undo_reply(before: dict[str, Any], by: Membership) -> None:
     suggestion.replies.filter(turn=suggestion.turn).delete()
     suggestion.promises.exclude(pk__in=before["promises"]).delete()
     replaced = [pk for pk, outcome in before["promises"].items() if outcome == Outcome.OPEN]
-    suggestion.promises.filter(pk__in=replaced).update(outcome=Outcome.OPEN)
+    suggestion.promises.filter(pk__in=replaced).update(outcome=Outcome.OPEN, settled_on=None)
     Notice.objects.filter(about=f"suggestion:{suggestion.pk}:answered:{suggestion.turn}").delete()
     suggestion.state, suggestion.turn = State.HANDLING, before["turn"]
     suggestion.clock_from = date.fromisoformat(before["clock_from"]) if before["clock_from"] else None
     suggestion.save(update_fields=["state", "turn", "clock_from"])
+    withdraw_recordings(Recording.objects.filter(pk=step.recording_id or 0))
     step.action = "suggestion.undone_answer"  # each step "suggestion.answer" has its reply
     step.save(update_fields=["action"])
     Step.objects.create(case=suggestion, by=by, action="suggestion.undo_answer")

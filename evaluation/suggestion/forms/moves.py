@@ -3,6 +3,7 @@
 from typing import Any
 
 from django import forms
+from django.utils.formats import date_format
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.photos import PhotosField
@@ -148,6 +149,7 @@ class AskForTimeForm(ReasonForm):
 class AnswerForm(MoveForm):
     text = area(_("Answer"), 10, help_text=_("Reply to each point, saying what has been done and what is planned."))
     answer_class = forms.ChoiceField(label=_("Reply category"), widget=forms.RadioSelect)
+    is_done = forms.BooleanField(label=_("The problem has been solved"), required=False)
     promise = forms.CharField(
         label=_("Promised action"), max_length=200, required=False,
         help_text=_("If work remains, be specific so anyone can tell on the due date whether it is done."),
@@ -163,8 +165,7 @@ class AnswerForm(MoveForm):
         super().__init__(*args, **options)
         classes = rules_of(self.suggestion).classes
         self.fields["answer_class"].choices = [(one.key, str(one)) for one in classes]  # type: ignore[attr-defined]
-        if not classes:
-            del self.fields["answer_class"]
+        del self.fields["is_done" if classes else "answer_class"]
         if self.by.department_id:  # the office copies the contact from the unit's letter
             self.fields["contact"].initial = f"{self.by.user.name} {self.by.user.phone}".strip()
 
@@ -175,7 +176,9 @@ class NewDayForm(ReasonForm):
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
         if promise := open_promise(self.suggestion):
-            self.fields["due_on"].help_text = promise.text
+            self.fields["due_on"].help_text = f"{promise.text}（{date_format(promise.due_on)}）"
+            if promise.asked_until:
+                self.initial |= {"due_on": promise.asked_until, "reason": promise.note}
 
 
 class RateForm(MoveForm):

@@ -7,8 +7,8 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
+from evaluation.cases.rule_forms import PeriodsForm
 from evaluation.suggestion.rules import PERIODS, AnswerClass, Rules
-from evaluation.suggestion.schemes import rules_data
 from evaluation.suggestion.wording import PERIOD_WORDS
 
 WITH_DATE = "（写明期限）"
@@ -18,7 +18,7 @@ BETWEEN = re.compile(r"[\s,，、;；]+")
 A_FIELD = 20
 
 
-class RulesForm(forms.Form):
+class RulesForm(PeriodsForm):
     name = forms.CharField(label=_("Rule set name"), max_length=60)
     fields_named = forms.CharField(
         label=_("Policy areas for suggestion statistics"),
@@ -30,9 +30,6 @@ class RulesForm(forms.Form):
         label=_("Delegations can also raise motions"), required=False,
         help_text=_("The law only provides for motions co-signed by deputies."),
     )  # fmt: skip
-    basis = forms.CharField(
-        label=_("Basis"), max_length=200, help_text=_("This is shown next to each rule you change.")
-    )
     classes = LongTextField(
         label=_("Reply categories"), required=False, widget=forms.Textarea(attrs={"rows": 5}),
         help_text=_("One per line, starting with its letter if it has one. "
@@ -40,16 +37,11 @@ class RulesForm(forms.Form):
     )  # fmt: skip
 
     def __init__(self, *args: Any, rules: Rules, **options: Any) -> None:
-        self.rules = rules
         lines = (f"{one}{WITH_DATE if one.needs_date else ''}" for one in rules.classes)
-        initial = {name: getattr(rules, name) for name in PERIODS}
-        options["initial"] = {"name": rules.name, "classes": "\n".join(lines), **initial}
+        options["initial"] = {"name": rules.name, "classes": "\n".join(lines)}
         options["initial"] |= {"delegation_motions": rules.delegation_motions, "fields_named": "、".join(rules.fields)}
-        super().__init__(*args, **options)
-        for name in PERIODS:
-            self.fields[name] = forms.IntegerField(
-                label=PERIOD_WORDS[name], min_value=1, max_value=60, required=name == "reply_months"
-            )
+        super().__init__(*args, rules=rules, **options)
+        self.add_periods(PERIOD_WORDS, most=60, required=["reply_months"])
         self.order_fields(["name", *PERIODS, "delegation_motions", "classes", "fields_named", "basis"])
 
     def clean_classes(self) -> list[AnswerClass]:
@@ -79,15 +71,6 @@ class RulesForm(forms.Form):
         given = super().clean() or {}
         if self.errors:
             return given
-        before = rules_data(self.rules)
-        periods = {name: given[name] for name in PERIODS}
-        changed = [name for name in PERIODS if periods[name] != before["periods"][name]]
-        may = given["delegation_motions"]
-        changed += ["delegation_motions"] if may != self.rules.delegation_motions else []
-        changed += ["classes"] if tuple(given["classes"]) != self.rules.classes else []
-        rules = Rules(
-            key="own", name=given["name"], classes=tuple(given["classes"]), delegation_motions=may, **periods,
-            fields=given["fields_named"],
-            basis=before["basis"] | dict.fromkeys(changed, given["basis"]),
-        )  # fmt: skip
+        values = {name: given[name] for name in (*PERIODS, "delegation_motions")} | {"classes": tuple(given["classes"])}
+        rules = Rules("own", given["name"], fields=given["fields_named"], basis=self.basis_with(values), **values)
         return {"rules": rules}

@@ -19,14 +19,14 @@ from evaluation.roster.states import Role
 from evaluation.suggestion import actions
 from evaluation.suggestion.forms.writing import SuggestionForm
 from evaluation.suggestion.models import Suggestion
-from evaluation.suggestion.moves import MOVES, offered
+from evaluation.suggestion.moves import moves_for, offered
 from evaluation.suggestion.presenters import SuggestionPage
 from evaluation.suggestion.privacy import say_who_reads
 from evaluation.suggestion.queries import READERS, RuleBook, listed, mandates_of, own, returned_papers, visible_to
 from evaluation.suggestion.recording import readers
 from evaluation.suggestion.states import OVER, UNDER_WAY, Kind
 from evaluation.suggestion.tables import SuggestionsTable
-from evaluation.suggestion.transitions import ANSWER, EDIT, HAND_OVER, WRITE
+from evaluation.suggestion.transitions import ANSWER, EDIT, HAND_OVER, IMPORT, WRITE
 
 TABS = {"over": Q(state__in=OVER), "key": ~Q(supervision=""), "motions": Q(kind=Kind.MOTION), "all": Q()}
 
@@ -55,6 +55,8 @@ def suggestions(request: MemberRequest) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 def write_suggestion(request: MemberRequest) -> HttpResponse:
     by = request.membership
+    if IMPORT.role_may(by):  # the office writes none of its own
+        return redirect("record_paper_suggestion")
     WRITE.permit_role(by)
     mandate = get_object_or_404(mandates_of(by).order_by("pk")[:1])
     return answer(
@@ -100,8 +102,9 @@ def edit_suggestion(request: MemberRequest, code: str) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 def move_suggestion(request: MemberRequest, code: str, name: str) -> HttpResponse:
     """Show the form for an action in `MOVES`, and run the action on POST."""
-    by, move = request.membership, MOVES.get(name)
+    by = request.membership
     found = suggestion_of(by, code)
+    move = moves_for(found).get(name)
     if move is None:
         raise Http404
     check_form(request, move.transition, found)

@@ -1,5 +1,6 @@
 """Suggestion documents as Word or PDF (`?as=pdf`)."""
 
+import re
 from dataclasses import replace
 
 from django.db.models import QuerySet
@@ -15,7 +16,7 @@ from evaluation.roster.queries import deputies_visible_to
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 from evaluation.suggestion.models import Suggestion
-from evaluation.suggestion.papers import PAPERS, hand_over_files, hand_over_list, reminder_key
+from evaluation.suggestion.papers import PAPERS, hand_over_files, hand_over_list, reminder_key, suggestion_reply
 from evaluation.suggestion.queries import visible_to
 from evaluation.suggestion.states import State
 from evaluation.suggestion.transitions import HAND_OVER
@@ -30,7 +31,10 @@ def suggestion_paper(request: MemberRequest, code: str, name: str) -> HttpRespon
         HAND_OVER.permit(request.membership, found)  # it is signed by the office
     if found.merged_into and name != "sheet":  # these print the other suggestion's reply
         suggestion_of(request.membership, found.merged_into.code)
+    reference, turn = found.code, request.GET.get("turn", "")
     paper = PAPERS[name](found) if name in PAPERS else None
+    if name == "reply" and re.fullmatch(r"[1-9][0-9]{0,3}", turn):  # an earlier one; a final version is of the latest
+        reference, paper = f"{found.code}-{turn}", suggestion_reply(found, int(turn))
     if paper is None:
         raise Http404
     if isinstance(paper, AboutSuggestion):
@@ -38,7 +42,7 @@ def suggestion_paper(request: MemberRequest, code: str, name: str) -> HttpRespon
         signers = (signer if signer.phone in phones else replace(signer, phone="") for signer in paper.signers)
         paper = replace(paper, signers=tuple(signers))
     key = reminder_key(found, paper.due_on) if isinstance(paper, SuggestionReminder) else ""
-    return send_office_paper(request, found.congress, paper, found.code, key=key)
+    return send_office_paper(request, found.congress, paper, reference, key=key)
 
 
 def _phones_for(by: Membership, suggestion: Suggestion) -> set[str]:

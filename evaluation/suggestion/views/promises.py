@@ -1,24 +1,28 @@
-from django.db.models import Exists, OuterRef, Subquery
+from django.db.models import Exists, F, OuterRef
+from django.db.models.functions import Coalesce
 from django.http import HttpResponse
+from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_safe
 
 from evaluation.cases.models import Promise
-from evaluation.cases.states import Outcome
+from evaluation.cases.promises import CURRENT, with_standing
+from evaluation.cases.states import Outcome, Standing
 from evaluation.core.tables import render_list
 from evaluation.roster.requests import MemberRequest
-from evaluation.suggestion.models import Handling
 from evaluation.suggestion.queries import visible_to
 from evaluation.suggestion.tables import PromisesTable
+
+TABS = {"open": Outcome.OPEN.label, "kept": Outcome.KEPT.label, "missed": _("Not delivered on time")}
 
 
 @require_safe
 def promises(request: MemberRequest) -> HttpResponse:
     """List the promises in replies visible to the user, earliest due date first."""
-    lead = Handling.objects.filter(suggestion=OuterRef("case"), leads=True).values("department__name")[:1]
     seen = visible_to(request.membership).filter(pk=OuterRef("case"))
-    found = Promise.objects.filter(Exists(seen)).select_related("case")
-    shown = request.GET.get("show", Outcome.OPEN)
-    shown = shown if shown in Outcome.values else Outcome.OPEN
-    rows = found.filter(outcome=shown).annotate(lead=Subquery(lead)).order_by("due_on", "pk")
-    tabs = [(one, one.label) for one in Outcome if one != Outcome.REPLACED]
-    return render_list(request, PromisesTable(rows), "suggestion/promises.html", {"show": shown, "tabs": tabs})
+    rows = with_standing(Promise.objects.filter(Exists(seen), CURRENT).select_related("case"))
+    shown = request.GET["show"] if request.GET.get("show") in TABS else "open"
+    late = rows.filter(standing__in=(Standing.OVERDUE, Standing.KEPT_LATE))
+    rows = late if shown == "missed" else rows.filter(outcome=shown)
+    rows = rows.annotate(lead=F("department__name"), promised_on=Coalesce("postponed_from", "due_on"))
+    table = PromisesTable(rows.order_by("due_on", "pk"))
+    return render_list(request, table, "suggestion/promises.html", {"show": shown, "tabs": TABS.items()})

@@ -6,6 +6,8 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from documents.downloads import download
+from documents.tables import MEDIA_TYPE, Sheet, to_xlsx
 from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.papers import send_office_paper
 from evaluation.core.tables import statistics_as_excel, wants_excel
@@ -14,6 +16,7 @@ from evaluation.roster.requests import MemberRequest
 from evaluation.suggestion.figures import SECTIONS, Figures, Line, years_of
 from evaluation.suggestion.papers import handling_report as paper_of
 from evaluation.suggestion.queries import READERS
+from evaluation.suggestion.unit_figures import HEADINGS, sum_of, unit_figures
 
 
 @require_safe
@@ -27,6 +30,12 @@ def handling_report(request: MemberRequest) -> HttpResponse:
     if request.GET.get("as") in {"word", "pdf"}:
         return send_office_paper(request, by.congress, paper_of(by.congress, year), year)
     figures = Figures(by.congress, year)
+    if wants_excel(request) and request.GET.get("table") == "units":
+        units = unit_figures(figures)
+        rows = [[unit.name, *unit.counts] for unit in (*units, sum_of(units, _("Total")))]
+        title = _("Suggestion handling in %(year)s") % {"year": year}
+        sheet = Sheet(_("By handling unit"), [str(heading) for heading in HEADINGS], rows)
+        return download(to_xlsx([sheet]), f"{title}.xlsx", MEDIA_TYPE)
     if wants_excel(request):
         title = _("Suggestion handling in %(year)s") % {"year": year}
         return leave_to_worker(request, title, figures.total) or statistics_as_excel(title, figures.blocks())
@@ -34,5 +43,7 @@ def handling_report(request: MemberRequest) -> HttpResponse:
     blocks = figures.blocks(show)
     leading = [Line(_("Suggestions"), figures.total), *(line for block in blocks for line in block.lines if line.leads)]
     heads = [{"label": one.words, "value": f"{one.count}/{one.of}" if one.of else one.count} for one in leading]
-    facts = {"year": year, "years": years, "show": show, "sections": SECTIONS, "total": figures.total}
+    units = unit_figures(figures) if show == "units" else []
+    facts: dict[str, object] = {"units": units and [*units, sum_of(units, _("Total"))], "unit_headings": HEADINGS}
+    facts |= {"year": year, "years": years, "show": show, "sections": SECTIONS, "total": figures.total}
     return render(request, "suggestion/report.html", facts | {"blocks": blocks, "heads": heads})

@@ -33,6 +33,9 @@ def handling_rules(request: MemberRequest) -> HttpResponse:
     book = RuleBook(by.congress_id)
     rules = book.on()
     lines = [(PERIOD_WORDS[name], getattr(rules, name), rules.basis.get(name, "")) for name in PERIODS]
+    if rules.again_months is None:
+        place = PERIODS.index("again_months")
+        lines[place] = (lines[place][0], rules.reply_months, _("No rule of its own: the time to reply applies."))
     facts = {"rules": rules, "lines": lines, "versions": book.versions, "sets": SET_RULES.role_may(by)}
     return render(request, "suggestion/rules.html", facts | {"presets": presets().values()})
 

@@ -18,8 +18,8 @@ from tests.people import People
 TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody
 suggestions        GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
-write_suggestion   GET    403     403    403    200    200   403     403    403    403   | 403    200   403    | in
-write_suggestion   POST   403     403    403    set    set   403     403    403    403   | 403    set   403    | in
+write_suggestion   GET    set     403    403    200    200   403     403    403    403   | set    200   set    | in
+write_suggestion   POST   set     403    403    set    set   403     403    403    403   | set    set   set    | in
 handling_rules     GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
 handling_rules     POST   set     403    403    403    403   403     403    403    403   | set    403   set    | in
 change_handling_rules GET  200    403    403    403    403   403     403    403    403   | 200    403   200    | in
@@ -28,10 +28,19 @@ hand_over_meeting  GET    200     403    403    403    403   403     403    403 
 hand_over_meeting  POST   set     403    403    403    403   403     403    403    403   | set    403   set    | in
 promises           GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
 handling_report    GET    200     200    200    200    200   404     404    200    404   | 200    200   200    | in
-answer_several     GET    403     403    403    403    403   403     403    403    403   | 403    403   403    | in
-answer_several     POST   403     403    403    403    403   403     403    403    403   | 403    403   403    | in
-answer_by_table    GET    403     403    403    403    403   403     403    403    403   | 403    403   403    | in
-answer_by_table    POST   403     403    403    403    403   403     403    403    403   | 403    403   403    | in
+answer_several     GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
+answer_several     POST   set     403    403    403    403   403     403    403    403   | set    403   set    | in
+answer_by_table    GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
+answer_by_table    POST   set     403    403    403    403   403     403    403    403   | set    403   set    | in
+import_suggestions GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
+import_suggestions POST   422     403    403    403    403   403     403    403    403   | 422    403   422    | in
+reading_suggestions GET    404     403    403    403    403   403     403    403    403   | 404    403   404    | in
+accept_several     GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
+accept_several     POST   set     403    403    403    403   403     403    403    403   | set    403   set    | in
+receive_several    GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
+receive_several    POST   set     403    403    403    403   403     403    403    403   | set    403   set    | in
+rate_several       GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
+rate_several       POST   set     403    403    403    403   403     403    403    403   | set    403   set    | in
 hand_over_list     GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
 hand_over_files    GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
 suggestion_paper   GET    200     200    200    200    200   404     404    200    404   | 404    404   404    | in
@@ -74,6 +83,7 @@ def posted(people: People) -> dict[str, dict[str, Any]]:
         "change_handling_rules": {"name": "本地办法", "basis": "本地办法第三条", "reply_months": 2},
         "record_paper_suggestion": text | {"mandate": "唐小溪", "recorded_on": localdate()},
         "record_revised_suggestion": text | {"lock_version": 0, "recorded_on": localdate()},
+        "accept_several": {"series": "闭会期间"},
         "write_suggestion": text,
         "edit_suggestion": text | {"lock_version": 0},
         "move_suggestion": {"series": "闭会期间", "number": 1},

@@ -75,8 +75,8 @@ def test_a_suggestion_and_each_reply_wait_for_the_preview(people, signed_in) -> 
     assert [words for words in ("周小梅", "低保户") if words in shown] == []
 
     actions.rate(suggestion=suggestion, by=people.deputy, process="satisfied", result="satisfied")
-    moved = actions.move_promise(suggestion=suggestion, by=unit, reason="缺料", due_on=due + timedelta(days=1))
-    assert promises_of(people.town).count() == 2
+    moved = actions.postpone(suggestion=suggestion, by=people.insider, reason="缺料", due_on=due + timedelta(days=1))
+    assert promises_of(people.town).get().due_on == due + timedelta(days=1)
     assert moved.published_on == timezone.localdate()
     office.post(url, {"withhold": "1", "others": "楼前"})
     assert {"楼前", "低保户"} <= set(office.get(url).context["form"].initial["hidden"])

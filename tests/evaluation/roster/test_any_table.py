@@ -42,6 +42,13 @@ CLEAN = {
         "得分": (88, 40, 72.5, 60),
         "等次": ("优秀", "不称职", "称职", "称职"),
     },
+    "suggestions": {
+        "编号": ("001", "002", "第12号", "130"),
+        "提出日期": DAYS,
+        "标题": ("关于修路的建议", "关于架桥的建议", "关于校车的建议", "关于路灯的建议"),
+        "提出代表": ("柳承安、石晚晴", *NAMES[1:]),
+        "承办单位": ("交通局", "交通局", "教育局", "城管局"),
+    },
     "ratings": {"姓名": NAMES, "主席团评分": (90, 90, 0, 100), "代表互评": (70, 81.5, 60, 60)},
 }
 
@@ -69,11 +76,11 @@ def test_habits_change_nothing_and_a_bad_cell_is_named_on_its_row(kind):
     clean, errors = read(kind, delimited([header, *rows]))
     assert (len(clean), errors) == (4, set())
     for _run in range(RUNS):
-        lines, _numbers = with_habits(random, header, rows, of_people=kind != "replies")
+        lines, _numbers = with_habits(random, header, rows, of_people=kind not in {"replies", "suggestions"})
         assert read(kind, random.choice(FORMATS)(lines)) == (clean, set()), lines
         bad = random.randrange(4)
         spoilt = [[row[0], "待核", *row[2:]] if place == bad else row for place, row in enumerate(rows)]
-        lines, numbers = with_habits(random, header, spoilt, of_people=kind != "replies")
+        lines, numbers = with_habits(random, header, spoilt, of_people=kind not in {"replies", "suggestions"})
         assert read(kind, random.choice(FORMATS)(lines))[1] == {numbers[bad]}, lines
 
 

@@ -84,6 +84,7 @@ def test_a_promise_is_followed_until_it_is_kept_and_rated(people: People, roads:
     assert Todo.objects.get(kind="suggestion.keep").due_on == date(2026, 5, 29)
     with time_machine.travel("2026-06-01 09:00+08:00"):
         actions.move_promise(suggestion=suggestion, by=roads, reason="灯具未到货", due_on=date(2026, 6, 30))
+        actions.postpone(suggestion=suggestion, by=people.insider, reason="灯具未到货", due_on=date(2026, 6, 30))
         suggestion = actions.keep_promise(suggestion=suggestion, by=roads, text="七盏路灯已更换并亮灯。")
         assert [one.outcome for one in suggestion.promises.all()] == [Outcome.MISSED, Outcome.KEPT]
         assert actions.rate(suggestion=suggestion, by=people.deputy, **GOOD).state == State.SOLVED

@@ -36,7 +36,7 @@ def standing(state: State, turn: int = 0) -> Suggestion:
         ("beijing", State.SUBMITTED, 0, None),
         ("shanghai", State.ANSWERED, 1, None),
         ("plain", State.HANDLING, 0, date(2026, 7, 28)),
-        ("plain", State.HANDLING, 1, None),  # no law says it, so nothing is late
+        ("plain", State.HANDLING, 1, date(2026, 7, 28)),  # no rule of its own: the time to reply
     ],
 )
 def test_what_is_due_follows_the_rules_of_the_place(place: str, state: State, turn: int, day: date | None) -> None:

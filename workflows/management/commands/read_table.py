@@ -19,9 +19,10 @@ from evaluation.roster.parsing.records import read_records
 from evaluation.roster.parsing.sheets import UnreadableFile
 from evaluation.roster.presenters.preview_data import refused
 from evaluation.roster.presenters.table_import import reading_data
+from evaluation.suggestion.intake.columns import SUGGESTIONS
 from evaluation.suggestion.sheet import replies_layout
 
-KINDS = ("attendance", "ledger", "opinions", "replies", "earlier-results", "ratings")
+KINDS = ("attendance", "ledger", "opinions", "replies", "earlier-results", "ratings", "suggestions")
 
 
 def layout_of(kind: str, rules: str | None = None) -> Layout:
@@ -29,7 +30,7 @@ def layout_of(kind: str, rules: str | None = None) -> Layout:
     sources = {source.key: source for scheme in schemes.presets().values() for source in scheme.handed_in}
     layouts = (
         ATTENDANCE, ledger_layout(presets()[rules] if rules else None), OPINIONS, replies_layout(None),
-        EARLIER_RESULTS, ratings_layout(sources.values()),
+        EARLIER_RESULTS, ratings_layout(sources.values()), SUGGESTIONS,
     )  # fmt: skip
     return next(layout for layout in layouts if layout.kind == kind)
 
@@ -65,7 +66,7 @@ class Command(BaseCommand):
             self.stdout.write(json.dumps(data, ensure_ascii=False, indent=2))
         else:
             for row in data["rows"]:
-                self.stdout.write("\t".join("" if value is None else str(value) for value in row.values()))
+                self.stdout.write("\t".join(map(_cell, row.values())))
             for finding in data["findings"]:
                 self.stdout.write(finding_in_words(finding))
         if errors := [finding for finding in data["findings"] if finding["severity"] == "error"]:
@@ -79,3 +80,7 @@ def finding_in_words(finding: dict[str, Any]) -> str:
         "kind": kind,
         "column": finding["column"] or "",
     }
+
+
+def _cell(value: object) -> str:
+    return "、".join(value) if isinstance(value, list) else "" if value is None else str(value)

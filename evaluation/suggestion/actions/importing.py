@@ -1,0 +1,183 @@
+"""Saving a session's list in one go, and taking it back.
+
+It writes what `record_paper`, `accept` and `hand_over` write, each on its day, but with a few statements for all
+rows and one notification for each person. A test compares the two ways.
+"""
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from datetime import date
+from typing import Any
+
+from django.core.exceptions import ValidationError
+from django.core.files.base import ContentFile
+from django.db import IntegrityError
+from django.db.models import ProtectedError, Q
+from django.urls import reverse
+
+from evaluation.cases.models import Case, CaseText, Step
+from evaluation.core import todos
+from evaluation.core.models import Notice, Recording
+from evaluation.core.notices import announce
+from evaluation.core.recording import about_rows, happened_at, recording, save_scans, withdraw_recordings
+from evaluation.core.scans import read_scan
+from evaluation.core.search import pairs_of
+from evaluation.core.texts import clean_text
+from evaluation.core.transitions import Logged, action
+from evaluation.core.wording import join_words
+from evaluation.duty import records
+from evaluation.duty.kinds import Kind, Part
+from evaluation.roster.errors import ImportBuiltOn
+from evaluation.roster.models import Congress, Department, Deputy, Membership
+from evaluation.suggestion.actions.raisers import source
+from evaluation.suggestion.errors import NumberTaken
+from evaluation.suggestion.intake.checking import ListedSuggestion
+from evaluation.suggestion.intake.texts import parts_of
+from evaluation.suggestion.models import Handling, IntakeFile, Signer, Suggestion
+from evaluation.suggestion.queries import word_of
+from evaluation.suggestion.states import State
+from evaluation.suggestion.transitions import ACCEPT, HAND_OVER, IMPORT, SIGN, SUBMIT, WRITE
+from evaluation.suggestion.wording import ASSIGNED_FROM_LIST, RECORDED_FROM_LIST
+
+Saved = list[tuple[Suggestion, ListedSuggestion]]
+
+
+@action(IMPORT)
+def import_list(
+    *, congress: Congress, by: Membership, series: str, rows: Sequence[ListedSuggestion]
+) -> Logged[dict[str, Any]]:
+    """Save checked rows, all or none. Returns what `undo_list` needs. Raises NumberTaken."""
+    known = {unit.name: unit for unit in Department.objects.filter(congress=congress)}
+    names = dict.fromkeys(name for row in rows for name in row.units if name not in known)
+    added = Department.objects.bulk_create(Department(congress=congress, name=name) for name in names)
+    units = known | {unit.name: unit for unit in added}
+    saved = [(_suggestion(congress, series, row), row) for row in rows]
+    ids = [suggestion.pk for suggestion, _row in saved]
+    for day in {row.raised_on for row in rows}:
+        raised = [suggestion.pk for suggestion, row in saved if row.raised_on == day]
+        Case.objects.filter(pk__in=raised).update(made_at=happened_at(recording(by, on=day)))
+    _sign(saved, by)
+    Handling.objects.bulk_create(
+        Handling(suggestion=suggestion, department=units[name], leads=not place)
+        for suggestion, row in saved
+        for place, name in enumerate(row.units if row.handed_over_on else ())
+    )
+    CaseText.objects.bulk_create(CaseText(case=suggestion, pairs=_pairs(suggestion, row)) for suggestion, row in saved)
+    last_step = _write_history(saved, by)
+    todos.refresh(Suggestion, ids)
+    _tell(saved, units, by)
+    undo = {"suggestions": ids, "units": [unit.pk for unit in added], "last_step": last_step}
+    return Logged(undo, {"series": series, "count": len(ids)})
+
+
+def _suggestion(congress: Congress, series: str, row: ListedSuggestion) -> Suggestion:
+    texts = IntakeFile.objects.filter(pk__in=row.files).exclude(text="").values_list("text", flat=True)
+    situation, proposal = parts_of("\n".join(texts) or row.text, row.title)
+    try:
+        return Suggestion.objects.create(
+            congress=congress, term=row.mandates[0].term, title=clean_text(row.title, 100), situation=situation,
+            proposal=proposal, series=series, number=row.number, accepted_on=row.accepted_on, field=row.area,
+            state=State.HANDED_OVER if row.handed_over_on else State.NUMBERED,
+            clock_from=row.handed_over_on or row.raised_on,
+            listed_units="" if row.handed_over_on else "\n".join(row.units),
+        )  # fmt: skip
+    except IntegrityError:  # a colleague took it since the preview
+        raise NumberTaken(number=row.number) from None
+
+
+def _sign(saved: Saved, by: Membership) -> None:
+    signed_at = {day: happened_at(recording(by, on=day)) for day in {row.raised_on for _suggestion, row in saved}}
+    signers = [
+        (Signer(suggestion=suggestion, mandate=mandate, leads=not place, signed_at=signed_at[row.raised_on]), row)
+        for suggestion, row in saved
+        for place, mandate in enumerate(row.mandates)
+    ]
+    Signer.objects.bulk_create(signer for signer, _row in signers)
+    records.record_many(
+        records.Automatic(
+            signer.mandate, Kind.SUGGESTION, row.raised_on, signer.suggestion.title, source(signer),
+            Part.LEAD if signer.leads else Part.CO_SIGNER,
+        )
+        for signer, row in signers
+    )  # fmt: skip
+
+
+def _pairs(suggestion: Suggestion, row: ListedSuggestion) -> str:
+    own = [
+        suggestion.title,
+        suggestion.situation,
+        suggestion.proposal,
+        str(row.number),
+        word_of(suggestion.congress_id),
+    ]
+    names = [mandate.deputy.name for mandate in row.mandates]
+    return pairs_of(*own, *names, *(row.units if row.handed_over_on else ()))
+
+
+def _events(row: ListedSuggestion) -> Iterator[tuple[str, date, Deputy | None, str]]:
+    """Action, day, for whom it is recorded, and the step's words."""
+    yield from ((SIGN.name, row.raised_on, mandate.deputy, "") for mandate in row.mandates[1:])
+    yield SUBMIT.name, row.raised_on, row.mandates[0].deputy, ""
+    yield ACCEPT.name, row.accepted_on, None, ""
+    if row.handed_over_on:
+        yield HAND_OVER.name, row.handed_over_on, None, join_words(row.units)
+
+
+def _write_history(saved: Saved, by: Membership) -> int:
+    """Each step has its recording, so that a signer can dispute it. Returns the key of the last step."""
+    entries, steps, sheets = [], [], []
+    for suggestion, row in saved:
+        for name, day, deputy, words in _events(row):
+            entry = Recording(
+                congress_id=by.congress_id, action=WRITE.name if name == SUBMIT.name else name,
+                target_type="suggestion.suggestion", target_id=suggestion.pk, happened_on=day, entered_by=by,
+                deputy=deputy, owner_name=deputy.distinct_name if deputy else "",
+            )  # fmt: skip
+            at = happened_at(recording(by, on=day))
+            entries.append(entry)
+            steps.append(Step(case=suggestion, by=by, action=name, words=words, at=at, recording=entry))
+            sheets += [(entry, row.files)] if name == SUBMIT.name and row.files else []
+    Recording.objects.bulk_create(entries)
+    Step.objects.bulk_create(steps)
+    for entry, files in sheets:
+        for file in IntakeFile.objects.filter(pk__in=files):
+            with suppress(ValidationError):  # neither a document nor a picture, as the preview said
+                save_scans(entry, [read_scan(ContentFile(bytes(file.data), file.name))])
+    return max((step.pk for step in steps), default=0)
+
+
+def _tell(saved: Saved, units: dict[str, Department], by: Membership) -> None:
+    """Not outward: these things happened long ago, and calls about them would cost more than entering them."""
+    if not saved:
+        return
+    members = Membership.objects.filter(congress=by.congress_id, ended_at=None)
+    deputies = {mandate.deputy_id for _suggestion, row in saved for mandate in row.mandates}
+    assigned = {units[name] for _suggestion, row in saved if row.handed_over_on for name in row.units}
+    for text, people in (
+        (RECORDED_FROM_LIST, members.filter(deputy__in=deputies)),
+        (ASSIGNED_FROM_LIST, members.filter(department__in=assigned)),
+    ):
+        announce(
+            congress_id=by.congress_id, to=set(people.values_list("user", flat=True)), text=text,
+            key=f"suggestion:{saved[0][0].pk}:listed", facts={"series": saved[0][0].series},
+            link=reverse("suggestions"), outward=False,
+        )  # fmt: skip
+
+
+def undo_list(undo: dict[str, Any], by: Membership) -> None:
+    """Call in a transaction. Raises ImportBuiltOn once anybody has worked with one of the suggestions."""
+    ids = undo["suggestions"]
+    made = Suggestion.objects.filter(pk__in=ids)
+    list(made.select_for_update(of=("self",)).values_list("pk"))
+    is_changed = Step.objects.filter(case__in=ids, pk__gt=undo["last_step"]).exists()
+    is_cited = made.filter(Q(approval__isnull=False) | Q(merged__isnull=False)).exists()
+    if is_changed or is_cited:
+        raise ImportBuiltOn
+    records.take_back(source(signer) for signer in Signer.objects.filter(suggestion__in=ids))
+    withdraw_recordings(Recording.objects.filter(about_rows(made)))
+    Notice.objects.filter(congress=by.congress_id, about=f"suggestion:{ids[0]}:listed").delete()
+    made.delete()
+    todos.refresh(Suggestion, ids)
+    for unit in Department.objects.filter(pk__in=undo["units"], memberships=None):
+        with suppress(ProtectedError):  # it has other work by now
+            unit.delete()

@@ -1,0 +1,87 @@
+"""What follows a promise: the unit keeps it or reports a delay, and only the office gives it a new day."""
+
+from datetime import date
+from typing import TYPE_CHECKING
+
+from django.utils.formats import date_format
+
+from evaluation.cases.models import Promise
+from evaluation.cases.photos import save_photos
+from evaluation.cases.states import Outcome
+from evaluation.core.recording import backdate, happened_on
+from evaluation.core.texts import clean_text
+from evaluation.core.transitions import Logged, action
+from evaluation.roster.models import Membership
+from evaluation.suggestion.actions.days import check_later, next_turn
+from evaluation.suggestion.actions.notifications import departments, notify, occasion, office, signers
+from evaluation.suggestion.actions.numbering import required_reason
+from evaluation.suggestion.models import Suggestion
+from evaluation.suggestion.transitions import KEEP_PROMISE, MOVE_PROMISE, POSTPONE, REFUSE_POSTPONEMENT
+from evaluation.suggestion.wording import ASKS_POSTPONEMENT, NOT_POSTPONED, POSTPONED, PROMISE_KEPT
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from django.core.files.base import File
+
+
+@action(KEEP_PROMISE)
+def keep_promise(
+    *, suggestion: Suggestion, by: Membership, text: str, photos: "Sequence[File[bytes]]" = ()
+) -> Logged[Suggestion]:
+    """Mark the promise as kept and ask the signers whether the issue is resolved. Raises NoPhotograph."""
+    promise = _open(suggestion)
+    _settle(promise, Outcome.KEPT, text, by)
+    save_photos(suggestion, photos, promise)
+    next_turn(suggestion, by)
+    notify(suggestion, signers(suggestion), PROMISE_KEPT, once=f"kept:{suggestion.turn}")
+    return Logged(suggestion, {"words": promise.note})
+
+
+@action(MOVE_PROMISE)
+def move_promise(*, suggestion: Suggestion, by: Membership, reason: str, due_on: date) -> Logged[Suggestion]:
+    """Report a delay and ask for a new day. The old one holds until the office agrees. Raises DayPast, NotLater."""
+    promise = _open(suggestion)
+    check_later(promise.deadline, due_on, by)
+    promise.asked_until, promise.note = due_on, clean_text(required_reason(reason), 300)
+    promise.save(update_fields=["asked_until", "note"])
+    people = {*signers(suggestion), *office(suggestion)}
+    notify(suggestion, people, ASKS_POSTPONEMENT, once=occasion(suggestion, "moved"), date=due_on)
+    return Logged(suggestion, {"words": f"{date_format(due_on, 'DATE_FORMAT')}：{promise.note}"})
+
+
+@action(POSTPONE)
+def postpone(*, suggestion: Suggestion, by: Membership, reason: str, due_on: date) -> Logged[Suggestion]:
+    """Give a promise a new day. Both stay on record (上海 art. 22, 北京 art. 26). Raises DayPast, NotLater."""
+    earlier = _open(suggestion)
+    check_later(earlier.deadline, due_on, by)
+    _settle(earlier, Outcome.MISSED, reason, by)
+    later = Promise.objects.create(
+        case=suggestion, text=earlier.text, due_on=due_on, postponed_from=earlier.first_due_on,
+        department_id=earlier.department_id,
+    )  # fmt: skip
+    backdate(later, by)
+    people = {*signers(suggestion), *departments(suggestion)}
+    notify(suggestion, people, POSTPONED, once=f"postponed:{earlier.pk}", date=due_on)
+    words = f"{date_format(due_on, 'DATE_FORMAT')}：{earlier.note}"
+    return Logged(suggestion, {"words": words, "due_on": due_on.isoformat()})
+
+
+@action(REFUSE_POSTPONEMENT)
+def refuse_postponement(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
+    promise = _open(suggestion)
+    promise.asked_until = None
+    promise.save(update_fields=["asked_until"])
+    people = {*signers(suggestion), *departments(suggestion)}
+    notify(suggestion, people, NOT_POSTPONED, once=occasion(suggestion, "not_postponed"), date=promise.due_on)
+    return Logged(suggestion, {"words": required_reason(reason)})
+
+
+def _open(suggestion: Suggestion) -> Promise:
+    return suggestion.promises.get(outcome=Outcome.OPEN)
+
+
+def _settle(promise: Promise, outcome: Outcome, note: str, by: Membership) -> None:
+    promise.outcome, promise.note = outcome, clean_text(required_reason(note), 300)
+    promise.settled_on, promise.asked_until = happened_on(by), None
+    promise.save(update_fields=["outcome", "note", "settled_on", "asked_until"])

@@ -1,0 +1,52 @@
+"""The form with which a session's list and its Word files are sent."""
+
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+from django.utils.translation import gettext_lazy as _
+
+from documents.limits import MAX_PHOTOS, UploadField
+from documents.sandbox.tables.grid import LARGEST_FILE
+from evaluation.core.forms import FilesField
+from evaluation.suggestion.forms.fields import DAY
+
+DAYS = ("raised_on", "accepted_on", "handed_over_on")  # in the order in which they happen
+
+
+class IntakeForm(forms.Form):
+    file = UploadField(
+        label=_("List of suggestions"), largest=LARGEST_FILE,
+        help_text=_("A spreadsheet with 编号, 标题, 提出代表 and, if you have them, 提出日期 and 承办单位."),
+    )  # fmt: skip
+    texts = FilesField(
+        label=_("Their Word files"), required=False, largest=MAX_PHOTOS,
+        help_text=_("A ZIP, or the files themselves. Each is matched by its title, or by the number in its name."),
+    )  # fmt: skip
+    series = forms.CharField(
+        label=_("Session"),
+        max_length=60,
+        help_text=_("Numbering is by session, for example 十五届人大三次会议 or 闭会期间."),
+    )
+    raised_on = forms.DateField(
+        label=_("Raised on"), widget=DAY, required=False, help_text=_("For rows that have no date of their own.")
+    )
+    accepted_on = forms.DateField(
+        label=_("Accepted on"), widget=DAY, required=False,
+        help_text=_("If left blank, each counts as accepted on the day it was raised."),
+    )  # fmt: skip
+    handed_over_on = forms.DateField(
+        label=_("Assigned on"), widget=DAY, required=False,
+        help_text=_("The reply period starts on this day. Leave blank if they have not been assigned yet."),
+    )  # fmt: skip
+
+    def clean(self) -> dict[str, Any]:
+        data, earlier = super().clean() or {}, None
+        for name in DAYS:
+            day = data.get(name)
+            if day and day > timezone.localdate():
+                self.add_error(name, _("This day is in the future."))
+            elif day and earlier and day < earlier:
+                self.add_error(name, _("This cannot be earlier than the day above."))
+            earlier = day or earlier
+        return data

@@ -1,0 +1,193 @@
+"""What only the database can say about a list: who its deputies and units are, and which numbers are taken."""
+
+import re
+from collections import defaultdict
+from dataclasses import dataclass, field
+from datetime import date
+from difflib import get_close_matches
+from typing import cast
+
+from django.db.models.functions import Left
+from django.utils import timezone
+from django.utils.formats import date_format
+from django.utils.translation import gettext as _
+
+from evaluation.core.recording import FIRST_DAY
+from evaluation.roster.models import Department, Mandate
+from evaluation.roster.parsing.cells import squeezed
+from evaluation.roster.parsing.records import Reading, Record
+from evaluation.roster.queries import deputies_behind
+from evaluation.roster.seats import holds_seat
+from evaluation.suggestion.intake.texts import OPENING, number_of_file
+from evaluation.suggestion.models import Intake, Suggestion
+from evaluation.suggestion.states import Kind
+
+LONGEST_UNIT = 60
+_UNIT_ROLE = re.compile(r"[(（](?:主办|会办|协办|分办|牵头)[)）]|(?:主办|会办|协办)(?:单位)?[:：]")
+
+
+@dataclass(slots=True)
+class ListedSuggestion:
+    """A row that can be saved. `mandates` and `units` have the lead first; `files` are keys of `IntakeFile`."""
+
+    number: int
+    title: str
+    mandates: list[Mandate]
+    raised_on: date
+    accepted_on: date
+    handed_over_on: date | None = None
+    units: list[str] = field(default_factory=list)
+    area: str = ""
+    text: str = ""
+    files: list[int] = field(default_factory=list)
+
+
+class ListCheck:
+    """Adds its findings to the reading, and collects the good rows in `listed`. Queries do not grow with rows."""
+
+    def __init__(self, reading: Reading, intake: Intake) -> None:
+        self.reading, self.intake, by = reading, intake, intake.by
+        self.mandates: dict[str, list[Mandate]] = defaultdict(list)
+        for mandate in Mandate.objects.filter(deputy__congress=by.congress_id).select_related("deputy", "term"):
+            for name in {mandate.deputy.name, mandate.deputy.distinct_name}:
+                self.mandates[name].append(mandate)
+        self.own = set(Mandate.objects.filter(deputy__in=deputies_behind(by.user)).values_list("pk", flat=True))
+        names = Department.objects.filter(congress=by.congress_id).values_list("name", flat=True)
+        self.units = {squeezed(name): name for name in names}
+        same = Suggestion.objects.filter(congress=by.congress_id, kind=Kind.SUGGESTION, series=intake.series)
+        self.taken = {(term, number): title for term, number, title in same.values_list("term", "number", "title")}
+        self.listed: list[ListedSuggestion] = []
+
+    def run(self) -> list[ListedSuggestion]:
+        faulty = {error.row for error in self.reading.errors}
+        files = self._files()
+        for record in self.reading.records:
+            if record.row not in faulty and (listed := self._row(record)):
+                listed.files = files.get(listed.number, []) if files else []
+                if files is not None and not listed.files and not listed.text:
+                    self._warn(record, "name", _("No file belongs to this suggestion. It is saved without its text."))
+                self.listed.append(listed)
+        return self.listed
+
+    def _error(self, record: Record, key: str, reason: str) -> None:
+        self.reading.findings.error("refused", record.row, self.reading.word(key), reason=reason, field=key)
+
+    def _warn(self, record: Record, key: str, reason: str) -> None:
+        self.reading.findings.warn("refused", record.row, self.reading.word(key), reason=reason, field=key)
+
+    def _row(self, record: Record) -> ListedSuggestion | None:
+        values = record.values
+        number, title = cast("int", values["number"]), str(values["title"])
+        raised_on = cast("date | None", values["raised_on"]) or self.intake.raised_on
+        if raised_on is None:
+            self._error(
+                record, "raised_on", _("The day is missing. Enter it here, or give one day for the whole list.")
+            )
+            return None
+        accepted_on = self.intake.accepted_on or raised_on
+        mandates = (
+            self._raisers(record, raised_on) if self._in_order(record, "raised_on", raised_on, accepted_on) else []
+        )
+        if not mandates:
+            return None
+        if (earlier := self.taken.get((mandates[0].term_id, number))) is not None:
+            if squeezed(earlier) == squeezed(title):
+                self._warn(record, "name", _("This suggestion is there already, and is left as it is."))
+            else:
+                self._error(record, "name", _("This session already has a suggestion with this number."))
+            return None
+        units = self._units(record)
+        own_day = cast("date | None", values["handed_over_on"])
+        handed_over_on = (own_day or self.intake.handed_over_on) if units else None
+        if not units and (own_day or self.intake.handed_over_on):
+            self._warn(record, "unit", _("No unit is named, so this suggestion awaits assignment."))
+        if handed_over_on and not self._in_order(record, "handed_over_on", accepted_on, handed_over_on):
+            return None
+        area, text = str(values["area"] or ""), str(values["text"] or "")
+        return ListedSuggestion(number, title, mandates, raised_on, accepted_on, handed_over_on, units, area, text)
+
+    def _in_order(self, record: Record, key: str, first: date, then: date) -> bool:
+        if first < FIRST_DAY or max(first, then) > timezone.localdate():
+            day = date_format(first if first < FIRST_DAY else max(first, then))
+            self._error(record, key, _("%(day)s is in the future or too long ago.") % {"day": day})
+        elif then < first:
+            words = _("A suggestion is raised, accepted and assigned in that order, but %(first)s is after %(then)s.")
+            self._error(record, key, words % {"first": date_format(first), "then": date_format(then)})
+        return FIRST_DAY <= first <= then <= timezone.localdate()
+
+    def _raisers(self, record: Record, day: date) -> list[Mandate]:
+        """Empty if any of them is not one deputy who held a seat on the day."""
+        names, mandates = cast("tuple[str, ...]", record.values["raisers"]), {}
+        is_whole = True
+        for place, name in enumerate(names):
+            held = [mandate for mandate in self.mandates.get(name, ()) if holds_seat(mandate, day)]
+            deputies = {mandate.deputy_id: mandate for mandate in sorted(held, key=lambda mandate: mandate.pk)}
+            if reason := self._why_not(name, list(deputies.values()), day):
+                is_apart = place and name in squeezed(self.reading.cell(f"cell:{record.row}:co_signers"))
+                self._error(record, "co_signers" if is_apart else "raisers", reason)
+                is_whole = False
+            mandates |= deputies
+        return list(mandates.values()) if is_whole else []
+
+    def _why_not(self, name: str, held: list[Mandate], day: date) -> str:
+        about = {"name": name, "day": date_format(day)}
+        if len(held) > 1:
+            about["names"] = "、".join(mandate.deputy.distinct_name for mandate in held)
+            return _("Several deputies are called %(name)s. Write one of these: %(names)s.") % about
+        if held:
+            own = _(
+                "You are %(name)s, and cannot record your own suggestion. Leave this row out and write it yourself."
+            )
+            return own % about if held[0].pk in self.own else ""
+        if name in self.mandates:
+            return _("%(name)s held no seat on %(day)s. Check the day, and the term on the roster.") % about
+        about["names"] = "、".join(get_close_matches(name, self.mandates, cutoff=0.6))
+        if about["names"]:
+            return _("%(name)s is not on the roster. Did you mean %(names)s?") % about
+        return _("%(name)s is not on the roster. Correct the name, or add the deputy first.") % about
+
+    def _units(self, record: Record) -> list[str]:
+        """A unit that is not on the list yet is pointed out once."""
+        units: list[str] = []
+        for key in ("unit", "supporting") if record.values["unit"] else ():
+            text = str(record.values[key] or "")
+            written = [text] if squeezed(text) in self.units else re.split(r"[\s、,，;；/]+", _UNIT_ROLE.sub(" ", text))
+            for name in filter(None, written):
+                if len(name) > LONGEST_UNIT:
+                    self.reading.findings.error(
+                        "too_long", record.row, self.reading.word(key), longest=LONGEST_UNIT, field=key
+                    )
+                elif squeezed(name) not in self.units:
+                    self._warn(record, key, self._new_unit(name))
+                units.append(self.units.setdefault(squeezed(name), name))
+        return list(dict.fromkeys(units))
+
+    def _new_unit(self, name: str) -> str:
+        about = {"name": name, "names": "、".join(get_close_matches(name, self.units.values(), cutoff=0.7))}
+        if about["names"]:
+            return _("%(name)s will be added as a new handling unit. Is it the same as %(names)s?") % about
+        return _("%(name)s will be added as a new handling unit.") % about
+
+    def _files(self) -> dict[int, list[int]] | None:
+        """Number → its files; None if the list came alone."""
+        titles = {
+            record.values["number"]: squeezed(record.values["title"])
+            for record in self.reading.records
+            if isinstance(record.values["number"], int)
+        }
+        files: dict[int, list[int]] = defaultdict(list)
+        sent = self.intake.files.values_list("pk", "name", "is_read", "refusal", Left("text", OPENING))
+        for pk, name, is_read, refusal, opening in sent:
+            about = {"name": name, "reason": refusal}
+            if not is_read:
+                self.reading.findings.error("refused", 0, reason=_("The Word files have not all been read yet."))
+                return None
+            if (number := number_of_file(name, opening, titles)) is None:
+                reason = _("“%(name)s” fits no row and is left out. Begin its name with the suggestion's number.")
+                self.reading.findings.warn("refused", 0, reason=reason % about)
+                continue
+            if refusal:
+                reason = _("No text was read from “%(name)s”. %(reason)s")
+                self.reading.findings.warn("refused", 0, reason=reason % about)
+            files[number].append(pk)
+        return dict(files) if sent else None

@@ -1,0 +1,112 @@
+"""The columns of a session's list of suggestions."""
+
+import re
+from dataclasses import replace
+
+from django.utils.translation import gettext as _
+
+from evaluation.roster.parsing.cells import squeezed, text_of
+from evaluation.roster.parsing.days import read_date
+from evaluation.roster.parsing.headers import SEARCHED_LINES, plain_word
+from evaluation.roster.parsing.layouts import Column, Layout, read_number, read_text
+from evaluation.roster.parsing.names import names_in, person_in
+from evaluation.roster.parsing.records import ListReader
+from evaluation.roster.parsing.sheets import Cells
+
+SERIAL = "建议序号"  # what 序号 is called where a list has no other number
+NUMBER_WORDS = ("编号", "建议编号", "建议号", "案号", "件号", "号", "流水号", SERIAL)
+NUMBER_LIKE = r"^(?!代表|.*证).*编号$"
+HIGHEST = 999_999_999
+_NUMBER = re.compile(r"(?:[^\d-]*20\d\d(?:[^\d.]+))?(?:[^\d-]+-?)?(\d{1,9})(?:号(?:建议)?)?")
+_OTHERS = re.compile(r"等\s*(?:[\d一二三四五六七八九十]+\s*[人名位])?(?:代表)?(?:联名)?$")
+_ROLE = re.compile(
+    r"[(（]\s*(领衔|附议|联名)[^()（）]{0,3}[)）]|(?:^|(?<=[\s,，、;；]))(领衔|附议|联名)(?:代表|人)?[:：]"
+)
+
+
+def read_suggestion_number(value: object) -> int | None:
+    """12, 012, 第12号, 第十二号, A12 and 〔2026〕12号."""
+    text = squeezed(value)
+    written = _NUMBER.fullmatch(text)
+    number = int(written[1]) if written else read_number(text.removeprefix("第"), "号")
+    return int(number) if number and number == int(number) and 0 < number <= HIGHEST else None
+
+
+def read_raisers(value: object) -> tuple[str, ...] | None:
+    """The names in a cell, one marked 领衔 first. Of “柳承安等12人” only the one name is known."""
+    text = _OTHERS.sub("", "、".join(filter(None, map(text_of, re.split(r"[\n/]", read_text(value))))))
+    text = _ROLE.sub(lambda role: "（领衔）" if role[1] == "领衔" else "、", text)
+    written = sorted(names_in(text), key=lambda name: "（领衔）" not in name)
+    people = [person_in(re.sub(r"（领衔）|(?<=\S\S)\s*(?:同志|代表)$", "", name)) for name in written]
+    return tuple(dict.fromkeys(person[0] for person in people if person)) if people and all(people) else None
+
+
+def _with_number_column(cells: Cells) -> Cells:
+    words = [{plain_word(cell) for cell in line} for line in cells[:SEARCHED_LINES]]
+    if any(word in NUMBER_WORDS or re.search(NUMBER_LIKE, word) for line in words for word in line):
+        return cells
+    return [[SERIAL if squeezed(cell) == "序号" else cell for cell in line] for line in cells]
+
+
+def _complete(reader: ListReader) -> None:
+    """Add the co-signers to the raisers, and say what the list leaves open."""
+    findings, word = reader.findings, reader.header.word
+    if word("name") == SERIAL:
+        reason = _("The list has no column 编号, so its serial numbers are taken as the suggestions' numbers.")
+        findings.warn("refused", reader.header.row, "序号", reason=reason)
+    for record in reader.records:
+        cells, raisers = reader.line_of(record).cells, record.values["raisers"]
+        for key in ("raisers", "co_signers"):
+            if _OTHERS.search(text_of(cells.get(key))):
+                reason = _("“%(value)s” does not name everybody. Only those named are recorded as signers.")
+                findings.warn("refused", record.row, word(key), reason=reason % {"value": cells[key]}, field=key)
+        if isinstance(raisers, tuple) and squeezed(cells.get("co_signers")):
+            others = read_raisers(cells["co_signers"])
+            record.values["raisers"] = others and tuple(dict.fromkeys((*raisers, *others)))
+            if others is None:
+                value = text_of(cells["co_signers"])[:40]
+                findings.error("unreadable", record.row, word("co_signers"), value=value, field="co_signers")
+
+
+_CO_SIGNING = "附议|联名"
+SUGGESTIONS = Layout(
+    "suggestions",
+    (
+        Column("number", NUMBER_WORDS, like=NUMBER_LIKE, read=read_suggestion_number),
+        Column(
+            "title", ("标题", "建议标题", "案由", "题目", "建议名称", "建议题目", "事由"), like=r"标题|案由|题目",
+            needed=True, longest=100,
+        ),
+        Column(
+            "raisers", ("提出代表", "领衔代表", "代表", "代表姓名", "姓名", "建议人", "提出人", "领衔人", "提案人"),
+            like=r"^(?!.*(?:电话|手机|单位|团|组|日期|时间|数))(?:领衔|第一|提出?(?:建议)?|建议).*(?:代表|人|者)(?:姓名)?$",
+            read=read_raisers, needed=True,
+        ),
+        Column(
+            "co_signers", ("联名代表", "附议代表", "附议人", "联名人"), like=rf"^(?:其他)?(?:{_CO_SIGNING})(?!.*数)",
+            repeats=True, joined=True,
+        ),
+        Column(
+            "raised_on", ("提出日期", "提出时间", "日期", "时间"), read=read_date, wrong="day_unreadable",
+            like=r"(?:提出|提交|收到|收件|建议|登记)(?:日期|时间)", suspect=read_date,
+        ),
+        Column(
+            "unit", ("承办单位", "主办单位", "办理单位", "责任单位", "主办"), longest=200,
+            like=r"(?:承办|主办|办理|牵头)(?:单位|部门)",
+        ),
+    ),
+    people=False, unique=("number",), rearrange=_with_number_column, complete=_complete,
+    passed_over=r"^(?:代表团|代表小组|选区|联系电话|电话|(?:联名|附议)?人数|工作单位.*|通讯地址)$",
+)  # fmt: skip
+
+# The page takes these too, where a list has them.
+WHOLE_LIST = replace(
+    SUGGESTIONS,
+    columns=(
+        *SUGGESTIONS.columns,
+        Column("supporting", ("会办单位", "协办单位", "会办", "协办"), like=r"(?:会办|协办)(?:单位|部门)", longest=99),
+        Column("area", ("类别", "建议类别", "分类", "领域"), longest=20),
+        Column("handed_over_on", ("交办日期", "交办时间"), read=read_date, wrong="day_unreadable"),
+        Column("text", ("建议内容", "内容", "正文", "主要内容", "内容摘要"), read=read_text, longest=20_000),
+    ),
+)

@@ -37,7 +37,7 @@ class Today(Expression):
 
 def with_standing(promises: QuerySet[Promise]) -> QuerySet[Any]:
     """Annotate with `standing`, a value of `Standing`."""
-    late = GreaterThan(Coalesce("settled_on", Today()), Coalesce("postponed_from", "due_on"))
+    late: Any = GreaterThan(Coalesce("settled_on", Today()), Coalesce("postponed_from", "due_on"))
     kept = Q(outcome=Outcome.KEPT)
     standing = models.Case(
         When(kept & Q(settled_on__isnull=False) & Q(late), then=Value(Standing.KEPT_LATE)),

@@ -95,6 +95,15 @@ _ALL = (
         is_aside=True,
     ),
     Move(
+        "postpone", transitions.POSTPONE, actions.postpone, forms.NewDayForm, _("Grant postponement"),
+        _("The deputies are told. The reply stays as it was issued, and the figures count from the date in it."),
+        is_aside=True,
+    ),
+    Move(
+        "refuse-postponement", transitions.REFUSE_POSTPONEMENT, actions.refuse_postponement, REASON,
+        _("Refuse postponement"),
+    ),
+    Move(
         "again", transitions.HANDLE_AGAIN, actions.handle_again, REASON, _("Return for further handling"),
         _("Say what is missing. The unit will reply again."),
     ),
@@ -138,15 +147,6 @@ _ALL = (
     Move(
         "new-day", transitions.MOVE_PROMISE, actions.move_promise, forms.NewDayForm, _("Report a delay"),
         _("Give the reason and ask for a new date. The promised date holds until the office agrees."),
-    ),
-    Move(
-        "postpone", transitions.POSTPONE, actions.postpone, forms.NewDayForm, _("Grant postponement"),
-        _("The deputies are told. The reply stays as it was issued, and the figures count from the date in it."),
-        is_aside=True,
-    ),
-    Move(
-        "refuse-postponement", transitions.REFUSE_POSTPONEMENT, actions.refuse_postponement, REASON,
-        _("Refuse postponement"),
     ),
     Move(
         "withdraw", transitions.WITHDRAW, actions.withdraw, forms.WithdrawForm, _("Withdraw"),

@@ -5,6 +5,7 @@
 In process, on a throwaway SQLite. Word files are read apart, in the background, and are not measured here.
 """
 
+import re
 import sys
 import tempfile
 import time
@@ -37,7 +38,7 @@ def seconds_for(clerk, names, count):
     started = time.monotonic()
     preview = clerk.post(reverse("import_suggestions"), {"file": table, **session}, follow=True)
     previewed = time.monotonic()
-    clerk.post(preview.request["PATH_INFO"], {"confirm": preview.context["page"].digest})
+    clerk.post(preview.request["PATH_INFO"], {"confirm": re.findall(r'name="confirm" value="(\w+)"', preview.text)[0]})
     saved = time.monotonic()
     assert Suggestion.objects.filter(series=session["series"]).count() == count
     sys.stdout.write(f"{count} suggestions: preview {previewed - started:.1f} s, saving {saved - previewed:.1f} s\n")

@@ -1,23 +1,31 @@
 """Forms for one step on many suggestions: what they share, and what each row says."""
 
-from typing import Any
-
 from django import forms
+from django.http import HttpRequest
+from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.recording_forms import add_recording_fields
+from documents.forms import posted
+from evaluation.core.recording_forms import DAY, add_recording_fields
 from evaluation.suggestion.states import Satisfaction
 
 
 class SharedForm(forms.Form):
     """`day` labels the day for all rows. Without it there is none: a unit acts today."""
 
-    def __init__(self, *args: Any, day: str = "", series: str | None = None, **options: Any) -> None:
-        super().__init__(*args, **options)
+    def __init__(self, request: HttpRequest, *, day: str = "", series: str | None = None) -> None:
+        super().__init__(posted(request), initial={DAY: request.GET[DAY]} if DAY in request.GET else None)
+        self.path = request.path
         if series is not None:
             self.fields["series"] = forms.CharField(label=_("Session"), max_length=60, initial=series)
         if day:
             add_recording_fields(self, day=day, scans=False, required=False)
+
+    @property
+    def next_page(self) -> str:
+        """The rows that are left begin with the same day, not with today."""
+        day = self.cleaned_data.get(DAY)
+        return f"{self.path}?{DAY}={day}" if day and day != timezone.localdate() else self.path
 
 
 class RowForm(forms.Form):

@@ -178,7 +178,7 @@ class NewDayForm(ReasonForm):
         if promise := open_promise(self.suggestion):
             self.fields["due_on"].help_text = f"{promise.text}（{date_format(promise.due_on)}）"
             if promise.asked_until:
-                self.initial |= {"due_on": promise.asked_until, "reason": promise.note}
+                self.initial.update(due_on=promise.asked_until, reason=promise.note)
 
 
 class RateForm(MoveForm):

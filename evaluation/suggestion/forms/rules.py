@@ -1,13 +1,16 @@
 """The form for an office's rules: deadlines, reply categories and their sources."""
 
 import re
+from datetime import date
 from typing import Any
 
 from django import forms
+from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
 from evaluation.cases.rule_forms import PeriodsForm
+from evaluation.suggestion.forms.fields import DAY
 from evaluation.suggestion.rules import PERIODS, AnswerClass, Rules
 from evaluation.suggestion.wording import PERIOD_WORDS
 
@@ -30,6 +33,10 @@ class RulesForm(PeriodsForm):
         label=_("Delegations can also raise motions"), required=False,
         help_text=_("The law only provides for motions co-signed by deputies."),
     )  # fmt: skip
+    since = forms.DateField(
+        label=_("In force since"), widget=DAY, required=False,
+        help_text=_("Leave blank for today. Enter an earlier day if they apply to suggestions that you enter late."),
+    )  # fmt: skip
     classes = LongTextField(
         label=_("Reply categories"), required=False, widget=forms.Textarea(attrs={"rows": 5}),
         help_text=_("One per line, starting with its letter if it has one. "
@@ -42,7 +49,13 @@ class RulesForm(PeriodsForm):
         options["initial"] |= {"delegation_motions": rules.delegation_motions, "fields_named": "、".join(rules.fields)}
         super().__init__(*args, rules=rules, **options)
         self.add_periods(PERIOD_WORDS, most=60, required=["reply_months"])
-        self.order_fields(["name", *PERIODS, "delegation_motions", "classes", "fields_named", "basis"])
+        self.order_fields(["name", *PERIODS, "delegation_motions", "classes", "fields_named", "basis", "since"])
+
+    def clean_since(self) -> date | None:
+        day: date | None = self.cleaned_data["since"]
+        if day and day > timezone.localdate():
+            raise forms.ValidationError(_("This day is in the future."))
+        return day
 
     def clean_classes(self) -> list[AnswerClass]:
         """Parse one reply category per line. Unchanged categories keep their keys."""
@@ -73,4 +86,4 @@ class RulesForm(PeriodsForm):
             return given
         values = {name: given[name] for name in (*PERIODS, "delegation_motions")} | {"classes": tuple(given["classes"])}
         rules = Rules("own", given["name"], fields=given["fields_named"], basis=self.basis_with(values), **values)
-        return {"rules": rules}
+        return {"rules": rules, "since": given["since"]}

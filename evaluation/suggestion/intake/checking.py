@@ -117,7 +117,8 @@ class ListCheck:
 
     def _raisers(self, record: Record, day: date) -> list[Mandate]:
         """Empty if any of them is not one deputy who held a seat on the day."""
-        names, mandates = cast("tuple[str, ...]", record.values["raisers"]), {}
+        names = cast("tuple[str, ...]", record.values["raisers"])
+        mandates: dict[int, Mandate] = {}
         is_whole = True
         for place, name in enumerate(names):
             held = [mandate for mandate in self.mandates.get(name, ()) if holds_seat(mandate, day)]

@@ -35,7 +35,7 @@ def keep_intake(by: Membership, series: str, files: Sequence[tuple[str, bytes]] 
                 raise UploadsTooLarge(limit=MAX_REQUEST >> 20)
             IntakeFile.objects.create(intake=intake, name=each[-200:], data=content)
     if count:
-        facts = {"intake": intake.pk, "language": get_language()}
+        facts: dict[str, str | int | None] = {"intake": intake.pk, "language": get_language()}
         jobs.enqueue(kind=READ_FILES, key=intake.job_key, congress_id=by.congress_id, facts=facts, of=count)
     return intake
 

@@ -14,7 +14,6 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from documents.errors import Refusal
-from documents.forms import posted
 from evaluation.core.recording import Owner, entry_of, recording
 from evaluation.core.recording_forms import DAY
 from evaluation.roster.models import Membership
@@ -88,7 +87,7 @@ def _answer(
     if gone := len(chosen) - len(sent):
         messages.warning(request, _("Already dealt with, and left as they are: %d") % gone)
     if shared.is_valid() and not failed:
-        return redirect(request.path)
+        return redirect(shared.next_page)
     shown = [*failed, *(row for row in rows(None) if row.key not in chosen)]
     context = {"form": shared, "rows": shown, "has_days": DAY in shared.fields, "grades": Satisfaction.choices}
     return render(request, template, context, status=422 if shared.is_bound else 200)
@@ -106,7 +105,7 @@ def accept_several(request: MemberRequest) -> HttpResponse:
         for number, suggestion in enumerate(suggestions, next_number(by.congress)[1]):
             yield BulkRow(suggestion.pk, suggestion, vars(suggestion)["first_signer"], typed={"number": number})
 
-    shared = SharedForm(posted(request), day=_("Accepted on"), series=next_number(by.congress)[0])
+    shared = SharedForm(request, day=_("Accepted on"), series=next_number(by.congress)[0])
     step = AcceptRowForm, actions.accept, "suggestion/accept_several.html"
     return _answer(request, shared, _chosen(request, "chosen"), rows, step)
 
@@ -122,7 +121,7 @@ def receive_several(request: MemberRequest) -> HttpResponse:
         suggestions = waiting.filter(pk__in=keys) if keys else waiting[:A_PAGE]
         return (BulkRow(suggestion.pk, suggestion, vars(suggestion)["lead"]) for suggestion in suggestions)
 
-    shared = SharedForm(posted(request), day=_("Acknowledged on") if entry_of(by) else "")
+    shared = SharedForm(request, day=_("Acknowledged on") if entry_of(by) else "")
     step = RowForm, actions.receive, "suggestion/receive_several.html"
     return _answer(request, shared, _chosen(request, "chosen"), rows, step)
 
@@ -145,7 +144,7 @@ def rate_several(request: MemberRequest) -> HttpResponse:
             owner = Owner.of_deputy(signer.mandate.deputy)
             yield BulkRow(signer.pk, signer.suggestion, owner.name, owner)
 
-    shared = SharedForm(posted(request), day=_("Date on the feedback forms"))
+    shared = SharedForm(request, day=_("Date on the feedback forms"))
     step = RatingRowForm, actions.rate, "suggestion/rate_several.html"
     return _answer(request, shared, _chosen(request, "process", "result", "reason"), rows, step)
 

@@ -14,7 +14,6 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods
 
 from documents.errors import Refusal
-from documents.forms import posted
 from evaluation.core.recording import recording
 from evaluation.core.recording_forms import DAY
 from evaluation.core.views import do_each
@@ -38,7 +37,7 @@ def hand_over_meeting(request: MemberRequest) -> HttpResponse:
     HAND_OVER.permit_role(by)
     waiting = HAND_OVER.open_to(by).order_by("series", "number")
     departments = {str(one.pk): one for one in Department.objects.filter(congress=by.congress_id).order_by("name")}
-    form = SharedForm(posted(request), day=_("Assigned on"))
+    form = SharedForm(request, day=_("Assigned on"))
     if form.is_valid():
         units = {name: departments[value] for name, value in request.POST.dict().items() if value in departments}
         chosen = [name[5:] for name in units if re.fullmatch(r"lead-[1-9][0-9]*", name)]
@@ -51,14 +50,14 @@ def hand_over_meeting(request: MemberRequest) -> HttpResponse:
                 others = listed[1:]
             own_day = RowForm({"day": request.POST.get(f"day-{one.pk}")})
             if not own_day.is_valid():
-                raise Refusal(what=own_day.errors["day"][0])
+                raise Refusal(what=str(own_day.errors["day"][0]))
             day = own_day.cleaned_data["day"] or form.cleaned_data[DAY] or timezone.localdate()
             acting = by if day == timezone.localdate() else recording(by, on=day)
             actions.hand_over(suggestion=one, lead=units[f"lead-{one.pk}"], others=others, by=acting)
 
         if done := do_each(request, assign, waiting.filter(pk__in=chosen), chosen=len(chosen)):
             messages.success(request, ngettext("%d suggestion assigned.", "%d suggestions assigned.", done) % done)
-        return redirect("hand_over_meeting")
+        return redirect(form.next_page)
     names = format_html_join("", '<option value="{}">{}</option>', ((pk, one.name) for pk, one in departments.items()))
     lines = [
         (line, _chosen(names, line.department_id), _chosen(names, line.supporting_id))

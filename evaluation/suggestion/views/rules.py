@@ -49,6 +49,6 @@ def change_rules(request: MemberRequest) -> HttpResponse:
         partial(actions.set_rules, congress=by.congress),
         RulesForm(posted(request), rules=RuleBook(by.congress_id).on()),
         template="suggestion/change_rules.html",
-        message=_("These rules apply to suggestions assigned from today."),
+        message=_("The rules have been saved."),
         then=redirect("handling_rules"),
     )

@@ -205,7 +205,10 @@ def test_one_account_takes_a_session_to_its_ratings_each_step_on_its_day(people,
             f"lead-{line.suggestion.pk}": line.department_id,
             f"help-{line.suggestion.pk}": line.supporting_id or "",
         }
-    clerk.post(reverse("hand_over_meeting"), typed)
+    assert (
+        'value="2026-02-02"'
+        in clerk.get(clerk.post(reverse("hand_over_meeting"), typed).url.replace("hand-over", "receive")).text
+    )
     assert [day_of(each, "hand_over") for each in (lamps, bus)] == ["2026-02-02", "2026-02-09"]
     assert [each.department.name for each in lamps.handlings.all()] == ["交通运输局", "供电所", "财政局"]
 
@@ -247,3 +250,14 @@ def test_several_are_accepted_and_a_unit_acknowledges_its_own(people, clerk):
     for unit, state in ((schools, "handed_over"), (roads, "handling")):
         sign_in(unit).post(reverse("receive_several"), {f"{first.pk}-chosen": "on"})
         assert Suggestion.objects.get(pk=first.pk).state == state
+
+
+def test_rules_entered_in_december_can_have_been_in_force_since_january(people, clerk):
+    confirm(clerk, upload(clerk, BUS, handed_over_on="2026-02-02"))
+    actions.receive(suggestion=Suggestion.objects.get(), by=recording(people.insider, on=date(2026, 2, 3)))
+    clerk.post(reverse("handling_rules"), {"preset": "shanghai"})
+    assert Todo.objects.get(kind="suggestion.answer").due_on == date(2026, 5, 2)
+    own = {"name": "本地办法", "basis": "第三条", "reply_months": 2, "since": "2026-01-01"}
+    clerk.post(reverse("change_handling_rules"), own)
+    assert Todo.objects.get(kind="suggestion.answer").due_on == date(2026, 4, 2)
+    assert clerk.get(reverse("handling_rules")).context["rules"].name == "本地办法"

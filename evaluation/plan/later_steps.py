@@ -2,12 +2,14 @@
 
 from dataclasses import dataclass
 
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 
 from evaluation.core.transitions import allowed
 from evaluation.plan.actions.add_step import offered_steps
 from evaluation.plan.models import Plan
 from evaluation.plan.processes import DEFINITIONS, Offer
+from evaluation.plan.queries import taking_part
+from evaluation.plan.relations import interested
 from evaluation.plan.steps import all_steps
 from evaluation.plan.transitions import ADD_STEP
 from evaluation.roster.models import Membership
@@ -17,7 +19,9 @@ from evaluation.roster.models import Membership
 class LaterStep:
     name: str
     offer: Offer
-    url: str  # empty until it is taken
+    is_taken: bool
+    url: str
+    links: list[tuple[str, str]]
 
 
 def later_steps(plan: Plan, by: Membership) -> list[LaterStep]:
@@ -28,16 +32,21 @@ def later_steps(plan: Plan, by: Membership) -> list[LaterStep]:
     is_open = allowed(by, ADD_STEP, plan)
     due = set(offered_steps(plan).filter(holds=None).values_list("name", flat=True)) if is_open else set()
     offers = DEFINITIONS[plan.process].offers
+    shown = [(step, offers[step.name]) for step in optional if step.is_taken or step.name in due]
+    rated = taking_part(plan).filter(result__isnull=False).exclude(interested(by)).select_related("result")
     return [
-        LaterStep(step.name, offers[step.name], page_of_step(plan, step.name) if step.is_taken else "")
-        for step in optional
-        if step.is_taken or step.name in due
+        LaterStep(
+            name=step.name,
+            offer=offer,
+            is_taken=step.is_taken,
+            url=reverse(offer.page, args=[plan.code]) if offer.page else "",
+            links=list(map(offer.each, rated)) if offer.each and step.is_taken else [],
+        )
+        for step, offer in shown
     ]
 
 
 def page_of_step(plan: Plan, name: str) -> str:
+    """Where to go after pressing its button: its own page, or back to the links beside the button."""
     page = DEFINITIONS[plan.process].offers[name].page
-    try:
-        return reverse(page, args=[plan.code])
-    except NoReverseMatch:
-        return reverse(page)
+    return reverse(page, args=[plan.code]) if page else f"{reverse('plan', args=[plan.code])}#later-steps"

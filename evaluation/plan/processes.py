@@ -2,10 +2,14 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
 from django.utils.functional import Promise
 
 from evaluation.plan.parameters import Rules
+
+if TYPE_CHECKING:
+    from evaluation.plan.models import Assessment
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,11 +27,12 @@ class DefinedStep:
 
 @dataclass(frozen=True, slots=True)
 class Offer:
-    """The button of an optional step, what follows from pressing it, and the URL name of the page that it leads to."""
+    """The button of an optional step, what follows from pressing it, and where the step is done."""
 
     label: Promise
     about: Promise
-    page: str
+    page: str = ""  # a URL name that takes the plan's code
+    each: "Callable[[Assessment], tuple[str, str]] | None" = None  # or a link for each subject with a result
 
 
 @dataclass(frozen=True, slots=True)

@@ -88,7 +88,7 @@ def test_each_later_step_is_one_button(people, signed_in):
     for place, (name, todos) in enumerate(
         zip(
             LATER,
-            ([], ["rectification.close"] * 2, ["singlemeeting.archive"], ["singlemeeting.report_upward"]),
+            ([], ["rectification.begin"] * 2, ["singlemeeting.archive"], ["singlemeeting.report_upward"]),
             strict=True,
         )
     ):
@@ -99,6 +99,8 @@ def test_each_later_step_is_one_button(people, signed_in):
         assert play.waiting(plan) == sorted(asked := asked + todos)
     assert not Todo.objects.exclude(due_on=None).exists(), "no deadline is made up"
     assert {"feedback_letter", "presidium_report"} <= papers(plan)
+    letters = re.findall(r'href="([^"]*feedback_letter[^"]*)"', page)
+    assert [client.get(letter).status_code for letter in letters] == [200, 200]
     assert not presidium_report(plan).none_raised
     seal_bundle(plan=plan, by=people.insider)
     report_upward(plan=plan, by=people.insider)

@@ -12,6 +12,7 @@ from evaluation.result import todos as result
 from evaluation.roster.queries import system_membership
 from workflows import conditions
 from workflows.definitions import defines
+from workflows.flows import links
 from workflows.flows.common import LOCK
 from workflows.flows.who import the_organiser, who_announces_late, who_holds
 from workflows.nodes import Meet, Step
@@ -82,15 +83,23 @@ class SingleMeetingFlow(flow.Flow):
     feedback = Step(
         _("Give results and handle objections"),
         stage=Stage.FEEDBACK,
-        offer=Offer(_("Feedback letters"), _("A letter for each person who has been told the result."), "list_papers"),
+        offer=Offer(
+            _("Feedback letters"),
+            _("A letter for each person who has been told the result."),
+            each=links.feedback_letter,
+        ),
         asks=[result.GIVE_RESULT, result.ANSWER, result.READ_REMARKS],
     ).Next(this.all_done)
 
     rectification = Step(
         _("Rectification: plan, carry out, sign off, close lists"),
         stage=Stage.RECTIFICATION,
-        offer=Offer(_("Follow up problems"), _("List the problems raised and follow each to its end."), "list_items"),
-        asks=[result.GIVE_RESULT, *rectification.KINDS],
+        offer=Offer(
+            _("Follow up problems"),
+            _("List the problems raised and follow each to its end."),
+            each=links.list_of_problems,
+        ),
+        asks=[result.GIVE_RESULT, rectification.BEGIN, *rectification.KINDS],
         over=lambda scope: conditions.notified_or_sealed(scope) and not rectification.holds_up(scope.deputies()),
         after=["rectification.close_list"],
     ).Next(this.all_done)

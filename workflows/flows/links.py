@@ -1,0 +1,18 @@
+"""Where an optional step is done for one subject: the words of a link, and its address."""
+
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from evaluation.plan.models import Assessment
+
+
+def feedback_letter(about: Assessment) -> tuple[str, str]:
+    """There is no letter until its reader has been told the result."""
+    name = {"name": about.subject.name}
+    if about.result.notified_at is None:
+        return _("%(name)s: tell the result first") % name, reverse("result", args=[about.code])
+    return _("Letter to %(name)s") % name, reverse("paper", args=[about.plan.code, f"feedback_letter-{about.code}"])
+
+
+def list_of_problems(about: Assessment) -> tuple[str, str]:
+    return _("Problems for %(name)s") % {"name": about.subject.name}, reverse("list_of_items", args=[about.code])

@@ -31,8 +31,8 @@ class OfficersForm(forms.Form):
         super().__init__(*args, **kwargs)
         self.two, self.released = two, released
         if spares:
-            label = _("The spare slips and ballots (%(count)s) have been destroyed in public") % {"count": spares}
-            self.fields["destroyed"] = forms.BooleanField(label=label, required=False)
+            claim = _("The spare slips and ballots (%(count)s) have been destroyed in public") % {"count": spares}
+            self.fields["destroyed"] = forms.BooleanField(label=claim, required=False)
             self.fields["spares"] = forms.IntegerField(initial=spares, required=False, widget=forms.HiddenInput)
         choices = officer_choices(officers)
         for place, (label, pin) in enumerate(self.labels, start=1):

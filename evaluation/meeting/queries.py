@@ -92,7 +92,8 @@ def deputies_without_meeting(meeting: Meeting, day: date | None = None) -> Query
         fitting = fitting.filter(group_id=meeting.group_id)
     void = Poll.objects.filter(state=State.VOID).values("code")
     in_vain = Q(meeting__state=MeetingState.CLOSED, meeting__poll_code__in=void)
-    elsewhere = AgendaItem.objects.filter(meeting__practice_of=None).exclude(meeting=meeting).exclude(in_vain)
+    elsewhere = AgendaItem.objects.filter(meeting__plan=meeting.plan_id, meeting__practice_of=None)
+    elsewhere = elsewhere.exclude(meeting=meeting).exclude(in_vain)
     return fitting.exclude(pk__in=elsewhere.values("assessment_id")).select_related("mandate__deputy")
 
 
@@ -215,7 +216,7 @@ def steps_for(meeting: Meeting, orders: Iterable[int] | None = None) -> list[Ste
 
 def is_short(meeting: Meeting) -> bool:
     """Whether the meeting is led by the short run sheet."""
-    return bool(meeting.voting_by)
+    return meeting.plan.is_single_meeting
 
 
 def done_steps(meeting: Meeting) -> dict[str, StepDone]:

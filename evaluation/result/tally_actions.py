@@ -131,7 +131,7 @@ def may_be_rated(meeting: Meeting, day: date = date.min) -> QuerySet[Assessment]
     """
     recorded = RecordedRow.objects.filter(tally__meeting=meeting.pk, tally__correction=None).values("assessment")
     others = Q(pk__in=recorded) | Q(pk__in=_left_afterwards(meeting, day).values("pk"))
-    return deputies_without_meeting(meeting, day) | Assessment.objects.filter(others)
+    return (deputies_without_meeting(meeting, day) | Assessment.objects.filter(others)).filter(plan=meeting.plan_id)
 
 
 def _left_afterwards(meeting: Meeting, day: date) -> QuerySet[Assessment]:

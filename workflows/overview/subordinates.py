@@ -79,6 +79,8 @@ def _progress() -> dict[str, Combinable]:
 
 
 def _results() -> dict[str, Combinable]:
-    counted = Q(result__isnull=False)
-    published = _deputies(Q(result__in=Result.objects.filter(public_results(), assessment__plan=OuterRef("plan"))))
-    return {"counted": _deputies(counted), "published": published}
+    public = Result.objects.filter(public_results(), assessment__participation=Participation.ACTIVE)
+    return {
+        "counted": _deputies(Q(result__isnull=False)),
+        "published": number_of(public, "assessment__plan", "plan__pk"),
+    }

@@ -1,9 +1,11 @@
 """A list that is closed shows it, takes nothing more, and can be opened again until the year is sealed."""
 
 from collections.abc import Callable
+from datetime import timedelta
 from functools import partial
 
 import pytest
+import time_machine
 from django.test import Client
 from django.urls import reverse
 from django.utils.timezone import localdate, localtime
@@ -141,8 +143,10 @@ def test_lists_without_work_are_closed_in_one_step(people: People, signed_in: Si
         Result.objects.filter(pk=told.pk).update(state=ResultState.ACKNOWLEDGED, notified_at=localtime())
     add_item(assessment=waiting, source="question", problem="走访偏少", by=people.insider)
     refresh(Assessment, [done.pk, waiting.pk])
-    signed_in(people.insider).post(reverse("close_lists"))
-    assert [row.assessment for row in ListClosing.objects.all()] == [done]
+    day = localtime().date()
+    with time_machine.travel(localtime() + timedelta(days=3)):
+        signed_in(people.insider).post(reverse("close_lists"), {"closed_on": day})
+    assert [(row.assessment, localtime(row.closed_at).date()) for row in ListClosing.objects.all()] == [(done, day)]
 
 
 def test_a_problem_that_comes_too_late_stays_in_its_form(

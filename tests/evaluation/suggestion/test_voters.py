@@ -62,3 +62,13 @@ def test_deputy_whose_mandate_has_ended_is_not_offered_to_make_a_suggestion_of_a
     item = add_item(assessment=about, problem="路灯坏了", by=people.insider)
     Mandate.objects.update(ended_on=people.term.started_on)
     assert not allowed(people.deputy, SUGGEST, item)
+
+
+def test_an_item_can_be_raised_anew_when_its_suggestion_is_withdrawn(people: People) -> None:
+    about = make_assessment(make_plan(people.town), people.deputy_mandate)
+    item = add_item(assessment=about, source="question", problem="路灯坏了", by=people.insider)
+    first = suggest_item(item=item, title="关于路灯的建议", proposal="请更换。", by=people.deputy)
+    actions.withdraw(suggestion=first, by=people.deputy)
+    second = suggest_item(item=item, title="关于路灯的建议", proposal="请全部更换。", by=people.deputy)
+    item.refresh_from_db()
+    assert item.taken_up_as == second

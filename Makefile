@@ -112,6 +112,7 @@ bench: setup  # ratios against the limits, each measured in one interleaved run;
 	$(PY) -m tests.bench.duty
 	$(PY) -m tests.bench.points
 	$(PY) -m tests.bench.suggestions
+	$(PY) -m tests.bench.suggestion_import
 	$(PY) -m tests.bench.stations
 	$(PY) -m tests.bench.tables
 	$(PY) -m tests.bench.mishaps

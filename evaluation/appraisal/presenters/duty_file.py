@@ -169,7 +169,9 @@ class DutyFile:
 
     def _handling(self, years: dict[int, FileYear]) -> None:
         raised = suggestions_visible_to(self.reader).filter(signers__mandate=self.mandate, clock_from__isnull=False)
-        for begun, state in raised.values_list("clock_from", "state"):
+        once = raised.exclude(state=SuggestionState.MERGED)  # its signers are on the one that it joined
+        for accepted_on, clock_from, state in once.values_list("accepted_on", "clock_from", "state"):
+            begun = accepted_on or clock_from
             if begun and begun.year in years:
                 years[begun.year].followed += 1
                 years[begun.year].solved += state == SuggestionState.SOLVED

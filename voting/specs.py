@@ -8,18 +8,22 @@ from typing import TYPE_CHECKING, Any
 from django.utils.translation import gettext as _
 
 from voting.errors import InvalidRules
+from voting.kinds import MAX_SUBJECTS, PLAIN_BALLOT, BallotSpec
 from voting.rules import GradingRule
+from voting.scoring import BallotRuleError
+from voting.spec_errors import in_words
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
     from voting.counting import ChannelFigures
+    from voting.outcomes import Outcome
     from voting.rules import Base
     from voting.states import Role
 
 FEWEST_GRADES, MAX_GRADES = 2, 10
 FEWEST_PEOPLE = 2
-MAX_QUESTIONS = 99
+MAX_QUESTIONS = MAX_SUBJECTS
 MAX_REMARK = 300
 
 
@@ -43,7 +47,7 @@ class SecondOfficer:
 
 @dataclass(frozen=True, slots=True)
 class QuestionSpec:
-    """One question. `ref` is the caller's own reference.
+    """One subject; `VoteRules.ballot` says what is asked about it. `ref` is the caller's own reference.
 
     `recused`: how many voters must leave this line blank because it is about themselves; `recused_ref`: who that is on
     the roll. `VoteRules.recused_count` says whether the bases of the percentages include them.
@@ -74,7 +78,8 @@ class RollSpec:
 class VoteRules:
     """The rules of one vote.
 
-    grades         labels, best first
+    grades         labels, best first; none on a ballot of scores
+    ballot         what is marked about each subject, and how scores, ranks and seats follow
     blank_is       how a row without a mark counts: "abstain" or "invalid"
     void_scope     what an invalid row invalidates: the "row" or the whole "ballot"
     k              no figure is about fewer people than this
@@ -96,9 +101,14 @@ class VoteRules:
     remarks: bool = False
     remark_chars: int = 100
     key_cards: bool = False
+    ballot: BallotSpec = PLAIN_BALLOT
 
-    def check(self) -> None:
-        """Raises InvalidRules with the first error."""
+    def check(self, subjects: int | None = None) -> None:
+        """Raises InvalidRules with the first error. `subjects`: how many are on the ballot, once that is known."""
+        try:
+            self.ballot.check(len(self.grades), subjects)
+        except BallotRuleError as error:
+            raise InvalidRules(error=in_words(error)) from None
         for choice, allowed in (
             (self.blank_is, ("abstain", "invalid")),
             (self.void_scope, ("row", "ballot")),
@@ -107,7 +117,10 @@ class VoteRules:
             if choice not in allowed:
                 raise InvalidRules(error=_("This rule does not exist: “%s”.") % choice)
         labels = [label for label in self.grades if label.strip()]
-        if not FEWEST_GRADES <= len(labels) <= MAX_GRADES or len(set(labels)) != len(self.grades):
+        if self.ballot.is_scored:
+            if self.grades or self.grading:
+                raise InvalidRules(error=_("A ballot of scores has no scale and no grading rule. Use bands instead."))
+        elif not FEWEST_GRADES <= len(labels) <= MAX_GRADES or len(set(labels)) != len(self.grades):
             raise InvalidRules(error=_("A scale must have 2 to 10 grades, all different and none blank."))
         counted = {name for step in self.grading.steps for name in step.counts} if self.grading else set[str]()
         if counted - set(self.grades):
@@ -120,16 +133,21 @@ class VoteRules:
             )
 
     def as_facts(self) -> dict[str, Any]:
-        return {
+        stored = {
             **asdict(self),
             "grades": list(self.grades),
             "grading": self.grading.as_facts() if self.grading else None,
+            "ballot": self.ballot.as_json(),
         }
+        if self.ballot.is_plain:  # as the earlier releases stored it
+            del stored["ballot"]
+        return stored
 
     @classmethod
     def from_facts(cls, facts: Mapping[str, Any]) -> VoteRules:
         grading = GradingRule.of(facts["grading"]) if facts["grading"] else None
-        return cls(**{**facts, "grades": tuple(facts["grades"]), "grading": grading})
+        ballot = BallotSpec.of(facts.get("ballot"))
+        return cls(**{**facts, "grades": tuple(facts["grades"]), "grading": grading, "ballot": ballot})
 
 
 @dataclass(frozen=True, slots=True)
@@ -174,7 +192,7 @@ class ZeroReport:
 
 @dataclass(frozen=True, slots=True)
 class QuestionTally:
-    """The signed result of one question."""
+    """The signed result of one line (`voting.kinds`). On a line of scores, `grades[n]` ballots gave n points."""
 
     number: int
     title: str
@@ -188,8 +206,18 @@ class QuestionTally:
 
 
 @dataclass(frozen=True, slots=True)
+class SubjectTally:
+    """The signed result of one subject. `number`, `title` and `ref` are those of its `QuestionSpec`."""
+
+    number: int
+    title: str
+    ref: str
+    outcome: Outcome
+
+
+@dataclass(frozen=True, slots=True)
 class CertifiedTally:
-    """The result that two scrutineers signed."""
+    """The result that two scrutineers signed: `questions` line by line, `subjects` with scores, ranks and seats."""
 
     code: str
     title: str
@@ -202,6 +230,8 @@ class CertifiedTally:
     total: ChannelFigures
     book_sha256: str
     signed_by: tuple[str, ...]
+    ballot: BallotSpec = PLAIN_BALLOT
+    subjects: tuple[SubjectTally, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -88,11 +88,12 @@ def new_round(*, poll: Poll, by: Actor) -> Poll:
 
 
 def _create_questions_and_roll(poll: Poll, questions: Sequence[QuestionSpec], roll: Sequence[RollSpec]) -> None:
-    if not 0 < len(questions) <= MAX_QUESTIONS:
+    rules = poll.vote_rules
+    if rules.ballot.is_plain and not 0 < len(questions) <= MAX_QUESTIONS:
         raise InvalidRules(error=_("A vote must have 1 to 99 questions."))
     if [q.number for q in questions] != list(range(1, len(questions) + 1)):
         raise InvalidRules(error=_("Questions must be numbered 1, 2, 3 and so on."))
-    rules = poll.vote_rules
+    rules.check(len(questions))
     if rules.blank_is == "invalid" and rules.void_scope == "ballot" and any(q.recused for q in questions):
         raise InvalidRules(
             error=_(
@@ -103,7 +104,10 @@ def _create_questions_and_roll(poll: Poll, questions: Sequence[QuestionSpec], ro
     refs = [person.ref for person in roll if person.ref]
     if len(refs) != len(set(refs)):
         raise InvalidRules(error=_("The same person is on the list twice."))
-    Question.objects.bulk_create(Question(poll=poll, **asdict(question)) for question in questions)
+    lines = [question for question in questions for _name in rules.ballot.line_names]
+    Question.objects.bulk_create(
+        Question(poll=poll, **asdict(replace(line, number=number))) for number, line in enumerate(lines, start=1)
+    )
     RollEntry.objects.bulk_create(
         RollEntry(poll=poll, order=order, **asdict(person)) for order, person in enumerate(roll, start=1)
     )

@@ -95,7 +95,10 @@ class Poll(models.Model):
 
 
 class Question(models.Model):
-    """One thing that is rated. `ref`: the reference of whoever prepared the poll."""
+    """One line of the ballot. A subject has a row for each of its lines (`voting.kinds`), all with its title and `ref`.
+
+    `ref`: the reference of whoever prepared the poll.
+    """
 
     poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="questions", db_index=False)
     number = models.PositiveSmallIntegerField(pgettext_lazy("question", "number"))

@@ -41,6 +41,7 @@ INSTALLED_APPS = [
     "workflows",
     "evaluation.public",
     "evaluation.archive",
+    "evaluation.succession",
     "evaluation.appraisal",
     "evaluation.points",
     "evaluation.rectification",

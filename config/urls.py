@@ -34,6 +34,7 @@ pages: list[URLPattern | URLResolver] = [
     path("", include("evaluation.opinion.urls")),
     path("", include("evaluation.rectification.urls")),
     path("", include("evaluation.appraisal.urls")),
+    path("", include("evaluation.succession.urls")),
     path("", include("evaluation.points.urls")),
     path("", include("evaluation.archive.urls")),
     path("", include("evaluation.meeting.urls")),

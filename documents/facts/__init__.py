@@ -42,6 +42,13 @@ from documents.facts.count import (
     ZeroReport,
 )
 from documents.facts.duty import ActivityRow, DutyFile, FileYearRow, PointsRow, PointsSheet, WorkPlan
+from documents.facts.exits import (
+    AcceptanceDecision,
+    AcceptanceNotice,
+    ResignationAdvice,
+    ResignationLetter,
+    TalkMinutes,
+)
 from documents.facts.invitations import Invitation, LeaveRequest, ReplySlip
 from documents.facts.letters import DispatchSheet, StepRow
 from documents.facts.meeting import (
@@ -144,6 +151,11 @@ KINDS: dict[str, Kind] = {
     "work_plan": Kind("年度代表工作计划", WorkPlan, Folder.PLAN, "plan"),
     "points_sheet": Kind("履职积分公布表", PointsSheet, Folder.PLAN, "notice"),
     "duty_file": Kind("履职档案", DutyFile, Folder.REPORT, "report"),
+    "talk_minutes": Kind("约谈记录", TalkMinutes, Folder.FEEDBACK, "feedback"),
+    "resignation_advice": Kind("劝辞意见书", ResignationAdvice, Folder.FEEDBACK, "feedback"),
+    "resignation_letter": Kind("辞职书", ResignationLetter, Folder.FEEDBACK, "feedback", filed=False),
+    "acceptance_decision": Kind("接受辞职的决定", AcceptanceDecision, Folder.FEEDBACK, "feedback"),
+    "acceptance_notice": Kind("接受辞职的公告", AcceptanceNotice, Folder.FEEDBACK, "feedback"),
     "suggestion_sheet": Kind("代表建议表", SuggestionSheet, Folder.PLAN, "notice"),
     "hand_over_list": Kind("代表建议交办清单", HandOverList, Folder.PLAN, "notice"),
     "hand_over_notice": Kind("代表建议交办通知", HandOverNotice, Folder.PLAN, "notice", letter=True),

@@ -157,6 +157,7 @@ class FileKit(models.Model):
 
     congress = models.OneToOneField(Congress, models.PROTECT, related_name="file_kit")
     file = models.FileField(upload_to="kits/%Y")
+    term_number = models.PositiveSmallIntegerField(null=True, blank=True)  # null: the term that ran when it was made
     made_at = models.DateTimeField(auto_now=True)
     made_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
 

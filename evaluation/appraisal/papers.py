@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from django.db.models import Q
 from django.utils import timezone, translation
 
 from documents import zipping
@@ -49,11 +50,13 @@ def _text(summary: Summary) -> str:
     return "，".join(filter(None, (summary.words.rstrip("。"), summary.state)))
 
 
-def all_files(by: Membership, progress: Callable[[int, int], object] = lambda _done, _of: None) -> bytes:
-    """A zip with the duty file of every deputy of the running term, in the order of the roster."""
-    running = mandates_visible_to(by).filter(term__ended_on=None)
+def all_files(
+    by: Membership, progress: Callable[[int, int], object] = lambda _done, _of: None, *, term_number: int | None = None
+) -> bytes:
+    """A zip with the duty file of every deputy of a term, by default the running one, in the order of the roster."""
+    of_term = mandates_visible_to(by).filter(Q(term__number=term_number) if term_number else Q(term__ended_on=None))
     people = list(
-        running.select_related("deputy__congress", "term", "group", "constituency").order_by(
+        of_term.select_related("deputy__congress", "term", "group", "constituency").order_by(
             "group__order", "deputy__pinyin", "pk"
         )
     )

@@ -5,12 +5,12 @@ from django.db.models import Q, QuerySet
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, YearOutcome
 from evaluation.appraisal.states import AppraisalState
 from evaluation.core.models import Job
-from evaluation.points.terms import terms_in
 from evaluation.roster.audiences import READ_APPRAISALS
 from evaluation.roster.lapsing import lapsed
 from evaluation.roster.models import Congress, Mandate, Membership, Term
 from evaluation.roster.seats import not_ended
 from evaluation.roster.states import Role
+from evaluation.roster.terms import terms_in
 
 
 def last_job(congress: Congress) -> Job | None:

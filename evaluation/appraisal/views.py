@@ -7,7 +7,6 @@ from django.db.models import Sum
 from django.http import FileResponse, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
-from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
@@ -18,7 +17,6 @@ from evaluation.appraisal.importers import EarlierResultsImporter, RatingsImport
 from evaluation.appraisal.models import Appraisal, FileKit
 from evaluation.appraisal.presenters.appraisal import AppraisalPage, title_of
 from evaluation.appraisal.presenters.duty_file import DutyFile
-from evaluation.appraisal.presenters.term_change import TermChange
 from evaluation.appraisal.queries import appraisals_of, deputy_appraisals, last_job
 from evaluation.appraisal.tables import AllowancesTable, DeputyAppraisalsTable
 from evaluation.appraisal.transitions import (
@@ -31,11 +29,10 @@ from evaluation.appraisal.transitions import (
     TAKE_RATINGS,
     WORK_OUT,
 )
-from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.papers import send_office_paper, send_paper
-from evaluation.core.tables import as_excel, render_list, wants_excel
+from evaluation.core.tables import render_list
 from evaluation.core.transitions import allowed
-from evaluation.core.views import answer, only_for, only_who_may
+from evaluation.core.views import answer, only_for, only_who_may, year_asked
 from evaluation.duty.queries import people_in
 from evaluation.points.ledger import counts_quickly
 from evaluation.points.queries import is_running
@@ -46,6 +43,7 @@ from evaluation.roster.importing import Importer
 from evaluation.roster.queries import mandates_visible_to
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
+from evaluation.roster.terms import term_of_year
 from evaluation.roster.views.table_imports import receive_table
 
 READERS = READ_APPRAISALS  # see all outcomes; deputies see their own in the duty file
@@ -91,12 +89,13 @@ def appraisals(request: MemberRequest) -> HttpResponse:
     facts = {"appraisals": listed, "begins": BEGIN.role_may(by), "earlier": TableFileForm(prefix="earlier")}
     job = last_job(by.congress)
     facts |= {"job": job if is_running(job) else None, "kit": FileKit.objects.filter(congress=by.congress_id).first()}
+    year = year_asked(request)
+    facts |= {"terms": by.congress.terms.all() if several else (), "term": term_of_year(by.congress_id, year)}
+    initial = {"year": year, "scheme": "halves", "term": request.GET.get("term")}
     return answer(
         request,
         partial(actions.begin_appraisal, congress=by.congress),
-        BeginForm(
-            posted(request), congress=by.congress, initial={"year": timezone.localdate().year, "scheme": "halves"}
-        ),
+        BeginForm(posted(request), congress=by.congress, initial=initial),
         template="appraisal/appraisals.html",
         facts=facts,
         then=lambda appraisal: redirect("appraisal", appraisal.code),
@@ -184,9 +183,11 @@ def _receive(request: MemberRequest, importer: Importer, *, data: bytes, **_othe
 @require_POST
 @only_who_may(MAKE_FILES)
 def make_duty_files(request: MemberRequest) -> HttpResponse:
-    """All duty files at once, for a change of term (换届)."""
-    actions.ask_for_files(congress=request.membership.congress, by=request.membership)
-    return redirect("appraisals")
+    """All duty files of the term with the number `term`."""
+    congress, typed = request.membership.congress, request.POST.get("term", "")
+    term = get_object_or_404(congress.terms, number=typed[:2]) if typed.isdecimal() else None
+    actions.ask_for_files(congress=congress, term=term, by=request.membership)
+    return redirect("term_change" if request.POST.get("from") == "term_change" else "appraisals")
 
 
 @require_safe
@@ -203,19 +204,8 @@ def duty_files_progress(request: MemberRequest) -> HttpResponse:
 def duty_files(request: MemberRequest) -> FileResponse:
     """Download the latest zip, or return 404."""
     kit = get_object_or_404(FileKit, congress=request.membership.congress_id)
-    return FileResponse(kit.file.open("rb"), as_attachment=True, filename="代表履职档案.zip")
-
-
-@require_safe
-@only_who_may(END_ACCOUNTS)
-def term_change(request: MemberRequest) -> HttpResponse:
-    """Show the end-of-term checklist. `?format=xlsx` exports the open items."""
-    page = TermChange(request.membership)
-    if wants_excel(request):
-        title = _("End-of-term handover list")
-        return leave_to_worker(request, title, sum(page.counts.values())) or as_excel(title, *page.sheet())
-    kit = FileKit.objects.filter(congress=request.membership.congress_id).first()
-    return render(request, "appraisal/term_change.html", {"page": page, "kit": kit})
+    term = f"第{kit.term_number}届" if kit.term_number else ""
+    return FileResponse(kit.file.open("rb"), as_attachment=True, filename=f"{term}代表履职档案.zip")
 
 
 @require_POST
@@ -223,4 +213,4 @@ def term_change(request: MemberRequest) -> HttpResponse:
 def end_old_accounts(request: MemberRequest) -> HttpResponse:
     ended = actions.end_old_accounts(congress=request.membership.congress, by=request.membership)
     messages.success(request, ngettext("%d role has ended.", "%d roles have ended.", ended) % ended)
-    return redirect("term_change")
+    return redirect("by_elections" if request.GET.get("from") == "by_elections" else "term_change")

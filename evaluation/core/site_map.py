@@ -32,6 +32,7 @@ class MenuArea:
 
 EVALUATION = MenuArea(pgettext_lazy("menu", "Evaluation"), order=20)
 DUTIES = MenuArea(pgettext_lazy("menu", "Duties"), order=30)
+DEPUTIES = MenuArea(_("Deputies"), order=60)
 BESIDE_NAME = None  # instead of an area: the menu under the reader's name
 
 

@@ -17,10 +17,11 @@ from evaluation.core.wording import labelled
 from evaluation.duty.models import DutyYear
 from evaluation.duty.queries import SUMS_OF_YEARS
 from evaluation.duty.states import ActivityState
-from evaluation.roster.models import Congress, Term
+from evaluation.roster.models import Congress
 from evaluation.roster.presenters.composition import Line, Part, parts_of, per_cent
 from evaluation.roster.queries.composition import composition_of
 from evaluation.roster.states import Level
+from evaluation.roster.terms import counted_in, term_of_year
 from evaluation.station.models import Reception, Station, StationYear
 from evaluation.suggestion.figures import Figures
 from evaluation.suggestion.models import Suggestion
@@ -39,16 +40,15 @@ class Chapter:
     count: Callable[[Congress, int], Iterable[Part]]
 
 
-def _composition(congress: Congress, _year: int) -> Iterator[Part]:
-    term = Term.objects.filter(congress=congress).order_by("-number").first()
-    if term is not None:
-        made_of = composition_of(term)
+def _composition(congress: Congress, year: int) -> Iterator[Part]:
+    if term := term_of_year(congress.pk, year):
+        made_of = composition_of(term, year)
         if made_of.people:
             lines = [
                 Line(pgettext("how many", "People"), made_of.people, ""),
                 Line(_("Mandates"), made_of.mandates, ""),
             ]
-            yield Part(_("Deputies"), lines)
+            yield Part(_("The deputies of term %(number)s") % {"number": term.number}, lines)
             yield from parts_of(made_of)
 
 
@@ -87,7 +87,8 @@ def _suggestions(congress: Congress, year: int) -> Iterator[Part]:
 
 def _stations(congress: Congress, year: int) -> Iterator[Part]:
     stations = Station.objects.filter(congress=congress)
-    sums = stations.aggregate(all=Count("pk", distinct=True), people=Count("deputies__deputy", distinct=True))
+    people = Count("deputies__deputy", distinct=True, filter=counted_in(congress.pk, year, "deputies"))
+    sums = stations.aggregate(all=Count("pk", distinct=True), people=people)
     if not sums["all"]:
         return
     held = _receptions(congress).filter(activity__begins_at__year=year).count()

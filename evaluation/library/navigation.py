@@ -5,10 +5,11 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.core.search import TextSearch
 from evaluation.core.site_map import (
     BESIDE_NAME,
+    Chapter,
     Hit,
+    add_guide,
     add_menu_entry,
     add_search,
-    link_guide,
 )
 from evaluation.library.models import Text, TextWords
 from evaluation.library.queries import texts_visible_to
@@ -30,4 +31,4 @@ def hit(text: Text) -> Hit:
 
 add_menu_entry(BESIDE_NAME, "library", _("Library"), EVERYBODY, order=10)
 add_search(_("Library"), "library", search, hit, order=70, texts=texts)
-link_guide("write-a-good-suggestion", paths=["library"])
+add_guide(Chapter.ALL_YEAR, "use-the-library", order=55, paths=["library"])

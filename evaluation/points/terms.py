@@ -3,17 +3,7 @@
 from datetime import date, timedelta
 
 from evaluation.duty.mandates import span_of
-from evaluation.roster.models import Mandate, Term
-
-
-def terms_between(congress_id: int, first: date, last: date, *, since: date | None = None) -> list[Term]:
-    """The terms that ran on any of these days. The one with most days (from `since`, if given) comes first."""
-    terms = Term.objects.filter(congress=congress_id, started_on__lte=last).exclude(ended_on__lt=first)
-    return sorted(terms, key=lambda term: max(term.started_on, since or first) - min(term.ended_on or last, last))
-
-
-def terms_in(congress_id: int, year: int) -> list[Term]:
-    return terms_between(congress_id, date(year, 1, 1), date(year, 12, 31))
+from evaluation.roster.models import Mandate
 
 
 def months_served(mandate: Mandate, year: int) -> int:

@@ -1,12 +1,14 @@
 from functools import reduce
 from operator import or_
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.urls import reverse
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.site_map import (
     BESIDE_NAME,
+    DEPUTIES,
     Chapter,
     Hit,
     MenuArea,
@@ -18,7 +20,8 @@ from evaluation.core.tables import by_name
 from evaluation.core.wording import join_words
 from evaluation.roster.audiences import LEADERS, OFFICE
 from evaluation.roster.models import Mandate, Membership
-from evaluation.roster.queries import latest_term, listed_mandates
+from evaluation.roster.queries import mandates_visible_to
+from evaluation.roster.seats import has_ended
 from evaluation.roster.states import Role
 
 LOOKUPS = (*by_name("deputy__"), "deputy__employer_title__contains", "constituency__name__contains")
@@ -26,16 +29,20 @@ LOOKUPS = (*by_name("deputy__"), "deputy__employer_title__contains", "constituen
 
 def search(by: Membership, typed: str) -> QuerySet[Mandate]:
     asked = reduce(or_, (Q(**{lookup: typed}) for lookup in LOOKUPS))
-    own = listed_mandates(by, latest_term(by)).filter(asked, deputy__congress=by.congress_id)  # not the whole city
-    return own.select_related("deputy", "group", "constituency")
+    seen = mandates_visible_to(by)
+    later = seen.filter(deputy=OuterRef("deputy"), term__number__gt=OuterRef("term__number"))
+    own = seen.filter(asked, ~Exists(later), deputy__congress=by.congress_id)  # not the whole city
+    serving_first = own.order_by(F("ended_on").desc(nulls_first=True), "group__order", "pk")
+    return serving_first.select_related("deputy", "group", "constituency", "term")
 
 
 def hit(mandate: Mandate) -> Hit:
-    where = join_words(part for part in (mandate.group, mandate.constituency) if part)
+    former = gettext("former deputy, term %(number)s") % {"number": mandate.term.number} if has_ended(mandate) else ""
+    where = join_words(part for part in (former, mandate.group, mandate.constituency) if part)
     return Hit(mandate.deputy.distinct_name, reverse("deputy", args=[mandate.deputy_id]), where)
 
 
-add_menu_entry(MenuArea(_("Deputies"), order=60), "deputies", _("Deputies"), LEADERS | OFFICE)
+add_menu_entry(DEPUTIES, "deputies", _("Deputies"), LEADERS | OFFICE)
 add_menu_entry(MenuArea(_("Settings"), order=90), "settings", _("Settings"), {Role.ADMINISTRATOR})
 add_menu_entry(BESIDE_NAME, "settings", _("Settings"), {Role.ORGANISER}, order=90)
 add_search(_("Deputies"), "deputies", search, hit, order=10)

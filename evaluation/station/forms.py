@@ -5,6 +5,7 @@ from secrets import token_hex
 from typing import Any
 
 from django import forms
+from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
@@ -60,14 +61,7 @@ class StationForm(forms.Form):
         self.fields["group"].queryset = DeputyGroup.objects.filter(congress=by.congress_id)  # type: ignore[attr-defined]
 
     def clean_names(self) -> list[Mandate]:
-        names = {name for name in BETWEEN_NAMES.split(self.cleaned_data["names"]) if name}
-        bare = {name.partition("（")[0] for name in names}
-        known = list(_running(self.by).filter(deputy__name__in=bare).order_by("pk"))
-        alike = {name: [one for one in known if name in (one.deputy.name, one.deputy.distinct_name)] for name in names}
-        if unknown := sorted(name for name, found in alike.items() if len({one.deputy_id for one in found}) != 1):
-            words = _("Not found, or shared by several deputies: %(names)s. Enter names as they appear on the roster.")
-            raise forms.ValidationError(words, params={"names": join_words(unknown)})
-        return [found[0] for found in alike.values()]
+        return mandates_named(self.cleaned_data["names"], _running(self.by))
 
     def clean(self) -> dict[str, Any]:
         data = super().clean() or {}
@@ -75,6 +69,18 @@ class StationForm(forms.Form):
         chosen = {one.deputy_id: one for one in _running(self.by).filter(group=group)} if group else {}
         chosen |= {one.deputy_id: one for one in data.pop("names", ())}
         return data | {"deputies": list(chosen.values())}
+
+
+def mandates_named(typed: str, among: QuerySet[Mandate]) -> list[Mandate]:
+    """One mandate for each of the names. Raises ValidationError."""
+    names = dict.fromkeys(name for name in BETWEEN_NAMES.split(typed) if name)
+    bare = {name.partition("（")[0] for name in names}
+    known = list(among.filter(deputy__name__in=bare).select_related("deputy").order_by("pk"))
+    alike = {name: [row for row in known if name in (row.deputy.name, row.deputy.distinct_name)] for name in names}
+    if unknown := sorted(name for name, rows in alike.items() if len({row.deputy_id for row in rows}) != 1):
+        words = _("Not found, or shared by several deputies: %(names)s. Enter names as they appear on the roster.")
+        raise forms.ValidationError(words, params={"names": join_words(unknown)})
+    return [rows[0] for rows in alike.values()]
 
 
 def _running(by: Membership) -> Any:

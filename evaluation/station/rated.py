@@ -3,14 +3,17 @@
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
+from functools import reduce
+from operator import or_
 
-from django.db.models import Count
+from django.db.models import Count, Q
 from django.utils import timezone
 
 from evaluation.core.calendar import working_days_from
 from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Attendance, Record
 from evaluation.duty.states import THERE, ActivityState, RecordState
+from evaluation.roster.terms import counted_in
 from evaluation.station.models import Equipment, Reception, Station, StationYear
 from evaluation.station.queries import RuleBook, deadline_in
 from evaluation.station.stars import Line, Share, points_of, scheme, stars_of, total_of
@@ -28,14 +31,19 @@ Books = dict[int, RuleBook]  # station → its congress's rules
 def shares_of(stations: Collection[Station], year: int) -> dict[int, Shares]:
     """Map station ID → line code → share achieved, with as many queries for one station as for many."""
     found: dict[int, Shares] = {one.pk: {"keeper": Share(int(one.keeper_id is not None), 1)} for one in stations}
-    people = Counter(Station.deputies.through.objects.filter(station__in=found).values_list("station", flat=True))
+    offices = {station.congress_id for station in stations}
+    counted = reduce(or_, (counted_in(congress_id, year, "mandate") for congress_id in offices), Q(pk__in=[]))
+    links = Station.deputies.through.objects.filter(counted, station__in=found)
+    teams: dict[int, set[int]] = defaultdict(set)
+    for station_id, mandate_id in links.values_list("station", "mandate"):
+        teams[station_id].add(mandate_id)
     deeds = _deputies_who(found, year)
     by_congress = {pk: RuleBook(pk) for pk in {station.congress_id for station in stations}}
     books = {station.pk: by_congress[station.congress_id] for station in stations}
     days, heard = _days(books, year), _heard(books, year)
     for pk, shares in found.items():
-        shares["assigned"] = Share(people[pk], people[pk])
-        shares.update({line: Share(len(deeds[pk, line]), people[pk]) for line in DEEDS})
+        shares["assigned"] = Share(len(teams[pk]), len(teams[pk]))
+        shares.update({line: Share(len(deeds[pk, line] & teams[pk]), len(teams[pk])) for line in DEEDS})
         shares.update(days[pk] | heard[pk])
         shares["heard"] = Share(heard[pk]["heard"].done, days[pk]["receptions"].done)
     return found

@@ -31,6 +31,7 @@ from evaluation.roster.models import Mandate, VoterRep
 from evaluation.roster.read_for import read_for
 from evaluation.station import actions as station
 from evaluation.station.rules import Rules
+from evaluation.succession.actions import exits, seats
 from evaluation.suggestion import actions as suggestion
 from evaluation.suggestion.schemes import presets as suggestion_presets
 from tests.evaluation.result.sheets import signed_sheet
@@ -186,6 +187,12 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         roster.make_personal_link: {"user": lambda row: row.memberships.filter(role="deputy").earliest("pk").user},
         roster.open_term: {"number": 16},
         roster.set_office: {"contact": "何清"},
+        exits.correct_step: {"people": "祝溪", "text": "已约谈"},
+        exits.open_case: {"grounds": ["health"]},
+        exits.set_grounds: {"used": ["health"]},
+        seats.change_term: {"number": 16, "started_on": today + timedelta(days=1)},
+        seats.record_by_election: {"elected_on": today, "namesake": True},
+        seats.restaff_stations: {"teams": {}},
         station.add_station: desk,
         station.edit_station: desk,
         station.pass_on: {"department": world.cast.lead_unit.department},

@@ -32,12 +32,16 @@ from evaluation.report.actions import open_report, submit_report
 from evaluation.report.models import DutyReport
 from evaluation.result.actions import feed_back, raise_objection
 from evaluation.result.models import Publication, Result, Talk
-from evaluation.roster.models import Constituency, VoterRep
+from evaluation.roster.models import Constituency, Mandate, VoterRep
 from evaluation.station import actions as station
 from evaluation.station.models import Concern, Station
+from evaluation.succession.actions import exits
+from evaluation.succession.actions.seats import record_by_election
+from evaluation.succession.models import ByElection, ExitCase, ExitStep
 from evaluation.suggestion import actions as suggestion
 from evaluation.suggestion.models import Suggestion
 from tests import factories
+from tests.people import make_deputy
 from tests.walker.cycle import Cycle, update
 
 
@@ -149,6 +153,25 @@ class World(Cycle):
     @cached_property
     def appraisal_objection(self) -> AppraisalObjection:
         return self.deputy_appraisal.appraisal.objections.create(mandate=self.people.other_mandate, words="漏记")
+
+    # -- resignations and by-elections
+
+    def _make_seat(self) -> Mandate:
+        return make_deputy(self.people.town, self.people.term, f"路{Mandate.objects.count()}")
+
+    @cached_property
+    def exit_case(self) -> ExitCase:
+        return exits.open_case(mandate=self._make_seat(), grounds=["health"], by=self.by)
+
+    @cached_property
+    def exit_step(self) -> ExitStep:
+        case = exits.open_case(mandate=self._make_seat(), grounds=["health"], by=self.by)
+        return exits.record_talk(case=case, people="祝溪", text="已约谈", by=self.by)
+
+    @cached_property
+    def by_election(self) -> ByElection:
+        vacancy = update(self._make_seat(), ended_on=self.today)
+        return record_by_election(mandate=vacancy, name=f"补{vacancy.pk}", elected_on=self.today, by=self.by)
 
     # -- suggestions and stations
 

@@ -33,9 +33,9 @@ from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
 from evaluation.points.ledger import count_year, counts_quickly
 from evaluation.points.queries import table_of
-from evaluation.points.terms import terms_in
 from evaluation.points.wording import number
 from evaluation.roster.models import Congress, Membership, Term
+from evaluation.roster.terms import terms_in
 
 MOST_NAMED = 5
 

@@ -12,22 +12,28 @@ from evaluation.appraisal.transitions import (
 from evaluation.core import jobs
 from evaluation.core.models import Job
 from evaluation.core.transitions import Logged, action
-from evaluation.roster.models import Congress, Membership
+from evaluation.roster.models import Congress, Membership, Term
+from evaluation.roster.queries import latest_term
+from evaluation.roster.terms import term_of_year
 
 
 @action(MAKE_FILES)
-def ask_for_files(*, congress: Congress, by: Membership) -> Logged[Job]:
-    """Enqueue a job to generate all deputies' duty files."""
-    key = f"appraisal:files:{congress.pk}:{timezone.now():%Y%m%d%H%M%S}"
-    return Logged(jobs.enqueue(kind="appraisal.files", key=key, congress_id=congress.pk, facts={"by": by.pk}), None)
+def ask_for_files(*, congress: Congress, by: Membership, term: Term | None = None) -> Logged[Job]:
+    """Enqueue a job to generate the duty files of a term's deputies, by default of this year's term."""
+    term = term or term_of_year(congress.pk, timezone.localdate().year) or latest_term(by)
+    asked = {"by": by.pk, "term": term.number if term else None}
+    key = f"appraisal:files:{congress.pk}:{asked['term']}:{timezone.now():%Y%m%d%H%M%S}"
+    return Logged(jobs.enqueue(kind="appraisal.files", key=key, congress_id=congress.pk, facts=asked), None)
 
 
 @action(MAKE_FILES)
-def store_duty_files(*, congress: Congress, data: bytes, by: Membership) -> Logged[FileKit]:
+def store_duty_files(
+    *, congress: Congress, data: bytes, by: Membership, term_number: int | None = None
+) -> Logged[FileKit]:
     """Store the zip for download, replacing the previous one. It is not an archival record."""
     kit = FileKit.objects.filter(congress=congress).first() or FileKit(congress=congress)
     kit.file.delete(save=False)
-    kit.made_by = by
+    kit.made_by, kit.term_number = by, term_number
     kit.file.save(f"duty-files-{congress.code}.zip", ContentFile(data), save=False)
     kit.save()
     return Logged(kit, {"size": len(data)})

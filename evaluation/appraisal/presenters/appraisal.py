@@ -15,9 +15,9 @@ from evaluation.core.recording import recordings_of
 from evaluation.duty.models import Record
 from evaluation.duty.states import UNDECIDED
 from evaluation.points.models import YearScore
-from evaluation.points.terms import terms_in
 from evaluation.points.wording import number
 from evaluation.result.models import Result
+from evaluation.roster.terms import terms_in
 
 
 def title_of(appraisal: Appraisal, *, with_term: bool | None = None) -> str:

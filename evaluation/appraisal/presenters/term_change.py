@@ -1,5 +1,6 @@
-"""The change of term (换届) page: the outgoing term's duty files, open items and accounts to end."""
+"""What an outgoing term leaves behind: open cases with their deadlines, and roles to end."""
 
+from collections.abc import Iterator
 from typing import Any
 
 from django.db.models import QuerySet
@@ -14,8 +15,12 @@ from evaluation.rectification.queries import DONE
 from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.rectification.states import ItemState
 from evaluation.roster.models import Membership, Term
+from evaluation.station import queries as station_queries
+from evaluation.station.models import Concern
+from evaluation.station.states import WAITING
+from evaluation.suggestion.deadlines import due_on as suggestion_due_on
 from evaluation.suggestion.models import Suggestion
-from evaluation.suggestion.queries import listed
+from evaluation.suggestion.queries import RuleBook, listed
 from evaluation.suggestion.queries import visible_to as suggestions_visible_to
 from evaluation.suggestion.states import State
 
@@ -35,8 +40,12 @@ class TermChange:
         return suggestions_visible_to(self.by).filter(state__in=UNDER_WAY).order_by("pk")
 
     @cached_property
+    def concerns(self) -> QuerySet[Concern]:
+        return station_queries.concerns_visible_to(self.by).filter(state__in=WAITING).order_by("pk")
+
+    @cached_property
     def counts(self) -> dict[str, int]:
-        return {"items": self.items.count(), "suggestions": self.suggestions.count()}
+        return {"items": self.items.count(), "suggestions": self.suggestions.count(), "concerns": self.concerns.count()}
 
     @cached_property
     def running(self) -> Term | None:
@@ -55,9 +64,20 @@ class TermChange:
             [name, _("Rectification"), problem, str(ItemState(state).label), due_on, ""]
             for name, problem, state, due_on in read
         ]
+        return heading, [*items, *self._suggestion_rows(), *self._concern_rows()]
+
+    def _suggestion_rows(self) -> Iterator[list[Value]]:
+        book = RuleBook(self.by.congress_id)
         under_way: Any = listed(self.suggestions)  # `listed` adds annotations
-        suggestions: list[list[Value]] = [
-            [one.first_signer, _("Suggestion"), one.title, one.get_state_display(), one.promised_on, ""]
-            for one in under_way
-        ]
-        return heading, items + suggestions
+        for case in under_way:
+            due = case.promised_on or suggestion_due_on(case, book.on(case.clock_from))
+            yield [case.first_signer, _("Suggestion"), case.title, case.get_state_display(), due, ""]
+
+    def _concern_rows(self) -> Iterator[list[Value]]:
+        """By receipt number: the list goes through many hands, and a voter's words do not."""
+        book = station_queries.RuleBook(self.by.congress_id)
+        for concern in self.concerns:
+            name = concern.addressed_to.deputy.distinct_name if concern.addressed_to else ""
+            matter = f"{concern.station.name} {_('Receipt number')} {concern.number}"
+            due = station_queries.due_on(concern, book.on(concern.clock_from))
+            yield [name, _("Voter's concern"), matter, concern.get_state_display(), due, ""]

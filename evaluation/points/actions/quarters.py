@@ -18,10 +18,11 @@ from evaluation.points.models import Entry, Quarter, QuarterLine
 from evaluation.points.queries import attendance_in, counted_mandates, table_of
 from evaluation.points.rules import LEAST_MONTHS, ZERO, ranks_of
 from evaluation.points.sealing import seal
-from evaluation.points.terms import months_served, terms_between
+from evaluation.points.terms import months_served
 from evaluation.points.transitions import ASK_TO_PUBLISH, COUNT, PUBLISH, SHOW
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Role
+from evaluation.roster.terms import terms_between
 
 LAST = 4  # the fourth quarter's total is the year's total
 CHECK = gettext_noop("Check your points for quarter %(quarter)s of %(year)s. They will be published after %(date)s.")

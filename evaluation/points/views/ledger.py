@@ -16,12 +16,12 @@ from evaluation.points.presenters.deputy import DeputyPage
 from evaluation.points.presenters.years import YearTab, year_label
 from evaluation.points.queries import is_running, last_job, scores_visible_to, table_of
 from evaluation.points.tables import ScoresTable
-from evaluation.points.terms import terms_in
 from evaluation.points.transitions import COUNT
 from evaluation.roster.models import Mandate, Membership, Term
 from evaluation.roster.queries import mandates_visible_to
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
+from evaluation.roster.terms import terms_in
 
 READERS = (Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER, Role.DEPUTY)
 

@@ -4,7 +4,8 @@ from collections import Counter
 from dataclasses import dataclass
 
 from evaluation.roster.models import Mandate, Term
-from evaluation.roster.seats import not_ended
+from evaluation.roster.seats import not_ended, seated
+from evaluation.roster.terms import counting_day
 
 PARTY = "中共党员"  # how rosters write a member of the CPC; everybody else is counted beside them
 
@@ -27,10 +28,11 @@ class Composition:
     township: Counter[str]
 
 
-def composition_of(term: Term) -> Composition:
-    """The composition of a term's running mandates, in one query."""
+def composition_of(term: Term, year: int | None = None) -> Composition:
+    """The composition of a term at the end of a year, or else now or when it ended. One query."""
+    counted = seated(counting_day(term, year)) if year or term.ended_on else not_ended()
     rows = list(
-        Mandate.objects.filter(not_ended(), term=term)
+        Mandate.objects.filter(counted, term=term)
         .order_by("group__order", "pk")
         .values_list(
             "deputy_id",

@@ -17,7 +17,7 @@ from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.audiences import READ_DUTY_FILES
 from evaluation.roster.forms.deputies import AddDeputyForm, DeputyForm, EndMandateForm, LeaveForm, MoveForm
-from evaluation.roster.models import Deputy, Mandate
+from evaluation.roster.models import Deputy, Mandate, Term
 from evaluation.roster.presenters.composition import parts_of
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.seats import has_ended, not_ended
@@ -27,18 +27,22 @@ from evaluation.roster.tables import DeputiesTable
 
 @require_safe
 def deputies(request: MemberRequest) -> HttpResponse:
-    """The deputies of the running term, by group. The Excel file holds those whose mandates run."""
+    """The deputies of the latest term, or of `?term=`, by group. For a running term the file has those who serve."""
     by = request.membership
-    term = queries.latest_term(by)
+    terms = list(Term.objects.filter(congress=by.congress_id).order_by("-number"))
+    term = next((term for term in terms if str(term.number) == request.GET.get("term")), next(iter(terms), None))
     group = request.GET.get("group", "")
     mandates = queries.listed_mandates(by, term, group=group)
-    table = DeputiesTable(mandates.filter(not_ended()) if wants_excel(request) else mandates)
+    table = DeputiesTable(
+        mandates.filter(not_ended()) if wants_excel(request) and term and not term.ended_on else mandates
+    )
     for column in queries.empty_columns(mandates):
         table.columns.hide(column)
     if not queries.reads_personal_data(by):
         table.columns.hide("remark")  # the reasons for leave and for the end of a mandate
     facts = {
         "term": term,
+        "terms": terms,
         "groups": queries.groups_visible_to(by),
         "group": group,
         "may_change": transitions.IMPORT.role_may(by),

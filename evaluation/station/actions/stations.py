@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.models import Congress, Mandate, Membership
+from evaluation.roster.seats import not_ended
 from evaluation.station.errors import NameTaken
 from evaluation.station.models import Equipment, LocalRules, Station
 from evaluation.station.rules import Rules
@@ -57,5 +58,5 @@ def _save(station: Station, facts: Facts) -> Station:
     for name in ("name", "address", "phone", "hours", "keeper"):
         setattr(station, name, facts[name])
     station.save()
-    station.deputies.set(facts["deputies"])
+    station.deputies.set([*facts["deputies"], *station.deputies.exclude(not_ended())])  # for the figures of past years
     return station

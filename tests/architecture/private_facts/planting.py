@@ -29,6 +29,7 @@ from evaluation.roster.actions import grant_leave
 from evaluation.roster.models import Deputy, Membership, User
 from evaluation.roster.states import Level, Role
 from evaluation.station import actions as stations
+from evaluation.succession.actions import exits
 from evaluation.suggestion import actions as suggestions
 from tests.evaluation.result.sheets import signed_sheet
 from tests.factories import make_assessment, make_department, make_plan, make_station, make_suggestion
@@ -46,6 +47,7 @@ UNTOLD, TOLD, SHEET, WORDS, UNREAD, SHARED, RECORDED, TALK, REPORT, PLAN, OPINIO
     f"QZ{number}X" for number in range(10, 23)
 )
 BAND, CONFIDENTIAL, NOTE, VOTER, FINAL, SUPPLEMENT = (f"QZ{number}X" for number in range(30, 36))
+EXIT = "QZ47X"
 UNTOLD_VOTES, TOLD_VOTES, POINTS, TOTAL = "8467", "7391", "613.57", "529.43"
 DEPUTY_PHONE, VOTER_PHONE = "13977391846", "13955284617"
 MARKERS = {
@@ -57,6 +59,7 @@ MARKERS = {
     "Ballot comments that are unread or held back": (UNREAD,),
     "Ballot comments that were shared": (SHARED,),
     "A talk and its scans": (TALK,),
+    "A case of talk and resignation, with its papers": (EXIT,),
     "A draft report": (REPORT,),
     "A draft plan": (PLAN,),
     "An opinion that was set aside": (OPINION,),
@@ -161,6 +164,7 @@ class MarkedYear:
         self._concern()
         live_a_year(self.world)
         self._scores()
+        self._exit_case()
         grant_leave(mandate=self.subject.mandate, reason=text(PARTY), by=self.office)
         ask_for_files(congress=self.congress, by=self.office)
         ask_for_kit(meeting=self.subject.agenda_items.get().meeting, by=self.office)
@@ -228,6 +232,12 @@ class MarkedYear:
         station.save()
         concern = stations.hear(station=station, text=text(VOTER), phone=VOTER_PHONE, by=keeper).concern
         stations.pass_on(concern=concern, department=self.member("unit").department, words=text(NOTE), by=keeper)
+
+    def _exit_case(self):
+        by, words = self.office, text(EXIT)
+        case = exits.open_case(mandate=self.subject.mandate, grounds=["health"], details=words, by=by)
+        clerk = recording(by, on=timezone.localdate(), note=words, scans=[scan(EXIT)])
+        exits.record_talk(case=case, people=words, text=words, by=clerk)
 
     def _scores(self):
         mandate, year = self.subject.mandate, timezone.localdate().year

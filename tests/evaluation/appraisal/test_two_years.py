@@ -3,9 +3,11 @@
 from datetime import date, timedelta
 
 import pytest
+import time_machine
 from django.db.models import Sum
 
 from evaluation.appraisal.models import DeputyAppraisal, YearOutcome
+from evaluation.figures.statistics import all_parts
 from evaluation.points.models import Entry, YearScore
 from tests.two_years import YEARS, live_two_years
 
@@ -41,9 +43,27 @@ def band_of(world, seat, year):
     return "80分以上" if points_of(kinds) >= 80 else "60分至80分" if points_of(kinds) >= 60 else "不满60分"
 
 
+def statistics_of(world, year):
+    """The term with most days of the year, as it stood shortly before its or the year's end; and who came."""
+    days = [date(year, 1, 1) + timedelta(days=number) for number in range(365)]
+    terms = [world.serving(day)[0].term for day in days]
+    term = max(set(terms), key=terms.count)
+    last = [day for day, number in zip(days, terms, strict=True) if number == term][-2]
+    kinds = [deed.kind for deed in world.deeds if deed.day.year == year]
+    came, excused, absent = (
+        kinds.count("session") + kinds.count("research"),
+        kinds.count("leave"),
+        kinds.count("absent"),
+    )
+    return {
+        f"第{term}届代表": [len(world.serving(last))] * 2,
+        f"受邀{came + excused + absent}人次": [came, excused, absent],
+    }
+
+
 @pytest.mark.django_db
 @pytest.mark.parametrize("seed", [1, 5])
-def test_points_and_appraisals_equal_a_naive_count(seed):
+def test_points_appraisals_and_statistics_equal_a_naive_count(seed):
     world, poor = live_two_years(seed), {"一票否决", "不满60分"}
     expected = {}
     for year in YEARS:
@@ -66,3 +86,8 @@ def test_points_and_appraisals_equal_a_naive_count(seed):
     assert not expected
     assert Entry.objects.filter(turn__gt=0).exists(), "nothing was corrected"
     assert len({band for _mandate, _year, band, *_rest in rows}) >= 4
+    for year in YEARS:
+        with time_machine.travel("2027-01-06"):
+            shown = {part.title: [line.count for line in part.lines] for part in all_parts(world.congress, year)}
+        counted = statistics_of(world, year)
+        assert {title: shown.get(title) for title in counted} == counted

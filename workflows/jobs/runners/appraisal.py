@@ -10,5 +10,6 @@ from workflows.jobs.work import Work
 @runner("appraisal.files", style=Style.LONG)
 def make_files(work: Work) -> Ending | None:
     by = Membership.objects.select_related("user", "congress").get(pk=work.facts["by"])
-    data = all_files(by, work.progress)
-    return lambda: store_duty_files(congress=by.congress, data=data, by=by)
+    number = work.facts.get("term")
+    data = all_files(by, work.progress, term_number=number)
+    return lambda: store_duty_files(congress=by.congress, data=data, term_number=number, by=by)

@@ -1,0 +1,37 @@
+"""Which term a year belongs to. The year of a change of term (换届) has two, and its figures are the longer one's."""
+
+from datetime import date, timedelta
+
+from django.db.models import Q
+from django.utils import timezone
+
+from evaluation.roster.models import Term
+from evaluation.roster.seats import seated
+
+
+def terms_between(congress_id: int, first: date, last: date, *, since: date | None = None) -> list[Term]:
+    """The terms that ran on any of these days. The one with most days (from `since`, if given) comes first."""
+    terms = Term.objects.filter(congress=congress_id, started_on__lte=last).exclude(ended_on__lt=first)
+    return sorted(terms, key=lambda term: max(term.started_on, since or first) - min(term.ended_on or last, last))
+
+
+def terms_in(congress_id: int, year: int) -> list[Term]:
+    return terms_between(congress_id, date(year, 1, 1), date(year, 12, 31))
+
+
+def term_of_year(congress_id: int, year: int) -> Term | None:
+    return next(iter(terms_in(congress_id, year)), None)
+
+
+def counting_day(term: Term, year: int | None = None) -> date:
+    """The day on which a term's deputies are counted: its last in the year, or today if that is earlier."""
+    last = term.ended_on - timedelta(days=1) if term.ended_on else date.max
+    return max(min(last, date(year, 12, 31) if year else date.max, timezone.localdate()), term.started_on)
+
+
+def counted_in(congress_id: int, year: int, mandate: str = "") -> Q:
+    """Selects the mandates that a year's figures count. `mandate`: the path to them."""
+    term = term_of_year(congress_id, year)
+    if term is None:
+        return Q(pk__in=[])
+    return Q(**{f"{mandate}__term" if mandate else "term": term}) & seated(counting_day(term, year), mandate)

@@ -1,0 +1,1 @@
+"""Actions on exit cases, by-elections and the change of term."""

@@ -1,0 +1,146 @@
+"""Seats change hands: one in a by-election (补选), all in a change of term (换届)."""
+
+from collections import Counter
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from datetime import date, timedelta
+
+from django.db import transaction
+from django.db.models import ProtectedError
+from django.utils import timezone
+from django.utils.formats import date_format
+from django.utils.translation import gettext as _
+
+from evaluation.core.errors import DayInFuture, DayTooEarly
+from evaluation.core.transitions import Logged, action
+from evaluation.duty.actions import edit_activity
+from evaluation.duty.errors import NobodyInvited
+from evaluation.duty.models import Activity, Attendance
+from evaluation.duty.states import ActivityState, Presence
+from evaluation.roster.actions import add_deputy, close_term, open_term
+from evaluation.roster.models import Congress, Deputy, Mandate, Membership, Term
+from evaluation.roster.saving import mark_namesakes
+from evaluation.roster.seats import has_ended, holds_seat
+from evaluation.roster.states import Level
+from evaluation.station.models import Station
+from evaluation.succession import transitions
+from evaluation.succession.errors import HoldsASeat
+from evaluation.succession.models import ByElection
+from evaluation.succession.staffing import understaffed
+
+
+@action(transitions.BY_ELECT)
+def record_by_election(
+    *,
+    mandate: Mandate,
+    name: str,
+    elected_on: date,
+    by: Membership,
+    deputy: Deputy | None = None,
+    namesake: bool = False,
+) -> Logged[ByElection]:
+    """Enter the successor to a vacant seat, with its level, constituency and group.
+
+    `deputy`: the successor is on the roster already. Raises NameOnRoster, HoldsASeat, DayInFuture, DayTooEarly.
+    """
+    if elected_on > timezone.localdate():
+        raise DayInFuture(day=date_format(elected_on))
+    if mandate.ended_on and elected_on < mandate.ended_on:
+        vacant = _("That is the day on which the seat fell vacant.")
+        raise DayTooEarly(day=date_format(elected_on), first=date_format(mandate.ended_on), event=vacant)
+    if deputy is None:
+        level, is_new = Level(mandate.level), True
+        successor = add_deputy(
+            congress=by.congress, name=name, level=level, started_on=elected_on, namesake=namesake, by=by
+        )
+    else:
+        successor, is_new = Mandate.objects.get_or_create(deputy=deputy, term=mandate.term, level=mandate.level)
+        if not is_new and not _could_succeed(successor, mandate):
+            raise HoldsASeat(name=deputy.distinct_name)
+    former_start, successor.started_on = successor.started_on, elected_on
+    successor.group_id = successor.group_id or mandate.group_id
+    successor.constituency_id = successor.constituency_id or mandate.constituency_id
+    successor.save(update_fields=["started_on", "group", "constituency"])
+    held = ByElection.objects.create(
+        vacancy=mandate, successor=successor, elected_on=elected_on, made_mandate=is_new, former_start=former_start
+    )
+    return Logged(held, {"day": elected_on.isoformat(), "successor": successor.pk})
+
+
+def _could_succeed(successor: Mandate, vacancy: Mandate) -> bool:
+    """Added by hand or by an import, which gives no first day: then nothing may show earlier service."""
+    served = successor.attendances.filter(activity__begins_at__date__lt=vacancy.ended_on).exists()
+    return successor.ended_on is None and not served and not ByElection.objects.filter(successor=successor).exists()
+
+
+@action(transitions.TAKE_BACK_BY_ELECTION)
+def take_back_by_election(*, by_election: ByElection, by: Membership) -> Logged[bool]:
+    """The seat is vacant again. Returns whether the mandate went too: it stays once anything refers to it."""
+    successor, person, is_gone = by_election.successor, by_election.successor.deputy, False
+    former = {"successor": successor.pk, "day": by_election.elected_on.isoformat()}
+    by_election.delete()
+    if by_election.made_mandate:
+        with suppress(ProtectedError), transaction.atomic():
+            Mandate.objects.filter(pk=successor.pk).delete()
+            Deputy.objects.filter(pk=person.pk, mandates=None).delete()
+            is_gone = True
+        mark_namesakes(person.congress)
+    else:
+        Mandate.objects.filter(pk=successor.pk).update(started_on=by_election.former_start)
+    return Logged(is_gone, former, by_election.vacancy)
+
+
+@action(transitions.CHANGE_TERM)
+def change_term(*, congress: Congress, number: int, started_on: date, by: Membership) -> Logged[Term]:
+    """Open term `number`, and close the running one on the day before. Raises TermBackwards."""
+    for running in Term.objects.filter(congress=congress, ended_on=None):
+        close_term(term=running, ended_on=started_on - timedelta(days=1), by=by)
+    return Logged(open_term(congress=congress, number=number, started_on=started_on, by=by), None)
+
+
+@action(transitions.RESTAFF)
+def restaff_stations(*, congress: Congress, teams: Mapping[int, Collection[Mandate]], by: Membership) -> Logged[int]:
+    """Give stations, by ID, these deputies, and pass former deputies' turns and invitations on.
+
+    Former deputies stay linked to their station, for the figures of their years. Returns the days that changed.
+    """
+    changed = 0
+    for station in congress.stations.filter(pk__in=teams):
+        former = station.deputies.exclude(ended_on=None)
+        station.deputies.set([*former, *teams[station.pk]])
+        changed += _pass_on_turns(station, list(teams[station.pk]), by)
+    for activity in understaffed(congress.pk).filter(by_name=False):
+        with suppress(NobodyInvited):  # its group has no members now
+            _invite(activity, [], by)
+            changed += 1
+    return Logged(changed, {"stations": len(teams), "days": changed})
+
+
+def _pass_on_turns(station: Station, team: list[Mandate], by: Membership) -> int:
+    """Each free turn goes to whoever has the fewest coming ones."""
+    coming = Attendance.objects.filter(activity__reception__station=station, activity__begins_at__gt=timezone.now())
+    turns, changed = Counter(coming.values_list("mandate", flat=True)), 0
+    for activity in understaffed(station.congress_id).filter(reception__station=station):
+        day = timezone.localdate(activity.begins_at)
+        invited = [row.mandate for row in activity.attendances.select_related("mandate__term")]
+        staying = [mandate for mandate in invited if not has_ended(mandate, day)]
+        free = (mandate for mandate in team if mandate not in staying and holds_seat(mandate, day))
+        joining = sorted(free, key=lambda mandate: (turns[mandate.pk], mandate.pk))[: len(invited) - len(staying)]
+        turns.update(mandate.pk for mandate in joining)
+        if staying or joining:
+            _invite(activity, staying + joining, by)
+            changed += 1
+    return changed
+
+
+def _invite(activity: Activity, people: list[Mandate], by: Membership) -> None:
+    """Without `people`, the activity's groups are invited as they are now."""
+    day = timezone.localdate(activity.begins_at)
+    with transaction.atomic():
+        former = activity.attendances.filter(activity__state=ActivityState.PLANNED, presence=Presence.UNKNOWN)
+        former.filter(mandate__ended_on__lte=day).delete()
+        edit_activity(
+            activity=activity, lock_version=activity.lock_version, kind=activity.kind, title=activity.title,
+            place=activity.place, begins_at=activity.begins_at, ends_at=activity.ends_at, notes=activity.notes,
+            in_plan=activity.in_plan, groups=list(activity.groups.all()), mandates=people, by=by,
+        )  # fmt: skip

@@ -1,0 +1,145 @@
+"""Forms for exit cases, by-elections and the change of term."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+from django.utils.functional import Promise
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from evaluation.core.scans import ScansField
+from evaluation.core.wording import join_words
+from evaluation.roster.forms.deputies import DATE, clean_name
+from evaluation.roster.models import Deputy, Mandate, Membership
+from evaluation.station.forms import mandates_named
+from evaluation.succession.actions.exits import LONGEST, REQUIRED
+from evaluation.succession.grounds import Grounds
+from evaluation.succession.models import ExitStep
+from evaluation.succession.staffing import Team
+from evaluation.succession.states import ExitState
+
+ANOTHER = "another"
+LABELS: dict[str, dict[str, Promise]] = {
+    ExitState.TALKED: {"people": _("Who held the talk"), "place": _("Place"), "text": _("Minutes of the talk")},
+    ExitState.DECIDED: {"people": _("Who decided"), "text": _("Reason")},
+    ExitState.ADVISED: {"people": _("Who gave the advice"), "text": _("What the deputy said")},
+    ExitState.RESIGNED: {"text": _("Reason that the deputy gives")},
+    ExitState.ACCEPTED: {"people": _("Body and meeting that accepted it"), "text": _("Result of the vote on it")},
+    ExitState.CLOSED: {"people": _("Who decided"), "text": _("Outcome and reason")},
+}
+
+
+class GroundsForm(forms.Form):
+    used = forms.MultipleChoiceField(label=_("Grounds in use"), widget=forms.CheckboxSelectMultiple, required=False)
+    poor_years = forms.IntegerField(label=_("Poor years in a row that raise a flag"), min_value=1, max_value=5)
+    text = forms.CharField(label=_("Add a ground of your own"), max_length=100, required=False)
+    source = forms.CharField(
+        label=_("Its source"), max_length=150, required=False, help_text=_("The name and article of your rules.")
+    )
+
+    def __init__(self, *args: Any, grounds: Grounds) -> None:
+        super().__init__(*args, initial={"used": list(grounds.used), "poor_years": grounds.poor_years})
+        choices = [(ground.key, f"{ground.text}。依据：{ground.source}") for ground in grounds.all]
+        self.fields["used"].choices = choices  # type: ignore[attr-defined]
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if bool(data.get("text")) != bool(data.get("source")):
+            self.add_error("source" if data.get("text") else "text", _("Enter both the ground and its source."))
+        return data
+
+
+class OpenCaseForm(forms.Form):
+    grounds = forms.MultipleChoiceField(label=_("Grounds for the case"), widget=forms.CheckboxSelectMultiple)
+    details = forms.CharField(
+        label=_("Circumstances"), max_length=500, required=False, widget=forms.Textarea(attrs={"rows": 3})
+    )
+
+    def __init__(self, *args: Any, listed: Grounds, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.fields["grounds"].choices = [(key, ground.text) for key, ground in listed.used.items()]  # type: ignore[attr-defined]
+
+
+class StepForm(forms.Form):
+    """The fields of one kind of step."""
+
+    def __init__(self, *args: Any, kind: str, **options: Any) -> None:
+        super().__init__(*args, **options)
+        for name, label in LABELS[kind].items():
+            rows = forms.Textarea(attrs={"rows": 8 if kind == ExitState.TALKED else 3})
+            self.fields[name] = forms.CharField(
+                label=label, required=name in REQUIRED[kind], max_length=LONGEST if name == "text" else 120,
+                widget=rows if name == "text" else None,
+            )  # fmt: skip
+
+
+class CorrectStepForm(StepForm):
+    def __init__(self, *args: Any, step: ExitStep) -> None:
+        super().__init__(*args, kind=step.kind, initial=vars(step))
+        fixed = _("The mandate ended on this day. To change it, take the step back.") if step.ended_mandate else ""
+        self.fields["day"] = forms.DateField(
+            label=_("Day on which it happened"), widget=DATE, disabled=step.ended_mandate, help_text=fixed
+        )
+        self.fields["scans"] = ScansField()
+
+
+class ByElectionForm(forms.Form):
+    """If the name is on the roster, the form comes back and asks who is meant."""
+
+    name = forms.CharField(label=_("Name of the successor"), max_length=60)
+    elected_on = forms.DateField(label=_("Elected on"), widget=DATE, initial=timezone.localdate)
+
+    def __init__(self, *args: Any, by: Membership) -> None:
+        super().__init__(*args)
+        typed = "".join(self.data.get("name", "").split())
+        self.known = {str(deputy.pk): deputy for deputy in Deputy.objects.filter(congress=by.congress_id, name=typed)}
+        if self.known:
+            people = [(key, f"{deputy.distinct_name} {deputy.title_beside_name}") for key, deputy in self.known.items()]
+            self.fields["person"] = forms.ChoiceField(
+                label=_("Who is meant"),
+                choices=[*people, (ANOTHER, _("Different person with the same name"))],
+                widget=forms.RadioSelect,
+                error_messages={"required": _("This name is on the roster. Choose who is meant.")},
+            )
+
+    def clean_name(self) -> str:
+        return clean_name(self.cleaned_data["name"])
+
+    def clean(self) -> dict[str, Any]:
+        person = self.cleaned_data.pop("person", "")
+        return self.cleaned_data | {"deputy": self.known.get(person), "namesake": person == ANOTHER}
+
+
+class ChangeTermForm(forms.Form):
+    number = forms.IntegerField(label=_("Number of the new term"), min_value=1, max_value=99)
+    started_on = forms.DateField(
+        label=_("First day of the new term"),
+        widget=DATE,
+        help_text=_("The day on which its first session opens. The old term is closed on the day before."),
+    )
+
+
+class TeamsForm(forms.Form):
+    """A field of names for each station."""
+
+    def __init__(self, *args: Any, teams: Sequence[Team], by: Membership) -> None:
+        super().__init__(*args)
+        self.running = Mandate.objects.filter(term__congress=by.congress_id, ended_on=None)
+        for team in teams:
+            proposed = join_words(mandate.deputy.distinct_name for mandate in team.proposed)
+            self.fields[f"station_{team.station.pk}"] = forms.CharField(
+                label=team.station.name, required=False, max_length=LONGEST, widget=forms.Textarea(attrs={"rows": 2}),
+                initial="、".join(mandate.deputy.distinct_name for mandate in (*team.serving, *team.proposed)),
+                help_text=gettext("Proposed: %(names)s") % {"names": proposed} if proposed else "",
+            )  # fmt: skip
+
+    def clean(self) -> dict[str, Any]:
+        teams = {}
+        for field, names in list(self.cleaned_data.items()):
+            try:
+                teams[int(field.removeprefix("station_"))] = mandates_named(names, self.running)
+            except forms.ValidationError as error:
+                self.add_error(field, error)
+        return {"teams": teams}

@@ -1,0 +1,85 @@
+"""The papers of an exit case. One that is printed ahead of its step has no date and claims nothing."""
+
+from typing import Any
+
+from django.utils import timezone, translation
+
+from documents.facts import Paper
+from documents.facts.exits import (
+    AcceptanceDecision,
+    AcceptanceNotice,
+    ResignationAdvice,
+    ResignationLetter,
+    TalkMinutes,
+)
+from evaluation.roster.models import Congress, Mandate
+from evaluation.roster.office import facts_of_office, organiser_of
+from evaluation.roster.states import Level
+from evaluation.succession.models import ExitCase, ExitStep
+from evaluation.succession.states import UNDER_WAY, ExitState
+
+# 选举法 art. 55: the levels of the deputies whose resignation a congress of each level accepts
+ACCEPTS: dict[str, set[str]] = {
+    Level.TOWN: {Level.TOWN},
+    Level.COUNTY: {Level.COUNTY, Level.CITY},
+    Level.DISTRICT: {Level.DISTRICT, Level.CITY},
+    Level.CITY: {Level.PROVINCE},
+}
+
+
+def papers_of(case: ExitCase) -> dict[str, Paper]:
+    """Those that can be printed now, by the key in their address."""
+    steps, congress, mandate = list(case.steps.all()), case.congress, case.mandate
+    done = {step.kind: step for step in steps}
+    talks = [step for step in steps if step.kind == ExitState.TALKED]
+    body, reasons = accepting_body(congress, mandate), _reasons(case)
+    papers: dict[str, Paper] = {
+        f"talk-{number}": TalkMinutes(
+            **_about(case, talk), reasons=reasons, people=talk.people, place=talk.place, minutes=talk.text
+        )
+        for number, talk in enumerate(talks, 1)
+    }
+    if case.state == ExitState.OPEN:
+        papers["talk-form"] = TalkMinutes(**_about(case, None), reasons=reasons)
+    if ExitState.ADVISED in done or case.state == ExitState.DECIDED:
+        talked_on = talks[-1].day if talks else None
+        papers["advice"] = ResignationAdvice(
+            **_about(case, done.get(ExitState.ADVISED)), reasons=reasons, talked_on=talked_on, body=body
+        )
+    if case.state in UNDER_WAY and ExitState.RESIGNED not in done:
+        papers["resignation"] = ResignationLetter(**_about(case, None), body=body)
+    accepted = done.get(ExitState.ACCEPTED)
+    meeting = accepted.people if accepted else ""
+    if body and (accepted or case.state == ExitState.RESIGNED):
+        papers["decision"] = AcceptanceDecision(**_about(case, accepted), meeting=meeting)
+    if accepted and mandate.level == congress.level:
+        papers["notice"] = AcceptanceNotice(**_about(case, None), meeting=meeting, accepted_on=accepted.day)
+    return papers
+
+
+def accepting_body(congress: Congress, mandate: Mandate) -> str:
+    """Empty if it is not this congress. A town's congress accepts in session, never its presidium."""
+    if mandate.level not in ACCEPTS.get(congress.level, ()):
+        return ""
+    return congress.name.removesuffix("主席团") if congress.level == Level.TOWN else organiser_of(congress)
+
+
+def _about(case: ExitCase, step: ExitStep | None) -> dict[str, Any]:
+    mandate, day = case.mandate, step.day if step else None
+    with translation.override("zh-hans"):
+        # the term's number is this congress's; a deputy of another level serves a term that the roster does not know
+        term = f"第{mandate.term.number}届" if mandate.level == case.congress.level else ""
+        seat = f"{term}{mandate.get_level_display()}人大代表"
+    return {
+        "round": facts_of_office(case.congress, (day or timezone.localdate()).year),
+        "made_on": day,
+        "name": mandate.deputy.name,
+        "mandate": seat,
+        "constituency": mandate.constituency.name if mandate.constituency else "",
+    }
+
+
+def _reasons(case: ExitCase) -> tuple[str, ...]:
+    return tuple(
+        ground["text"] + (f"（{ground['evidence']}）" if ground["evidence"] else "") for ground in case.grounds
+    )

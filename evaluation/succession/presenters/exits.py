@@ -1,0 +1,91 @@
+"""What the pages of exit cases show."""
+
+from collections import defaultdict
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from django.db.models import QuerySet
+from django.utils.functional import Promise, cached_property
+from django.utils.translation import gettext_lazy as _
+
+from documents.facts import KINDS, kind_of
+from evaluation.core.models import Recording
+from evaluation.core.recording import recordings_of
+from evaluation.core.transitions import Transition, allowed_among
+from evaluation.result.follow_up.queries import talks_visible_to
+from evaluation.result.models import Talk
+from evaluation.roster.models import Mandate, Membership
+from evaluation.succession import transitions
+from evaluation.succession.actions import exits
+from evaluation.succession.flags import Flag, flags_of
+from evaluation.succession.grounds import Grounds
+from evaluation.succession.models import ByElection, ExitCase, ExitStep
+from evaluation.succession.papers import papers_of
+from evaluation.succession.queries import of_others
+from evaluation.succession.states import ExitState
+
+
+@dataclass(frozen=True, slots=True)
+class Move:
+    """A step that can be recorded."""
+
+    transition: Transition[ExitCase]
+    do: Callable[..., Any]
+    label: Promise
+
+
+# by the kind of step, in the order in which one usually follows another
+MOVES: dict[str, Move] = {
+    ExitState.DECIDED: Move(transitions.DECIDE, exits.decide_to_advise, _("Record the decision to advise resignation")),
+    ExitState.TALKED: Move(transitions.RECORD_TALK, exits.record_talk, _("Record a talk")),
+    ExitState.ADVISED: Move(transitions.ADVISE, exits.advise_resignation, _("Record the advice to resign")),
+    ExitState.RESIGNED: Move(transitions.RESIGN, exits.record_resignation, _("Record a written resignation")),
+    ExitState.ACCEPTED: Move(transitions.ACCEPT, exits.accept_resignation, _("Record the acceptance")),
+    ExitState.CLOSED: Move(transitions.CLOSE, exits.close_case, _("Close without resignation")),
+}
+
+
+def flagged(by: Membership) -> list[tuple[Mandate, list[Flag]]]:
+    """Deputies with flags and without a case under way."""
+    taken = ExitCase.objects.filter(congress=by.congress_id).exclude(state=ExitState.CLOSED)
+    mandates = Mandate.objects.filter(of_others(by)).exclude(pk__in=taken.values("mandate"))
+    flags = flags_of(mandates, Grounds(by.congress_id))
+    people = Mandate.objects.filter(pk__in=flags).select_related("deputy").order_by("deputy__pinyin", "pk")
+    return [(mandate, flags[mandate.pk]) for mandate in people]
+
+
+def result_talks(by: Membership, mandate: Mandate) -> QuerySet[Talk]:
+    """Talks that were recorded after a poor result."""
+    return talks_visible_to(by).filter(result__assessment__mandate=mandate, held=True)
+
+
+class CasePage:
+    def __init__(self, case: ExitCase, by: Membership) -> None:
+        self.case, self.by, self.mandate = case, by, case.mandate
+        self.may_change = transitions.CLOSE.role_may(by)
+
+    @cached_property
+    def steps(self) -> list[tuple[ExitStep, list[Recording]]]:
+        recordings = defaultdict(list)
+        for recording in recordings_of(self.case.steps.all()).prefetch_related("scans"):
+            recordings[recording.target_id].append(recording)
+        return [(step, recordings[step.pk]) for step in self.case.steps.select_related("by__user")]
+
+    @cached_property
+    def moves(self) -> list[tuple[str, Promise]]:
+        possible = allowed_among(self.by, [move.transition for move in MOVES.values()], self.case)
+        return [(kind, move.label) for kind, move in MOVES.items() if move.transition in possible]
+
+    @property
+    def papers(self) -> list[tuple[str, str, Any]]:
+        """Key, name and day of each."""
+        return [(key, KINDS[kind_of(paper)].name, paper.made_on) for key, paper in papers_of(self.case).items()]
+
+    @cached_property
+    def earlier_talks(self) -> list[Talk]:
+        return list(result_talks(self.by, self.mandate))
+
+    @cached_property
+    def by_election(self) -> ByElection | None:
+        return ByElection.objects.filter(vacancy=self.mandate).select_related("successor__deputy").first()

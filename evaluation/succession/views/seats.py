@@ -1,0 +1,109 @@
+"""Pages of the change of term and of by-elections."""
+
+from functools import partial
+
+from django.contrib import messages
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from documents.forms import posted
+from evaluation.core.long_lists import leave_to_worker
+from evaluation.core.tables import as_excel, wants_excel
+from evaluation.core.views import answer, check_form, only_who_may
+from evaluation.roster.queries import latest_term, mandates_visible_to
+from evaluation.roster.requests import MemberRequest
+from evaluation.succession import queries, transitions
+from evaluation.succession.actions import seats
+from evaluation.succession.forms import ByElectionForm, ChangeTermForm, TeamsForm
+from evaluation.succession.presenters.checklist import Checklist
+from evaluation.succession.staffing import teams_of
+
+
+def _list_asked(request: MemberRequest) -> str:
+    """The list from which a shared step was opened."""
+    return "by_elections" if request.GET.get("from") == "by_elections" else "term_change"
+
+
+@require_safe
+@only_who_may(transitions.CHANGE_TERM)
+def term_change(request: MemberRequest) -> HttpResponse:
+    """`?format=xlsx` gives the handover list."""
+    page = Checklist(request.membership)
+    if wants_excel(request):
+        title = _("End-of-term handover list")
+        return leave_to_worker(request, title, sum(page.counts.values())) or as_excel(title, *page.sheet())
+    tasks = page.of_term() if page.old else []
+    return render(request, "succession/term_change.html", {"page": page, "tasks": tasks, "next": page.next_of(tasks)})
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@only_who_may(transitions.CHANGE_TERM)
+def change_term(request: MemberRequest) -> HttpResponse:
+    by = request.membership
+    last = latest_term(by)
+    return answer(
+        request,
+        partial(seats.change_term, congress=by.congress),
+        ChangeTermForm(posted(request), initial={"number": last.number + 1 if last else None}),
+        template="succession/change_term.html",
+        facts={"page": Checklist(by)},
+        message=_("Term started. Now import the new roster."),
+        then=redirect("term_change"),
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@only_who_may(transitions.RESTAFF)
+def restaff_stations(request: MemberRequest) -> HttpResponse:
+    by = request.membership
+
+    def saved(days: int) -> HttpResponse:
+        messages.success(request, _("Saved. Reception days and activities rearranged: %(count)s.") % {"count": days})
+        return redirect(_list_asked(request))
+
+    form = TeamsForm(posted(request), teams=teams_of(by.congress_id), by=by)
+    do = partial(seats.restaff_stations, congress=by.congress)
+    return answer(
+        request, do, form, template="succession/restaff.html", facts={"back": _list_asked(request)}, then=saved
+    )
+
+
+@require_safe
+@only_who_may(transitions.BY_ELECT)
+def by_elections(request: MemberRequest) -> HttpResponse:
+    by, page = request.membership, Checklist(request.membership)
+    vacant, held = list(queries.vacancies(by.congress_id)), list(queries.by_elections(by.congress_id))
+    tasks = page.of_people(is_ready=True) if vacant or any(not row.vacancy.term.ended_on for row in held) else []
+    context = {"page": page, "vacant": vacant, "held": held, "tasks": tasks}
+    return render(request, "succession/by_elections.html", context | {"next": None if vacant else page.next_of(tasks)})
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@only_who_may(transitions.BY_ELECT)
+def record_by_election(request: MemberRequest, number: int) -> HttpResponse:
+    by = request.membership
+    mandate = get_object_or_404(mandates_visible_to(by), pk=number)
+    check_form(request, transitions.BY_ELECT, mandate)
+    return answer(
+        request,
+        partial(seats.record_by_election, mandate=mandate),
+        ByElectionForm(posted(request), by=by),
+        template="succession/record_by_election.html",
+        facts={"mandate": mandate},
+        message=_("By-election recorded. Add the deputy's details on their page, and go through the steps below."),
+        then=redirect("by_elections"),
+    )
+
+
+@require_POST
+@only_who_may(transitions.TAKE_BACK_BY_ELECTION)
+def take_back_by_election(request: MemberRequest, code: str) -> HttpResponse:
+    held = get_object_or_404(queries.by_elections(request.membership.congress_id), code=code)
+    if seats.take_back_by_election(by_election=held, by=request.membership):
+        messages.success(request, _("By-election taken back. The seat is vacant again."))
+    else:
+        stays = _("By-election taken back. %(name)s stays on the roster: correct or end that mandate on their page.")
+        messages.warning(request, stays % {"name": held.successor.deputy.distinct_name})
+    return redirect("by_elections")

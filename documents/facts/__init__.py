@@ -34,6 +34,7 @@ from documents.facts.base import (
 from documents.facts.count import (
     PAPER,
     BallotsRow,
+    BlankResultSheet,
     GradeCell,
     ResultSheet,
     TallyRow,
@@ -139,6 +140,7 @@ KINDS: dict[str, Kind] = {
     "half_ballot": Kind("民主测评票（A5）", HalfBallot, Folder.VOTE, "result", filed=False),
     "zero_report": Kind("零票证明", ZeroReport, Folder.VOTE, "result"),
     "tally_sheet": Kind("计票统计表", TallySheet, Folder.VOTE, "result"),
+    "blank_result_sheet": Kind("测评结果报告单（空表）", BlankResultSheet, Folder.VOTE, "result", filed=False),
     "result_sheet": Kind("测评结果报告单", ResultSheet, Folder.VOTE, "result"),
     "result_bulletin": Kind("测评结果通报", ResultBulletin, Folder.VOTE, "result", letter=True),
     "feedback_letter": Kind("反馈意见书", FeedbackLetter, Folder.FEEDBACK, "feedback", letter=True),
@@ -179,7 +181,8 @@ def kind_of(paper: Paper) -> str:
 __all__ = [
     "CLOSED", "DISCONTINUED",
     "KINDS", "NOT_ISSUED", "PAPER", "PAPERS", "ActivityRow", "Agenda", "AnnualFigures", "ArchiveIndex",
-    "ArchiveRow", "AttendeeRow", "Ballot", "BallotsRow", "ChannelRow", "CommentRow", "CommentSummary", "Deferral",
+    "ArchiveRow", "AttendeeRow", "Ballot", "BallotsRow", "BlankResultSheet",
+    "ChannelRow", "CommentRow", "CommentSummary", "Deferral",
     "DeferredRow", "DeputyRow", "DispatchSheet", "DutyFile", "DutyReport", "FeedbackLetter", "FigureRow",
     "FileYearRow", "ForumRecord", "GradeCell", "HalfBallot", "HandOverList", "HandOverNotice", "HandOverRow",
     "HandlingReport", "HostScript", "ImplementationPlan", "Invitation", "IssuingNotice", "ItemRow", "LatePromiseRow",

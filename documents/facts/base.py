@@ -71,6 +71,7 @@ class Round(Office):
     meeting_name: Annotated[str, P("评议会名称", "what the plan calls its meeting (述职评议大会 / 代表述职大会)")] = (
         "述职评议会"
     )
+    has_plan: Annotated[bool, P("有实施方案", "there is a plan for the year; otherwise it is a single meeting")] = True
     channels: Annotated[str, P("征求意见方式", "how opinions are collected (走访、座谈)")] = "走访、座谈"
     in_groups: bool = True  # those who report belong to deputies' groups
 

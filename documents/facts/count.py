@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Annotated, Any
 
-from documents.facts.base import P
+from documents.facts.base import DeputyRow, P
 from documents.facts.meeting import OfMeeting
 from documents.facts.recorded import Announcement, Recorded
 
@@ -66,6 +66,7 @@ class OfCount(Signed):
     recorded: Recorded = ""
     signed_names: Annotated[str, P("计票单签字人", "who signed the sheet of a count by hand; otherwise empty")] = ""
     announcement: Announcement = ""
+    typed: Annotated[bool, P("逐张录入", "the figures of a paper vote are the sums of its typed ballots")] = False
 
     def __post_init__(self) -> None:
         """The columns of the table come from the round's grades: every line has a cell for each."""
@@ -95,6 +96,7 @@ class TallySheet(OfCount):
 
     counted: Annotated[bool, P("已计票", "figures are printed; otherwise the cells stay empty")] = True
     channels: Annotated[tuple[BallotsRow, ...], P("各票种", "paper and phone ballots shown separately")] = ()
+    beside_phones: Annotated[bool, P("另有手机票", "the empty form counts the paper ballots of a mixed vote")] = False
 
     @property
     def on_paper(self) -> Annotated[bool, P("有纸质票", "some ballots were on paper")]:
@@ -136,3 +138,16 @@ class ResultSheet(OfCount):
     @property
     def revote(self) -> Annotated[bool, P("重新测评", "an earlier round was void")]:
         return self.round_number > 1
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class BlankResultSheet(Signed):
+    """测评结果报告单 to fill in by hand, in a hall without a printer."""
+
+    rated: Annotated[tuple[DeputyRow, ...], P("测评代表", "deputies in ballot order")]
+    rule: Annotated[str, P("等次认定", "the grading rule in words; empty when there is none")] = ""
+    counting: Annotated[str, P("计票方式", "how the votes are to be counted; empty if that is not decided")] = ""
+
+    @property
+    def grade_heading(self) -> Annotated[tuple[str, ...], P("等次栏", "grade column heading, if any")]:
+        return ("测评结果",) if self.rule else ()

@@ -6,6 +6,8 @@ from typing import Annotated
 
 from documents.facts.base import DeputyRow, OfRound, P, ReportingDeputies
 
+HIGH_ROWS = 14  # that fit on a ballot
+
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class OfMeeting(OfRound):
@@ -73,7 +75,7 @@ class HostScript(OfMeeting, OralAndWritten):
 
     host: Annotated[str, P("主持人", "chair; may be empty")]
     due: Annotated[int, P("应到人数", "voting members expected")]
-    quorum: Annotated[int, P("法定人数", "minimum attendance")]
+    quorum: Annotated[int, P("法定人数", "minimum attendance; 0 = none")]
     reporting: Annotated[tuple[DeputyRow, ...], P("述职代表", "deputies in speaking order")]
     present: Annotated[int, P("实到人数", "voting members present; 0 = not known yet")] = 0
     guests: Annotated[str, P("列席人员", "non-voting attendees, in words; may be empty")] = ""
@@ -81,6 +83,7 @@ class HostScript(OfMeeting, OralAndWritten):
     scrutineers: Annotated[str, P("监票人", "scrutineers, in words; may be empty")] = ""
     tellers: Annotated[str, P("计票人", "tellers, in words; may be empty")] = ""
     by_phone: Annotated[bool, P("手机投票", "slips for phone voting are used as well as paper ballots")] = False
+    phone_only: Annotated[bool, P("仅手机投票", "there are no paper ballots and no box in the hall")] = False
     own_line: Annotated[
         str, P("本人一栏", "how reporting deputies who also vote fill in their own row; may be empty")
     ] = ""
@@ -145,6 +148,10 @@ class Ballot(OfMeeting):
     own_line: Annotated[
         str, P("本人一栏", "how reporting deputies who also vote fill in their own row; may be empty")
     ] = ""
+
+    @property
+    def is_long(self) -> Annotated[bool, P("人数较多", "so many names that only lower rows keep them on one sheet")]:
+        return len(self.reporting) > HIGH_ROWS
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

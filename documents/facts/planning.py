@@ -121,6 +121,7 @@ class MeetingNotice(OfMeeting, OralAndWritten):
     reply_by: Annotated[date | None, P("报名截止", "deadline to confirm attendance; may be empty")] = None
     written: Written = ()
     has_groups: Annotated[bool, P("设代表小组", "the congress has deputy groups")] = True
+    by_phone: Annotated[bool, P("手机投票", "voters are asked to bring their phones")] = False
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -5,6 +5,7 @@
 一、…  #1 …          heading of the first level       （一）…  #2 …   of the second
 ~ signature          ~~ date              + 附件：…           ! 附件1 (on a new page)
 - small note         ^ what the host does (主持提示)
+& a paragraph of the text that stays on the page of what follows it
 -- a new page         == the end of a cover, which has no page number
 [table 8 20 20]      column widths in parts; then rows, cells divided by ¦, then [end]
 [head] a ¦ b         a heading row, repeated on every page
@@ -37,6 +38,7 @@ class Paragraph:
 
     style: str
     text: str
+    keep: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,6 +106,8 @@ def _paragraph(line: str) -> Paragraph:
     if _MARKER.fullmatch(line):
         return Paragraph("Marker", line)
     prefix, _, rest = line.partition(" ")
+    if prefix == "&":
+        return Paragraph("Body", rest, keep=True)
     if prefix in _PREFIXES:
         return Paragraph(_PREFIXES[prefix], rest)
     short = len(line) <= _MAX_HEADING

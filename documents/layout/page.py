@@ -37,7 +37,7 @@ LANDSCAPE = Page(_LONG, _SHORT, mm(28), mm(26), mm(35), mm(37), grid=False)
 FORM = Page(_SHORT, _LONG, mm(25), mm(22), mm(24), mm(24), footers=("rIdForm", "rIdForm"), grid=False)
 # a form turned, with room for seven rows of 正 above the signatures
 WIDE_FORM = replace(FORM, width=_LONG, height=_SHORT, top=mm(18), bottom=mm(16))
-BALLOT = replace(FORM, footers=())
+BALLOT = replace(FORM, footers=(), top=mm(16), bottom=mm(13))  # 25 names and the instructions fit on one side
 # A5 across: two of them are printed on one sheet and cut
 HALF_BALLOT = replace(BALLOT, height=mm(148), top=mm(12), bottom=mm(10))
 CARDS = Page(_SHORT, _LONG, mm(10), mm(10), mm(10), mm(10), footers=(), grid=False)

@@ -132,7 +132,7 @@ def _paragraph(paragraph: Paragraph, page: Page, *, keep: bool) -> str:
         return f"<w:p><w:pPr>{section(replace(page, footers=()))}</w:pPr></w:p>"
     new_page = "<w:pageBreakBefore/>" if paragraph.style == "AttachmentMark" else ""
     space = "" if page.grid or paragraph.style not in _TITLE_STYLES else _SPACE_BELOW
-    return _p(paragraph.style, paragraph.text, ("<w:keepNext/>" if keep else "") + new_page + space)
+    return _p(paragraph.style, paragraph.text, ("<w:keepNext/>" if keep or paragraph.keep else "") + new_page + space)
 
 
 _TITLE_STYLES = {"Title9704", "Subtitle", "FormTitle"}
@@ -274,3 +274,16 @@ _FIXED = {
     "word/footer2.xml": _footer("left"),
     "word/footer3.xml": _form_footer(),
 }
+
+
+def parts_for_joining() -> dict[str, str]:
+    """The constant parts of a file of several papers, which is printed on one side.
+
+    Left and right pages are alike, or Word would add empty ones; so the footer of even pages is free to be the empty
+    one. Forms do not say “共2页”, which would count the whole file.
+    """
+    return _FIXED | {
+        "word/settings.xml": _SETTINGS.replace("<w:evenAndOddHeaders/>", ""),
+        "word/footer2.xml": _footer_part("", ""),
+        "word/footer3.xml": _footer_part('<w:jc w:val="center"/>', _text("第") + _field("PAGE") + _text("页")),
+    }

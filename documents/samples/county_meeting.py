@@ -9,6 +9,7 @@ from documents.facts import (
     ArchiveRow,
     AttendeeRow,
     Ballot,
+    BlankResultSheet,
     DeferredRow,
     FeedbackLetter,
     HalfBallot,
@@ -105,6 +106,7 @@ def hall() -> tuple[Paper, ...]:
             digest=DIGEST[::-1],
             signers=SIGNERS[2:],
         ),
+        BlankResultSheet(**meeting, rated=DEPUTIES, rule=RULE, signers=SIGNERS),
         ResultSheet(
             **meeting,
             totals=TOTALS,

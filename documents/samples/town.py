@@ -225,6 +225,7 @@ _CHANGES: dict[str, dict[str, Any]] = {
         "printing": "11月25日14时5分夏知秋印纸质票40张",
         "signers": _SIGNERS[1:],
     },
+    "blank_result_sheet": {**_HALL, "rated": DEPUTIES, "rule": "", "counting": "人工计票", "signers": _SIGNERS},
     "result_sheet": {
         **_HALL,
         "totals": TOTALS,

@@ -16,6 +16,7 @@ REQUIRED: dict[str, tuple[str, ...]] = {
     "ballot": ("述职代表", "姓名", "测评等次"),
     "half_ballot": ("述职代表", "姓名", "测评等次"),
     "tally_sheet": ("各代表", "姓名", "各等次"),
+    "blank_result_sheet": ("测评代表", "姓名", "测评等次"),
     "result_sheet": ("各代表", "姓名", "各等次", "收回票数"),
     "result_bulletin": ("测评情况", "姓名"),
     "feedback_letter": ("姓名", "各等次票数"),

@@ -52,6 +52,7 @@ def papers() -> dict[tuple[str, str, int], Paper]:
     found[("name_cards", "county", 5)] = with_deputies("name_cards", "county", 5)
     found[("result_sheet", "county", 12)] = with_deputies("result_sheet", "county", 12)
     found[("result_sheet", "county", 16)] = with_deputies("result_sheet", "county", 16)
+    found |= {("ballot", "town", count): with_deputies("ballot", "town", count) for count in (14, 15, 25)}
     for count in (6, 9, 10):
         found |= {
             ("tally_sheet", s, count): replace(with_deputies("tally_sheet", s, count), counted=s == "county")
@@ -135,10 +136,15 @@ def test_page_size_and_margins(kind: str, scheme: str, printed: Printed) -> None
             assert max(spot.y for spot in body) <= (page.height - page.top) / POINT
 
 
-@pytest.mark.parametrize("kind", ["zero_report", "result_sheet", "deferral", "opinion_form"])
+@pytest.mark.parametrize("kind", ["zero_report", "blank_result_sheet", "result_sheet", "deferral", "opinion_form"])
 @pytest.mark.parametrize("scheme", SCHEMES)
 def test_what_is_signed_or_filled_in_stands_on_one_sheet(kind: str, scheme: str, printed: Printed) -> None:
     assert len(printed[kind, scheme, 0].pages) == 1
+
+
+@pytest.mark.parametrize("count", [14, 15, 25])
+def test_a_ballot_of_up_to_25_names_is_one_sheet(count: int, printed: Printed) -> None:
+    assert len(printed["ballot", "town", count].pages) == 1
 
 
 def test_22_lines_of_28_characters(printed: Printed) -> None:

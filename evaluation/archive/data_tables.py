@@ -6,7 +6,7 @@ from django.utils.translation import override
 
 from documents.bundle import table
 from evaluation.meeting.models import Attendee, Meeting
-from evaluation.meeting.recorded import HAND_COUNT, tally_of
+from evaluation.meeting.recorded import WAYS, tally_of
 from evaluation.meeting.states import MeetingState, Presence
 from evaluation.plan.models import Plan
 from evaluation.rectification.models import Item
@@ -49,7 +49,7 @@ def attendance_table(plan: Plan) -> Iterator[bytes]:
 def results_table(plan: Plan) -> Iterator[bytes]:
     results = list(
         Result.objects.filter(assessment__plan=plan)
-        .select_related("assessment__mandate__deputy")
+        .select_related("assessment__mandate__deputy", "tally")
         .prefetch_related("grades")
         .order_by("assessment__order", "pk")
     )
@@ -69,7 +69,7 @@ def results_table(plan: Plan) -> Iterator[bytes]:
             result.valid,
             result.invalid,
             result.grade,
-            HAND_COUNT if result.tally_id else result.book_digest,
+            WAYS[result.tally.times_typed] if result.tally else result.book_digest,
         )
         for result in results
     )

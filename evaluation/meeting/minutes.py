@@ -29,7 +29,7 @@ def invitation(meeting: Meeting) -> Invitation:
     people = meeting.attendees.filter(votes=rules.evaluators == "voters", staff=False).exclude(on_agenda())
     return Invitation(
         **_invitation(meeting),
-        invited=tuple(people.order_by("order", "pk").values_list("name", flat=True)),
+        invited=tuple(person.name for person in people.order_by("order", "pk") if not person.is_numbered),
         deputy_count=agenda_of(meeting).count(),
         retention_years=rules.retention["notice"],
     )
@@ -73,6 +73,8 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
             "outcomes": outcome_rows(meeting),
         }
     )
+    if any(person.is_numbered for person in meeting.attendees.all()):
+        minutes |= {"present_on_sheet": len(present), "present": (), "on_leave": (), "absent": ()}
     tally = tally_of(meeting)
     return as_recorded(minutes, tally) if tally else minutes
 

@@ -25,6 +25,7 @@ from evaluation.plan.subjects import Subject, named_by_roster
 from evaluation.roster.models import Congress, Deputy, DeputyGroup, Membership, StandingMember, VoterRep
 from evaluation.roster.queries import plain
 
+NUMBERED = "号"
 LONGEST_MARK = 20  # of the unit that tells namesakes apart
 
 
@@ -201,6 +202,11 @@ class Attendee(models.Model):
         """`on_agenda` for one assessment."""
         deputy = assessment.subject.roster_entry
         return self.deputy_id == deputy.pk if deputy else self.assessment_id == assessment.pk
+
+    @property
+    def is_numbered(self) -> bool:
+        """A line of the sign-in sheet, “7号”, for a voter whose name nobody gave. It is never printed as a name."""
+        return self.name.endswith(NUMBERED) and self.name.removesuffix(NUMBERED).isdecimal()
 
     @property
     def ref(self) -> str:

@@ -9,6 +9,7 @@ from documents.facts import (
     Agenda,
     AttendeeRow,
     Ballot,
+    BlankResultSheet,
     DeputyRow,
     GradeCell,
     HostScript,
@@ -34,10 +35,11 @@ from evaluation.meeting.queries import (
     poll_of,
     rated_on,
     rules_of,
+    slips_printed,
 )
 from evaluation.meeting.recorded import hour_is_known
 from evaluation.meeting.spelling import correction_note, officer_names
-from evaluation.meeting.states import MeetingState, Presence
+from evaluation.meeting.states import MeetingState, Presence, VotingBy
 from evaluation.plan.papers import deputy_row, post_words, round_of, votes_words
 from evaluation.plan.wording import rule_words
 from voting.models import Poll
@@ -51,6 +53,7 @@ SEQUENCE_WORDS = {
     "vote": "无记名民主测评",
     "leadership": "领导点评",
 }
+COUNTING_WORDS: dict[str, str] = {VotingBy.PAPER: "人工计票", VotingBy.PHONE: "系统计票", VotingBy.BOTH: "系统汇总"}
 NOON = 12
 MOST_POSTS = 4  # kinds of guests that are named one by one
 NOT_COUNTED = Totals(due=0, present=0, issued=0, returned=0, valid=0, invalid=0)
@@ -116,14 +119,20 @@ def meeting_notice(meeting: Meeting) -> MeetingNotice:
         attending=f"{facts.audience}{figures.due}人" if figures.due else facts.audience,
         invited=guests_words(meeting),
         written=in_writing(meeting),
-        has_groups=meeting.plan.congress.groups.exists(),
+        has_groups=_has_groups(meeting),
+        by_phone=meeting.voting_by in {VotingBy.PHONE, VotingBy.BOTH},
     )
+
+
+def _has_groups(meeting: Meeting) -> bool:
+    """Whether deputies' groups have a part in it: a single meeting is held by the office alone."""
+    return not meeting.plan.is_single_meeting and meeting.plan.congress.groups.exists()
 
 
 def _addressee(meeting: Meeting, facts: Round) -> str:
     """Everybody whom the notice asks for something."""
     if not facts.by_committee:
-        groups = "各代表小组，" if meeting.plan.congress.groups.exists() else ""
+        groups = "各代表小组，" if _has_groups(meeting) else ""
         return (f"{meeting.group.name}，" if meeting.group else groups) + "各选民代表、各述职代表"
     return f"{facts.organiser}各组成人员，各述职代表" + ("，各列席单位" if guests_words(meeting) else "")
 
@@ -163,7 +172,8 @@ def host_script(meeting: Meeting) -> HostScript:
         chief="、".join(officers.get(Role.CHIEF, [])),
         scrutineers="、".join(officers.get(Role.SCRUTINEER, [])),
         tellers="、".join(officers.get(Role.TELLER, [])),
-        by_phone=_by_phone(poll),
+        by_phone=_by_phone(poll) if slips_printed(meeting) else meeting.voting_by != VotingBy.PAPER,
+        phone_only=meeting.voting_by == VotingBy.PHONE and not (poll and poll.printed_paper),
         own_line=own,
         tried=bool(_trial_ballots(poll)),
         leader=_leader(meeting),
@@ -237,8 +247,13 @@ def sign_in_sheet(meeting: Meeting) -> SignInSheet:
     posts = {line_of(item.assessment, listed): post_words(item.assessment) for item in agenda_of(meeting)}
     figures = attendance_of(meeting)
     with override("zh-hans"):
-        people = tuple(
-            AttendeeRow(name=person.name, post=person.title or posts.get(person, ""), kind=person.capacity)
+        unnamed = 0 if any(person.votes for person in listed) else meeting.voters_expected
+        people = (AttendeeRow(name="", kind=str(meeting.voting_capacity.label)),) * unnamed + tuple(
+            AttendeeRow(
+                name="" if person.is_numbered else person.name,
+                post=person.title or posts.get(person, ""),
+                kind=person.capacity,
+            )
             for person in listed
         )
         return SignInSheet(
@@ -252,7 +267,7 @@ def sign_in_sheet(meeting: Meeting) -> SignInSheet:
 
 def name_cards(meeting: Meeting, kind: type[NameCards] = NameCards) -> NameCards:
     """座签 of everybody expected; NamePlates for stands."""
-    names = tuple(meeting.attendees.order_by("order", "pk").values_list("name", flat=True))
+    names = tuple(person.name for person in meeting.attendees.order_by("order", "pk") if not person.is_numbered)
     return kind(round=round_of(meeting.plan), made_on=None, names=names)
 
 
@@ -284,6 +299,21 @@ def blank_tally_sheet(meeting: Meeting) -> TallySheet:
         totals=NOT_COUNTED,
         rows=rows,
         counted=False,
+        signers=signers(poll_of(meeting)),
+        beside_phones=meeting.voting_by == VotingBy.BOTH,
+    )
+
+
+def blank_result_sheet(meeting: Meeting) -> BlankResultSheet:
+    """测评结果报告单 with empty cells, to be signed and read out in the hall."""
+    grading = rules_of(meeting).grading
+    with override("zh-hans"):
+        rule = rule_words(grading) if grading else ""
+    return BlankResultSheet(
+        **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
+        rated=on_ballot(meeting),
+        rule=rule,
+        counting=COUNTING_WORDS.get(meeting.voting_by, ""),
         signers=signers(poll_of(meeting)),
     )
 

@@ -16,6 +16,8 @@ from voting.totals import SheetTotals, TotalsRow, TotalsRules, grade_totals
 NAMES = "、"
 AS_RECORDED = "会后补录"  # the reason that is kept where the entry changes how a deputy reported
 HAND_COUNT = "人工计票，据签字计票单录入"
+# by `RecordedTally.times_typed`
+WAYS = (HAND_COUNT, "纸质投票，测评票逐张录入一次后汇总", "纸质投票，测评票逐张录入两次，核对一致后汇总")
 
 
 def tally_of(meeting: Meeting) -> RecordedTally | None:

@@ -4,7 +4,7 @@ from datetime import date
 
 from django.utils import timezone
 
-from evaluation.meeting.recorded import HAND_COUNT, signers_of
+from evaluation.meeting.recorded import WAYS, signers_of
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.plan.parameters import Rules
 
@@ -22,7 +22,7 @@ def recorded_words(tally: RecordedTally | None, corrections: list[RecordedTally]
     """How the figures came about; "" for a poll. `corrections`: those to name, if not all."""
     if tally is None:
         return ""
-    words = f"本次测评为{HAND_COUNT}。" + ("此前在系统中进行的投票已作废。" if tally.voided_poll else "")
+    words = f"本次测评为{WAYS[tally.times_typed]}。" + ("此前在系统中进行的投票已作废。" if tally.voided_poll else "")
     for correction in corrections_of(tally) if corrections is None else corrections:
         day = _day(timezone.localdate(correction.recorded_at))
         words += f"录入内容已于{day}更正，原因：{correction.reason.rstrip('。.')}。"

@@ -2,6 +2,7 @@
 
 from django.db import models
 from django.db.models import F, Q
+from django.utils.translation import gettext as _
 
 from evaluation.plan.models import Assessment
 from evaluation.roster.models import Membership
@@ -24,6 +25,8 @@ class RecordedTally(models.Model):
     chief = models.CharField(max_length=30, blank=True)
     announced_at_meeting = models.BooleanField(default=False)
     notified_on = models.DateField(null=True, blank=True)  # the day on which all deputies were told
+    # 1 or 2: the figures are the sums of the ballots, which were typed so often and not kept; 0: copied from the sheet
+    times_typed = models.PositiveSmallIntegerField(default=0, db_default=0)
     voided_poll = models.CharField(max_length=40, blank=True)  # code of a vote that had been opened in the product
     recorded_at = models.DateTimeField(auto_now_add=True)
     recorded_by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
@@ -46,6 +49,11 @@ class RecordedTally(models.Model):
 
     def __str__(self) -> str:
         return str(self.meeting)
+
+    @property
+    def way(self) -> str:
+        """The way of counting, as pages name it."""
+        return (_("Counted by hand"), _("Each ballot typed once"), _("Each ballot typed twice"))[self.times_typed]
 
     @property
     def valid(self) -> int:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from evaluation.meeting.models import Meeting
-from evaluation.meeting.papers import blank_tally_sheet
+from evaluation.meeting.papers import blank_result_sheet, blank_tally_sheet
 from evaluation.meeting.queries import remarks_at
 from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.states import MeetingState
@@ -23,6 +23,7 @@ def sheets(meeting: Meeting) -> Iterator[Offer]:
         yield Offer("result_sheet", partial(result_sheet, meeting))
     else:
         yield Offer("tally_sheet", partial(blank_tally_sheet, meeting))
+        yield Offer("blank_result_sheet", partial(blank_result_sheet, meeting))
 
 
 @meeting_papers.register(order=50)

@@ -26,7 +26,8 @@ from evaluation.roster.models import Membership
 def doubts_in(sheet: SignedSheet, plan: Plan) -> Iterator[str]:
     day, rated = date_format(sheet.held_on), [deputy.assessment for deputy in sheet.deputies]
     first, last = schedule_of(plan).get(Stage.MEETING, (sheet.held_on, sheet.held_on))
-    if not first <= sheet.held_on <= last and sheet.held_on != stages_on_paper(plan).get(Stage.MEETING):
+    is_planned = plan.is_single_meeting or first <= sheet.held_on <= last
+    if not is_planned and sheet.held_on != stages_on_paper(plan).get(Stage.MEETING):
         days = {"day": day, "first": date_format(first), "last": date_format(last)}
         yield _("The meeting was on %(day)s, although the plan has it between %(first)s and %(last)s.") % days
     versions = ReportVersion.objects.filter(report__assessment__in=rated, submitted=True).order_by()

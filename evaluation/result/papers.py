@@ -25,7 +25,7 @@ from evaluation.meeting.papers import deputies_note, leftover_words, printing_wo
 from evaluation.meeting.presenters.officers import signers
 from evaluation.meeting.presenters.outcome import share
 from evaluation.meeting.queries import agenda_of, poll_of, remarks_about, rules_of
-from evaluation.meeting.recorded import HAND_COUNT, graded, signers_of, tally_of
+from evaluation.meeting.recorded import WAYS, graded, signers_of, tally_of
 from evaluation.meeting.recorded_words import announcement_words, recorded_words, signers_words
 from evaluation.meeting.spelling import correction_note, deputy_note, respelling
 from evaluation.meeting.states import RemarkKind
@@ -115,6 +115,7 @@ def _signed(meeting: Meeting) -> dict[str, Any]:
     return {
         "signers": tuple(office for office, _name in signers_of(tally)),
         "recorded": recorded_words(tally),
+        "typed": bool(tally.times_typed),
         "signed_names": respell(signers_words(tally)),
         "correction": correction_note(meeting, [*deputies, *map(respell, names)]),
         "announcement": announcement_words(tally),
@@ -147,7 +148,9 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
         time="" if first.tally else f"{at.hour}时{at.minute:02d}分",
         rule=first.rule_text,
         base=base,
-        digest=f"无（{HAND_COUNT}）" if first.tally else first.book_digest,  # for the templates of offices
+        digest=f"无（{WAYS[first.tally.times_typed]}）"
+        if first.tally
+        else first.book_digest,  # for the templates of offices
         round_number=first.round_number,
         warnings=tuple(f"{result.assessment.subject.name}：{result.warnings}" for result in results if result.warnings),
         by_paper=first.by_paper,

@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from django.db.models import Q, QuerySet, TextField
 from django.db.models.functions import Coalesce
 from django.utils import timezone
+from django.utils.translation import gettext
 
 from evaluation.core.calendar import last_day_as_told
 from evaluation.meeting.models import Meeting, Remark
@@ -31,7 +32,7 @@ IN_THE_HALL = frozenset({Role.GROUP_LEADER, Role.DEPUTY, Role.COLLECTOR, Role.AD
 
 def results() -> QuerySet[Result]:
     """Results with everything that a page about one needs, in one query."""
-    return Result.objects.select_related("assessment__mandate__deputy", "assessment__plan__congress")
+    return Result.objects.select_related("assessment__mandate__deputy", "assessment__plan__congress", "tally")
 
 
 def visible_to(member: Membership) -> QuerySet[Result]:
@@ -99,7 +100,7 @@ def results_of(meeting: Meeting) -> QuerySet[Result]:
     """The results of a meeting in the order of its agenda."""
     return (
         Result.objects.filter(_counted_at(meeting))
-        .select_related("assessment__mandate__deputy", "notified_by__user")
+        .select_related("assessment__mandate__deputy", "notified_by__user", "tally")
         .prefetch_related("grades")
         .order_by("assessment__agenda_items__order")
     )
@@ -172,3 +173,10 @@ def meeting_of(assessment: Assessment) -> Meeting | None:
     meetings = Meeting.objects.filter(deputies__assessment=assessment).select_related("plan__congress")
     tally = getattr(assessment, "result", None) and assessment.result.tally_id
     return (meetings.filter(tallies=tally) if tally else meetings).last()
+
+
+def way_of_counting(result: Result) -> str:
+    if result.tally is None:
+        return gettext("Counted in the system")
+    from_sheet = gettext("Counted by hand and entered from the signed tally sheet.")
+    return result.tally.way if result.tally.times_typed else from_sheet

@@ -45,6 +45,7 @@ class SignedSheet:
     announced_at_meeting: bool = False
     notified_on: date | None = None
     scans: tuple[ScannedFile, ...] = ()
+    times_typed: int = 0  # as on `RecordedTally`
 
     @property
     def starts_at(self) -> datetime:
@@ -158,5 +159,10 @@ def _in_figures(sheet: SignedSheet, plan: Plan) -> Iterator[Mistake]:
         return
     deputies = dict(enumerate((deputy.assessment for deputy in sheet.deputies), start=1))
     for broken in check_totals(figures, rules):
-        field, message = CELL_AND_REASON[broken.rule]
-        yield Mistake(field, message % {"left": broken.left, "right": broken.right}, deputies.get(broken.question))
+        yield Mistake(*cell_and_message(broken), deputies.get(broken.question))
+
+
+def cell_and_message(broken: counting.Discrepancy) -> tuple[str, str]:
+    """In which cell a broken rule is said, and what the procedure demands then."""
+    cell, message = CELL_AND_REASON[broken.rule]
+    return cell, message % {"left": broken.left, "right": broken.right}

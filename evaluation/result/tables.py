@@ -14,7 +14,7 @@ from evaluation.core.tables import Column, NumberColumn, StateColumn, Table
 from evaluation.plan.subject_column import SubjectColumn
 from evaluation.plan.subjects import subject_columns
 from evaluation.result.presenters.result import Row, rule_of, totals_of
-from evaluation.result.queries import notified_on
+from evaluation.result.queries import notified_on, way_of_counting
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -24,12 +24,6 @@ if TYPE_CHECKING:
     from evaluation.result.models import Result
 
 
-def way_of_counting(result: Result) -> str:
-    if result.tally_id:
-        return gettext("Counted by hand and entered from the signed tally sheet.")
-    return gettext("Counted in the system")
-
-
 class ResultsTable(Table):
     title = _("Results")
     sorts_by_index = False
@@ -37,7 +31,7 @@ class ResultsTable(Table):
         "grade",
         "state",
         "notified_at",
-        "tally",
+        "tally__times_typed",
         "assessment__code",
         "assessment__plan__year",
         *subject_columns("assessment__"),

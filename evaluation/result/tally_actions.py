@@ -167,6 +167,7 @@ def sheet_of(tally: RecordedTally) -> SignedSheet:
         chief=tally.chief,
         announced_at_meeting=tally.announced_at_meeting,
         notified_on=tally.notified_on,
+        times_typed=tally.times_typed,
     )
 
 
@@ -192,6 +193,7 @@ def _enter(meeting: Meeting, sheet: SignedSheet, by: Membership, **facts: object
         chief=sheet.chief,
         announced_at_meeting=sheet.announced_at_meeting,
         notified_on=sheet.notified_on,
+        times_typed=sheet.times_typed,
         recorded_by=by,
         **facts,
     )

@@ -9,6 +9,7 @@ from django import forms
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
+from documents.limits import LongTextField
 from evaluation.core.doubts import question
 from evaluation.core.scans import ScansField
 from evaluation.meeting.recorded import NAMES
@@ -18,11 +19,15 @@ from evaluation.plan.states import Delivery
 from evaluation.result.doubts import doubts_in
 from evaluation.result.queries import IN_PUBLIC
 from evaluation.result.signed_sheet import RatedDeputy, SignedSheet, mistakes_in
+from evaluation.result.typed_ballots import check_same, read_ballots, sums_of
+from voting.paper_marks import mark_keys
 from voting.totals import SheetTotals, TotalsRow
 
 MOST = 9999  # people or ballots
 MOST_REGISTERED = 9_999_999
 TOTALS = ("due", "present", "issued", "returned", "invalid")
+BALLOTS = ("ballots", "ballots_again")
+LONGEST_BALLOTS = 100_000  # characters
 AT_MEETING, LATER, NOT_YET = "at_meeting", "later", "not_yet"
 NOT_RATED = "not_rated"
 NO_VOTER, CAME, AWAY = "no", "came", "away"
@@ -36,6 +41,11 @@ def _figure(label: Any, **options: Any) -> forms.IntegerField:
 
 def _day(label: Any, **options: Any) -> forms.DateField:
     return forms.DateField(label=label, widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"), **options)
+
+
+def _ballots(label: Any) -> LongTextField:
+    box = forms.Textarea(attrs={"rows": 8, "spellcheck": "false"})
+    return LongTextField(label=label, longest=LONGEST_BALLOTS, required=False, widget=box)
 
 
 def names_in(text: str) -> tuple[str, ...]:
@@ -80,6 +90,8 @@ class TallyForm(forms.Form):
     notified = forms.ChoiceField(widget=forms.RadioSelect)
     notified_on = _day(_("If later, on which day"), required=False)
     scans = ScansField(label=_("Scans or photos of the signed sheet"))
+    ballots = _ballots(_("The ballots, one a line"))
+    ballots_again = _ballots(_("The same ballots again, in the same order"))
 
     def __init__(
         self,
@@ -96,15 +108,21 @@ class TallyForm(forms.Form):
         `before`: the sheet that is being corrected. What was unlikely in it is not questioned again.
         """
         super().__init__(*args, **kwargs)
-        self.before = before
+        self.before, self.keys = before, mark_keys(rules_of(plan).scale)
+        # what `clean` has read, even of a sheet that is not finished: all fields, the rows, the sums of typed ballots
+        self.figures: dict[str, Any] = {}
+        self.rated: dict[Assessment, TotalsRow] = {}
+        self.summed: dict[str, int] = {}
         self.plan, self.rules, self.deputies, self.expected = plan, rules_of(plan), deputies, expected
         self.columns = [*self.rules.scale, gettext("abstentions"), gettext("Invalid")]
         self.recuses = self.rules.own_line == "recused"
-        self.width = len(self.columns) + 2 + self.recuses
+        self.width = len(self.columns) + 3 + self.recuses
         if self.rules.voters_share:
             self.fields["electorate"] = forms.IntegerField(
                 label=_("Registered voters in the constituency"), min_value=1, max_value=MOST_REGISTERED
             )
+        if self.is_bound and self.data.get("ballots", "").strip():
+            self.fields["returned"].required = False
         self._ask_notified()
         for assessment in deputies:
             self._add_row(assessment, (voters or {}).get(assessment.pk, NO_VOTER))
@@ -114,7 +132,7 @@ class TallyForm(forms.Form):
         public = self.rules.announce == IN_PUBLIC
         field.label = _("Were the results announced?") if public else _("Have all deputies been given their results?")
         choices = {AT_MEETING: _("Announced at the meeting")}
-        if not public:
+        if not public and not self.plan.is_single_meeting:
             field.help_text = _(
                 "The plan keeps results private. Even if they were announced, no one else can read them here."
             )
@@ -129,14 +147,14 @@ class TallyForm(forms.Form):
         self.fields[f"{code}-row"] = forms.ChoiceField(
             label=name, choices=deliveries, initial=assessment.delivery, required=False
         )
-        for cell, column in zip(self._cells(code), self.columns, strict=True):
+        for cell, column in zip(self.cells_of(code), self.columns, strict=True):
             self.fields[cell] = _figure(f"{name} · {column}", required=False)
         if self.recuses:
             choices = {NO_VOTER: _("Not a voter"), CAME: _("Voter, present"), AWAY: _("Voter, absent")}
             label = f"{name} · {gettext('Also a voter?')}"
             self.fields[f"{code}-voter"] = forms.ChoiceField(label=label, choices=list(choices.items()), initial=voter)
 
-    def _cells(self, code: str) -> list[str]:
+    def cells_of(self, code: str) -> list[str]:
         return [*(f"{code}-{index}" for index in range(len(self.rules.scale))), f"{code}-blank", f"{code}-invalid"]
 
     @property
@@ -145,16 +163,30 @@ class TallyForm(forms.Form):
             FormRow(
                 assessment,
                 self[f"{assessment.code}-row"],
-                [(column, self[cell]) for column, cell in zip(self.columns, self._cells(assessment.code), strict=True)],
+                [
+                    (column, self[cell])
+                    for column, cell in zip(self.columns, self.cells_of(assessment.code), strict=True)
+                ],
                 self[f"{assessment.code}-voter"] if self.recuses else None,
             )
             for assessment in self.deputies
         ]
 
+    @property
+    def is_meeting_known(self) -> bool:
+        """Whether its details are filled in and right, so that the page can fold them away."""
+        details = [self[name] for name in ("title", "held_on", "place", "held_at", "host_name")]
+        return all(field.value() for field in details[:3]) and not any(field.errors for field in details)
+
     def clean(self) -> dict[str, Any]:
         """Returns the action's argument `sheet`. What does not add up is said in its own cell."""
-        rated = {assessment: row for assessment in self.deputies if (row := self._row(assessment))}
         data = self.cleaned_data
+        if data.get("ballots") or data.get("ballots_again"):
+            self._sum_ballots()
+        if any(name in self.errors for name in BALLOTS):  # empty rows are no second mistake
+            return data
+        self.figures = dict(data)
+        rated = self.rated = {assessment: row for assessment in self.deputies if (row := self._row(assessment))}
         if data.get("notified") == LATER and not data.get("notified_on") and "notified_on" not in self.errors:
             self.add_error("notified_on", _("Enter the day on which the deputies were told."))
         if data.get("notified") == NOT_YET and data.get("notified_on"):
@@ -170,11 +202,39 @@ class TallyForm(forms.Form):
             question(self, [doubt for doubt in doubts_in(sheet, self.plan) if doubt not in known])
         return {"sheet": sheet}
 
+    def _sum_ballots(self) -> None:
+        """The sums of typed ballots fill the cells that are empty, and must agree with the others."""
+        data, name = self.cleaned_data, "ballots"
+        codes = [about.code for about in self.deputies if self._is_named(about) and not self._is_unrated(about)]
+        try:
+            ballots = read_ballots(data.get(name, ""), len(codes), self.rules)
+            if data.get(name := "ballots_again"):
+                check_same(ballots, read_ballots(data[name], len(codes), self.rules))
+        except forms.ValidationError as error:
+            self.add_error(name, error)
+            return
+        sums = sums_of(ballots, self.rules)
+        self.summed = {"returned": sums.returned, "invalid": sums.invalid}
+        for code, row in zip(codes, sums.rows, strict=False):
+            self.summed |= dict(zip(self.cells_of(code), row, strict=True))
+        for cell, count in self.summed.items():
+            if data.get(cell) not in {None, count}:
+                words = _("The typed ballots give %d here. Check the ballots and the sheet with the scrutineers.")
+                self.add_error(cell, words % count)
+            elif cell not in self.errors:
+                data[cell] = count
+
+    def _times_typed(self, totals: SheetTotals) -> int:
+        """A correction that leaves the votes alone keeps what was said of them."""
+        if self.summed:
+            return sum(bool(self.cleaned_data[name]) for name in BALLOTS)
+        return self.before.times_typed if self.before and self.before.totals.rows == totals.rows else 0
+
     def _row(self, assessment: Assessment) -> TotalsRow | None:
         data, code = self.cleaned_data, assessment.code
-        if any(cell in self.errors for cell in self._cells(code)):
+        if any(cell in self.errors for cell in self.cells_of(code)):
             return None
-        *grades, blank, invalid = numbers = [data[cell] for cell in self._cells(code)]
+        *grades, blank, invalid = numbers = [data[cell] for cell in self.cells_of(code)]
         empty = all(number is None for number in numbers)
         if data.get(f"{code}-row") == NOT_RATED:
             if any(numbers):
@@ -205,12 +265,14 @@ class TallyForm(forms.Form):
     def _sheet(self, rated: Mapping[Assessment, TotalsRow]) -> SignedSheet:
         data = self.cleaned_data
         at_meeting = data["notified"] == AT_MEETING
+        totals = SheetTotals(**{name: data[name] or 0 for name in TOTALS}, rows=tuple(rated.values()))
         return SignedSheet(
             **{name: data[name] for name in ("title", "held_on", "held_at", "place", "host_name", "chief")},
             deputies=tuple(
                 RatedDeputy(assessment, data[f"{assessment.code}-row"] or assessment.delivery) for assessment in rated
             ),
-            totals=SheetTotals(**{name: data[name] or 0 for name in TOTALS}, rows=tuple(rated.values())),
+            totals=totals,
+            times_typed=self._times_typed(totals),
             unrated=tuple(deputy for deputy in self.deputies if deputy not in rated and self._is_named(deputy)),
             electorate=data.get("electorate", 0),
             scrutineers=names_in(data["scrutineers"]),

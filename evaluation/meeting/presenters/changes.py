@@ -20,7 +20,7 @@ from voting.queries.figures import printings
 from voting.states import BEFORE_OPENING
 
 LETTERS = ("meeting_notice", "invitation", "reply_slip", "leave_request")
-BALLOTS = ("ballot", "tally_sheet")
+BALLOTS = ("ballot", "tally_sheet", "blank_result_sheet")
 WITH_DEPUTIES = ("meeting_notice", "agenda", "host_script")
 WITH_NAMES = ("sign_in_sheet", "name_cards")
 # the documents in whose wording each detail stands; a test compares this with the documents themselves
@@ -28,7 +28,7 @@ CARRIED_BY: dict[str, tuple[str, ...]] = {
     Changed.TITLE: (*LETTERS, "agenda", "host_script", "sign_in_sheet", *BALLOTS),
     Changed.DAY: (*LETTERS, "agenda", "host_script", "sign_in_sheet", *BALLOTS),
     Changed.TIME: (*LETTERS, "agenda"),
-    Changed.PLACE: ("meeting_notice", "invitation", "reply_slip", "agenda", "sign_in_sheet"),
+    Changed.PLACE: ("meeting_notice", "invitation", "reply_slip", "agenda", "sign_in_sheet", "blank_result_sheet"),
     Changed.HOST: ("agenda", "host_script"),
     Changed.AGENDA: (*WITH_DEPUTIES, *WITH_NAMES, *BALLOTS),
     Changed.WRITTEN: WITH_DEPUTIES,

@@ -25,8 +25,11 @@ def facts_of(meeting: Meeting) -> list[tuple[str, object]]:
         (_("Results"), outcome),
     ]
     if tally := tally_of(meeting):  # the plan's way of announcing may not be what happened
-        pairs[-1] = (_("Way of counting"), _("Counted by hand and entered from the signed tally sheet."))
+        from_sheet = _("Counted by hand and entered from the signed tally sheet.")
+        pairs[-1] = (_("Way of counting"), tally.way if tally.times_typed else from_sheet)
         pairs += [(_("Tally corrected"), timezone.localdate(tally.recorded_at))] if tally.corrects_id else []
+    if not fewest_present(meeting, figures.due):
+        pairs.remove((_("Quorum"), quorum))
     if words := minimum_words(meeting):
         pairs.insert(-1, (_("Minimum attendance"), words))
     if meeting.group is not None:

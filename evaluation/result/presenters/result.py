@@ -22,7 +22,7 @@ from evaluation.result.follow_up.presenters import FollowUp, follow_up_of
 from evaluation.result.models import Objection, RemarkState, Result, VoterRemark
 from evaluation.result.poor import is_poor_result
 from evaluation.result.presenters.tally import TallyNote, note_for
-from evaluation.result.queries import last_day_to_object, remarks_visible_to, with_readable_words
+from evaluation.result.queries import last_day_to_object, remarks_visible_to, way_of_counting, with_readable_words
 from evaluation.result.transitions import (
     ACKNOWLEDGE,
     ANSWER,
@@ -86,7 +86,7 @@ def chart_of(results: list[Result]) -> dict[str, Any] | None:
         "patterns": patterns,
         "rows": rows,
         "column": _("Votes for “%(grade)s”") % {"grade": series[0]},
-        "note": _("Counted by hand and entered from the signed tally sheet.") if all_by_hand else "",
+        "note": way_of_counting(results[0]) if all_by_hand else "",
     }
 
 

@@ -59,7 +59,7 @@ class TallyNote:
         """For the timeline of a result. Of what was entered later, only the day is known."""
         first = self.entries[0]
         steps: list[dict[str, Any]] = [
-            {"at": timezone.localdate(self.tally.meeting.starts_at), "what": _("Counted by hand")},
+            {"at": timezone.localdate(self.tally.meeting.starts_at), "what": self.tally.way},
             {"at": first.recorded_at, "what": _("Entered from the signed sheet"), "who": str(first.recorded_by.user)},
         ]
         if result.notified_at:

@@ -5,9 +5,8 @@ from functools import partial
 
 from django.conf import settings
 from django.contrib import messages
-from django.http import HttpResponse
+from django.http import HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
@@ -31,6 +30,7 @@ from evaluation.result import tally_actions
 from evaluation.result.doubts import left_standing, rated_poorly
 from evaluation.result.signed_sheet import SignedSheet
 from evaluation.result.tally_actions import check_recordable, may_be_rated, sheet_of
+from evaluation.result.tally_check import check_so_far
 from evaluation.result.tally_form import AWAY, CAME, CorrectionForm, TallyForm, as_typed
 from evaluation.result.tally_transitions import CORRECT_TALLY, RECORD_TALLY
 from evaluation.roster.models import Membership, StandingMember, VoterRep
@@ -38,6 +38,7 @@ from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 
 PAGE = "result/record_tally.html"
+CHECK_ONLY = "check_only"  # the page's script adds it to what is typed so far: nothing is saved
 UNCHOSEN = 40  # rows that are shown without asking who was rated
 OTHER_FIELDS, BESIDE_GRADES = 30, 4
 
@@ -70,6 +71,8 @@ def record_held_meeting(request: MemberRequest) -> HttpResponse:
     form = TallyForm(
         posted(request), request.FILES or None, initial=initial, plan=plan, deputies=deputies, voters=_voters(unsaved)
     )
+    if CHECK_ONLY in request.POST:
+        return JsonResponse(check_so_far(form))
 
     def record(sheet: SignedSheet, by: Membership) -> RecordedTally:
         return tally_actions.record_held_meeting(plan=plan, sheet=sheet, by=by)
@@ -100,6 +103,8 @@ def record_tally(request: MemberRequest, code: str) -> HttpResponse:
         posted(request), request.FILES or None, initial=initial, plan=meeting.plan, deputies=deputies,
         expected={assessment.pk for assessment in expected}, voters=_voters(meeting),
     )  # fmt: skip
+    if CHECK_ONLY in request.POST:
+        return JsonResponse(check_so_far(form))
     record = partial(tally_actions.record_tally, meeting=meeting)
     return answer(request, record, form, template=PAGE, facts={"meeting": meeting}, then=partial(_recorded, request))
 
@@ -118,6 +123,8 @@ def correct_tally(request: MemberRequest, code: str) -> HttpResponse:
         deputies=_rows(request, meeting.plan, expected, list(may_be_rated(meeting).order_by("order", "pk"))) or [],
         expected={assessment.pk for assessment in expected}, voters=_voters(meeting), before=sheet,
     )  # fmt: skip
+    if CHECK_ONLY in request.POST:
+        return JsonResponse(check_so_far(form))
 
     def corrected(entry: RecordedTally) -> HttpResponse:
         messages.success(request, _("Scans saved.") if entry == tally else _("Correction recorded."))
@@ -127,7 +134,7 @@ def correct_tally(request: MemberRequest, code: str) -> HttpResponse:
             messages.warning(request, words % {"names": names})
         for sentence in left_standing(poor - rated_poorly(entry), request.membership):
             messages.warning(request, sentence)
-        return redirect("results", code)
+        return _results(meeting)
 
     correct = partial(tally_actions.correct_tally, meeting=meeting)
     return answer(request, correct, form, template=PAGE, facts={"meeting": meeting, "corrects": tally}, then=corrected)
@@ -135,7 +142,11 @@ def correct_tally(request: MemberRequest, code: str) -> HttpResponse:
 
 def _recorded(request: MemberRequest, tally: RecordedTally) -> HttpResponse:
     messages.success(request, _("Tally recorded. Deputies rated: %d") % tally.rows.count())
-    return redirect(reverse("results", args=[tally.meeting.code]))
+    return _results(tally.meeting)
+
+
+def _results(meeting: Meeting) -> HttpResponse:
+    return redirect("meeting" if meeting.plan.is_single_meeting else "results", meeting.code)
 
 
 def _most_rows(plan: Plan) -> int:

@@ -1,0 +1,50 @@
+"""Checking a tally sheet while it is typed: the checks of saving, as far as their figures are there."""
+
+from typing import Any
+
+from django.utils.translation import gettext as _
+
+from evaluation.meeting.recorded import totals_rules
+from evaluation.result.signed_sheet import cell_and_message
+from evaluation.result.tally_form import BALLOTS, TOTALS, TallyForm
+from voting import counting, totals
+from voting.totals import SheetTotals, TotalsRow, check_totals
+
+_COMPARES = {
+    counting.PRESENT_OVER_DUE: ("due", "present"),
+    totals.NO_QUORUM: ("due", "present"),
+    counting.ISSUED_OVER_PRESENT: ("present", "issued"),
+    counting.RETURNED_OVER_ISSUED: ("issued", "returned"),
+}  # every other rule needs the ballots returned
+
+
+def check_so_far(form: TallyForm) -> dict[str, Any]:
+    """For the page's script. `wrong`: messages by field. `sums`: words and state by row. `summed`: from the ballots."""
+    watched = {*TOTALS, *BALLOTS, *(cell for about in form.deputies for cell in form.cells_of(about.code))}
+    wrong = {
+        name: " ".join(map(str, errors))
+        for name, errors in form.errors.items()
+        if name in watched and form.data.get(name, "").strip()
+    }
+    figures = {name: form.figures.get(name) for name in TOTALS}
+    sheet = SheetTotals(**{name: figure or 0 for name, figure in figures.items()}, rows=tuple(form.rated.values()))
+    codes = [about.code for about in form.rated]
+    for broken in check_totals(sheet, totals_rules(form.rules, form.figures.get("electorate") or 0)):
+        if broken.rule == counting.TOO_FEW and form.summed:
+            continue  # the first ballots of a pile
+        if all(figures[name] is not None for name in _COMPARES.get(broken.rule, ("returned",))):
+            cell, message = cell_and_message(broken)
+            wrong.setdefault(f"{codes[broken.question - 1]}-{cell}" if broken.question else cell, message)
+    sums = {code: _sum(row, figures["returned"]) for code, row in zip(codes, sheet.rows, strict=True)}
+    return {"wrong": wrong, "sums": sums, "summed": form.summed}
+
+
+def _sum(row: TotalsRow, returned: int | None) -> tuple[str, str]:
+    total = sum(row.grades) + row.blank + row.invalid
+    if returned is None:
+        return str(total), "later"
+    if total == returned:
+        return str(total), "done"
+    if total < returned:
+        return _("%d short") % (returned - total), "wait"
+    return _("%d too many") % (total - returned), "late"

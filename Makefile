@@ -106,6 +106,7 @@ bench: setup  # ratios against the limits, each measured in one interleaved run;
 	$(PY) -m tests.bench.evening
 	$(PY) -m tests.bench.slips
 	$(PY) -m tests.bench.papers
+	$(PY) -m tests.bench.pack
 	$(PY) -m tests.bench.deployment
 	$(PY) -m tests.bench.pages
 	$(PY) -m tests.bench.buttons

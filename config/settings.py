@@ -52,6 +52,7 @@ INSTALLED_APPS = [
     "evaluation.station",
     "evaluation.library",
     "evaluation.holiday",
+    "evaluation.single",
     "evaluation.result",
     "evaluation.meeting",
     "evaluation.opinion",

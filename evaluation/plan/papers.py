@@ -67,7 +67,8 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None) -> Round:
     office = facts_of_office(congress, plan.year)
     return Round(
         **asdict(office),
-        deputies="、".join(levels) + "人大代表",
+        deputies=("" if plan.is_single_meeting else "、".join(levels)) + "人大代表",  # nobody has said of which level
+        has_plan=not plan.is_single_meeting,
         audience=f"{office.organiser}组成人员" if committee else "选民代表",
         by_committee=committee,
         in_groups=plan.assessments.exclude(group=None).exists(),

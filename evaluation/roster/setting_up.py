@@ -36,8 +36,8 @@ def set_up_congress(
     code: str,
     name: str,
     level: Level,
-    term: int,
-    since: date,
+    term: int | None,
+    since: date | None,
     username: str,
     user_name: str,
     password: str,
@@ -46,7 +46,7 @@ def set_up_congress(
 ) -> tuple[User, bool]:
     """Make the congress, its running term and its administrator; returns the user and whether it is a new one.
 
-    `office`: what is known of its settings.
+    `office`: what is known of its settings. A single meeting needs no term, so that may come later.
 
     Somebody who already has an account becomes administrator here too and keeps the password. Raises CodeTaken,
     ParentUnknown.
@@ -81,10 +81,11 @@ def set_up_subordinate(
 
 
 def _staffed(
-    congress: Congress, term: int, since: date, username: str, user_name: str, password: str
+    congress: Congress, term: int | None, since: date | None, username: str, user_name: str, password: str
 ) -> tuple[User, bool]:
     system = system_membership(congress)
-    open_term(congress=congress, number=term, started_on=since, by=system)
+    if term and since:
+        open_term(congress=congress, number=term, started_on=since, by=system)
     user = User.objects.filter(username=username).first()
     made = user is None
     if user is None:

@@ -30,7 +30,11 @@ def onboarding_steps(who: Membership, draft: Plan | None) -> list[OnboardingStep
     if (next_year := _from_last_year(who)) and deputies.exists():  # whoever has finished a year is no beginner
         return [_from_draft(draft) if draft else next_year]
     roles = Membership.objects.filter(congress=who.congress_id, ended_at=None, deputy__isnull=False)
+    term = OnboardingStep(
+        _("Enter the current term"), _("Deputies on the roster belong to a term."), reverse("open_term"), done=False
+    )
     return [
+        *([] if who.congress.terms.exists() else [term]),
         OnboardingStep(
             _("Import roster"),
             _("Use your office's existing spreadsheets of deputies and meeting attendees."),

@@ -19,6 +19,7 @@ from evaluation.plan.transitions import REMIND
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 from evaluation.roster.transitions import CREATE_CONGRESS
+from evaluation.single.presenters import home_card
 from workflows.definitions import flow_of
 from workflows.deployment import unfinished_deployment
 from workflows.health import further_signs, health_checks
@@ -49,6 +50,7 @@ def my_todos(request: MemberRequest) -> HttpResponse:
     is_above = who.role in ABOVE
     facts = {
         "home": home,
+        "single": home_card(who),
         "newcomer": newcomer(who, home.years),
         "today": today,
         # under the office's own year, the card is fetched when the reader scrolls to it

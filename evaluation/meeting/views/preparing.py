@@ -4,7 +4,7 @@ from functools import partial
 from random import SystemRandom
 
 from django.http import HttpResponse
-from django.shortcuts import redirect
+from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -54,6 +54,7 @@ from evaluation.meeting.wording import WORDING, default_sentence
 from evaluation.plan.states import PlanState, Process
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
+from evaluation.roster.states import Role
 from voting.models import Poll
 from voting.states import BEFORE_OPENING
 
@@ -139,7 +140,11 @@ MEETING = Page("meeting", "meeting/meeting.html", _facts)
 @require_safe
 def meeting(request: MemberRequest, code: str) -> HttpResponse:
     """What is prepared and what is still missing; after the meeting, what came of it."""
-    return MEETING.show(request, code)
+    shown, member = meeting_of(request, code), request.membership
+    is_single = shown.plan.is_single_meeting and not shown.practice
+    if is_single and member.role == Role.ORGANISER and MAKE_READY.may(member, shown):
+        return redirect("single_meeting", code)
+    return render(request, MEETING.template, _facts(request, shown))
 
 
 @require_http_methods(["GET", "POST"])

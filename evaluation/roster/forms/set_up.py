@@ -1,3 +1,4 @@
+import re
 from typing import Any
 
 from django import forms
@@ -9,6 +10,10 @@ from evaluation.roster.forms.signing import PASSWORD_RULES
 from evaluation.roster.models import User
 from evaluation.roster.pinyin import initials_of
 from evaluation.roster.states import Level
+
+# a 市 may be of either level, so its name does not tell
+LEVEL_BY_NAME = {"乡": Level.TOWN, "镇": Level.TOWN, "县": Level.COUNTY, "区": Level.DISTRICT, "省": Level.PROVINCE}
+_PLACE = re.compile(r"(?<!自治)区(?=人[大民]|$)|[乡镇县省](?=人[大民]|$)")
 
 
 class SetUpForm(CongressForm):
@@ -29,9 +34,21 @@ class SetUpForm(CongressForm):
         self.fields["user_name"].label = _("Your name")
         self.fields["username"].label = _("Your username")
         self.fields["username"].help_text = _("Used to sign in. Letters and numbers work best, for example heqing.")
+        for name in ("level", "term", "since"):
+            self.fields[name].required = False
+        level: Any = self.fields["level"]
+        level.choices, level.initial = [("", _("As the name says")), *Level.choices], ""
 
     def clean(self) -> dict[str, Any]:
         facts = self.cleaned_data
+        if "name" in facts and facts.get("level") == "":
+            place = _PLACE.search(facts["name"])
+            facts["level"] = LEVEL_BY_NAME[place[0]] if place else ""
+            if not place:
+                self.add_error("level", _("The name does not tell the level. Choose it."))
+        for name, other in (("term", "since"), ("since", "term")):
+            if facts.get(other) and not facts.get(name) and name not in self.errors:
+                self.add_error(name, _("Enter both the term's number and its start date, or neither."))
         if "password" in facts:
             person = User(username=facts.get("username", ""), name=facts.get("user_name", ""))
             try:

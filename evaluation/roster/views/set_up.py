@@ -39,7 +39,8 @@ def set_up(request: HttpRequest) -> HttpResponse:
         change_password(user=user, password=password, by=user.memberships.earliest("pk"))
         login(request, user, backend=BACKEND)
 
-    return answer_form(request, begin, form, template="roster/set_up.html", then=redirect("/"))
+    then = redirect("hold_meeting" if "meeting" in request.POST else "/")
+    return answer_form(request, begin, form, template="roster/set_up.html", then=then)
 
 
 def _sits_at_this_computer(request: HttpRequest) -> bool:

@@ -58,3 +58,25 @@ def test_from_elsewhere_only_the_code_opens_it(db: None, here: Client, code: str
     assert not Congress.objects.exists()
     assert here.get(f"/set-up/?code={code.lower()}", **way).status_code == 200
     assert here.post(f"/set-up/?code={code}", OFFICE, **way).status_code == 302
+
+
+@pytest.mark.parametrize(
+    ("name", "level"),
+    [
+        ("青禾镇人民代表大会", "town"),
+        ("云岚县白石乡人大", "town"),
+        ("镇安县人大常委会", "county"),
+        ("临江市人大", None),
+    ],
+)
+def test_a_meeting_needs_no_term_and_the_name_tells_the_level(db: None, here: Client, name: str, level: str) -> None:
+    page = here.post(
+        "/set-up/", OFFICE | {"name": name, "level": "", "term": "", "since": "", "meeting": ""}, follow=True
+    )
+    assert list(Congress.objects.values_list("level", flat=True)) == ([level] if level else [])
+    assert page.request["PATH_INFO"] == ("/hold/" if level else "/set-up/")
+    assert not level or "/terms/" in here.get("/").content.decode()
+
+
+def test_half_a_term_is_refused(db: None, here: Client) -> None:
+    assert list(here.post("/set-up/", OFFICE | {"since": ""}).context["form"].errors) == ["since"]

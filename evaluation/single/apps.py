@@ -1,0 +1,6 @@
+from django.apps import AppConfig
+
+
+class SingleConfig(AppConfig):
+    name = "evaluation.single"
+    label = "single"

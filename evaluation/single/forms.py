@@ -1,0 +1,212 @@
+"""The one page: what a meeting needs, with the usual answers chosen."""
+
+import re
+from collections.abc import Iterator
+from datetime import datetime, time
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+from django.utils.formats import date_format
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from documents.limits import LongTextField
+from evaluation.core.doubts import question
+from evaluation.meeting.states import VotingBy
+from evaluation.plan.actions.bare_names import TypedName, name_errors
+from evaluation.plan.known_rules import CARDS, KNOWN, VOTES_ONLY
+from evaluation.plan.parameters import PARAMETERS
+from evaluation.plan.schemes import usual_preset
+from evaluation.plan.validation import LONGEST_GRADE
+from evaluation.roster.forms.office import DATE
+from evaluation.roster.models import Congress
+from evaluation.single.names import as_typed, number_in, people_in
+from evaluation.single.outline import AS_IN_THE_PLAN, Outline
+
+USUAL_SCALES = ("满意、基本满意、不满意", "优秀、称职、基本称职、不称职", "称职、基本称职、不称职", "满意、不满意")
+OWN_SCALE = "own"
+FEWEST_GRADES, MOST_GRADES = 2, 6
+MOST_REPORTING, MOST_VOTERS = 60, 1000
+FEWEST_VOTERS: int = PARAMETERS["smallest_group"].default
+LONGEST_LIST = 30_000  # characters
+DAYS_AHEAD = 366
+FOLDED = ("evaluators", "minutes_limit", "blank_is", "void_scope", "leadership_remarks", "ballot_remarks")
+
+
+def _label(name: str) -> Any:
+    return PARAMETERS[name].label
+
+
+def _as_in_plan(name: str, widget: type[forms.Widget] = forms.Select) -> forms.ChoiceField:
+    return forms.ChoiceField(label=_label(name), choices=list(PARAMETERS[name].choices.items()), widget=widget)
+
+
+class OutlineForm(forms.Form):
+    """Its cleaned data are `outline` and `from_roster`."""
+
+    title = forms.CharField(label=_("Meeting name"), max_length=120)
+    day = forms.DateField(label=_("Meeting date"), widget=DATE)
+    hour = forms.TimeField(label=_("Start time"), widget=forms.TimeInput(attrs={"type": "time"}, format="%H:%M"))
+    place = forms.CharField(label=_("Place"), max_length=120)
+    host_name = forms.CharField(label=_("Chair"), max_length=60, required=False)
+    reporting = LongTextField(
+        label=_("Who reports"),
+        help_text=_("Type or paste names in speaking order. A post may follow a name."),
+        longest=LONGEST_LIST,
+        widget=forms.Textarea(attrs={"rows": 6}),
+    )
+    voters = LongTextField(
+        label=_("How many vote, or who"),
+        help_text=_("A number is enough, such as 30. Or paste their names."),
+        longest=LONGEST_LIST,
+        widget=forms.Textarea(attrs={"rows": 6}),
+    )
+    from_roster = forms.BooleanField(
+        label=_("A name that is on the roster means that deputy, and counts as their report"), required=False
+    )
+    scale = forms.ChoiceField(
+        label=_("Grades on the ballot"),
+        choices=[*((scale, scale) for scale in USUAL_SCALES), (OWN_SCALE, _("Other grades"))],
+        widget=forms.RadioSelect,
+    )
+    own_scale = forms.CharField(label=_("Other grades, best first"), max_length=150, required=False)
+    rule = forms.ChoiceField(label=_("Grading rule"), widget=forms.RadioSelect)
+    voting_by = forms.ChoiceField(label=_("Way of voting"), choices=VotingBy.choices, widget=forms.RadioSelect)
+    announce = _as_in_plan("announce", forms.RadioSelect)
+    evaluators = _as_in_plan("evaluators")
+    minutes_limit = forms.IntegerField(label=_label("minutes_limit"), min_value=0, max_value=120, required=False)
+    blank_is = _as_in_plan("blank_is")
+    void_scope = _as_in_plan("void_scope")
+    leadership_remarks = forms.BooleanField(label=_label("leadership_remarks"), required=False)
+    ballot_remarks = forms.BooleanField(label=_label("ballot_remarks"), required=False)
+
+    def __init__(self, *args: Any, before: Outline | None = None, printed: bool = False, **kwargs: Any) -> None:
+        """`before`: the meeting that is being changed. `printed`: its slips are."""
+        super().__init__(*args, **kwargs)
+        self.before, self.printed = before, printed
+        rule: Any = self.fields["rule"]
+        known = [(key, gettext("%(what)s: %(message)s") % _named(key)) for key in KNOWN]
+        rule.choices = [(VOTES_ONLY, _("No rule: only the votes are reported")), *known]
+
+    @property
+    def folded(self) -> list[forms.BoundField]:
+        return [self[name] for name in FOLDED]
+
+    @property
+    def is_unfolded(self) -> bool:
+        return any(field.errors for field in self.folded)
+
+    def clean_reporting(self) -> tuple[TypedName, ...]:
+        people = _checked(people_in(self.cleaned_data["reporting"]))
+        if len(people) > MOST_REPORTING:
+            words = _("These are %(count)s names. One meeting takes up to %(most)s: hold two.")
+            raise forms.ValidationError(words % {"count": len(people), "most": MOST_REPORTING})
+        return people
+
+    def clean_voters(self) -> int | tuple[TypedName, ...]:
+        typed = self.cleaned_data["voters"]
+        number = number_in(typed)
+        people = _checked(people_in(typed)) if number is None else ()
+        count = len(people) if number is None else number
+        if not FEWEST_VOTERS <= count <= MOST_VOTERS:
+            words = _("A secret vote here takes %(fewest)s to %(most)s voters, not %(count)s.")
+            raise forms.ValidationError(words % {"fewest": FEWEST_VOTERS, "most": MOST_VOTERS, "count": count})
+        return people or count
+
+    def clean(self) -> dict[str, Any]:
+        data, scale = self.cleaned_data, self._scale()
+        rule = KNOWN.get(data.get("rule", ""))
+        if rule and not all(step["share"] for step in rule.facts(scale)["steps"]):
+            self.add_error("rule", _("This rule does not cover so many grades. Choose another rule, or none."))
+        if self.errors:
+            return data
+        voters = data["voters"]
+        outline = Outline(
+            **{name: data[name] for name in ("title", "place", "host_name", "reporting", "voting_by", "rule")},
+            **{name: data[name] for name in AS_IN_THE_PLAN} | {"minutes_limit": data["minutes_limit"] or 0},
+            starts_at=timezone.make_aware(datetime.combine(data["day"], data["hour"])),
+            voters=() if isinstance(voters, int) else voters,
+            voter_count=voters if isinstance(voters, int) else 0,
+            scale=scale,
+        )
+        known = set(_doubts(self.before)) if self.before else set()
+        doubts = [doubt for doubt in _doubts(outline) if doubt not in known]
+        if self.printed and self.before and not outline.has_vote_of(self.before):
+            doubts.append(gettext("The printed slips stop working. I will destroy them and print new ones."))
+        question(self, doubts)
+        return {"outline": outline, "from_roster": data["from_roster"]}
+
+    def _scale(self) -> tuple[str, ...]:
+        chosen, own = self.cleaned_data.get("scale", ""), self.cleaned_data.get("own_scale", "")
+        grades = tuple(filter(None, re.split(r"[、，,；;/\s]+", own if chosen == OWN_SCALE else chosen)))
+        fitting = FEWEST_GRADES <= len(set(grades)) == len(grades) <= MOST_GRADES
+        if chosen == OWN_SCALE and (not fitting or max(map(len, grades)) > LONGEST_GRADE):
+            words = _("Enter %(fewest)s to %(most)s different short grades, separated by commas.")
+            self.add_error("own_scale", words % {"fewest": FEWEST_GRADES, "most": MOST_GRADES})
+        elif chosen != OWN_SCALE and own:
+            self.add_error("own_scale", _("Choose “Other grades” to use these, or clear this field."))
+        return grades if fitting else ()
+
+
+def _named(rule: str) -> dict[str, object]:
+    return dict(zip(("what", "message"), CARDS[rule], strict=True))
+
+
+def _checked(people: list[TypedName]) -> tuple[TypedName, ...]:
+    errors = list(name_errors(people, set())) if people else [gettext("No name was found here.")]
+    if errors:
+        raise forms.ValidationError(errors)
+    return tuple(people)
+
+
+def _doubts(outline: Outline) -> Iterator[str]:
+    day = outline.starts_at.date()
+    ahead = (day - timezone.localdate()).days
+    if ahead < 0:
+        yield gettext("The meeting has already been held, on %s.") % date_format(day)
+    elif ahead > DAYS_AHEAD:
+        yield gettext("The meeting is more than a year away, on %s.") % date_format(day)
+    voters = {person.name for person in outline.voters}
+    for name in (person.name for person in outline.reporting if person.name in voters):
+        yield gettext("%s both reports and votes. (For two people, add a village or unit in brackets.)") % name
+
+
+def usual_answers(congress: Congress) -> dict[str, Any]:
+    """The initial values for an office's first meeting."""
+    usual = usual_preset(congress.level).parameters
+    return {
+        **{name: PARAMETERS[name].default for name in ("blank_is", "void_scope", "ballot_remarks")},
+        "title": f"{timezone.localdate().year}年代表述职评议会",
+        "hour": time(9),
+        "scale": "、".join(usual["scale"]["value"]),
+        "evaluators": usual["evaluators"]["value"],
+        "rule": VOTES_ONLY,
+        "voting_by": VotingBy.PAPER,
+        "announce": "on_the_spot",
+        "from_roster": True,
+    }
+
+
+def answers_of(outline: Outline) -> dict[str, Any]:
+    """The initial values that show this meeting."""
+    scale = "、".join(outline.scale)
+    return {
+        **{name: getattr(outline, name) for name in ("title", "place", "host_name", "voting_by", "rule")},
+        **{name: getattr(outline, name) for name in AS_IN_THE_PLAN},
+        "minutes_limit": outline.minutes_limit or None,
+        "day": outline.starts_at.date(),
+        "hour": outline.starts_at.time(),
+        "reporting": as_typed(outline.reporting),
+        "voters": as_typed(outline.voters) or str(outline.voter_count),
+        "scale": scale if scale in USUAL_SCALES else OWN_SCALE,
+        "own_scale": "" if scale in USUAL_SCALES else scale,
+        "from_roster": True,
+    }
+
+
+def answers_like(last: Outline) -> dict[str, Any]:
+    """照上次办: all but the day. A year in the name moves on as far as the calendar has."""
+    years = max(timezone.localdate().year - last.starts_at.year, 0)
+    title = re.sub(r"20\d\d(?=年)", lambda year: str(int(year[0]) + years), last.title)
+    return answers_of(last) | {"title": title, "day": None}

@@ -1,0 +1,3 @@
+from evaluation.core.site_map import Chapter, add_guide
+
+add_guide(Chapter.START, "hold-a-single-meeting", order=0, paths=["hold"])

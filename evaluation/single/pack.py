@@ -1,0 +1,63 @@
+"""The pack: the papers for the hall in the order of their use, and all of them as one Word file.
+
+Slips and key cards are never among them. They belong to the vote, which hands them out once and stores none.
+"""
+
+from dataclasses import dataclass
+
+from documents.layout.joining import join_papers
+from documents.papers import render
+from evaluation.archive.catalogue import Entry, of_meeting
+from evaluation.archive.finals import current_finals
+from evaluation.archive.models import Letter
+from evaluation.archive.templating import own_templates
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.queries import attendance_of
+from evaluation.meeting.states import VotingBy
+from evaluation.roster.office import signature_of
+
+FOR_EVERY_HALL = ("meeting_notice", "agenda", "host_script", "sign_in_sheet")
+# in a mixed vote the paper ballots are printed with the slips, which keeps count of both
+BY_WAY: dict[str, tuple[str, ...]] = {
+    VotingBy.PAPER: (*FOR_EVERY_HALL, "ballot", "tally_sheet", "blank_result_sheet"),
+    VotingBy.BOTH: (*FOR_EVERY_HALL, "tally_sheet", "blank_result_sheet"),
+    VotingBy.PHONE: (*FOR_EVERY_HALL, "blank_result_sheet"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class PackPaper:
+    """`apart`: in the office's own template, issued or uploaded. It is printed from its own file, as it is."""
+
+    entry: Entry
+    copies: int = 1
+    apart: bool = False
+    uploaded: bool = False
+
+
+def papers_of(meeting: Meeting, kinds: tuple[str, ...]) -> list[PackPaper]:
+    """Those of these kinds that can be made now."""
+    entries = {entry.kind: entry for entry in of_meeting(meeting)}
+    own, finals = own_templates(meeting.plan.congress), current_finals(meeting.plan)
+    issued = Letter.objects.filter(plan=meeting.plan, number__isnull=False, withdrawn_because="")
+    kept = {*finals, *issued.values_list("key", flat=True)}
+    return [
+        PackPaper(
+            entry,
+            copies=attendance_of(meeting).due if entry.kind == "ballot" else 1,
+            apart=entry.kind in own or entry.key in kept,
+            uploaded=entry.key in finals,
+        )
+        for entry in (entries[kind] for kind in kinds if kind in entries)
+    ]
+
+
+def pack_of(meeting: Meeting) -> list[PackPaper]:
+    return papers_of(meeting, BY_WAY[meeting.voting_by or VotingBy.PAPER])
+
+
+def pack_file(meeting: Meeting) -> bytes | None:
+    """With a ballot for every voter. None if every paper is printed apart."""
+    papers = [(render(paper.entry.facts()), paper.copies) for paper in pack_of(meeting) if not paper.apart]
+    title, issuer = f"{meeting.title}会议材料", signature_of(meeting.plan.congress)
+    return join_papers(papers, title=title, issuer=issuer) if papers else None

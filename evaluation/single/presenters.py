@@ -1,0 +1,217 @@
+"""What comes next at a single meeting, for its own page and for the home page."""
+
+from dataclasses import dataclass
+from datetime import date
+from math import ceil
+from typing import Any
+
+from django.db.models import QuerySet
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.functional import cached_property
+from django.utils.translation import gettext as _
+
+from documents.libreoffice import find_libreoffice
+from evaluation.core.transitions import allowed
+from evaluation.core.wording import join_words
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.presenters.announcement import A_TABLE
+from evaluation.meeting.queries import agenda_of, attendance_of, poll_of, rules_of, slips_printed
+from evaluation.meeting.recorded import gives_way, hour_is_known, tally_of
+from evaluation.meeting.states import BEFORE, NOT_OVER, MeetingState, VotingBy
+from evaluation.meeting.transitions import CHANGE, SET_AGENDA
+from evaluation.plan.known_rules import CARDS, card_of
+from evaluation.plan.matching import bare_names, free_mandates
+from evaluation.plan.models import Plan
+from evaluation.plan.parameters import PARAMETERS
+from evaluation.plan.states import PlanState
+from evaluation.plan.transitions import CREATE
+from evaluation.plan.wording import rule_words
+from evaluation.result.models import Result
+from evaluation.result.presenters.result import chart_of, totals_of
+from evaluation.result.presenters.tally import TallyNote, note_for
+from evaluation.result.queries import IN_PUBLIC, seen_at
+from evaluation.result.tables import ResultSheetTable
+from evaluation.result.tally_transitions import CORRECT_TALLY
+from evaluation.roster.models import Membership
+from evaluation.single.pack import PackPaper, pack_of, papers_of
+
+PACK, TALLY, HALL, SLIPS, RUN, RESULTS = "pack", "tally", "hall", "slips", "run", "results"
+LATEST = 20  # meetings that the home page looks at
+AFTERWARDS = ("result_sheet", "meeting_record", "meeting_summary", "tally_sheet")
+
+
+def single_meetings(by: Membership) -> QuerySet[Meeting]:
+    """Those of which this person is in charge, the latest first."""
+    meetings = CHANGE.rows().filter(*(condition.holds for condition in CHANGE.people(by)), practice_of=None)
+    if not CREATE.role_may(by):
+        return meetings.none()
+    return meetings.filter(plan__in=Plan.objects.single_meetings()).order_by("-starts_at", "-pk")
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    key: str
+    label: str
+    url: str = ""
+
+
+class MeetingPage:
+    def __init__(self, meeting: Meeting, by: Membership) -> None:
+        self.meeting, self.by, self.rules = meeting, by, rules_of(meeting)
+        self.on_paper = meeting.voting_by not in {VotingBy.PHONE, VotingBy.BOTH}
+
+    @property
+    def is_off(self) -> bool:
+        return self.meeting.state == MeetingState.CANCELLED or self.meeting.plan.state == PlanState.CANCELLED
+
+    @cached_property
+    def steps(self) -> list[Step]:
+        code = self.meeting.code
+        tally = [Step(TALLY, _("After the meeting, enter the totals"), reverse("record_tally", args=[code]))]
+        phones = [
+            Step(HALL, _("Set up the hall network"), reverse("set_hall_address", args=[code])),
+            Step(SLIPS, _("Print the slips")),
+            Step(RUN, _("Hold the meeting"), reverse("run_sheet", args=[code])),
+        ]
+        between = tally if self.on_paper and not self._votes_here else phones
+        return [Step(PACK, _("Print the meeting pack")), *between, Step(RESULTS, _("Result sheet and minutes"))]
+
+    @property
+    def _votes_here(self) -> bool:
+        """A vote was opened on the run sheet, whatever had been intended."""
+        return not gives_way(poll_of(self.meeting))
+
+    @cached_property
+    def next(self) -> Step:
+        """Nobody tells the system that paper was printed, so on paper the clock decides."""
+        meeting, steps = self.meeting, {step.key: step for step in self.steps}
+        if meeting.state == MeetingState.CLOSED:
+            return steps[RESULTS]
+        if TALLY in steps:
+            return steps[PACK if timezone.now() < meeting.starts_at else TALLY]
+        if meeting.state == MeetingState.UNDER_WAY or slips_printed(meeting):
+            return steps[RUN]
+        return steps[SLIPS if meeting.hall_address else HALL]
+
+    @cached_property
+    def pack(self) -> list[PackPaper]:
+        return pack_of(self.meeting)
+
+    @property
+    def has_pack_file(self) -> bool:
+        return not all(paper.apart for paper in self.pack)
+
+    @property
+    def apart(self) -> str:
+        return join_words(paper.entry.title for paper in self.pack if paper.apart)
+
+    @cached_property
+    def afterwards(self) -> list[PackPaper]:
+        return papers_of(self.meeting, AFTERWARDS if self.results else AFTERWARDS[1:3])
+
+    @cached_property
+    def has_pdf(self) -> bool:
+        return find_libreoffice() is not None
+
+    @cached_property
+    def results(self) -> list[Result]:
+        return list(seen_at(self.by, self.meeting)) if self.meeting.state == MeetingState.CLOSED else []
+
+    @property
+    def table(self) -> ResultSheetTable:
+        return ResultSheetTable(self.results)
+
+    @property
+    def totals(self) -> object:
+        return totals_of(self.results[0])
+
+    @property
+    def note(self) -> TallyNote | None:
+        return note_for(self.results, whole=True)
+
+    @property
+    def waits_for_announcement(self) -> bool:
+        return self.rules.announce == IN_PUBLIC and not all(result.notified_at for result in self.results)
+
+    @property
+    def waits_for_feedback(self) -> bool:
+        return self.rules.announce != IN_PUBLIC and not all(result.notified_at for result in self.results)
+
+    @property
+    def picture(self) -> dict[str, Any] | None:
+        """The chart for the wall; never of results that are told in private, or not yet announced."""
+        is_public = self.rules.announce == IN_PUBLIC and not self.waits_for_announcement
+        return chart_of(self.results) if is_public else None
+
+    @property
+    def wall_tables(self) -> range:
+        return range(ceil(len(self.results) / A_TABLE) if tally_of(self.meeting) else 0)
+
+    @property
+    def may_change(self) -> bool:
+        return self.meeting.state in BEFORE and allowed(self.by, SET_AGENDA, self.meeting)
+
+    @property
+    def may_record(self) -> bool:
+        """Also instead of phones, and after a vote that was void."""
+        is_open = self.meeting.plan.state == PlanState.RUNNING
+        return is_open and not self.is_off and not self._votes_here and not tally_of(self.meeting)
+
+    @property
+    def may_correct(self) -> bool:
+        return tally_of(self.meeting) is not None and allowed(self.by, CORRECT_TALLY, self.meeting)
+
+    @property
+    def may_call_off(self) -> bool:
+        return self.meeting.state in NOT_OVER and not self.is_off
+
+    @property
+    def may_tie(self) -> bool:
+        plan = self.meeting.plan
+        return not self.is_off and bare_names(plan).exists() and free_mandates(plan).exists()
+
+    @property
+    def begins(self) -> date:
+        return self.meeting.starts_at if hour_is_known(self.meeting) else timezone.localdate(self.meeting.starts_at)
+
+    @property
+    def rule(self) -> str:
+        return rule_words(self.rules.grading) if self.rules.grading else ""
+
+    @property
+    def agenda(self) -> QuerySet[Any]:
+        return agenda_of(self.meeting)
+
+    @property
+    def details(self) -> list[tuple[object, object]]:
+        meeting, rules = self.meeting, self.rules
+        pairs = [
+            (_("Chair"), meeting.host_name),
+            (_("People expected"), attendance_of(meeting).due),
+            (_("Way of voting"), meeting.get_voting_by_display()),
+            (_("Grades on the ballot"), join_words(rules.scale)),
+            (_("Grading rule"), CARDS[card_of(meeting.plan.parameters["grading"]["value"], rules.scale)][0]),
+            (_("Results"), PARAMETERS["announce"].choices[rules.announce]),
+        ]
+        return [pair for pair in pairs if pair[1]]
+
+
+@dataclass(frozen=True, slots=True)
+class HomeCard:
+    """`to_record`: meetings on paper that have begun. `last`: the latest that is over, to hold another like it."""
+
+    to_record: list[Meeting]
+    last: Meeting | None
+
+
+def home_card(by: Membership) -> HomeCard | None:
+    """None for whoever holds no meetings."""
+    if not CREATE.role_may(by):
+        return None
+    meetings = list(single_meetings(by).exclude(plan__state=PlanState.CANCELLED)[:LATEST])
+    begun = (meeting for meeting in meetings if meeting.state in BEFORE and meeting.starts_at <= timezone.now())
+    return HomeCard(
+        [meeting for meeting in begun if meeting.voting_by == VotingBy.PAPER],
+        next((meeting for meeting in meetings if meeting.state == MeetingState.CLOSED), None),
+    )

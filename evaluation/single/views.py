@@ -1,0 +1,134 @@
+"""The one page that makes a meeting, and the meeting's own page."""
+
+from functools import partial
+
+from django.contrib import messages
+from django.forms import Form
+from django.http import Http404, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from documents.forms import posted
+from documents.pictures.chart import picture_of
+from evaluation.core.forms import ReasonForm
+from evaluation.core.papers import send_word
+from evaluation.core.pictures import as_picture
+from evaluation.core.views import answer, check_form, only_who_may
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.presenters.changes import changes_of, printed_ballots
+from evaluation.meeting.queries import poll_of, slips_printed
+from evaluation.meeting.states import MeetingState
+from evaluation.meeting.transitions import SET_AGENDA
+from evaluation.plan.transitions import CREATE
+from evaluation.roster.models import Deputy
+from evaluation.roster.requests import MemberRequest
+from evaluation.single import actions
+from evaluation.single.forms import OutlineForm, answers_like, answers_of, usual_answers
+from evaluation.single.outline import outline_of
+from evaluation.single.pack import pack_file
+from evaluation.single.presenters import MeetingPage, single_meetings
+
+FORM, PAGE = "single/outline.html", "single/meeting.html"
+FRESH = "pack_to_download"  # in the session: the meeting whose page starts the download, once
+
+
+def _meeting(request: MemberRequest, code: str) -> Meeting:
+    return get_object_or_404(single_meetings(request.membership), code=code)
+
+
+def _has_roster(request: MemberRequest) -> bool:
+    return Deputy.objects.filter(congress=request.membership.congress_id).exists()
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(CREATE)
+def hold_meeting(request: MemberRequest) -> HttpResponse:
+    """`?like=`: filled in as that meeting was."""
+    by = request.membership
+    like = _meeting(request, request.GET["like"]) if request.GET.get("like") else None
+    form = OutlineForm(posted(request), initial=answers_like(outline_of(like)) if like else usual_answers(by.congress))
+    last = single_meetings(by).exclude(state=MeetingState.CANCELLED).first()
+
+    def made(meeting: Meeting) -> HttpResponse:
+        request.session[FRESH] = meeting.code
+        return redirect("single_meeting", meeting.code)
+
+    facts = {"like": like, "last": last, "has_roster": _has_roster(request)}
+    hold = partial(actions.hold_meeting, congress=by.congress)
+    return answer(request, hold, form, template=FORM, facts=facts, then=made)
+
+
+@require_http_methods(["GET", "POST"])
+def revise_meeting(request: MemberRequest, code: str) -> HttpResponse:
+    meeting = _meeting(request, code)
+    check_form(request, SET_AGENDA, meeting)
+    before = outline_of(meeting)
+    form = OutlineForm(posted(request), initial=answers_of(before), before=before, printed=slips_printed(meeting))
+
+    def revised(meeting: Meeting) -> HttpResponse:
+        if outline_of(meeting) != before:
+            messages.success(request, _("Changes saved. If you have printed the pack, download and print it again."))
+        return redirect("single_meeting", code)
+
+    facts = {"meeting": meeting, "has_roster": _has_roster(request)}
+    revise = partial(actions.revise_meeting, meeting=meeting)
+    return answer(request, revise, form, template=FORM, facts=facts, then=revised)
+
+
+def _context(request: MemberRequest, code: str) -> dict[str, object]:
+    meeting = _meeting(request, code)
+    return {
+        "page": MeetingPage(meeting, request.membership),
+        "meeting": meeting,
+        "leads": True,
+        "changes": changes_of(meeting),
+        "printed_ballots": printed_ballots(meeting, poll_of(meeting)),
+        "cancel_form": ReasonForm(),
+        "is_fresh": request.session.pop(FRESH, "") == code,
+    }
+
+
+@require_safe
+def single_meeting(request: MemberRequest, code: str) -> HttpResponse:
+    return render(request, PAGE, _context(request, code))
+
+
+@require_safe
+def meeting_pack(request: MemberRequest, code: str) -> HttpResponse:
+    """Made anew from the present facts; `?as=pdf` through LibreOffice."""
+    meeting = _meeting(request, code)
+    word = pack_file(meeting) if MeetingPage(meeting, request.membership).may_call_off else None
+    if word is None:
+        return redirect("single_meeting", code)
+    name = f"{meeting.title}会议材料.docx".replace("/", "_")
+    return send_word(word, name, pdf=request.GET.get("as") == "pdf")
+
+
+@require_safe
+def result_picture(request: MemberRequest, code: str) -> HttpResponse:
+    chart = MeetingPage(_meeting(request, code), request.membership).picture
+    if chart is None:
+        raise Http404
+    return as_picture(picture_of(chart))
+
+
+@require_POST
+def prepare_phones(request: MemberRequest, code: str) -> HttpResponse:
+    prepare, facts = partial(actions.prepare_phones, meeting=_meeting(request, code)), partial(_context, request, code)
+    return answer(
+        request, prepare, Form({}), template=PAGE, facts=facts, then=lambda poll: redirect("print_slips", poll.code)
+    )
+
+
+@require_POST
+def call_off_meeting(request: MemberRequest, code: str) -> HttpResponse:
+    return answer(
+        request,
+        partial(actions.call_off, meeting=_meeting(request, code)),
+        ReasonForm(request.POST),
+        name="cancel_form",
+        template=PAGE,
+        facts=partial(_context, request, code),
+        then=redirect("single_meeting", code),
+    )

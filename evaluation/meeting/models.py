@@ -58,7 +58,7 @@ class Meeting(models.Model):
     # the constituency's registered voters, where the plan asks for a share of them; 0: not entered
     electorate = models.PositiveIntegerField(default=0, db_default=0)
     voting_by = models.CharField(max_length=5, choices=VotingBy, blank=True, default="", db_default="")  # "": not said
-    # how many vote, where the office gave a number and no names; the list counts as soon as it has voters
+    # how many vote, where the office gave a number and no names; a vote by phone goes by its list
     voters_expected = models.PositiveIntegerField(default=0, db_default=0)
 
     objects = RealMeetings()

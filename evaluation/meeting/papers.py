@@ -247,7 +247,7 @@ def sign_in_sheet(meeting: Meeting) -> SignInSheet:
     posts = {line_of(item.assessment, listed): post_words(item.assessment) for item in agenda_of(meeting)}
     figures = attendance_of(meeting)
     with override("zh-hans"):
-        unnamed = 0 if any(person.votes for person in listed) else meeting.voters_expected
+        unnamed = figures.due - sum(person.votes for person in listed)
         people = (AttendeeRow(name="", kind=str(meeting.voting_capacity.label)),) * unnamed + tuple(
             AttendeeRow(
                 name="" if person.is_numbered else person.name,

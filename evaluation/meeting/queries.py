@@ -13,7 +13,7 @@ from evaluation.meeting.attendance import Attendance, Person, count_people
 from evaluation.meeting.errors import NamesakesOpen
 from evaluation.meeting.models import AgendaItem, Attendee, HostWords, Meeting, Remark, StepDone
 from evaluation.meeting.recorded import tally_of
-from evaluation.meeting.states import ClockState, MeetingState, Presence
+from evaluation.meeting.states import ClockState, MeetingState, Presence, VotingBy
 from evaluation.meeting.steps import Step, shortened, steps_of
 from evaluation.meeting.tellers import open_to_teller
 from evaluation.plan.models import Assessment
@@ -112,7 +112,8 @@ def _as_on_sheet(figures: Attendance, meeting: Meeting) -> Attendance:
     """Where the vote was counted by hand, the signed sheet says who was due and present, with or without a list."""
     tally = tally_of(meeting)
     if tally is None:
-        return figures if figures.due else replace(figures, due=meeting.voters_expected)
+        is_by_number = meeting.voting_by == VotingBy.PAPER and not meeting.poll_code  # some may be named meanwhile
+        return replace(figures, due=max(figures.due, meeting.voters_expected)) if is_by_number else figures
     leave = min(figures.leave, tally.due - tally.present)
     return replace(figures, due=tally.due, present=tally.present, leave=leave, reporting=meeting.deputies.count())
 

@@ -7,7 +7,7 @@ from typing import Any
 from django.utils import timezone
 
 from evaluation.meeting.models import Meeting
-from evaluation.meeting.queries import agenda_of, rules_of
+from evaluation.meeting.queries import agenda_of, attendance_of, rules_of
 from evaluation.meeting.states import VotingBy
 from evaluation.plan.actions.bare_names import TypedName
 from evaluation.plan.known_rules import KNOWN, VOTES_ONLY, card_of
@@ -72,7 +72,7 @@ def outline_of(meeting: Meeting) -> Outline:
         host_name=meeting.host_name,
         reporting=tuple(TypedName(item.subject.name, item.subject.post) for item in agenda_of(meeting)),
         voters=() if meeting.voters_expected else tuple(TypedName(person.name, person.title) for person in voters),
-        voter_count=meeting.voters_expected and (len(voters) or meeting.voters_expected),
+        voter_count=meeting.voters_expected and attendance_of(meeting).due,
         voting_by=meeting.voting_by or VotingBy.PAPER,
         scale=rules.scale,
         rule=card_of(meeting.plan.parameters["grading"]["value"], rules.scale),

@@ -10,9 +10,10 @@ from django.utils import timezone
 
 from documents.templates import default_file
 from evaluation.archive.actions import take_template
+from evaluation.meeting.actions import Invitee, invite_attendees
 from evaluation.meeting.minutes import invitation, meeting_summary
 from evaluation.meeting.models import Meeting
-from evaluation.meeting.papers import name_cards
+from evaluation.meeting.papers import name_cards, sign_in_sheet
 from evaluation.meeting.queries import poll_of
 from evaluation.plan.models import Plan
 from evaluation.single.forms import answers_like
@@ -50,6 +51,13 @@ def test_the_pack_has_every_paper_and_claims_nothing_that_the_office_never_had(c
     ] * 2
     assert len(document.tables[1].rows) == 1 + 30 + 6  # of the sign-in sheet
     assert b"NUMPAGES" not in zipfile.ZipFile(io.BytesIO(file)).read("word/footer3.xml")
+
+
+def test_naming_one_of_thirty_voters_leaves_thirty(clerk, people):
+    meeting = hold(clerk)
+    invite_attendees(meeting=meeting, people=[Invitee("简票", votes=True)], by=people.insider)
+    assert pack(clerk, meeting).count(BALLOT) == 30
+    assert len(sign_in_sheet(meeting).people) == 36
 
 
 def test_a_rule_and_a_committees_quorum_are_printed_where_they_hold(clerk):

@@ -153,7 +153,7 @@ def test_names_alone_go_from_the_plan_to_the_sealed_archive(db, committed, signe
     assert not verify(sealed)
     papers = {kind: "\n".join(lines_of(render(facts))) for kind, facts in facts_of(plan).items()}
     assert {key: blank for key, text in papers.items() if (blank := BLANK.findall(text))} == {}
-    assert [kind for kind, text in papers.items() if "代表小组" in text] in ([], ["tally_sheet"])
+    assert [kind for kind, text in papers.items() if "代表小组" in text] == []
     assert all(name in papers["presidium_report"] for name in ("路无册", "安无籍", "白纸"))
     assert "后经调整" not in papers["implementation_plan"], "a corrected spelling is no other list"
     assert not Deputy.objects.exists()

@@ -79,7 +79,8 @@ class Sources(Generic[Row, Yielded]):
 
     def papers(self, row: Row) -> Iterator[Yielded]:
         plan = row if isinstance(row, Plan) else cast("Assessment", row).plan
-        stages = {step.stage for step in steps_of(plan)}
+        by_stage = any(stage for _order, _source, stage in self._sources)
+        stages = {step.stage for step in steps_of(plan)} if by_stage else set()
         for _order, source, stage in self._sources:
             if not stage or stage in stages:
                 yield from source(row)

@@ -2,16 +2,17 @@
 
 import re
 from datetime import timedelta
+from io import BytesIO
 
 import pytest
 import time_machine
 from django.urls import reverse
 from django.utils import timezone
+from docx import Document
 
 from evaluation.archive.actions import report_upward, seal_bundle
 from evaluation.archive.catalogue import entries
 from evaluation.archive.contents import index_rows
-from evaluation.archive.papers import presidium_report
 from evaluation.core.models import Todo
 from evaluation.meeting.actions import cancel_meeting
 from evaluation.plan.actions import (
@@ -101,7 +102,10 @@ def test_each_later_step_is_one_button(people, signed_in):
     assert {"feedback_letter", "presidium_report"} <= papers(plan)
     letters = re.findall(r'href="([^"]*feedback_letter[^"]*)"', page)
     assert [client.get(letter).status_code for letter in letters] == [200, 200]
-    assert not presidium_report(plan).none_raised
+    report = Document(BytesIO(client.get(reverse("paper", args=[plan.code, "upward"])).getvalue()))
+    text = "".join(paragraph.text for paragraph in report.paragraphs)
+    assert "收回30张" in text
+    assert not re.search("实施方案|未提出", text), "it had no plan, and nobody noted what was raised"
     seal_bundle(plan=plan, by=people.insider)
     report_upward(plan=plan, by=people.insider)
     assert (Plan.objects.get().state, play.waiting(plan)) == (PlanState.FINISHED, [])

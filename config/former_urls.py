@@ -24,7 +24,6 @@ OTHER_EXCEL = {
 }
 ROSTERS = {"deputies": "/deputies/", "voters": "/voters/", "attendance": "/committee/"}
 RENAMED = {
-    "appraisals/term/": "/term-change/",
     "below/": "/subordinates/",
     "face/": "/components/",
     "look-up/settled/": "/look-up/resolved/",

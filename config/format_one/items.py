@@ -13,7 +13,7 @@ BY_STATE_AFTER = {
     "under_way": "rectification.reopen_item",
 }
 PLANNED = "rectification.plan_item"
-ONLY_LOGGED = ("rectification.add_item", PLANNED, "rectification.escalate_item", "rectification.carry_over_item")
+ONLY_LOGGED = (PLANNED, "rectification.escalate_item", "rectification.carry_over_item")
 
 
 def convert(tables: Tables) -> None:

@@ -37,6 +37,7 @@ from evaluation.archive.models import Bundle, OwnTemplate, UpwardReport
 from evaluation.archive.templating import render_own
 from evaluation.core.models import AuditEvent, Notice
 from evaluation.log.labels import chinese
+from evaluation.meeting.actions import OfficerPin
 from evaluation.meeting.actions.roll import organiser
 from evaluation.meeting.queries import poll_of
 from evaluation.plan.models import Plan
@@ -52,10 +53,13 @@ from tests.upgrade.rows import read_tables
 from tests.upgrade.running import unpack
 from tests.upgrade.stored import FIRST
 from tests.upgrade.work import _asked, _world
-from voting.actions.print_slips import print_slips
+from voting.actions.enrol_officer import renew_pin
 from voting.models import Poll
 from voting.queries.results import book_bytes, certified_tally, totals_bytes
+from voting.verify import verify as verify_book
+from workflows.rehearsal import ballots
 from workflows.rehearsal.clock import Clock
+from workflows.rehearsal.meeting_day import Hall
 from workflows.rehearsal.play import play
 
 SCRATCH = office.SCRATCH
@@ -148,6 +152,13 @@ def look_around():
             pages += [f"/meetings/{meeting.code}/run/", f"/votes/{meeting.poll_code}/figures/"]
         assert {page: client.get(page).status_code for page in pages} == dict.fromkeys(pages, 200), code
     client, plan = sign_in(organisers["finished"]), Plan.objects.get(state="finished")
+    figures = client.get(f"/votes/{plan.meetings.get().poll_code}/figures/").content.decode()
+    assert "升级前的版本不要求登记" in figures
+    for untrue in (
+        "The reason appears above, on the result sheet and in the ballot book. All other figures reconcile.",
+        "All figures reconcile.",
+    ):
+        assert translation.gettext(untrue) not in figures, "what was signed says nothing of spare slips"
     meeting, deputy = plan.meetings.get(), plan.assessments.earliest("pk").code
     lists = ["archive", "calls", "cards", "deputies/composition", "meetings", "opinions", "people", "plans"]
     lists += ["rectification", "reports", "results", "retention", "tables/deputies", "tables/voters"]
@@ -171,7 +182,11 @@ def the_years_go_on(clock, said):
     poll = poll_of(world.plan.meetings.get())
     assert poll.code in said
     assert world.organiser.user.notices.filter(link=f"/votes/{poll.code}/slips/").exists()
-    assert print_slips(poll=poll, by=organiser(world.organiser), count=40, paper=5).count == 40
+    HallWithNewSlips(world, world.plan.meetings.get()).run()
+    poll.refresh_from_db()
+    assert not verify_book(book_bytes(poll), totals_bytes(poll))
+    assert all(result.grade for result in Result.objects.filter(poll_code=poll.code))
+    assert Result.objects.filter(poll_code=poll.code).count() == 2
 
     world = worlds["certified"]
     announce_results(meeting=world.plan.meetings.get(), by=world.organiser)
@@ -189,6 +204,19 @@ def the_years_go_on(clock, said):
         assert worlds["printed"].plan.papers.exists()
         play(worlds["rectifying"])
         assert not verify_bundle(Path(worlds["rectifying"].plan.bundles.get().file.path))
+
+
+class HallWithNewSlips(Hall):
+    """People were signed in and officers enrolled before the upgrade."""
+
+    def _arrive(self):
+        pass
+
+    def _agree(self):
+        by = organiser(self.world.organiser)
+        renewed = [renew_pin(poll=self.poll, by=by, officer_id=officer.pk) for officer in self.poll.officers.all()]
+        self.keys = [OfficerPin(officer.officer_id, officer.pin) for officer in renewed]
+        self.slips = ballots.print_for(self.world, self.meeting, self.poll)
 
 
 def vote_left_open(known, _clock):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from typing import TYPE_CHECKING
 
 from django.http import Http404, HttpRequest, HttpResponse
@@ -24,6 +25,7 @@ from voting.forms import VoidForm
 from voting.queries import results
 from voting.queries.figures import early_discrepancies, new_pins, printings, turnout
 from voting.states import SIGNED, Channel, State
+from voting.verify import is_of_first_release
 from voting.views.common import get_access, get_poll_for_staff
 
 if TYPE_CHECKING:
@@ -55,6 +57,7 @@ def reconciliation(request: HttpRequest, code: str) -> HttpResponse:
             "total": total_of(counted.channels),
             "discrepancies": describe(counted.discrepancies),
             "signed": poll.state in SIGNED,
+            "signed_without_printed": poll.state in SIGNED and is_of_first_release(json.loads(poll.totals)),
         }
         if poll.state == State.COUNTED and access.may_read_book:
             facts["to_confirm"] = results.lines_to_confirm(poll)

@@ -17,13 +17,12 @@ from evaluation.appraisal import actions
 from evaluation.appraisal.forms import AskToCheckForm, ExemptionForm, ObjectionForm, ReopenForm, ReplyForm
 from evaluation.appraisal.models import Appraisal, DeputyAppraisal
 from evaluation.appraisal.presenters.appraisal import AppraisalPage, RowPage
-from evaluation.appraisal.queries import appraisals_of, objections_visible_to, rows_visible_to
+from evaluation.appraisal.queries import appraisals_of, awaited_count, objections_visible_to, rows_visible_to
 from evaluation.appraisal.scheme_form import SchemeForm
 from evaluation.appraisal.transitions import ASK_TO_CHECK, EDIT_SCHEME, EXEMPT, FINALISE, OBJECT, REOPEN, REPLY
 from evaluation.core.recording_forms import offer_recording
 from evaluation.core.transitions import Transition, allowed, may_record
 from evaluation.core.views import answer, check_form, only_for, only_who_may
-from evaluation.points.queries import is_running, last_job
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 
@@ -82,8 +81,7 @@ def confirm_appraisal(request: MemberRequest, code: str) -> HttpResponse:
         actions.check_complete(appraisal)
     except Refusal as refusal:
         obstacle = str(refusal)
-    job = last_job(appraisal.congress)
-    context = {"page": AppraisalPage(appraisal), "obstacle": obstacle, "job": job if is_running(job) else None}
+    context = {"page": AppraisalPage(appraisal), "obstacle": obstacle, "job": awaited_count(appraisal)}
     return render(request, "appraisal/confirm.html", context)
 
 

@@ -5,6 +5,8 @@ from django.db.models import Q, QuerySet
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, YearOutcome
 from evaluation.appraisal.states import AppraisalState
 from evaluation.core.models import Job
+from evaluation.points import queries as points
+from evaluation.points.ledger import counts_quickly
 from evaluation.roster.audiences import READ_APPRAISALS
 from evaluation.roster.lapsing import lapsed
 from evaluation.roster.models import Congress, Mandate, Membership, Term
@@ -16,6 +18,12 @@ from evaluation.roster.terms import terms_in
 def last_job(congress: Congress) -> Job | None:
     """The most recent duty file export job."""
     return Job.objects.filter(congress=congress, kind="appraisal.files").order_by("pk").last()
+
+
+def awaited_count(appraisal: Appraisal) -> Job | None:
+    """The job that counts a city's points. A smaller congress is counted on the spot, and waits for none."""
+    job = points.last_job(appraisal.congress)
+    return job if points.is_running(job) and not counts_quickly(appraisal.congress, appraisal.year) else None
 
 
 def appraisals_of(by: Membership) -> QuerySet[Appraisal]:

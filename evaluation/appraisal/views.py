@@ -18,7 +18,7 @@ from evaluation.appraisal.importers import EarlierResultsImporter, RatingsImport
 from evaluation.appraisal.models import Appraisal, FileKit
 from evaluation.appraisal.presenters.appraisal import AppraisalPage, title_of
 from evaluation.appraisal.presenters.duty_file import DutyFile
-from evaluation.appraisal.queries import appraisals_of, deputy_appraisals, last_job
+from evaluation.appraisal.queries import appraisals_of, awaited_count, deputy_appraisals, last_job
 from evaluation.appraisal.tables import AllowancesTable, DeputyAppraisalsTable
 from evaluation.appraisal.transitions import (
     BEGIN,
@@ -37,7 +37,6 @@ from evaluation.core.views import answer, only_for, only_who_may, year_asked
 from evaluation.duty.queries import people_in
 from evaluation.points.ledger import counts_quickly
 from evaluation.points.queries import is_running
-from evaluation.points.queries import last_job as last_points_job
 from evaluation.points.wording import number
 from evaluation.roster.audiences import READ_APPRAISALS, READ_DUTY_FILES
 from evaluation.roster.importing import Importer
@@ -110,8 +109,7 @@ def appraisal(request: MemberRequest, code: str) -> HttpResponse:
     page = AppraisalPage(found, request.GET.get("show", ""))
     may_finalise = allowed(request.membership, FINALISE, found)
     form = TableFileForm() if may_finalise and page.scheme.handed_in else None
-    job = last_points_job(found.congress) if may_finalise else None
-    facts = {"page": page, "may_finalise": may_finalise, "form": form, "job": job if is_running(job) else None}
+    facts = {"page": page, "may_finalise": may_finalise, "form": form, "job": may_finalise and awaited_count(found)}
     facts["may_reopen"] = allowed(request.membership, REOPEN, found)
     table = DeputyAppraisalsTable(deputy_appraisals(found, page.show), found)
     return render_list(request, table, "appraisal/appraisal.html", facts)

@@ -275,6 +275,8 @@ class HandEntryForm(forms.Form):
 
 
 class BalancesForm(TableForm):
+    field_order = ["until"]
+
     until = day_field(
         _("The balances cover everything up to"),
         required=False,

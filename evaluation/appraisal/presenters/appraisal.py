@@ -19,6 +19,8 @@ from evaluation.points.wording import number
 from evaluation.result.models import Result
 from evaluation.roster.terms import terms_in
 
+FEWEST_AVERAGED = 3
+
 
 def title_of(appraisal: Appraisal, *, with_term: bool | None = None) -> str:
     """The term is named in a year that had two."""
@@ -64,6 +66,13 @@ class AppraisalPage:
     @cached_property
     def reopenings(self) -> QuerySet[Reopening]:
         return self.appraisal.reopenings.defer("results").select_related("made_by__user")
+
+    @cached_property
+    def average_tells(self) -> bool:
+        """Whether so few have reported that their average says how one of them did."""
+        rows = self.appraisal.deputy_appraisals
+        reported = rows.filter(averaged=False, scores__has_key=RESULT)
+        return rows.filter(averaged=True).exists() and reported.count() < FEWEST_AVERAGED
 
     @property
     def beyond_scale(self) -> int:
@@ -115,7 +124,9 @@ class RowPage:
             score = self.row.scores.get(source.key)
             words = "—" if score is None else number(round(Decimal(score), 1))
             if source.key == RESULT and self.row.averaged:
-                words = _("%(score)s, the average of those who reported") % {"score": words}
+                words = _("%(score)s, the average of those who reported") % {
+                    "score": "—" if self.whole.average_tells else words
+                }
             elif score is not None and (scaled := self.scheme.out_of_hundred(source.key, Decimal(score))) != Decimal(
                 score
             ):

@@ -122,6 +122,19 @@ def test_having_had_no_turn_to_report_costs_nothing(office):
     assert row_of(office, change(office, appraisal, without_turn="others")).total == 51
 
 
+@pytest.mark.parametrize("reported", [2, 3])
+def test_the_average_of_very_few_results_is_not_shown_and_the_office_is_warned(office, reported):
+    plan = make_plan(office.town, year=2025)
+    for mandate in office.term.mandates.exclude(pk=office.deputy_mandate.pk)[:reported]:
+        make_result(
+            make_assessment(plan, mandate), ("优秀", 7), ("称职", 21), ("不称职", 0), notified_at=timezone.now()
+        )
+    appraisal = ask_to_check(appraisal=begin(office, "halves"), check_until=timezone.localdate(), by=office.insider)
+    own = sign_in(office.deputy).get(reverse("own_appraisal", args=[appraisal.code]), follow=True)
+    asking = sign_in(office.insider).get(reverse("ask_to_check_appraisal", args=[appraisal.code]))
+    assert ("70（" in own.text, "不足3人" in asking.text) == (reported == 3, reported < 3)
+
+
 @pytest.mark.parametrize(("day", "band"), [((6, 30), "不满60分"), ((7, 1), "不满60分"), ((7, 2), "不参加考核")])
 def test_six_months_of_service_are_needed(office, day, band):
     Mandate.objects.filter(pk=office.deputy_mandate.pk).update(started_on=date(2025, *day))

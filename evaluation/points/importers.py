@@ -127,15 +127,18 @@ class LedgerImporter(Importer):
         values: dict[str, Any] = record.values
         name, day, item, quantity, role = (values[key] for key in ("name", "day", "item", "quantity", "role"))
         if day and day > self.today:
-            return _refuse(reading, record, "day", _("This day has not come yet."))
+            _refuse(reading, record, "day", _("This day has not come yet."))
+            return None
         mandate = self._mandate(reading, record, day, day, "day") if name and day else None
         if mandate is None or None in (item, quantity, role):
             return None
         line, meaning = self._meaning(item, role[:LONGEST_ROLE])
         if line.granted:
-            return _refuse(reading, record, "item", _("Everybody has these points already. Leave the row out."))
+            _refuse(reading, record, "item", _("Everybody has these points already. Leave the row out."))
+            return None
         if not CENT <= quantity <= MOST_IN_A_ROW:
-            return _refuse(reading, record, "quantity", _("Enter a quantity between 0.01 and 999."))
+            _refuse(reading, record, "quantity", _("Enter a quantity between 0.01 and 999."))
+            return None
         worth = 0 if role in WORTHLESS else line.worth(meaning.role) * quantity
         if values["points"] is not None and values["points"] != round(worth, 2) and not line.expected:
             both = {"own": number(values["points"]), "table": number(Decimal(worth))}
@@ -153,7 +156,8 @@ class LedgerImporter(Importer):
             reading.refuse_name(record, self.people.names)
             return None
         reason = _("%(name)s was not a deputy on %(day)s. Check the date, and the dates on the roster.")
-        return _refuse(reading, record, field, reason % {"name": name, "day": date_format(last)})
+        _refuse(reading, record, field, reason % {"name": name, "day": date_format(last)})
+        return None
 
 
 class BalancesImporter(LedgerImporter):
@@ -188,7 +192,7 @@ class BalancesImporter(LedgerImporter):
         )  # fmt: skip
 
 
-def _refuse(reading: Reading, record: Record, field: str, reason: str) -> Any:
+def _refuse(reading: Reading, record: Record, field: str, reason: str) -> None:
     reading.findings.error("refused", record.row, reading.word(field), reason=reason, field=field)
 
 

@@ -16,8 +16,11 @@ NAME = Column("name", ("姓名", "代表姓名", "代表"), like=r"代表姓名$
 
 
 def _points(value: object) -> Decimal | None:
+    """To the hundredth at most: 1.030 could be a thousand and thirty."""
     points = read_number(value, "分")
-    return points if points is not None and abs(points) < MOST_POINTS and points == round(points, 2) else None
+    if points is None or abs(points) >= MOST_POINTS or re.search(r"\.\d{3}", str(points)):
+        return None
+    return points
 
 
 BALANCES = Layout(

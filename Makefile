@@ -78,12 +78,13 @@ contracts: setup
 # Of other people's migrations we choose none. Ours are linted on PostgreSQL, where old code runs beside a new schema
 # during an upgrade; on SQLite the linter takes every rebuilt table for a new NOT NULL column.
 # Those after 0001_initial in --ignore-name are refused only for a unique index on a column that they add, empty.
+# That of 0002_terms_and_objections also has old columns, but is weaker than the constraint that it replaces.
 OWN_APPS = $(notdir $(patsubst %/migrations,%,$(wildcard */migrations */*/migrations)))
 migrations: setup
 	@data=$$(mktemp -d); trap "rm -rf $$data" EXIT; export DATA_DIR=$$data; set -x; \
 	  $(PY) manage.py check && $(PY) manage.py makemigrations --skip-checks --check --dry-run && \
 	  $(PY) -m tests.with_services $(PY) manage.py lintmigrations --skip-checks --quiet ok ignore --no-cache --project-root-path . \
-	    --ignore-name 0001_initial 0003_subjects 0005_bare_names --include-apps $(OWN_APPS)
+	    --ignore-name 0001_initial 0003_subjects 0005_bare_names 0002_terms_and_objections --include-apps $(OWN_APPS)
 
 test-sqlite: setup
 	$(PYTEST) --ignore=tests/e2e -m "not services and not faults"

@@ -27,7 +27,8 @@ def check_so_far(form: TallyForm) -> dict[str, Any]:
         if name in watched and form.data.get(name, "").strip()
     }
     figures = {name: form.figures.get(name) for name in TOTALS}
-    sheet = SheetTotals(**{name: figure or 0 for name, figure in figures.items()}, rows=tuple(form.rated.values()))
+    known: dict[str, Any] = {name: figure or 0 for name, figure in figures.items()}
+    sheet = SheetTotals(**known, rows=tuple(form.rated.values()))
     codes = [about.code for about in form.rated]
     for broken in check_totals(sheet, totals_rules(form.rules, form.figures.get("electorate") or 0)):
         if broken.rule == counting.TOO_FEW and form.summed:

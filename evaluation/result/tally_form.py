@@ -265,7 +265,8 @@ class TallyForm(forms.Form):
     def _sheet(self, rated: Mapping[Assessment, TotalsRow]) -> SignedSheet:
         data = self.cleaned_data
         at_meeting = data["notified"] == AT_MEETING
-        totals = SheetTotals(**{name: data[name] or 0 for name in TOTALS}, rows=tuple(rated.values()))
+        figures: dict[str, Any] = {name: data[name] or 0 for name in TOTALS}
+        totals = SheetTotals(**figures, rows=tuple(rated.values()))
         return SignedSheet(
             **{name: data[name] for name in ("title", "held_on", "held_at", "place", "host_name", "chief")},
             deputies=tuple(

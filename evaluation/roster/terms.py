@@ -5,13 +5,19 @@ from datetime import date, timedelta
 from django.db.models import Q
 from django.utils import timezone
 
+from evaluation.core.per_page import once_per_page
 from evaluation.roster.models import Term
 from evaluation.roster.seats import seated
 
 
+@once_per_page
+def _terms_of(congress_id: int) -> list[Term]:
+    return list(Term.objects.filter(congress=congress_id))
+
+
 def terms_between(congress_id: int, first: date, last: date, *, since: date | None = None) -> list[Term]:
     """The terms that ran on any of these days. The one with most days (from `since`, if given) comes first."""
-    terms = Term.objects.filter(congress=congress_id, started_on__lte=last).exclude(ended_on__lt=first)
+    terms = (term for term in _terms_of(congress_id) if term.started_on <= last and first <= (term.ended_on or first))
     return sorted(terms, key=lambda term: max(term.started_on, since or first) - min(term.ended_on or last, last))
 
 

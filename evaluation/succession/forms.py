@@ -40,7 +40,8 @@ class GroundsForm(forms.Form):
     )
 
     def __init__(self, *args: Any, grounds: Grounds) -> None:
-        super().__init__(*args, initial={"used": list(grounds.used), "poor_years": grounds.poor_years})
+        super().__init__(*args)
+        self.initial = {"used": list(grounds.used), "poor_years": grounds.poor_years}
         choices = [(ground.key, f"{ground.text}。依据：{ground.source}") for ground in grounds.all]
         self.fields["used"].choices = choices  # type: ignore[attr-defined]
 
@@ -70,7 +71,7 @@ class StepForm(forms.Form):
         for name, label in LABELS[kind].items():
             rows = forms.Textarea(attrs={"rows": 8 if kind == ExitState.TALKED else 3})
             self.fields[name] = forms.CharField(
-                label=label, required=name in REQUIRED[kind], max_length=LONGEST if name == "text" else 120,
+                label=str(label), required=name in REQUIRED[kind], max_length=LONGEST if name == "text" else 120,
                 widget=rows if name == "text" else None,
             )  # fmt: skip
 

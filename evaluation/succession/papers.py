@@ -1,5 +1,6 @@
 """The papers of an exit case. One that is printed ahead of its step has no date and claims nothing."""
 
+import re
 from typing import Any
 
 from django.utils import timezone, translation
@@ -12,6 +13,7 @@ from documents.facts.exits import (
     ResignationLetter,
     TalkMinutes,
 )
+from documents.templates.nodes import chinese_number
 from evaluation.roster.models import Congress, Mandate
 from evaluation.roster.office import facts_of_office, organiser_of
 from evaluation.roster.states import Level
@@ -64,17 +66,22 @@ def accepting_body(congress: Congress, mandate: Mandate) -> str:
     return congress.name.removesuffix("主席团") if congress.level == Level.TOWN else organiser_of(congress)
 
 
+def seat_in_words(congress: Congress, mandate: Mandate) -> str:
+    """青禾镇第十五届人民代表大会代表. For another level the roster knows neither the place nor the term."""
+    if mandate.level != congress.level:
+        with translation.override("zh-hans"):
+            return f"{mandate.get_level_display()}人大代表"
+    place = re.match("(.*?)(?:第.+届)?(?:人大|人民代表大会)", congress.name)
+    return f"{place[1] if place else ''}第{chinese_number(mandate.term.number)}届人民代表大会代表"
+
+
 def _about(case: ExitCase, step: ExitStep | None) -> dict[str, Any]:
     mandate, day = case.mandate, step.day if step else None
-    with translation.override("zh-hans"):
-        # the term's number is this congress's; a deputy of another level serves a term that the roster does not know
-        term = f"第{mandate.term.number}届" if mandate.level == case.congress.level else ""
-        seat = f"{term}{mandate.get_level_display()}人大代表"
     return {
         "round": facts_of_office(case.congress, (day or timezone.localdate()).year),
         "made_on": day,
         "name": mandate.deputy.name,
-        "mandate": seat,
+        "mandate": seat_in_words(case.congress, mandate),
         "constituency": mandate.constituency.name if mandate.constituency else "",
     }
 

@@ -133,7 +133,7 @@ def correct_step(
 def take_back_step(*, step: ExitStep, by: Membership) -> Logged[ExitCase]:
     """Delete the last step with its scans. A mandate that it ended runs again. Raises SeatFilled, CaseUnderWay."""
     case, former = step.case, {"kind": step.kind, "day": step.day.isoformat()}
-    if case.mandate.exit_cases.exclude(pk=case.pk).exclude(state=ExitState.CLOSED).exists():
+    if ExitCase.objects.filter(mandate=case.mandate).exclude(pk=case.pk).exclude(state=ExitState.CLOSED).exists():
         raise CaseUnderWay
     withdraw_recordings(recordings_of(step))
     step.delete()

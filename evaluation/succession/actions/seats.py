@@ -6,13 +6,13 @@ from contextlib import suppress
 from datetime import date, timedelta
 
 from django.db import transaction
-from django.db.models import ProtectedError
+from django.db.models import Max, ProtectedError
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.core.errors import DayInFuture, DayTooEarly
-from evaluation.core.transitions import Logged, action
+from evaluation.core.transitions import Facts, Logged, action
 from evaluation.duty.actions import edit_activity
 from evaluation.duty.errors import NobodyInvited
 from evaluation.duty.models import Activity, Attendance
@@ -77,7 +77,7 @@ def _could_succeed(successor: Mandate, vacancy: Mandate) -> bool:
 def take_back_by_election(*, by_election: ByElection, by: Membership) -> Logged[bool]:
     """The seat is vacant again. Returns whether the mandate went too: it stays once anything refers to it."""
     successor, person, is_gone = by_election.successor, by_election.successor.deputy, False
-    former = {"successor": successor.pk, "day": by_election.elected_on.isoformat()}
+    former: Facts = {"successor": successor.pk, "day": by_election.elected_on.isoformat()}
     by_election.delete()
     if by_election.made_mandate:
         with suppress(ProtectedError), transaction.atomic():
@@ -92,8 +92,12 @@ def take_back_by_election(*, by_election: ByElection, by: Membership) -> Logged[
 
 @action(transitions.CHANGE_TERM)
 def change_term(*, congress: Congress, number: int, started_on: date, by: Membership) -> Logged[Term]:
-    """Open term `number`, and close the running one on the day before. Raises TermBackwards."""
+    """Open term `number`, and close the running one on the day before. Raises TermBackwards, DayTooEarly."""
     for running in Term.objects.filter(congress=congress, ended_on=None):
+        last = running.mandates.aggregate(day=Max("started_on"))["day"]
+        if last and started_on <= last:
+            first, event = last + timedelta(days=1), _("A mandate of the old term began the day before that.")
+            raise DayTooEarly(day=date_format(started_on), first=date_format(first), event=event)
         close_term(term=running, ended_on=started_on - timedelta(days=1), by=by)
     return Logged(open_term(congress=congress, number=number, started_on=started_on, by=by), None)
 

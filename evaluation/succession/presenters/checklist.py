@@ -43,9 +43,9 @@ class Checklist(TermChange):
 
     @cached_property
     def new(self) -> Term | None:
-        latest, *earlier = self.terms or [None]
-        is_fresh = latest and not latest.ended_on and latest.started_on > timezone.localdate() - SETTLED_AFTER
-        return latest if earlier and is_fresh else None
+        if not self.terms[1:] or self.terms[0].ended_on:
+            return None
+        return self.terms[0] if self.terms[0].started_on > timezone.localdate() - SETTLED_AFTER else None
 
     @cached_property
     def old(self) -> Term | None:

@@ -95,6 +95,24 @@ def test_one_clerk_goes_through_the_list(people, signed_in, station):
     assert shares_of([station], 2026)[station.pk]["assigned"].done == 2
 
 
+def test_no_mandate_is_closed_before_it_began(people, vacancy):
+    record_by_election(mandate=vacancy, name="路新", elected_on=date(2026, 12, 20), by=people.insider)
+    with pytest.raises(DayTooEarly):
+        change_term(congress=people.town, number=16, started_on=date(2026, 12, 20), by=people.insider)
+    assert change_term(congress=people.town, number=16, started_on=date(2026, 12, 21), by=people.insider).number == 16
+
+
+@pytest.mark.parametrize("page", ["term_change", "by_elections", "restaff_stations", "exit_cases"])
+def test_the_lists_stay_light(people, signed_in, station, vacancy, page, django_assert_max_num_queries):
+    office = signed_in(people.insider)
+    with django_assert_max_num_queries(25):
+        office.get(reverse(page))
+    change_term(congress=people.town, number=16, started_on=date(2026, 12, 26), by=people.insider)
+    elect(people)
+    with django_assert_max_num_queries(25):
+        office.get(reverse(page))
+
+
 def test_a_refused_new_term_leaves_the_old_one_running(people):
     with pytest.raises(TermBackwards):
         change_term(congress=people.town, number=15, started_on=date(2026, 12, 26), by=people.insider)

@@ -17,14 +17,14 @@ from evaluation.core.recording import recording
 from evaluation.duty.models import Activity
 from evaluation.result.models import Talk
 from evaluation.roster.actions import resume_mandate
-from evaluation.roster.models import Mandate
+from evaluation.roster.models import Congress, Mandate, Term
 from evaluation.roster.states import Role
 from evaluation.succession import errors
 from evaluation.succession.actions import exits
 from evaluation.succession.actions.seats import record_by_election
 from evaluation.succession.grounds import Grounds
 from evaluation.succession.models import ExitCase
-from evaluation.succession.papers import papers_of
+from evaluation.succession.papers import papers_of, seat_in_words
 from evaluation.succession.presenters.exits import flagged
 from evaluation.succession.queries import visible_to
 from tests.factories import make_assessment, make_plan, make_result
@@ -195,6 +195,15 @@ def test_taking_back_an_acceptance_restores_seat_and_role_unless_the_seat_is_fil
     with pytest.raises(errors.SeatFilled):
         exits.take_back_step(step=accepted, by=by)
     assert case.steps.count() == 2
+
+
+@pytest.mark.parametrize(("number", "words"), [(6, "六"), (10, "十"), (15, "十五"), (20, "二十"), (21, "二十一")])
+def test_papers_name_the_seat_as_an_office_does(number, words):
+    congress, mandate = (
+        Congress(name="临江县人大常委会", level="county"),
+        Mandate(term=Term(number=number), level="county"),
+    )
+    assert seat_in_words(congress, mandate) == f"临江县第{words}届人民代表大会代表"
 
 
 def test_a_town_prints_no_decision_about_a_deputy_of_the_district(people):

@@ -11,7 +11,7 @@ from evaluation.meeting import steps
 from evaluation.meeting.departures import misprint_of
 from evaluation.meeting.minimum import minimum_words
 from evaluation.meeting.models import Meeting, line_of
-from evaluation.meeting.queries import agenda_of, attendance_of, fewest_present, is_short, poll_of, rules_of
+from evaluation.meeting.queries import agenda_of, attendance_of, fewest_present, is_absent, is_short, poll_of, rules_of
 from evaluation.meeting.states import ClockState, Presence
 from evaluation.meeting.steps import Step
 from voting.key_errors import KeyMissing
@@ -155,6 +155,9 @@ def _speech(meeting: Meeting, step: Step) -> Iterator[Check]:
         if away is not None:
             text = _("%(name)s is excused (%(reason)s). Change to a written report, or skip this step")
             yield Check(text % {"name": away.name, "reason": away.leave_reason}, met=False, blocks=False)
+        elif is_short(meeting) and is_absent(agenda_item):
+            text = _("%(name)s is not checked in. If they have not come, skip this step")
+            yield Check(text % {"name": agenda_item.subject.name}, met=False, blocks=False)
         done = agenda_item.clock == ClockState.DONE
         minutes, seconds = divmod(agenda_item.used_seconds, 60)
         used = {"name": agenda_item.subject.name, "minutes": minutes, "seconds": seconds}

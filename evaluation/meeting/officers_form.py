@@ -43,7 +43,14 @@ class OfficersForm(forms.Form):
             self.fields[f"pin{place}"] = forms.CharField(
                 label=pin,
                 help_text=first_pin_help(officers),
-                widget=forms.PasswordInput(attrs={"inputmode": "numeric", "autocomplete": "off", "maxlength": 12}),
+                widget=forms.PasswordInput(
+                    attrs={
+                        "inputmode": "numeric",
+                        "autocomplete": "off",
+                        "maxlength": 12,
+                        "autofocus": place == 1 and two,
+                    }
+                ),
             )
 
         for name, label in self.card_labels.items() if cards else ():

@@ -11,7 +11,7 @@ from django.utils import timezone
 from evaluation.core.per_page import once_per_page
 from evaluation.meeting.attendance import Attendance, Person, count_people
 from evaluation.meeting.errors import NamesakesOpen
-from evaluation.meeting.models import AgendaItem, Attendee, HostWords, Meeting, Remark, StepDone
+from evaluation.meeting.models import AgendaItem, Attendee, HostWords, Meeting, Remark, StepDone, line_of
 from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.states import ClockState, MeetingState, Presence, VotingBy
 from evaluation.meeting.steps import Step, shortened, steps_of
@@ -102,10 +102,15 @@ def rules_of(meeting: Meeting) -> Rules:
 
 
 @once_per_page
+def _listed(meeting: Meeting) -> list[Attendee]:
+    return list(meeting.attendees.all())
+
+
+@once_per_page
 def attendance_of(meeting: Meeting) -> Attendance:
     """The figures of the meeting. Once a vote is called, its list says who of the voters was here in time."""
     in_time = present_by_ref(meeting.poll_code)[meeting.poll_code]
-    return _as_on_sheet(count_people(_counted(person, in_time) for person in meeting.attendees.all()), meeting)
+    return _as_on_sheet(count_people(_counted(person, in_time) for person in _listed(meeting)), meeting)
 
 
 def _as_on_sheet(figures: Attendance, meeting: Meeting) -> Attendance:
@@ -168,7 +173,7 @@ def _counted(person: Attendee, in_time: Mapping[str, bool]) -> Person:
 def unresolved_namesakes(meeting: Meeting) -> list[tuple[Attendee, Attendee]]:
     """Lines of one name of which nobody has said yet whether they are one person."""
     by_name: dict[str, list[Attendee]] = {}
-    for person in meeting.attendees.all():
+    for person in _listed(meeting):
         by_name.setdefault(person.plain_name, []).append(person)
     alike = [people for people in by_name.values() if len(people) > 1]
     known = ("others", "deputy", "member__other_deputies", "voter__other_deputies")
@@ -213,6 +218,12 @@ def steps_for(meeting: Meeting, orders: Iterable[int] | None = None) -> list[Ste
     places = list(orders) if orders is not None else list(meeting.deputies.values_list("order", flat=True))
     every = steps_of(rules.sequence, places, rules.announce, leadership=rules.leadership_remarks)
     return shortened(every) if is_short(meeting) else every
+
+
+def is_absent(item: AgendaItem) -> bool:
+    """Whether somebody who is to speak stands on the list and is not checked in."""
+    line = None if item.written else line_of(item.assessment, item.meeting.attendees.all())
+    return line is not None and line.presence != Presence.PRESENT
 
 
 def is_short(meeting: Meeting) -> bool:

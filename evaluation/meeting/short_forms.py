@@ -40,6 +40,7 @@ class HeadCountForm(forms.Form):
                 max_value=due,
                 initial=attendance_of(meeting).present or None,
                 error_messages={"max_value": too_many},
+                widget=forms.NumberInput(attrs={"autofocus": True}),
             )
         if self.named:
             self.fields["missing"] = forms.MultipleChoiceField(
@@ -84,7 +85,7 @@ class OfficerNamesForm(forms.Form):
         self.names = [p.name for p in self.listed.values() if p.presence == Presence.PRESENT and not p.reports]
         self.offices = {f"officer{number}": office for number, office in enumerate(offices)}
         for name, office in self.offices.items():
-            widget = forms.TextInput(attrs={"list": "present-names"} if self.names else {})
+            widget = forms.TextInput(attrs={"list": bool(self.names) and "present-names", "autofocus": not self.fields})
             self.fields[name] = forms.CharField(label=office.label, max_length=60, widget=widget)
         self.fields["no_relative"] = forms.BooleanField(
             label=_("Each of them has declared that they are not a close relative of anyone being evaluated")

@@ -7,10 +7,16 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import expect
 
+from evaluation.meeting.actions import set_hall_address
+from evaluation.single.actions import prepare_phones
 from tests.e2e.browser import COUNTING
-from tests.evaluation.single.typed import NAMES
+from tests.evaluation.meeting.hall import ORGANISER
+from tests.evaluation.single.typed import NAMES, day, hold
 from tests.golden.reading_back import lines_of
 from tests.people import PASSWORD
+from voting.actions.cast_ballot import cast_ballot
+from voting.actions.print_slips import confirm_batch, print_slips
+from voting.codes import new_tracker
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -67,3 +73,36 @@ def test_a_meeting_on_paper_from_an_empty_site(desk):
     assert "人工计票" in effort.downloads("结果报告单")
     assert effort.taken()[:2] == (2, 4)  # at most 2 and 4
     clerk.presses("在大屏显示结果").sees(NAMES[0])
+
+
+def test_a_meeting_by_phone_from_its_opening_to_the_wall(desk, people, signed_in, live_server, settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    meeting = hold(signed_in(people.insider), voting_by="phone", day=day(0))
+    set_hall_address(meeting=meeting, address=live_server.url, by=people.insider)
+    poll = prepare_phones(meeting=meeting, by=people.insider)
+    printed = print_slips(poll=poll, by=ORGANISER, count=33)
+    confirm_batch(poll=poll, by=ORGANISER, batch_id=printed.batch_id)
+    clerk = desk(people.insider, first_visit=True)
+    effort, pins = Effort(clerk), ("271828", "314159")
+
+    def confirm(button):
+
+        clerk.page.keyboard.type(pins[0])  # the first field of every step has the focus
+        effort.fills({"第二位监票人的口令": pins[1]})
+        clerk.presses(button, within=clerk.page.locator(".run-now"))
+
+    clerk.opens(f"/meetings/{meeting.code}/run/").writes("到会投票人数", "28").presses("会议开始")
+    clerk.writes("总监票人", "简票").page.get_by_label("监票人", exact=True).click()
+    clerk.page.keyboard.type("王兰")
+    clerk.chooses("没有近亲属关系").presses("监票人、计票人已通过").presses("全部述职完毕")
+    clerk.writes("领票人数", "29").presses("分发完毕")
+    confirm("开始投票")
+    for slip in list(printed.secrets)[:29]:
+        cast_ballot(code=poll.code, secret=slip, marks="001012", trackers=[new_tracker() for _name in NAMES])
+    clerk.chooses("4张投票码、测评票已当众销毁")
+    clerk.page.get_by_label("第一位监票人的口令").click()
+    confirm("结束投票")
+    confirm("确认计票结果")
+    clerk.presses("全部放在一张表").sees("发出测评票29张，收回29张")
+    assert effort.taken()[1] == 15  # at most 15
+    expect(desk().opens(f"/wall/{meeting.code}/").page.locator("#scene tbody tr")).to_have_count(len(NAMES))

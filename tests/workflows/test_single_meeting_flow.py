@@ -33,8 +33,8 @@ from evaluation.result.tally_actions import record_held_meeting
 from evaluation.roster.models import Congress, Membership
 from tests.evaluation.result.sheets import signed_sheet
 from tests.workflows import play
+from workflows.management.upgrading import refresh_todos
 from workflows.overview.subordinates import progress_of_subordinates
-from workflows.upgrading import refresh_todos
 
 TITLE = "石桥村述职评议会"
 LATER = ["feedback", "rectification", "archive", "report_upward"]

@@ -10,7 +10,7 @@ from evaluation.meeting.actions.roll import hand_out_slips, take_back_slip
 from evaluation.meeting.actions.run_sheet import do_step
 from evaluation.meeting.actions.vote import AgreedOfficer, agree_scrutineers
 from evaluation.meeting.models import Attendee, Meeting
-from evaluation.meeting.queries import open_step, poll_of
+from evaluation.meeting.queries import agenda_of, is_absent, open_step, poll_of
 from evaluation.meeting.states import Presence
 from evaluation.roster.models import Membership
 
@@ -35,9 +35,10 @@ def name_officers(*, meeting: Meeting, people: Sequence[AgreedOfficer], by: Memb
 
 @transaction.atomic
 def finish_reports(*, meeting: Meeting, step: str, by: Membership) -> None:
-    """The person of this step and everybody after them has reported."""
+    """The person of this step and everybody after them has reported. It stops at anybody who is not checked in."""
     do_step(meeting=meeting, step=step, by=by)
-    while (due := open_step(meeting)) is not None and due.kind == steps.REPORT:
+    absent = {item.order for item in agenda_of(meeting) if is_absent(item)}
+    while (due := open_step(meeting)) is not None and due.kind == steps.REPORT and due.order not in absent:
         do_step(meeting=meeting, step=due.key, by=by)
 
 

@@ -17,7 +17,14 @@ from evaluation.meeting.presenters.acting import acting_at
 from evaluation.meeting.presenters.announcement import announcement_of
 from evaluation.meeting.presenters.changes import changes_of, printed_ballots
 from evaluation.meeting.presenters.run_sheet import Sheet, sheet_of
-from evaluation.meeting.queries import attendance_of, cast_and_issued, early_discrepancies_of, is_short, poll_of
+from evaluation.meeting.queries import (
+    attendance_of,
+    cast_and_issued,
+    early_discrepancies_of,
+    is_absent,
+    is_short,
+    poll_of,
+)
 from evaluation.meeting.short_forms import form_for, tellers_form
 from evaluation.meeting.transitions import CALL_VOTE
 from evaluation.meeting.views.common import Page
@@ -97,12 +104,13 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     leads = CALL_VOTE.may(request.membership, meeting)
     confirming = sheet.now is not None and kind in OFFICERS_ACTIONS and not sheet.now.waits
     waits_for_leader = not leads and not meeting.practice and kind in OF_LEADERS
+    speaker = sheet.now.agenda_item if sheet.now else None
     short_form = form_for(meeting, kind, poll) if leads or kind != steps.SCRUTINEERS else None
     return {
         **live(meeting, sheet, poll, version),
         "button_url": "" if waits_for_leader or short_form else _button_url(meeting, sheet),
         "short_form": short_form,
-        "all_reports": sheet.now is not None and kind == steps.REPORT and is_short(meeting),
+        "all_reports": speaker is not None and kind == steps.REPORT and is_short(meeting) and not is_absent(speaker),
         "waits_for_leader": waits_for_leader,
         "poll": poll,
         "leads": leads,

@@ -1,5 +1,6 @@
 """Pages on which the office brings points in: one item by hand, a ledger, or opening balances."""
 
+from django.core.exceptions import ValidationError
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -7,7 +8,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
-from documents.forms import posted
+from documents.forms import answer_form, posted
 from evaluation.core.views import answer, only_who_may, year_asked
 from evaluation.points import actions
 from evaluation.points.forms import BalancesForm, HandEntryForm, LedgerForm
@@ -50,17 +51,16 @@ def import_ledger(request: MemberRequest, *, balances: bool = False) -> HttpResp
     sent = posted(request), request.FILES or None
     form = BalancesForm(*sent, year=year) if balances else LedgerForm(*sent)
     importer = BalancesImporter if balances else LedgerImporter
-    if form.is_valid():
-        typed = form.cleaned_data
+
+    def receive(*, file_name: str, data: bytes, until: object = None, **_typed: object) -> HttpResponse:
         try:
-            return receive_table(
-                request, importer(by, str(typed.get("until") or year)), typed["file_name"], typed["data"]
-            )
+            return receive_table(request, importer(by, str(until or year)), file_name, data)
         except UnreadableTable as refusal:
-            form.add_error("table", str(refusal))
+            raise ValidationError({"table": str(refusal)}) from refusal
+
     earlier = TableImport.objects.filter(congress=by.congress_id, kind=importer.kind, target__startswith=str(year))
     context = {
-        "form": form, "year": year, "balances": balances, "table_in_force": table_of(by.congress, year),
+        "year": year, "balances": balances, "table_in_force": table_of(by.congress, year),
         "imports": earlier.exclude(saved_at=None).defer("data").select_related("by__user")[:MOST_IMPORTS],
     }  # fmt: skip
-    return render(request, "points/import.html", context, status=422 if form.errors else 200)
+    return answer_form(request, receive, form, template="points/import.html", facts=context, then=lambda page: page)

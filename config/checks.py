@@ -1,7 +1,6 @@
 """Checks of the configuration, run at every start. Each message says what to do; ids are stable."""
 
 import os
-import stat
 from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Any
@@ -13,6 +12,7 @@ from django.db import connection
 from django.utils import timezone
 
 from config.background import EMBEDDED
+from documents.portable import is_open_to_all
 from evaluation.core.calendar import missing_year
 
 IDLE_HABIT = 30  # minutes; what assessors of level 2 accept (see config/security.py)
@@ -46,7 +46,7 @@ def _pooler() -> Iterable[CheckMessage]:
 
 def _data_folder() -> Iterable[CheckMessage]:
     folder = Path(settings.DATA_DIR)
-    if stat.S_IMODE(folder.stat().st_mode) & 0o007:
+    if is_open_to_all(folder):
         yield Caution(
             f"Everybody on this machine may look into the data folder {folder}.",
             hint=f"chmod 700 {folder}", id="config.W003",

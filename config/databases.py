@@ -1,5 +1,7 @@
 """Settings of the database: SQLite on a laptop, PostgreSQL with DATABASE_URL."""
 
+import sqlite3
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -17,7 +19,10 @@ TIMEOUTS = {
 
 def database(env: environ.Env, data: Path) -> dict[str, Any]:
     """The one database. DATABASE_URL (postgres://user:password@host:port/name) replaces the file."""
-    chosen: dict[str, Any] = env.db("DATABASE_URL", default=f"sqlite:///{data / 'db.sqlite3'}")
+    chosen: dict[str, Any] = env.db("DATABASE_URL", default="sqlite://")
+    if "DATABASE_URL" not in env:
+        chosen["NAME"] = str(data / "db.sqlite3")  # not through the URL, in which # ? % of a folder's name are signs
+        _fetch_misplaced(data / "db.sqlite3")
     chosen["CONN_MAX_AGE"] = None  # a connection for each request costs nine tenths of the speed
     chosen["ATOMIC_REQUESTS"] = False  # side effects belong in on_commit
     if "sqlite" in chosen["ENGINE"]:
@@ -40,6 +45,20 @@ def database(env: environ.Env, data: Path) -> dict[str, Any]:
         else:
             chosen["DISABLE_SERVER_SIDE_CURSORS"] = True
     return chosen
+
+
+def _fetch_misplaced(file: Path) -> None:
+    """Earlier releases kept the database of the folder /1#楼/data in the file /1. It is copied to where it belongs."""
+    was_served = (file.parent / "static").is_dir()
+    if file.exists() or not was_served:
+        return
+    misplaced = Path(environ.Env.db_url_config(f"sqlite:///{file}")["NAME"])
+    if misplaced.is_file():
+        unfinished = file.with_suffix(".part")
+        unfinished.unlink(missing_ok=True)
+        with closing(sqlite3.connect(misplaced)) as source:
+            source.execute("VACUUM INTO ?", [str(unfinished)])
+        unfinished.replace(file)
 
 
 def direct_database(env: environ.Env) -> dict[str, Any]:

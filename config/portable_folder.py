@@ -16,23 +16,42 @@ from pathlib import Path
 from typing import Final
 
 from config.catalogues import compile_all
+from config.places import ROOT
 
-ROOT: Final = Path(__file__).resolve().parent.parent
 START: Final = ROOT / "deploy"
 PRODUCT: Final = (
     "config", "workflows", "evaluation", "voting", "documents", "docs", "manage.py", "LICENSE", "README.md",
 )  # fmt: skip
 WINDOWS_PATHS: Final = "python311.zip\n.\n..\\app\nimport site\n"
 """Where Python looks for modules there; the last line makes it read `Lib/site-packages`, too."""
+OTHER_PROCESSOR: Final = (
+    "No folder can be built with {name}: its name must contain {known}. For other processors, such as LoongArch, the "
+    "packages have no ready wheels."
+)
+
+
+class OtherProcessor(ValueError):  # noqa: N818 - the answer, worded for the console
+    """The Python is for a processor whose packages cannot be fetched."""
+
+
+def processor_of(python: Path) -> str:
+    """By the name of the archive. Raises OtherProcessor."""
+    known = ("amd64",) if python.suffix == ".zip" else ("x86_64", "aarch64")
+    for processor in known:
+        if processor in python.name.lower():
+            return processor
+    raise OtherProcessor(OTHER_PROCESSOR.format(name=python.name, known=" or ".join(known)))
 
 
 def build(python: Path, target: Path, *, wheels: Path | None = None) -> None:
-    """Fill a new folder. Raises FileExistsError, and CalledProcessError if a package is missing."""
+    """Fill a new folder. Raises OtherProcessor, FileExistsError, and CalledProcessError if a package is missing."""
+    processor_of(python)
     target.mkdir(parents=True)
     (_for_windows if python.suffix == ".zip" else _for_linux)(python, target, wheels)
     compile_all()
     for name in PRODUCT:
         _copy(ROOT / name, target / "app" / name)
+    shutil.copy(START / "LICENSES.txt", target)
 
 
 def _for_windows(python: Path, target: Path, wheels: Path | None) -> None:
@@ -47,7 +66,7 @@ def _for_windows(python: Path, target: Path, wheels: Path | None) -> None:
 
 def _for_linux(python: Path, target: Path, wheels: Path | None) -> None:
     subprocess.run(["tar", "--extract", "--file", python, "--directory", target], check=True)  # noqa: S603, S607
-    machine = "aarch64" if "aarch64" in python.name else "x86_64"
+    machine = processor_of(python)
     # as old as the systems of offices: glibc 2.28 is UOS 20's, 2.31 Kylin V10's
     systems = [f"manylinux_2_{glibc}_{machine}" for glibc in (28, 17)] + [f"manylinux2014_{machine}"]
     install(target / "python" / "lib" / "python3.11" / "site-packages", wheels, systems, ["runtime"])
@@ -80,7 +99,12 @@ def main() -> None:
     parser.add_argument("target", type=Path)
     parser.add_argument("--wheels", type=Path)
     asked = parser.parse_args()
-    build(asked.python, asked.target, wheels=asked.wheels)
+    try:
+        build(asked.python, asked.target, wheels=asked.wheels)
+    except OtherProcessor as error:
+        parser.exit(1, f"{error}\n")
+    except FileExistsError:
+        parser.exit(1, f"{asked.target} exists and may hold an office's data. Name a new folder.\n")
     sys.stdout.write(f"{asked.target} is ready. Copy it to the other computer and open 开始使用 there.\n")
 
 

@@ -10,10 +10,20 @@ from pathlib import Path
 from django.core.management import CommandError
 
 from config.background import QUEUES
-from documents.portable import locked
+from documents.portable import UNIX, locked
 
 CELERY = (sys.executable, "-m", "celery", "--quiet", "-A")
 THREADS = 16  # of all processes of the web server together
+
+
+@dataclass(frozen=True)
+class Prepared:
+    """What `prepare_site` tells `serve`; the words are in the language of the terminal."""
+
+    first_page: str
+    greeting: str
+    farewell: str
+    is_demo: bool
 
 
 @dataclass(frozen=True)
@@ -23,11 +33,14 @@ class Web:
     certificate: str = ""
     key: str = ""
 
-    def command(self) -> list[str]:
-        """granian, without an access log: with the order of casting it could name a voter."""
+    def command(self, *, one_worker: bool = False) -> list[str]:
+        """granian, without an access log: with the order of casting it could name a voter.
+
+        One worker is enough for a hall, and each holds the whole site in memory. On Windows granian has no more.
+        """
         # each thread keeps one database connection; more than 16 in all cost speed, while with too few of them hardly
         # any ballots wait to go into the box together
-        workers = min(os.cpu_count() or 1, 4)
+        workers = 1 if one_worker or not UNIX else min(os.cpu_count() or 1, 4)
         threads = THREADS // workers
         line = [sys.executable, "-m", "granian", "--interface", "wsgi", "--host", self.host, "--port", str(self.port)]
         line += ["--workers", str(workers), "--blocking-threads", str(threads), "--respawn-failed-workers"]

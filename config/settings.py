@@ -10,13 +10,14 @@ from django.utils.translation import gettext_lazy as _
 from config.background import EMBEDDED, celery_settings
 from config.databases import database, direct_database
 from config.logs import log_settings
+from config.places import ROOT, default_data_folder
 from config.security import directory_settings, security_settings
 from config.storage import file_storage
 
-BASE_DIR = Path(__file__).resolve().parent.parent
+BASE_DIR = ROOT
 env = environ.Env()
 
-DATA_DIR = Path(env("DATA_DIR", default=str(BASE_DIR / "var"))).resolve()
+DATA_DIR = Path(env("DATA_DIR", default=str(default_data_folder()))).resolve()
 DATA_DIR.mkdir(mode=0o700, parents=True, exist_ok=True)
 
 DEBUG = env.bool("DEBUG", default=False)

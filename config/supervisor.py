@@ -7,12 +7,11 @@ import time
 from collections import deque
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
-from pathlib import Path
 from types import FrameType
 
-from documents.portable import OWN_GROUP, STOP_SIGNALS, end_group
+from config.places import ROOT
+from documents.portable import STOP_SIGNALS, ask_to_end, end_group, start_group
 
-ROOT = Path(__file__).resolve().parent.parent  # `python -m` finds our modules from here
 PATIENCE = 15  # seconds between asking a program to stop and making it
 CRASHES = 5  # so many
 WITHIN = 60  # in so many seconds, and the supervisor gives up
@@ -20,6 +19,11 @@ WITHIN = 60  # in so many seconds, and the supervisor gives up
 
 class CannotKeepAlive(Exception):  # noqa: N818 - the supervisor's answer, worded for the console
     """A program ended again and again; the message names it."""
+
+
+def guarded(command: Sequence[str]) -> list[str]:
+    """With setpriv (util-linux): should the parent be killed -9, the program is told to stop."""
+    return [*(["setpriv", "--pdeathsig", "TERM", "--"] if shutil.which("setpriv") else []), *command]
 
 
 @dataclass
@@ -32,11 +36,8 @@ class Process:
     ends: deque[float] = field(default_factory=lambda: deque(maxlen=CRASHES))
 
     def start(self, environment: dict[str, str]) -> None:
-        # setpriv (util-linux): should the parent be killed -9, its children are told to stop
-        guard = ["setpriv", "--pdeathsig", "TERM", "--"] if shutil.which("setpriv") else []
-        self.popen = subprocess.Popen(  # noqa: S603 - our own commands
-            [*guard, *self.command], cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, **OWN_GROUP
-        )
+        # `python -m` finds our modules from ROOT
+        self.popen = start_group(guarded(self.command), cwd=ROOT, env=environment, stdin=subprocess.DEVNULL)
 
     def ended_too_often(self) -> bool:
         self.ends.append(time.monotonic())
@@ -101,7 +102,7 @@ class Supervisor:
         """Ask everybody, wait, then insist."""
         for process in processes:
             if process.popen is not None and process.popen.poll() is None:
-                process.popen.terminate()  # the program alone: it stops its own children in order
+                ask_to_end(process.popen)
         deadline = time.monotonic() + PATIENCE
         for process in processes:
             if process.popen is None:
@@ -112,3 +113,4 @@ class Supervisor:
                 self.report(f"{process.name} does not stop and is ended")
             end_group(process.popen)
             process.popen.wait()
+            process.popen = None  # its number may go to another program

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
-from documents.portable import OWN_GROUP, end_group
+from documents.portable import end_group, start_group
 
 ROOT: Final = Path(__file__).resolve().parents[1]
 UNSHARE: Final = ("unshare", "--user", "--map-current-user", "--net", "--pid", "--fork", "--kill-child", "--")
@@ -45,14 +45,13 @@ def run(command: Sequence[str], *, stdin: bytes, seconds: int, home: Path | None
 
     Raises TimeoutError.
     """
-    with subprocess.Popen(  # noqa: S603 - a fixed command; uploaded data is passed by standard input or as a file
+    with start_group(  # a fixed command; uploaded data is passed by standard input or as a file
         command,
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
         stderr=subprocess.DEVNULL,
         cwd=ROOT,
         env=minimal_environment(home),
-        **OWN_GROUP,
     ) as process:
         try:
             output, _ = process.communicate(stdin, timeout=seconds)

@@ -1,10 +1,11 @@
 """Converts files with LibreOffice: papers to PDF, and uploaded files to .docx."""
 
+import os
 import shutil
 import subprocess
 import sys
 import tempfile
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from time import monotonic
 from typing import Final
@@ -14,9 +15,10 @@ from django.utils.translation import gettext_lazy as _
 from documents.errors import Refusal
 from documents.isolation import isolated, minimal_environment, run
 from documents.layout.fonts import fontconfig_rules
-from documents.portable import OWN_GROUP, end_group
+from documents.portable import end_group, start_group
 from documents.sandbox.limits import OFFICE_MEMORY, OFFICE_SECONDS
 
+OPT: Final = Path("/opt")
 _START_SECONDS, _SECONDS_PER_FILE, _POLL_SECONDS = 60, 20, 0.25
 _DOCX_TIMEOUT: Final = OFFICE_SECONDS + 30
 # PDF/A-2b with tags: readable in decades, and by screen readers
@@ -63,7 +65,14 @@ class ConversionFailed(Refusal):
 
 def find_libreoffice() -> str | None:
     """The path of the program; None when it is not installed."""
-    return shutil.which("soffice") or shutil.which("libreoffice")
+    return shutil.which("soffice") or shutil.which("libreoffice") or next(map(str, _off_the_path()), None)
+
+
+def _off_the_path() -> Iterator[Path]:
+    """Where its own installers put it."""
+    for folder in filter(None, map(os.getenv, ("PROGRAMW6432", "PROGRAMFILES", "PROGRAMFILES(X86)"))):
+        yield from Path(folder).glob("LibreOffice*/program/soffice.exe")
+    yield from sorted(OPT.glob("libreoffice*/program/soffice"), reverse=True)
 
 
 def to_pdf(
@@ -93,7 +102,7 @@ def to_pdf(
 
 
 def _convert_to_pdf(program: str, folder: Path, sources: Sequence[Path], on_progress: Callable[[int], object]) -> None:
-    process = subprocess.Popen(  # noqa: S603 - our own program, our own file names
+    process = start_group(
         [
             *isolated(), program, new_profile(folder), "--headless", "--norestore",
             "--convert-to", f"pdf:writer_pdf_Export:{_FOR_ARCHIVES}", "--outdir", str(folder), *map(str, sources),
@@ -103,7 +112,6 @@ def _convert_to_pdf(program: str, folder: Path, sources: Sequence[Path], on_prog
         stdin=subprocess.DEVNULL,
         stdout=subprocess.DEVNULL,
         stderr=subprocess.DEVNULL,
-        **OWN_GROUP,
     )  # fmt: skip
     deadline = monotonic() + _START_SECONDS + _SECONDS_PER_FILE * len(sources)
     try:

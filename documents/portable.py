@@ -1,6 +1,7 @@
 """All that differs between Linux and Windows: locked files, groups of processes, limits. Nothing else asks which it is.
 
-Each function has its twin for Windows; `tests/windows` runs the product with the Linux half taken away.
+Each function has its twin for Windows; `tests/windows` runs the product with the Linux half taken away, and
+`make windows` under Wine.
 """
 
 import os
@@ -12,6 +13,7 @@ from contextlib import contextmanager, suppress
 from io import IOBase
 from pathlib import Path
 from typing import Any, Final
+from weakref import WeakKeyDictionary
 
 try:
     import fcntl
@@ -29,9 +31,10 @@ STOP_SIGNALS: Final = tuple(
 OWN_GROUP: Final[Mapping[str, Any]] = (
     {"start_new_session": True} if UNIX else {"creationflags": getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0)}
 )
-"""Arguments of Popen: Ctrl-C does not reach the process, and `end_group` ends it with all that it started."""
+"""Arguments of Popen: Ctrl-C does not reach the process."""
 
 _PAUSE: Final = 0.01  # seconds between two tries to lock, where the system cannot wait by itself
+_jobs: Final["WeakKeyDictionary[subprocess.Popen[bytes], Any]"] = WeakKeyDictionary()  # Windows' Job Objects
 
 
 @contextmanager
@@ -75,14 +78,61 @@ def _unlock_first_byte(file: IOBase) -> None:
     msvcrt.locking(file.fileno(), msvcrt.LK_UNLCK, 1)  # type: ignore[attr-defined]
 
 
+def start_group(command: Sequence[str], **arguments: Any) -> "subprocess.Popen[bytes]":
+    """Popen for a process that Ctrl-C does not reach, and that `end_group` ends with all that it started.
+
+    On Windows they also end with this process, however that ends.
+    """
+    process = subprocess.Popen(command, **arguments, **OWN_GROUP)  # noqa: S603 - the caller's own command
+    if not UNIX and (job := _job_around(process.pid)):
+        _jobs[process] = job
+    return process
+
+
+def _job_around(pid: int) -> Any:
+    """A job that holds the process and its later children; None where Windows allows none."""
+    try:
+        import win32api  # type: ignore[import-untyped]  # noqa: PLC0415 - exists on Windows only
+        import win32con  # type: ignore[import-untyped]  # noqa: PLC0415 - as above
+        import win32job  # type: ignore[import-untyped]  # noqa: PLC0415 - as above
+    except ImportError:
+        return None
+    try:
+        job = win32job.CreateJobObject(None, "")
+        limits = win32job.QueryInformationJobObject(job, win32job.JobObjectExtendedLimitInformation)
+        limits["BasicLimitInformation"]["LimitFlags"] |= win32job.JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE
+        win32job.SetInformationJobObject(job, win32job.JobObjectExtendedLimitInformation, limits)
+        rights = win32con.PROCESS_SET_QUOTA | win32con.PROCESS_TERMINATE
+        win32job.AssignProcessToJobObject(job, win32api.OpenProcess(rights, 0, pid))
+    except win32api.error:
+        return None
+    return job
+
+
+def ask_to_end(process: "subprocess.Popen[bytes]") -> None:
+    """Let a process end its children in order. Windows cannot ask, and would end it alone: there all end at once."""
+    if UNIX:
+        process.terminate()
+    else:
+        end_group(process)
+
+
 def end_group(process: "subprocess.Popen[bytes]") -> None:
-    """End a process that was started with OWN_GROUP, and all that it started."""
+    """End a process of `start_group`, and all that it started."""
     if not UNIX:
-        # Windows' own program: it ends the children, too
-        subprocess.run(["taskkill", "/F", "/T", "/PID", str(process.pid)], capture_output=True, check=False)  # noqa: S603, S607
+        _end_on_windows(process)
         return
     with suppress(ProcessLookupError, PermissionError):  # all have ended
         os.killpg(process.pid, signal.SIGKILL)
+
+
+def _end_on_windows(process: "subprocess.Popen[bytes]") -> None:
+    if job := _jobs.get(process):
+        import win32job  # noqa: PLC0415 - exists on Windows only
+
+        win32job.TerminateJobObject(job, 1)
+    elif process.poll() is None:  # taskkill finds the children of a living process only
+        subprocess.run(["taskkill", "/F", "/T", "/PID", str(process.pid)], capture_output=True, check=False)  # noqa: S603, S607
 
 
 def apply_limits(*, memory: int, seconds: int, file_size: int) -> None:
@@ -99,8 +149,8 @@ def apply_limits(*, memory: int, seconds: int, file_size: int) -> None:
 def _join_limited_job(memory: int) -> None:
     """Windows keeps a job and its limits for as long as a process is in it. Where it allows none, files still open."""
     try:
-        import win32api  # type: ignore[import-untyped]  # noqa: PLC0415 - exists on Windows only
-        import win32job  # type: ignore[import-untyped]  # noqa: PLC0415 - as above
+        import win32api  # noqa: PLC0415 - exists on Windows only
+        import win32job  # noqa: PLC0415 - as above
     except ImportError:
         return
     with suppress(win32api.error):
@@ -117,6 +167,11 @@ def replace_process(command: Sequence[str]) -> None:
     if UNIX:
         os.execvp(command[0], list(command))  # noqa: S606 - on purpose without a shell
     raise SystemExit(subprocess.run(command, check=False).returncode)  # noqa: S603 - the caller's own command
+
+
+def is_open_to_all(folder: Path) -> bool:
+    """Whether every account may look into it. False on Windows, where the mode says nothing about that."""
+    return UNIX and bool(folder.stat().st_mode & 0o007)
 
 
 def sync_folder(folder: Path) -> None:

@@ -2,7 +2,8 @@
 
 Some things pass through a worker in the clear: ballots of browsers without scripts, typed paper ballots, PINs, the key
 of the box. They stay in the memory of the process for hours, beside the addresses of phones. So every worker that saw
-any of it asks its granian, a few seconds after the box was opened, to replace all workers one by one.
+any of it asks its granian, a few seconds after the box was opened, to replace all workers one by one. On Windows
+there is one worker, and the site pauses until its successor is up: there it waits until nobody is working.
 """
 
 from __future__ import annotations
@@ -13,12 +14,14 @@ import signal
 from contextlib import suppress
 from pathlib import Path
 from threading import Event, Lock, Thread
-from typing import TYPE_CHECKING
+from time import monotonic
+from typing import TYPE_CHECKING, Any
 
 from django.conf import settings
+from django.core.signals import request_started
 from django.db import Error, connection
 
-from documents.portable import locked
+from documents.portable import UNIX, locked
 from voting.models import Poll
 from voting.states import BEFORE_CLOSING
 
@@ -29,6 +32,8 @@ LOOKS = 3.0  # seconds between two looks at the state of the vote
 AGAIN = 60.0  # granian can lose a signal while it replaces workers, so it gets another one after so many seconds
 START = 10.0  # seconds that a new worker may need on a busy laptop
 LATE = 300.0  # whoever sends late ballots all day long has the workers replaced this often, in seconds
+QUIET = 60.0  # seconds in which nobody opened a page or sent a form
+QUIET_AT_LATEST = 600.0  # seconds after which the worker ends although people go on working
 _polls: set[str] = set()
 _delays: set[float] = set()
 _lock = Lock()
@@ -89,11 +94,30 @@ def _replace_workers(after: float = 0) -> None:
     if settings.BEHIND_PROXY:
         with suppress(OSError):  # a full disk must not keep the workers alive
             (Path(settings.DATA_DIR) / "vote-over").write_text("")  # the proxy forgets, too: duty-proxy.path
+    if not UNIX:
+        _wait_for_a_quiet_moment()
+        os.kill(os.getpid(), signal.SIGTERM)  # granian starts another one
+        return
     granian = multiprocessing.parent_process()
-    while granian and granian.is_alive() and hasattr(signal, "SIGHUP"):
+    while granian and granian.is_alive():
         os.kill(os.getppid(), signal.SIGHUP)
         Event().wait(AGAIN)
-    # on Windows, where granian starts another one; or granian itself was killed
+    # granian itself was killed
     with (Path(settings.DATA_DIR) / "workers.lock").open("ab") as file, locked(file):
         Event().wait(START)  # the lock ends with the process: meanwhile the one before it has a successor
-        os.kill(os.getpid(), getattr(signal, "SIGKILL", signal.SIGTERM))
+        os.kill(os.getpid(), signal.SIGKILL)
+
+
+def _wait_for_a_quiet_moment() -> None:
+    """Walls and run sheets that ask what is new do not count: they ask again."""
+    worked = Event()
+
+    def notice(environ: dict[str, str], **_more: Any) -> None:
+        if environ["REQUEST_METHOD"] == "POST" or "text/html" in environ.get("HTTP_ACCEPT", ""):
+            worked.set()
+
+    request_started.connect(notice)
+    deadline = monotonic() + QUIET_AT_LATEST
+    while worked.wait(QUIET) and monotonic() < deadline:
+        worked.clear()
+    request_started.disconnect(notice)

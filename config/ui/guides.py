@@ -3,18 +3,17 @@
 import re
 from dataclasses import dataclass
 from functools import cache
-from pathlib import Path
 
-from django.conf import settings
 from django.urls import reverse
 from django.utils.functional import Promise
 from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import get_language
 from markdown import markdown
 
+from config.places import guides_folder
 from evaluation.core.site_map import Chapter, guide_by_path, guide_entries
 
-FOLDER = Path(settings.BASE_DIR) / "docs" / "how-to"
+FOLDER = guides_folder()
 GUIDE_OF = guide_by_path  # the first part of an address: the guide that is about it
 GROUPS = tuple(
     (chapter.label, tuple(entry.name for entry in guide_entries if entry.chapter is chapter)) for chapter in Chapter

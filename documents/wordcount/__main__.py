@@ -30,11 +30,11 @@ def main() -> None:
     if text is not None:
         sys.stdout.write(json.dumps(count(text)._asdict()) + "\n")
         return
-    with tempfile.NamedTemporaryFile(prefix="wordcount-") as copy:
+    with tempfile.TemporaryDirectory(prefix="wordcount-") as folder:
         if name == "-":
-            copy.write(data)
-            copy.flush()
-            sys.argv[1] = copy.name
+            copy = Path(folder) / "input"
+            copy.write_bytes(data)  # and closed: Windows lets nobody else open it before
+            sys.argv[1] = str(copy)
         runpy.run_module("documents.extraction", run_name="__main__", alter_sys=True)
 
 

@@ -53,3 +53,5 @@ def test_the_bill_of_packages_names_versions_and_licences(tmp_path: Path) -> Non
     listed = {one["name"].lower(): one for one in json.loads((tmp_path / "sbom.json").read_text())["components"]}
     assert listed["celery"]["purl"].startswith("pkg:pypi/celery@5.")
     assert "BSD" in listed["celery"]["licenses"][0]["license"]["name"]
+    assert listed["pillow_heif"]["purl"].startswith("pkg:pypi/pillow-heif@")
+    assert "GPL-2.0-or-later" in listed["pillow_heif"]["licenses"][0]["license"]["name"]

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from config import portable_folder
+from config.places import default_data_folder
 
 
 @pytest.fixture(autouse=True)
@@ -30,7 +31,10 @@ def test_a_folder_for_windows_starts_by_a_batch_file(tmp_path: Path, wanted: lis
     start = (folder / "开始使用.bat").read_bytes()
     assert start.count(b"\r\n") == start.count(b"\n")
     assert b"python\\python.exe app\\manage.py serve" in start
+    assert b'set "DATA_DIR=%~dp0data"' in start, "without quotes an & in the path would end it"
     assert (folder / "app" / "manage.py").exists()
+    assert default_data_folder(folder / "app") == folder / "data"
+    assert "x265" in (folder / "LICENSES.txt").read_text(encoding="utf-8")
     assert list((folder / "app").rglob("django.mo")), "the translations are compiled"
     with pytest.raises(FileExistsError):
         portable_folder.build(given, folder)
@@ -46,3 +50,12 @@ def test_a_folder_for_linux_starts_by_a_double_click(tmp_path: Path, wanted: lis
     assert lists == ["runtime"]
     for name in ("start.sh", "开始使用.desktop"):
         assert (tmp_path / "folder" / name).stat().st_mode & 0o111, "it can be started"
+
+
+@pytest.mark.parametrize(
+    "name", ["cpython-3.11-loongarch64-unknown-linux-gnu.tar.gz", "python-3.11.9-embed-arm64.zip", "python.tar.gz"]
+)
+def test_another_processor_is_refused_before_a_folder_is_made(tmp_path, name):
+    with pytest.raises(portable_folder.OtherProcessor, match="LoongArch"):
+        portable_folder.build(tmp_path / name, tmp_path / "folder")
+    assert not (tmp_path / "folder").exists()

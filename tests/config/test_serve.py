@@ -17,19 +17,19 @@ from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 from pytest_django import Settings
 
-from config.management.commands.serve import (
+from config.management.commands import serve
+from config.management.commands.prepare_site import (
     Command,
     _may_take_demo_data,
     refuse_data_of_a_trial_version,
 )
+from config.programs import Web
 from evaluation.roster.models import Congress
 from tests.once import with_tables
 from tests.throwaway import answers, children, free_port
 
 ROOT = Path(__file__).resolve().parents[2]
 WITHIN = 240  # seconds; a slow machine starts slowly
-# the web server starts one process for each core, and each takes seconds
-ON_ONE_CORE = ("-c", "import os, runpy; os.cpu_count = lambda: 1; runpy.run_path('manage.py', run_name='__main__')")
 
 
 class Site:
@@ -108,12 +108,19 @@ def alive(pid: int) -> bool:
     return True
 
 
+def mapped(pid: int) -> str:
+    """Names the compiled libraries that it has loaded."""
+    return Path(f"/proc/{pid}/maps").read_text()
+
+
 def test_serves_alone_and_stops_at_ctrl_c(data: Path, sites: list[Site], settings: Settings) -> None:
     site = Site(data, free_port())
     sites.append(site)
     site.wait_until_it_serves()
     family = site.children()
     assert len(family) == 3  # web, worker, beat
+    wait_until(lambda: any("nacl" in mapped(pid) for pid in family))
+    assert "nacl" not in mapped(site.process.pid), "the process that only watches has loaded the apps"
 
     settings.DATA_DIR = data
     with pytest.raises(CommandError, match="Another copy already runs"):
@@ -129,11 +136,11 @@ def test_serves_alone_and_stops_at_ctrl_c(data: Path, sites: list[Site], setting
 def test_keeps_the_data_opens_to_phones_and_restarts_who_crashes(used_data: Path, sites: list[Site]) -> None:
     rows = sqlite3.connect(used_data / "db.sqlite3", isolation_level=None)
     rows.execute("INSERT INTO auth_group (name) VALUES ('青禾')")
-    (used_data / "open-to-phones").touch()  # 127.0.0.2 stands for every address that is not 127.0.0.1
-    site = Site(used_data, free_port(), ON_ONE_CORE)
+    (used_data / "open-to-phones").touch()
+    site = Site(used_data, free_port(), PHONE_HOST="127.0.0.2")
     sites.append(site)
-    site.wait_until_it_serves()
-    assert answers(site.port, "127.0.0.2")
+    wait_until(lambda: answers(site.port, "127.0.0.2"))
+    assert not answers(site.port)
     assert rows.execute("SELECT name FROM auth_group").fetchall() == [("青禾",)]
     rows.close()
 
@@ -176,6 +183,34 @@ def test_a_taken_port_is_refused_before_anything_happens(settings: Settings, tmp
     settings.DATA_DIR = tmp_path
     with socket.create_server(("127.0.0.1", 0)) as taken, pytest.raises(CommandError, match="Choose another port"):
         call_command("serve", host="127.0.0.1", port=taken.getsockname()[1])
+
+
+def test_in_a_portable_folder_a_taken_port_names_the_file_to_edit(tmp_path, monkeypatch):
+    (tmp_path / "开始使用.bat").touch()
+    monkeypatch.setattr(serve, "ROOT", tmp_path / "app")
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        port = taken.getsockname()[1]
+        with pytest.raises(CommandError, match=f"开始使用.bat”，把 PORT= 后面的数字改为 {port + 1}"):
+            serve.refuse_taken_port(Web(port=port))
+
+
+def test_phones_are_served_on_every_address_unless_one_is_named(monkeypatch):
+    monkeypatch.delenv("PHONE_HOST", raising=False)
+    assert serve.listening(Web(), opened=True).host in serve.ANYWHERE
+    monkeypatch.setenv("PHONE_HOST", "127.0.0.2")
+    assert [serve.listening(Web(), opened).host for opened in (False, True)] == ["127.0.0.1", "127.0.0.2"]
+
+
+@pytest.mark.parametrize(
+    ("engine", "unix", "expected"),
+    [("sqlite3", True, ("1", "16")), ("postgresql", True, ("4", "4")), ("postgresql", False, ("1", "16"))],
+)
+def test_a_laptop_and_windows_have_one_worker_with_all_threads(monkeypatch, settings, engine, unix, expected):
+    monkeypatch.setitem(settings.DATABASES["default"], "ENGINE", engine)
+    monkeypatch.setattr("config.programs.UNIX", unix)
+    monkeypatch.setattr(os, "cpu_count", lambda: 8)
+    line = serve.processes_of(Web())[0].command
+    assert tuple(line[line.index(flag) + 1] for flag in ("--workers", "--blocking-threads")) == expected
 
 
 @pytest.mark.parametrize("name", ["install-on-one-computer.md", "install-on-one-computer.zh-CN.md"])

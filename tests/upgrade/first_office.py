@@ -27,7 +27,7 @@ from django.utils import timezone, translation
 
 from config import backup, transfer
 from config.management.commands.migrate import Command as Migrate
-from config.management.commands.serve import Command as Serve
+from config.management.commands.prepare_site import Command as PrepareSite
 from config.programs import only_program
 from config.upgrading import COPIES
 from documents.bundle.verify import verify as verify_bundle
@@ -221,7 +221,7 @@ class HallWithNewSlips(Hall):
 
 def vote_left_open(known, _clock):
     before, files = read_tables(), office._files()
-    for start in (migrate, lambda: Serve()._prepare(demo=False)):
+    for start in (migrate, lambda: PrepareSite()._prepare(demo=False)):
         with pytest.raises(CommandError, match="certify or void") as refused:
             start()
         assert f"{known['title']} ({known['vote']})" in str(refused.value)

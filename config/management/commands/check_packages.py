@@ -9,6 +9,8 @@ from urllib.request import Request, urlopen
 from django.core.management.base import BaseCommand, CommandError
 
 OSV = "https://api.osv.dev/v1/querybatch"  # Open Source Vulnerabilities, where PyPI's advisories are collected
+# their own metadata names only the licence of the Python code
+WITH_BUNDLED = {"pillow_heif": "BSD-3-Clause AND LGPL-3.0-or-later AND GPL-2.0-or-later"}  # libheif, libde265; x265
 
 
 class Command(BaseCommand):
@@ -57,7 +59,7 @@ def bill_of(packages: list[Distribution]) -> dict[str, Any]:
             "type": "library",
             "name": one.name,
             "version": one.version,
-            "purl": f"pkg:pypi/{one.name.lower()}@{one.version}",
+            "purl": f"pkg:pypi/{one.name.lower().replace('_', '-')}@{one.version}",
             "licenses": [{"license": {"name": license_of(one)}}],
         }
         for one in packages
@@ -66,6 +68,8 @@ def bill_of(packages: list[Distribution]) -> dict[str, Any]:
 
 
 def license_of(package: Distribution) -> str:
+    if bundled := WITH_BUNDLED.get(package.name.replace("-", "_")):
+        return bundled
     facts: Any = package.metadata
     sorts = [line.rpartition(" :: ")[2] for line in facts.get_all("Classifier") or [] if line.startswith("License ::")]
     return str(facts.get("License-Expression") or ", ".join(sorts) or facts.get("License") or "unknown").split("\n")[0]

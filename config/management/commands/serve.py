@@ -1,41 +1,60 @@
-"""`python manage.py serve`: the whole site on one machine, with its background work. `make run` calls it."""
+"""`serve`: the whole site on one machine, with its background work. `make run` calls it.
 
+This process only watches others, so it imports no model: `prepare_site` does all that needs the database.
+"""
+
+import json
 import os
 import socket
+import subprocess
+import sys
 import time
 import webbrowser
 from argparse import ArgumentParser
 from dataclasses import replace
 from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 
 from django.conf import settings
-from django.core.management import BaseCommand, CommandError, call_command
-from django.db import OperationalError, ProgrammingError, connection, connections
-from django.db.migrations.loader import MigrationLoader
-from django.utils import translation
-from django.utils.translation import gettext as _
+from django.core.management import BaseCommand, CommandError
 
-from config.background import EMBEDDED
-from config.programs import Web, beat, is_used, only_program, worker
-from config.supervisor import CannotKeepAlive, Process, Supervisor
-from config.transfer import tables
-from config.upgrading import refuse_unknown_data, trial_version
+from config.places import ROOT, is_portable
+from config.programs import Prepared, Web, beat, is_used, only_program, worker
+from config.supervisor import CannotKeepAlive, Process, Supervisor, guarded
 from evaluation.core.addresses import OPEN_TO_PHONES
-from evaluation.roster.models import Congress
-from evaluation.roster.setting_up import set_up_path
-from workflows.management.commands.demo import account_lines
-from workflows.management.terminal import terminal_language
 
 ANY_ADDRESS = "0.0.0.0"  # noqa: S104 - for the phones of a hall
 ANYWHERE = {ANY_ADDRESS, "::"}
+RESTORE_WAITING = "restore-waiting"  # in the data folder: a backup that the set-up page has unpacked
 STARTS_WITHIN = 60  # seconds
 # Celery's warning of six lines; whoever only tries the product as root has no data to lose
 ROOT_WARNING = "ignore:You're running the worker with superuser privileges"
 
+RUNS = (
+    "Another copy already runs on the data in {folder}. Stop it, or choose another folder with DATA_DIR=folder.\n"
+    "这份数据已有程序在运行。请先停止，或用 DATA_DIR=文件夹 另选一个数据文件夹。"
+)
+TAKEN = (
+    "{host}:{port} cannot be used ({reason}). {english}\n无法使用 {host}:{port}，端口可能已被其他程序占用。{chinese}"
+)
+OTHER_PORT = {"english": "Choose another port with PORT={port}.", "chinese": "请用 PORT={port} 换一个端口。"}
+OTHER_PORT_IN_FILE = {
+    "english": "Choose another port: open {file} in a text editor and write PORT={port}.",
+    "chinese": "请用记事本或文本编辑器打开“{file}”，把 PORT= 后面的数字改为 {port}，保存后重新启动。",
+}
+INTERRUPTED = "Stopped before it was ready. The next start goes on from there.\n启动已中止，下次启动时会接着准备。"
+NOT_STARTED = "The site was not started; the lines above say why.\n网站未能启动，原因见上方。"
+CRASHING = (
+    "{name} ends again and again; the lines above say why. Everything is stopped.\n"
+    "程序（{name}）反复退出，已全部停止，原因见上方。数据已保留。"
+)
+
 
 class Command(BaseCommand):
     help = "Prepares the data and starts the site with its background work; Ctrl-C stops everything."
+    requires_system_checks = []  # `prepare_site` runs them
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--host", default=os.environ.get("HOST") or "127.0.0.1")
@@ -49,140 +68,129 @@ class Command(BaseCommand):
         parser.add_argument(
             "--browser", action="store_true", help="open the site in a browser, also if it runs already"
         )
-
-    def check(self, *args: Any, **options: Any) -> None:
-        """Missing holidays are left to the health page: they are the office's task, not the terminal's."""
-        settings.SILENCED_SYSTEM_CHECKS = [*settings.SILENCED_SYSTEM_CHECKS, "config.W009"]
-        super().check(*args, **options)
+        parser.add_argument("--skip-checks", action="store_true", help="skip the checks of the configuration")
 
     def handle(self, *_args: Any, **options: Any) -> None:
-        web = Web(options["host"], options["port"], options["certificate"], options["key"])
-        if options["browser"] and is_used(settings.DATA_DIR):
-            webbrowser.open(site_address(web))
-            return
-        running = (
-            f"Another copy already runs on the data in {settings.DATA_DIR}. Stop it, or choose another "
-            "folder: make run DATA_DIR=folder"
+        # the programs run in another folder than this command
+        certificate, key = (
+            str(Path(name).absolute()) if name else "" for name in map(options.get, ("certificate", "key"))
         )
-        with only_program(settings.DATA_DIR, otherwise=running):
-            refuse_taken_port(web)
-            try:
-                is_demo = self._prepare(demo=not options["without_demo"])
-            except KeyboardInterrupt:
-                raise CommandError("Stopped before it was ready. The next start goes on from there.") from None
-            if is_demo:
+        asked = Web(options["host"], options["port"], certificate, key)
+        if options["browser"] and is_used(settings.DATA_DIR):
+            web = listening(asked, OPEN_TO_PHONES.exists())
+            webbrowser.open(site_address(asked if web.host in ANYWHERE else web))
+            return
+        with only_program(settings.DATA_DIR, otherwise=RUNS.format(folder=settings.DATA_DIR)):
+            refuse_taken_port(asked)
+            flags = [f"--{name.replace('_', '-')}" for name in ("skip_checks", "traceback") if options.get(name)]
+            flags += [] if options["without_demo"] else ["--demo"]
+            flags += [f"--pythonpath={Path(options['pythonpath']).absolute()}"] if options.get("pythonpath") else []
+            finish_restore(asked)
+            prepared = prepare(listening(asked, OPEN_TO_PHONES.exists()), flags)
+            if prepared.is_demo:
                 os.environ.setdefault("PYTHONWARNINGS", ROOT_WARNING)
-            with translation.override(terminal_language()):
-                self._serve(web, browser=options["browser"], is_demo=is_demo)
+            self._serve(asked, prepared, browser=options["browser"])
 
-    def _prepare(self, *, demo: bool) -> bool:
-        """Return whether the site has demonstration data."""
-        refuse_data_of_a_trial_version()
-        call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
-        call_command("collectstatic", verbosity=0, interactive=False, clear=True)
-        if is_demo := demo and _may_take_demo_data():
-            call_command("demo", without_accounts=True)  # creates what is missing
-        connections.close_all()
-        if settings.CELERY_BROKER_URL == EMBEDDED:
-            # messages of an earlier run: the sweeper queues their jobs again
-            for message in (settings.DATA_DIR / "queue" / "messages").iterdir():
-                message.unlink()
-        return is_demo
-
-    def _serve(self, asked: Web, *, browser: bool, is_demo: bool) -> None:
+    def _serve(self, asked: Web, prepared: Prepared, *, browser: bool) -> None:
         opened = OPEN_TO_PHONES.exists()
         web = listening(asked, opened)
         supervisor = Supervisor(processes_of(web), environment_of(web), self._print)
         supervisor.start()
         try:
             if wait_until_it_answers(web, supervisor):
-                page = site_address(web)
-                self._print(f"\n  {page}\n\n")
-                if is_demo:
-                    self._print("".join(f"  {line}\n" for line in account_lines()) + "\n")
-                self._print("  " + _("Data: %(folder)s. Ctrl-C stops everything.") % {"folder": settings.DATA_DIR})
-                if not Congress.objects.exists():
-                    page = f"{page}{set_up_path()}"
-                    self._print("  " + _("Nothing is set up here yet. Open %(page)s in a browser.") % {"page": page})
-                connections.close_all()
+                self._print(prepared.greeting)
                 if browser:
-                    webbrowser.open(page)
-            # an organiser opens the site to the phones of a hall, and closes it again, by a button
+                    webbrowser.open(prepared.first_page)
+            # by a button an organiser opens the site to the phones of a hall, closes it again, or restores a backup
             while supervisor.watch(until=partial(was_switched, opened)):
                 time.sleep(2)  # the page with the button's answer loads its styles and scripts
-                opened = not opened
+                if restore_waits():
+                    supervisor.stop()
+                    finish_restore(web)
+                opened = OPEN_TO_PHONES.exists()
                 web = listening(asked, opened)
                 supervisor.replace(processes_of(web), environment_of(web))
         except CannotKeepAlive as error:
-            raise CommandError(
-                f"{error} ends again and again; the lines above say why. Everything is stopped."
-            ) from None
+            raise CommandError(CRASHING.format(name=error)) from None
         finally:
             supervisor.stop()
-            self._print(_("Stopped. The data is kept."))
+            self._print(prepared.farewell)
 
     def _print(self, line: str) -> None:
         self.stdout.write(line)
         self.stdout.flush()
 
 
+def prepare(web: Web, flags: list[str]) -> Prepared:
+    """Raises CommandError."""
+    with TemporaryDirectory() as folder:
+        answer = Path(folder) / "answer.json"
+        _run(web, "prepare_site", f"--answer={answer}", f"--address={site_address(web)}", *flags)
+        return Prepared(**json.loads(answer.read_bytes()))
+
+
+def restore_waits() -> bool:
+    return (Path(settings.DATA_DIR) / RESTORE_WAITING).exists()
+
+
+def finish_restore(web: Web) -> None:
+    """If one waits. Nothing else may have the database open. Raises CommandError."""
+    if restore_waits():
+        _run(web, "finish_restore")
+
+
+def _run(web: Web, *arguments: str) -> None:
+    """One of our commands, in a process of its own. Raises CommandError."""
+    command = guarded([sys.executable, "-m", "config", *arguments])
+    process = subprocess.Popen(command, cwd=ROOT, env=environment_of(web))  # noqa: S603 - our own command
+    try:
+        process.wait()
+    except KeyboardInterrupt:
+        process.wait()  # it had the Ctrl-C, too, and may be putting back the data of an upgrade
+        raise CommandError(INTERRUPTED) from None
+    if process.returncode:
+        raise CommandError(NOT_STARTED)
+
+
 def was_switched(opened: bool) -> bool:  # noqa: FBT001 - what it was before
-    return OPEN_TO_PHONES.exists() != opened
+    """Whether a page has asked for new processes."""
+    return OPEN_TO_PHONES.exists() != opened or restore_waits()
 
 
 def listening(asked: Web, opened: bool) -> Web:  # noqa: FBT001 - see `was_switched`
     """The web server as it was asked for, or open to the phones of a hall."""
-    return replace(asked, host=ANY_ADDRESS) if opened else asked
+    return replace(asked, host=os.environ.get("PHONE_HOST") or ANY_ADDRESS) if opened else asked
 
 
 def processes_of(web: Web) -> list[Process]:
-    return [Process("web", web.command()), Process("worker", worker()), Process("beat", beat())]
+    is_laptop = "sqlite" in settings.DATABASES["default"]["ENGINE"]
+    return [Process("web", web.command(one_worker=is_laptop)), Process("worker", worker()), Process("beat", beat())]
 
 
 def environment_of(web: Web) -> dict[str, str]:
     environment = os.environ | {"DATA_DIR": str(settings.DATA_DIR), "PYTHONUNBUFFERED": "1", "LISTENS_ON": web.host}
+    environment["PYTHONUTF8"] = "1"  # a Chinese Windows would read our files as GBK
+    environment["CELERY_SKIP_CHECKS"] = "1"  # they have run, and would load every page into the worker
     environment.setdefault("PUBLIC_URL", site_address(web))
     if web.certificate:
         environment["TLS"] = "yes"
     return environment
 
 
-def _may_take_demo_data() -> bool:
-    """Whether the data is empty, or was begun so: real offices are never mixed with made-up ones."""
-    begun = settings.DATA_DIR / "demonstration"
-    if not begun.exists() and not Congress.objects.exists():
-        begun.touch()
-    return begun.exists()
-
-
-def refuse_data_of_a_trial_version() -> None:
-    """Raise CommandError for tables of a time between releases, and for those of a newer version."""
-    loader = MigrationLoader(connection)
-    refuse_unknown_data(loader)
-    if set(loader.disk_migrations) <= set(loader.applied_migrations) and _lacks_columns():
-        raise trial_version()
-
-
-def _lacks_columns() -> bool:
-    try:
-        for model in tables():
-            list(model._base_manager.order_by().values_list()[:1])  # noqa: SLF001 - Django documents it
-    except (OperationalError, ProgrammingError):
-        return True
-    return False
-
-
 def refuse_taken_port(web: Web) -> None:
     """Raise CommandError, before anything is prepared, when the port is taken or not allowed."""
     family = socket.AF_INET6 if ":" in web.host else socket.AF_INET
-    with socket.socket(family) as probe:
-        probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        try:
-            probe.bind((web.host, web.port))
-        except OSError as error:
-            raise CommandError(
-                f"{web.host}:{web.port} cannot be used ({error.strerror}). Choose another port: make run PORT=8001"
-            ) from None
+    try:
+        socket.create_server((web.host, web.port), family=family).close()
+    except OSError as error:
+        reason = str(error.strerror).partition(" (while attempting")[0]
+        raise CommandError(TAKEN.format(host=web.host, port=web.port, reason=reason, **_other_port(web))) from None
+
+
+def _other_port(web: Web) -> dict[str, str]:
+    file = "开始使用.bat" if (ROOT.parent / "开始使用.bat").exists() else "start.sh"
+    advice = OTHER_PORT_IN_FILE if is_portable(ROOT) else OTHER_PORT
+    return {language: words.format(file=file, port=web.port + 1) for language, words in advice.items()}
 
 
 def lan_address() -> str:

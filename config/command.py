@@ -1,0 +1,40 @@
+"""The command `duty-evaluation`, which is also `manage.py` and `python -m config`."""
+
+import os
+import sys
+from pathlib import Path
+
+from django.core.management import execute_from_command_line
+from django.db import NotSupportedError
+
+from config.places import NAME
+from config.version import VERSION
+
+OLD_DATABASE = (
+    "The database is too old: {error} Nothing was changed. Upgrade it and start again.\n"
+    "数据库版本过低，数据未作任何改动。请升级数据库后重新启动。"
+)
+
+
+def run(arguments: list[str]) -> None:
+    """`arguments`: as in sys.argv."""
+    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
+    if arguments[1:2] == ["serve"]:
+        # Django would first load every app into a process that only watches others
+        from config.management.commands.serve import Command  # noqa: PLC0415
+
+        Command().run_from_argv(arguments)
+        return
+    try:
+        execute_from_command_line(arguments)
+    except NotSupportedError as error:
+        if "or later is required" not in str(error):
+            raise
+        raise SystemExit(OLD_DATABASE.format(error=error)) from None
+
+
+def main() -> None:
+    if sys.argv[1:] in (["--version"], ["version"]):
+        sys.stdout.write(f"{NAME} {VERSION}\n")
+    else:
+        run([NAME if Path(sys.argv[0]).stem == "__main__" else sys.argv[0], *sys.argv[1:]])

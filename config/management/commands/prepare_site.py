@@ -1,0 +1,107 @@
+"""What `serve` does before it starts the site. In a process of its own, which takes its memory along when it ends."""
+
+import json
+from argparse import SUPPRESS, ArgumentParser
+from contextlib import ExitStack
+from dataclasses import asdict
+from pathlib import Path
+from typing import Any
+
+from django.conf import settings
+from django.core.management import BaseCommand, call_command
+from django.db import OperationalError, ProgrammingError, connection
+from django.db.migrations.loader import MigrationLoader
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from config.background import EMBEDDED
+from config.programs import Prepared, only_program
+from config.transfer import tables
+from config.upgrading import refuse_unknown_data, trial_version
+from evaluation.roster.models import Congress
+from evaluation.roster.setting_up import set_up_path
+from workflows.management.commands.demo import account_lines
+from workflows.management.terminal import terminal_language
+
+RUNS = "The site runs on this data, so it is prepared already. / 网站正在运行，无需再作准备。"
+
+
+class Command(BaseCommand):
+    help = "Migrates the data and collects the static files, as serve does before it starts the site."
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        parser.add_argument("--demo", action="store_true", help="add demonstration data, if the data is empty")
+        # by these `serve`, which holds the data folder, asks what to say
+        parser.add_argument("--answer", type=Path, help=SUPPRESS)
+        parser.add_argument("--address", default="", help=SUPPRESS)
+
+    def check(self, *args: Any, **options: Any) -> None:
+        """Missing holidays are left to the health page: they are the office's task, not the terminal's."""
+        settings.SILENCED_SYSTEM_CHECKS = [*settings.SILENCED_SYSTEM_CHECKS, "config.W009"]
+        super().check(*args, **options)
+
+    def execute(self, *args: Any, **options: Any) -> Any:
+        try:
+            return super().execute(*args, **options)
+        except KeyboardInterrupt:
+            raise SystemExit(1) from None
+
+    def handle(self, *_args: Any, **options: Any) -> None:
+        with ExitStack() as held:
+            if not options["answer"]:
+                held.enter_context(only_program(settings.DATA_DIR, otherwise=RUNS))
+            is_demo = self._prepare(demo=options["demo"])
+        if options["answer"]:
+            with translation.override(terminal_language()):
+                answer = _prepared(options["address"], is_demo=is_demo)
+            options["answer"].write_text(json.dumps(asdict(answer)), encoding="ascii")
+
+    def _prepare(self, *, demo: bool) -> bool:
+        """Return whether the site has demonstration data."""
+        refuse_data_of_a_trial_version()
+        call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
+        call_command("collectstatic", verbosity=0, interactive=False, clear=True)
+        if is_demo := demo and _may_take_demo_data():
+            call_command("demo", without_accounts=True)  # creates what is missing
+        if settings.CELERY_BROKER_URL == EMBEDDED:
+            # messages of an earlier run: the sweeper queues their jobs again
+            for message in (settings.DATA_DIR / "queue" / "messages").iterdir():
+                message.unlink()
+        return is_demo
+
+
+def _prepared(address: str, *, is_demo: bool) -> Prepared:
+    page, lines = address, [address, ""]
+    if is_demo:
+        lines += [*account_lines(), ""]
+    lines.append(_("Data: %(folder)s. Ctrl-C stops everything.") % {"folder": settings.DATA_DIR})
+    if not Congress.objects.exists():
+        page = f"{address}{set_up_path()}"
+        lines.append(_("Nothing is set up here yet. Open %(page)s in a browser.") % {"page": page})
+    greeting = "".join(f"\n  {line}".rstrip(" ") for line in lines)
+    return Prepared(first_page=page, greeting=greeting, farewell=_("Stopped. The data is kept."), is_demo=is_demo)
+
+
+def _may_take_demo_data() -> bool:
+    """Whether the data is empty, or was begun so: real offices are never mixed with made-up ones."""
+    begun = settings.DATA_DIR / "demonstration"
+    if not begun.exists() and not Congress.objects.exists():
+        begun.touch()
+    return begun.exists()
+
+
+def refuse_data_of_a_trial_version() -> None:
+    """Raise CommandError for tables of a time between releases, and for those of a newer version."""
+    loader = MigrationLoader(connection)
+    refuse_unknown_data(loader)
+    if set(loader.disk_migrations) <= set(loader.applied_migrations) and _lacks_columns():
+        raise trial_version()
+
+
+def _lacks_columns() -> bool:
+    try:
+        for model in tables():
+            list(model._base_manager.order_by().values_list()[:1])  # noqa: SLF001 - Django documents it
+    except (OperationalError, ProgrammingError):
+        return True
+    return False

@@ -1,0 +1,30 @@
+"""Where the program's files and its data are: in the source folder, in a portable folder, or installed with pip."""
+
+from pathlib import Path
+from typing import Final
+
+from platformdirs import user_data_path
+
+NAME: Final = "duty-evaluation"
+ROOT: Final = Path(__file__).resolve().parent.parent
+
+
+def is_installed(root: Path = ROOT) -> bool:
+    """Only the package carries the guides inside `config`: it has no `docs` beside it."""
+    return (root / "config" / "guides").is_dir()
+
+
+def is_portable(root: Path = ROOT) -> bool:
+    """Whether this is the folder of `config.portable_folder`, which is started by a double-click."""
+    return root.name == "app" and any(root.parent.glob("开始使用.*"))
+
+
+def guides_folder(root: Path = ROOT) -> Path:
+    return root / "config" / "guides" if is_installed(root) else root / "docs" / "how-to"
+
+
+def default_data_folder(root: Path = ROOT) -> Path:
+    """Never among installed packages, which an upgrade replaces."""
+    if is_installed(root):
+        return user_data_path(NAME, appauthor=False)
+    return root.parent / "data" if is_portable(root) else root / "var"

@@ -1,7 +1,7 @@
 """The two JSON files of a result, which everybody can check with verify.py. The same ballots give the same bytes.
 
-Ballot book: every (tracker, grade) of every question, sorted. Sheet of totals: what the scrutineers signed, with the
-SHA-256 of the book.
+Ballot book: every (tracker, grade or score) of every line, sorted. Sheet of totals: what the scrutineers signed, with
+the SHA-256 of the book.
 """
 
 from __future__ import annotations
@@ -14,11 +14,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from voting.counting import total_of
-from voting.rules import count, count_from, result_facts
+from voting.rules import count, count_from
 from voting.signatures import is_signed
+from voting.statement import line_result, subject_results
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
+    from collections.abc import Callable, Iterable, Mapping, Sequence
 
     from voting.counting import ChannelFigures, Discrepancy
     from voting.models import Poll, Question
@@ -27,8 +28,11 @@ if TYPE_CHECKING:
 # The content is that of the second release. It wrote /1 like the first, whose files have other keys.
 BOOK_FORMAT = "ballot-book/2"
 SHEET_FORMAT = "totals/2"
+FORMATS_WITH_SUBJECTS = ("ballot-book/3", "totals/3")  # of every ballot but one grade a subject without ranks
 EARLIER_FORMATS = ("ballot-book/1", "totals/1")
-RULES = ("blank_is", "void_scope", "k", "members", "recused_count", "grading")  # that decide the result
+RULES = ("blank_is", "void_scope", "k", "members", "recused_count", "grading", "ballot")  # that decide the result
+IN_VERIFIER = ("rules", "scoring", "kinds", "outcomes", "statement")  # each imports only those before it
+_OWN_IMPORT = re.compile(r"^from voting\.\w+ import (?:\([^)]*\)|.*)\n", re.MULTILINE)
 
 
 def canonical_json(facts: object) -> str:
@@ -84,6 +88,8 @@ def sha256(content: bytes) -> str:
 
 def _formats(poll: Poll) -> tuple[str, str]:
     """Of book and sheet. A count from before an upgrade is certified as it was counted: its digest may be on paper."""
+    if not poll.vote_rules.ballot.is_plain:
+        return FORMATS_WITH_SUBJECTS
     counted_earlier = poll.totals and f'"format": "{EARLIER_FORMATS[1]}"' in poll.totals
     return EARLIER_FORMATS if counted_earlier else (BOOK_FORMAT, SHEET_FORMAT)
 
@@ -96,7 +102,7 @@ def _vote_facts(poll: Poll) -> dict[str, Any]:
         "title": poll.title,
         "round": poll.round,
         "scale": rules["grades"],
-        "rules": {key: rules[key] for key in RULES},
+        "rules": {key: rules[key] for key in RULES if key in rules},
         "due": poll.due,
         "present": poll.present,
         "printed": {**asdict(poll.printed_figures), "reason": poll.missing_reason},
@@ -104,24 +110,31 @@ def _vote_facts(poll: Poll) -> dict[str, Any]:
 
 
 def _question_result(vote: Mapping[str, Any], question: Question, counted: QuestionCount) -> dict[str, Any]:
-    return result_facts(vote, question.recused, counted, recused_absent=question.recused_absent)
+    return line_result(vote, question.number - 1, counted, question.recused, question.recused_absent)
+
+
+def _subjects(vote: Mapping[str, Any], questions: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+    return {"subjects": subject_results(vote, questions)} if "ballot" in vote["rules"] else {}
 
 
 def verifier() -> bytes:
-    """verify.py as one file that needs only Python: rules.py replaces its import."""
+    """verify.py as one file that needs only Python: the modules that it imports stand in place of its imports."""
     folder = Path(__file__).parent
-    program, rules = ((folder / name).read_text(encoding="utf-8") for name in ("verify.py", "rules.py"))
-    return re.sub(r"^from voting\.rules import .*$", lambda _line: rules, program, flags=re.MULTILINE).encode()
+    program, *modules = ((folder / f"{name}.py").read_text(encoding="utf-8") for name in ("verify", *IN_VERIFIER))
+    head, *_between, rest = _OWN_IMPORT.split(program)
+    return "\n".join([head, *(_OWN_IMPORT.sub("", module) for module in modules), rest]).encode()
 
 
 def book_facts(poll: Poll, ballots: Mapping[int, Sequence[tuple[str, int]]]) -> dict[str, Any]:
-    """`ballots`: sorted (tracker, grade) by question number. A grade is an index in the scale, -1 弃权 or -2 无效."""
-    vote = _vote_facts(poll)
+    """`ballots`: sorted (tracker, grade) by question number. A grade is a score or an index in the scale,
+    -1 弃权 or -2 无效.
+    """
+    vote, rules = _vote_facts(poll), poll.vote_rules
     questions = []
     for question in poll.questions.order_by("number"):
         rows = ballots.get(question.number, ())
         body = [[tracker, grade] for tracker, grade in rows]
-        counted = count((grade for _tracker, grade in rows), len(vote["scale"]))
+        counted = count((grade for _tracker, grade in rows), rules.codes_on_line(question.number))
         questions.append(
             {
                 "number": question.number,
@@ -132,7 +145,8 @@ def book_facts(poll: Poll, ballots: Mapping[int, Sequence[tuple[str, int]]]) -> 
                 "sha256": sha256(json.dumps(body, separators=(",", ":")).encode()),
             }
         )
-    return {"format": _formats(poll)[0], **vote, "frozen_sha256": poll.frozen_sha256, "questions": questions}
+    head = {"format": _formats(poll)[0], **vote, "frozen_sha256": poll.frozen_sha256}
+    return {**head, **_subjects(vote, questions), "questions": questions}
 
 
 def sheet_facts(
@@ -145,24 +159,30 @@ def sheet_facts(
 ) -> dict[str, Any]:
     """`questions`: counts by question number."""
     vote = _vote_facts(poll)
+    lines = [
+        {"number": q.number, "title": q.title, "ref": q.ref, **_question_result(vote, q, questions[q.number])}
+        for q in poll.questions.order_by("number")
+    ]
     return {
         "format": _formats(poll)[1],
         **vote,
         "channels": [asdict(channel) for channel in channels],
         "total": asdict(total_of(channels)),
-        "questions": [
-            {"number": q.number, "title": q.title, "ref": q.ref, **_question_result(vote, q, questions[q.number])}
-            for q in poll.questions.order_by("number")
-        ],
+        "questions": lines,
+        **_subjects(vote, lines),
         "discrepancies": [asdict(discrepancy) for discrepancy in discrepancies],
         "book_sha256": poll.book_sha256,
         "signed_by": list(signed_by),
     }
 
 
-def count_grouped(grouped: Iterable[tuple[int, int, int]], scale: int) -> dict[int, QuestionCount]:
-    """From (question number, grade, ballots) as the database groups them."""
+def count_grouped(
+    grouped: Iterable[tuple[int, int, int]], scale: int | Callable[[int], int]
+) -> dict[int, QuestionCount]:
+    """From (question number, grade, ballots) as the database groups them. `scale`: grades, or those of a number."""
     tally: dict[int, dict[int, int]] = {}
     for number, grade, ballots in grouped:
         tally.setdefault(number, {})[grade] = ballots
-    return {number: count_from(by_grade, scale) for number, by_grade in tally.items()}
+    return {
+        number: count_from(by_grade, scale(number) if callable(scale) else scale) for number, by_grade in tally.items()
+    }

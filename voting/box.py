@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 def envelope_layout(poll: Poll) -> Layout:
     rules = poll.vote_rules
-    return Layout(poll.questions.count(), len(rules.grades), rules.remark_chars if rules.remarks else 0)
+    return Layout(poll.questions.count(), len(rules.grades), rules.remark_chars if rules.remarks else 0, rules.ballot)
 
 
 def set_box_key(poll: Poll, public_key: str) -> None:

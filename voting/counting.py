@@ -1,6 +1,6 @@
 """From marks to counts, and whether the counts add up. Pure: no Django, no clock, no randomness, no floats.
 
-There is one mark a question (see voting.envelope); its code is defined in voting.rules.
+The marks of a ballot (voting.marks) give a code for each of its lines (voting.kinds): a score, or as in voting.rules.
 """
 
 from __future__ import annotations
@@ -8,12 +8,16 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from voting.kinds import PLAIN_BALLOT, BallotSpec
+from voting.marks import BLANK, BLANK_SCORE, SPOILT, is_void_by_scores, marks_by_subject, mistakes_in
 from voting.rules import ABSTAIN, INVALID
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from voting.rules import QuestionCount
+
+NOT_CHOSEN = 1  # its place in `voting.kinds.CHOSEN_OR_NOT`
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,16 +28,35 @@ class JudgedBallot:
     valid: bool
 
 
-def judge(marks: str, *, blank_is: str, void_scope: str) -> JudgedBallot:
+def judge(marks: str, *, blank_is: str, void_scope: str, ballot: BallotSpec = PLAIN_BALLOT) -> JudgedBallot:
     """`blank_is`: "abstain" or "invalid"; `void_scope`: "row" or "ballot" (政协 and 选举 practice differ).
 
-    With scope "row" a ballot is invalid as a whole only if every row of it is.
+    With scope "row" a ballot is invalid as a whole only if every row of it is, if it has too many choices, or if its
+    scores are of a forbidden pattern. On a ballot to choose from, only one without any mark is blank.
     """
     blank = ABSTAIN if blank_is == "abstain" else INVALID
-    codes = tuple(blank if m == "-" else INVALID if m == "x" else int(m) for m in marks)
-    if void_scope == "ballot" and INVALID in codes:
+    if ballot.is_scored:
+        codes, is_void = _score_codes(marks, ballot, blank), is_void_by_scores(ballot, marks)
+    else:
+        unmarked = NOT_CHOSEN if ballot.kind == "choose" and marks.strip(BLANK) else blank
+        codes = tuple(unmarked if m == BLANK else INVALID if m == SPOILT else int(m) for m in marks)
+        is_void = bool(mistakes_in(ballot, marks))
+    if is_void or (void_scope == "ballot" and INVALID in codes):
         return JudgedBallot((INVALID,) * len(codes), valid=False)
     return JudgedBallot(codes, valid=any(code != INVALID for code in codes))
+
+
+def _score_codes(marks: str, ballot: BallotSpec, blank: int) -> tuple[int, ...]:
+    """The lines of one subject are valid together or not at all, so that its criteria add up to its totals."""
+    wrong, size = {mistake.subject for mistake in mistakes_in(ballot, marks)}, len(ballot.line_names)
+    codes: list[int] = []
+    for subject, own in enumerate(marks_by_subject(ballot, marks)):
+        if subject in wrong or own[0] == BLANK_SCORE:
+            codes += [INVALID if subject in wrong else blank] * size
+        else:
+            scores = [int(mark) for mark in own]
+            codes += [*scores, sum(scores)][:size]
+    return tuple(codes)
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,6 +107,13 @@ ROWS_DO_NOT_ADD_UP = "grades+abstain+invalid=returned"
 BOX_ERRORS = "envelopes=spent"
 TOO_FEW = "returned>=k"
 UNACCOUNTED = "printed=issued+destroyed"
+TOO_MANY_CHOICES = "in favour<=choices*valid"
+
+
+def excess_choices(ballot: BallotSpec, in_favour: int, valid: int) -> list[Discrepancy]:
+    """More votes in favour, for all subjects together, than the `valid` ballots can hold."""
+    most = ballot.most_choices * valid
+    return [Discrepancy(TOO_MANY_CHOICES, in_favour, most)] if ballot.most_choices and in_favour > most else []
 
 
 def total_of(channels: Sequence[ChannelFigures]) -> ChannelFigures:

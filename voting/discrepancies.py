@@ -34,6 +34,7 @@ MESSAGES = {
     counting.UNACCOUNTED: _(
         "%(right)s slips and paper ballots were printed, but only %(left)s recorded as issued or destroyed."
     ),
+    counting.TOO_MANY_CHOICES: _("There are %(left)s votes in favour, but the valid ballots can hold only %(right)s."),
     counting.TOO_FEW: _("Too few ballots were returned (%(left)s). A secret vote needs at least %(right)s."),
 }
 # while the box is shut the cause can still be corrected

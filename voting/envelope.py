@@ -1,7 +1,7 @@
 """The content of an envelope: a ballot as a message whose length depends on the poll alone.
 
-There is one mark a question: "0", "1" … for the index of the grade in the scale, "-" for blank, and, on paper only,
-"x" for several marks or an illegible one. `voting.sealing` seals the message; seal.js does the same on a phone.
+It holds the marks (`voting.marks`), a tracker for each line, and room for a remark about each subject.
+`voting.sealing` seals the message; seal.js does the same on a phone.
 """
 
 from __future__ import annotations
@@ -11,12 +11,14 @@ from typing import TYPE_CHECKING
 
 from voting.codes import KEY, TRACKER_LENGTH, is_tracker
 from voting.errors import BadBallot, RemarkTooLong
+from voting.kinds import PLAIN_BALLOT, BallotSpec
+from voting.marks import BLANK, SPOILT, is_number, mark_width, mistakes_in, score_marks, split_marks
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-BLANK = "-"
-SPOILT = "x"
+__all__ = ["BLANK", "SPOILT", "Layout", "OpenBallot", "check_marks", "make_ballot", "pack", "score_marks", "unpack"]
+
 _MAGIC = b"E2"
 _SIZE = 2
 _BYTES_PER_CHARACTER = 3  # of Chinese in UTF-8
@@ -24,11 +26,20 @@ _BYTES_PER_CHARACTER = 3  # of Chinese in UTF-8
 
 @dataclass(frozen=True, slots=True)
 class Layout:
-    """The sizes that all envelopes of one poll have in common."""
+    """The sizes that all envelopes of one poll have in common. `questions`: the lines of all subjects."""
 
     questions: int
     grades: int
     remark_chars: int = 0  # 0: no remarks
+    ballot: BallotSpec = PLAIN_BALLOT
+
+    @property
+    def subjects(self) -> int:
+        return self.questions // len(self.ballot.line_names)
+
+    @property
+    def marks_length(self) -> int:
+        return self.subjects * len(self.ballot.marked_names) * mark_width(self.ballot)
 
     @property
     def remark_bytes(self) -> int:
@@ -38,7 +49,7 @@ class Layout:
     def length(self) -> int:
         """Bytes of the unsealed message."""
         remark = _SIZE + self.remark_bytes if self.remark_chars else 0
-        return len(_MAGIC) + KEY + self.questions * (1 + TRACKER_LENGTH + remark)
+        return len(_MAGIC) + KEY + self.marks_length + self.questions * TRACKER_LENGTH + self.subjects * remark
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,25 +59,29 @@ class OpenBallot:
     marks: str = field(repr=False)
     trackers: tuple[str, ...] = field(repr=False)
     remarks: tuple[tuple[int, str], ...] = field(default=(), repr=False)
-    """(index of the question, text)"""
+    """(index of the subject, text)"""
 
 
 def check_marks(layout: Layout, marks: str, *, paper: bool = False) -> None:
-    """Raises BadBallot unless there is one valid mark for every question."""
-    allowed = {*"0123456789"[: layout.grades], BLANK} | ({SPOILT} if paper else set())
-    if len(marks) != layout.questions or not set(marks) <= allowed:
+    """Raises BadBallot unless each line has a mark. Only on paper may they contain a `voting.marks.Mistake`."""
+    spec, width = layout.ballot, mark_width(layout.ballot)
+    allowed = {*"0123456789"[: layout.grades], BLANK * width} | ({SPOILT * width} if paper else set())
+    others = set(split_marks(spec, marks)) - allowed
+    if len(marks) != layout.marks_length or not all(spec.is_scored and is_number(mark) for mark in others):
+        raise BadBallot
+    if not paper and mistakes_in(spec, marks):
         raise BadBallot
 
 
 def make_ballot(
     layout: Layout, marks: str, trackers: Sequence[str], remarks: Mapping[int, str] | None = None
 ) -> OpenBallot:
-    """Validate a ballot. `remarks`: text by index of the question. Raises BadBallot or RemarkTooLong."""
+    """Validate a ballot. `remarks`: text by index of the subject. Raises BadBallot or RemarkTooLong."""
     check_marks(layout, marks)
     if len(trackers) != layout.questions or not all(is_tracker(tracker) for tracker in trackers):
         raise BadBallot
     texts = {index: text.strip() for index, text in (remarks or {}).items() if text.strip()}
-    if texts and (not layout.remark_chars or not all(0 <= index < layout.questions for index in texts)):
+    if texts and (not layout.remark_chars or not all(0 <= index < layout.subjects for index in texts)):
         raise BadBallot
     for text in texts.values():
         if not _is_storable(text):
@@ -86,7 +101,7 @@ def pack(layout: Layout, slip: bytes, ballot: OpenBallot) -> bytes:
     parts = [_MAGIC, slip, ballot.marks.encode(), "".join(ballot.trackers).encode()]
     if layout.remark_chars:
         remarks = dict(ballot.remarks)
-        for index in range(layout.questions):
+        for index in range(layout.subjects):
             encoded = remarks.get(index, "").encode()
             parts += [len(encoded).to_bytes(_SIZE, "big"), encoded.ljust(layout.remark_bytes, b"\0")]
     return b"".join(parts)
@@ -100,7 +115,7 @@ def unpack(layout: Layout, message: bytes) -> tuple[str, OpenBallot]:
     if len(message) != layout.length or not message.startswith(_MAGIC):
         raise ValueError("foreign envelope")
     marks_at = len(_MAGIC) + KEY
-    trackers_at = marks_at + layout.questions
+    trackers_at = marks_at + layout.marks_length
     remarks_at = trackers_at + layout.questions * TRACKER_LENGTH
     marks, joined = message[marks_at:trackers_at].decode("ascii"), message[trackers_at:remarks_at].decode("ascii")
     trackers = [joined[i : i + TRACKER_LENGTH] for i in range(0, len(joined), TRACKER_LENGTH)]

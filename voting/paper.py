@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING
 from django.views.decorators.debug import sensitive_variables
 
 from voting import keys
-from voting.counting import judge
 from voting.models.paper import FIRST, RESOLVED, SECOND, PaperEntry
 from voting.paper_errors import PaperEntriesDiffer
 from voting.rules import ABSTAIN, INVALID
@@ -111,7 +110,7 @@ def resolved_ballots(poll: Poll, rules: VoteRules) -> tuple[list[list[int]], int
     contents = {number: turns.get(RESOLVED, turns.get(FIRST, ("", "")))[0] for number, turns in entries.items()}
     if TOTALS in contents:
         return _from_totals(PaperTotals.from_text(contents[TOTALS]), rules)
-    ballots = [judge(marks, blank_is=rules.blank_is, void_scope=rules.void_scope) for marks in contents.values()]
+    ballots = [rules.judge(marks) for marks in contents.values()]
     columns = [[ballot.codes[index] for ballot in ballots] for index in range(poll.questions.count())]
     return columns, len(ballots), sum(not ballot.valid for ballot in ballots)
 

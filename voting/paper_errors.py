@@ -90,6 +90,18 @@ class TotalsNotAllowed(Refusal):
     now = _("Enter the ballots one by one.")
 
 
+class ScoresNeedBallots(TotalsNotAllowed):
+    code = "voting.scores_need_ballots"
+    why = _("The ballot book lists every score. Totals cannot show them.")
+
+
+class TooManyInFavour(Refusal):
+    code = "voting.too_many_in_favour"
+    what = _("The totals were not entered.")
+    why = _("There are %(votes)s votes in favour, but the valid ballots can hold only %(most)s.")
+    now = _("Look for ballots with too many choices, count them as wholly invalid, and recount.")
+
+
 class MixedEntryMethods(Refusal):
     code = "voting.mixed_entry_methods"
     what = _("Nothing was entered.")

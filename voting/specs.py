@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from django.utils.translation import gettext as _
 
+from voting.counting import JudgedBallot, judge
 from voting.errors import InvalidRules
 from voting.kinds import MAX_SUBJECTS, PLAIN_BALLOT, BallotSpec
 from voting.rules import GradingRule
@@ -131,6 +132,18 @@ class VoteRules:
             raise InvalidRules(
                 error=_("The comment limit must be 1 to 300 characters, and the number of members cannot be negative.")
             )
+
+    def judge(self, marks: str) -> JudgedBallot:
+        return judge(marks, blank_is=self.blank_is, void_scope=self.void_scope, ballot=self.ballot)
+
+    def codes_on_line(self, number: int) -> int:
+        """How many grades or scores the line with this number can have."""
+        return self.ballot.codes_on_line(number - 1, len(self.grades))
+
+    @property
+    def takes_totals(self) -> bool:
+        """Whether tellers may enter totals in 正 instead of single ballots."""
+        return self.void_scope == "row" and not self.ballot.is_scored
 
     def as_facts(self) -> dict[str, Any]:
         stored = {

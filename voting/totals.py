@@ -7,7 +7,8 @@ Pure, and knows nobody: a row is a place in a table. The invariants are those of
 from dataclasses import dataclass, replace
 from typing import Any
 
-from voting.counting import ChannelFigures, Discrepancy, reconcile
+from voting.counting import TOO_MANY_CHOICES as TOO_MANY_CHOICES  # noqa: PLC0414 - one of the rules of a sheet
+from voting.counting import ChannelFigures, Discrepancy, excess_choices, reconcile
 from voting.kinds import PLAIN_BALLOT, BallotSpec
 from voting.outcomes import Outcome, ScoreCount, SubjectCount, decide, subject_counts
 from voting.rules import GradingRule, QuestionCount, Threshold, result_facts
@@ -17,7 +18,6 @@ INVALID_OVER_RETURNED = "invalid<=returned"
 VOID_BALLOTS_NOT_IN_ROW = "invalid<=invalid rows"
 INVALID_ROW_ON_VALID_BALLOT = "invalid rows<=invalid"
 WRONG_SHAPE = "figures=figures of the ballot"
-TOO_MANY_CHOICES = "in favour<=choices*valid"
 POINTS_OVER_MAXIMUM = "points<=maximum*valid"
 DROPPED_MISCOUNTED = "dropped=trim"
 DROPPED_IMPOSSIBLE = "lowest<=kept<=highest"
@@ -97,10 +97,8 @@ def check_totals(totals: SheetTotals, rules: TotalsRules) -> list[Discrepancy]:
             discrepancies.append(Discrepancy(INVALID_ROW_ON_VALID_BALLOT, row.invalid, totals.invalid, question=number))
     for number, scores in enumerate(totals.scores, start=1):
         discrepancies += [replace(wrong, question=number) for wrong in _impossible_scores(scores, rules.ballot)]
-    in_favour, most = sum(sum(row.grades[:1]) for row in totals.rows), rules.ballot.most_choices * totals.ballots.valid
-    if rules.ballot.most_choices and in_favour > most:
-        discrepancies.append(Discrepancy(TOO_MANY_CHOICES, in_favour, most))
-    return discrepancies
+    in_favour = sum(sum(row.grades[:1]) for row in totals.rows)
+    return discrepancies + excess_choices(rules.ballot, in_favour, totals.ballots.valid)
 
 
 def _wrong_shape(totals: SheetTotals, rules: TotalsRules) -> list[Discrepancy]:

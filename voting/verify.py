@@ -7,7 +7,8 @@ counting its ballots again gives the figures and grades on the sheet. Exit statu
 Without the sheet it can only check that the book is consistent: whoever changes a ballot can recompute every digest in
 the book, but not the one on signed paper.
 
-It reads every book that was ever written: ballot-book/2, and ballot-book/1 of both earlier releases.
+It reads every book that was ever written: ballot-book/3 (criteria, scores, ranks and seats), ballot-book/2, and
+ballot-book/1 of both earlier releases.
 
 用法：python -m voting.verify 票册文件 --sheet 结果文件。请再与纸质报告单上印的摘要核对。
 """
@@ -22,17 +23,22 @@ from fractions import Fraction
 from pathlib import Path
 from typing import Any, NoReturn
 
-from voting.rules import ABSTAIN, INVALID, count, result_facts
+from voting.rules import ABSTAIN, INVALID, count
+from voting.statement import line_result, spec_of, subject_results
 
 FIGURES = ("issued", "returned", "valid", "invalid")
 TRACKER = re.compile(r"[2-9A-HJ-NP-Z]{10}(-[0-9]+)?")
-SHEET_OF = {"ballot-book/1": "totals/1", "ballot-book/2": "totals/2"}
+SHEET_OF = {"ballot-book/1": "totals/1", "ballot-book/2": "totals/2", "ballot-book/3": "totals/3"}
 PERCENT = re.compile(r"[0-9]+\.([0-9]+)")
-MAX_SIZE = 256 * 1024 * 1024  # bytes; 20,000 ballots with 99 questions need a sixth of it
+MAX_SIZE = 256 * 1024 * 1024  # bytes; 20,000 ballots with 400 lines need two thirds of it
 MAX_LISTED = 20  # errors
 NOT_CHECKED = (
     "Not checked: whether the book holds what people cast. Each voter can look that up with the trackers. / "
     "未核验：票册是否就是大家投出的内容，这一点由投票人凭回执码查对"
+)
+NOT_CHECKED_BY_BALLOT = (
+    "Not checked, because lines are not tied to each other: whether each single ballot kept to the rules, and which "
+    "scores made which total. / 未核验（各行互不关联）：单张票是否符合规则，每个总分由哪些分项得分相加而成"
 )
 VOTE = ("poll", "round", "title", "scale", "rules", "due", "present", "printed")  # equal in book and sheet
 FIRST_VOTE = ("session", "round", "title", "scale")  # the same in the first release
@@ -45,6 +51,9 @@ RESULT = {  # parts of the result of one question, each with the error when it d
     "bases": ("the bases do not follow from the figures", "各项基数不符"),
     "base": ("not the base that the rule names", "百分比基数不符"),
     "percent": ("a percentage does not fit its count", "百分比与票数不符"),
+    "criterion": ("not the criterion that the rules name", "测评项目不符"),
+    "scores": ("a fresh count gives other scores", "重新计分不符"),
+    "points": ("the scores add up to another sum", "得分合计不符"),
     "grade": ("the grade does not follow from the rule", "等次与规则不符"),
 }
 FIRST_RESULT = ("grades", "abstain", "invalid", "base", "percent")
@@ -107,6 +116,11 @@ def check_book(book: Json) -> list[str]:
     scale, errors = book["scale"], list[str]()
     if not isinstance(scale, list) or len(set(scale)) != len(scale):
         return ["the scale is no list of different grades / 等次表不成立"]
+    spec = spec_of(book)
+    if spec.is_plain == (book["format"] == "ballot-book/3"):
+        return ["the format does not fit the kind of ballot / 票册格式与票型不符"]
+    if not spec.is_plain:
+        spec.check(len(scale), len(book["subjects"]))
     for name, question in enumerate(book["questions"], start=1):
         rows = question["ballots"]
         if type(question["number"]) is not int or question["number"] != name:
@@ -114,20 +128,38 @@ def check_book(book: Json) -> list[str]:
         body = json.dumps(rows, separators=(",", ":")).encode()
         if hashlib.sha256(body).hexdigest() != question["sha256"]:
             errors.append(f"question {name}: the digest does not fit / 第 {name} 题摘要不符")
-        wrong = check_rows(name, rows, {*range(len(scale)), ABSTAIN, INVALID})
-        errors += wrong if wrong or is_of_first_release(book) else check_result(book, question)
+        wrong = check_rows(name, rows, {*range(spec.codes_on_line(name - 1, len(scale))), ABSTAIN, INVALID})
+        errors += wrong if wrong or is_of_first_release(book) else check_result(book, question, name - 1)
     if len({len(question["ballots"]) for question in book["questions"]}) > 1:
         errors.append("questions have different numbers of ballots / 各题测评票数不一致")
+    return errors if errors or spec.is_plain else check_subjects(book)
+
+
+def check_subjects(book: Json) -> list[str]:
+    """The lines of each subject belong together, and its score, rank and seat follow from them."""
+    spec, lines, errors = spec_of(book), book["questions"], []
+    size = len(spec.line_names)
+    if len(lines) != size * len(book["subjects"]):
+        return ["a subject has not all its lines / 有的对象缺少测评项目"]
+    for index, (counted, stated) in enumerate(zip(subject_results(book, lines), book["subjects"], strict=True)):
+        name, own = index + 1, lines[index * size : (index + 1) * size]
+        shared = ("title", "abstain", "invalid") if spec.is_scored else ("title",)
+        if not all(same(own[0], line, part) for line in own for part in shared):
+            errors.append(f"subject {name}: its lines do not belong together / 第 {name} 个对象的各行不一致")
+        if spec.is_scored and size > 1 and sum(line["points"] for line in own[:-1]) != own[-1]["points"]:
+            errors.append(f"subject {name}: criteria and totals differ / 第 {name} 个对象的分项之和不等于总分")
+        if not all(same(counted, stated, part) for part in counted):
+            errors.append(f"subject {name}: score, rank or seat do not follow / 第 {name} 个对象的得分、名次或结果不符")
     return errors
 
 
-def check_result(book: Json, question: Json) -> list[str]:
-    """Count one question again and apply the grading rule of the book."""
+def check_result(book: Json, question: Json, index: int = 0) -> list[str]:
+    """Count one question again and apply the grading rule of the book. `index`: its place, from 0."""
     for people in (book["due"], book["present"], book["rules"]["members"]):
         check_number(people)
-    counted = count((row[1] for row in question["ballots"]), len(book["scale"]))
+    counted = count((row[1] for row in question["ballots"]), spec_of(book).codes_on_line(index, len(book["scale"])))
     recused, absent = check_number(question["recused"]), check_number(question["recused_absent"])
-    return differences(result_facts(book, recused, counted, recused_absent=absent), question)
+    return differences(line_result(book, index, counted, recused, absent), question)
 
 
 def check_first_result(question: Json, signed: Json, sheet: Json) -> list[str]:
@@ -153,7 +185,8 @@ def fits(printed: str, part: int, base: int) -> bool:
 
 def differences(counted: Json, stated: Json, parts: tuple[str, ...] = tuple(RESULT)) -> list[str]:
     """An error for each part in which two results of a question differ."""
-    name, wrong = stated["number"], [RESULT[part] for part in parts if not same(counted, stated, part)]
+    name = stated["number"]
+    wrong = [RESULT[part] for part in parts if part in counted and not same(counted, stated, part)]
     return [f"question {name}: {english} / 第 {name} 题{chinese}" for english, chinese in wrong]
 
 
@@ -199,12 +232,23 @@ def check_sheet(raw_book: bytes, book: Json, sheet: Json) -> list[str]:
         if len(question["ballots"]) != returned:
             errors.append(f"question {name}: not as many ballots as were returned / 第 {name} 题票数与收回数不符")
         errors += check_first_result(question, signed, sheet) if first else differences(question, signed)
+    errors += check_signed_subjects(book, sheet)
     names = sheet["signed_by"] if isinstance(sheet["signed_by"], list) else []
     if len({name for name in names if isinstance(name, str) and name.strip()}) < 2:  # noqa: PLR2004 - two people
         errors.append("the sheet is not signed by two / 结果文件未经两人签字")
     if sheet["discrepancies"] != []:
         errors.append("the sheet names a broken rule / 结果文件载明有违反规则之处")
     return errors + check_figures(sheet, with_printed=not first)
+
+
+def check_signed_subjects(book: Json, sheet: Json) -> list[str]:
+    spec, errors = spec_of(book), []
+    if not spec.is_plain and not same(book, sheet, "subjects"):
+        errors.append("book and sheet differ in scores, ranks or seats / 票册与结果文件的得分、名次或结果不一致")
+    most = spec.most_choices * check_number(sheet["total"]["valid"])
+    if spec.most_choices and sum(question["grades"][0] for question in book["questions"]) > most:
+        errors.append("more votes in favour than the valid ballots can hold / 赞成票总数超过有效票可投的总数")
+    return errors
 
 
 def check_figures(sheet: Json, *, with_printed: bool = True) -> list[str]:
@@ -246,7 +290,7 @@ def verify(raw_book: bytes, raw_sheet: bytes | None = None) -> list[str]:
             errors = check_sheet(raw_book, book, parse(raw_sheet))
     except UnreadableError as error:
         return [str(error)]
-    except (ValueError, LookupError, TypeError, AttributeError, RecursionError, MemoryError):
+    except (ValueError, LookupError, TypeError, AttributeError, RecursionError, MemoryError, ArithmeticError):
         return ["a part is missing or has not the form that it should have / 缺少内容或格式不符，无法读取"]
     return errors
 
@@ -270,6 +314,7 @@ def main(arguments: list[str]) -> int:
         lines += ["NOT VALID / 核验未通过", *(f"- {error}" for error in errors[:MAX_LISTED])]
     elif options.sheet:
         lines += ["VALID: the signed book, counted again / 核验通过：与签字结果一致", NOT_CHECKED]
+        lines += [] if spec_of(parse(raw_book)).is_plain else [NOT_CHECKED_BY_BALLOT]
     else:
         lines += ["internally consistent only: give --sheet / 仅自身一致：请同时提供结果文件"]
     if isinstance(sys.stdout, io.TextIOWrapper):

@@ -101,7 +101,7 @@ class Hall:
 
     def cast(self, slip: str, marks: str, **more: Any) -> list[str]:
         """Returns the trackers as they will stand in the ballot book."""
-        own = more.pop("trackers", None) or [new_tracker() for _ in marks]
+        own = more.pop("trackers", None) or [new_tracker() for _ in range(self.poll.questions.count())]
         return cast_ballot(code=self.poll.code, secret=slip, marks=marks, trackers=own, **more)
 
     def destroy_the_rest(self) -> Hall:

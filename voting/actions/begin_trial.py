@@ -8,8 +8,8 @@ from django.views.decorators.debug import sensitive_variables
 from voting import keys
 from voting.actions.print_slips import check_frozen, make_batch
 from voting.box import envelope_layout, lock_slips, make_zero_report, set_box_key
-from voting.counting import judge
 from voting.errors import BadCount, WrongState
+from voting.line_words import count_figures
 from voting.models import Poll
 from voting.models.ballot import Envelope
 from voting.rules import count
@@ -47,10 +47,10 @@ def end_trial(*, poll: Poll, by: Actor) -> ZeroReport:
     poll.batches.filter(trial=True).update(confirmed=False, voided=True)
     set_box_key(poll, "")
     rules = poll.vote_rules
-    codes = [judge(b, blank_is=rules.blank_is, void_scope=rules.void_scope).codes for b in ballots]
-    counted = [count(column, len(rules.grades)) for column in zip(*codes, strict=True)]
+    codes = [rules.judge(marks).codes for marks in ballots]
+    counted = [count(column, rules.codes_on_line(n)) for n, column in enumerate(zip(*codes, strict=True), start=1)]
     keys.destroy_trial(poll.code)
-    report = make_zero_report(poll, len(ballots), tuple((*c.grades, c.abstain, c.invalid) for c in counted))
+    report = make_zero_report(poll, len(ballots), tuple(count_figures(rules, line) for line in counted))
     log_event(poll, by, "end_trial", cast=len(ballots), envelopes_left=report.envelopes)
     return report
 

@@ -21,7 +21,7 @@ from voting.actions.void_poll import destroy_unread
 from voting.book import is_frozen
 from voting.box import check_box_key, envelope_layout, lock_slips, set_box_key
 from voting.codes import add_part, new_tracker, paper_tracker, tracker_parts
-from voting.counting import JudgedBallot, judge
+from voting.counting import JudgedBallot
 from voting.database import BATCH_SIZE, enable_secure_delete, insert_rows, scrub
 from voting.errors import BoxNotReleased, FrozenDataChanged, SlipsUnaccounted
 from voting.models import ChannelCount, Credential, PaperEntry, Poll
@@ -46,7 +46,7 @@ REMARK_KEY = 16  # bytes
 
 @dataclass(slots=True)
 class _Contents:
-    """The opened ballots by question: `rows` of (tracker, code), `remarks` of (index of the question, text)."""
+    """The opened ballots by question: `rows` of (tracker, code), `remarks` of (index of the subject, text)."""
 
     rows: list[list[tuple[str, int]]] = field(repr=False)
     remarks: list[tuple[int, str]] = field(default_factory=list, repr=False)
@@ -159,7 +159,7 @@ def _take_apart(contents: _Contents, ballot: OpenBallot | None, parts: list[str]
     """`ballot` None: its content was nonsense. `parts`: the server's of the trackers; without them nobody knows one."""
     judged = JudgedBallot((INVALID,) * len(contents.rows), valid=False)
     if ballot:
-        judged = judge(ballot.marks, blank_is=rules.blank_is, void_scope=rules.void_scope)
+        judged = rules.judge(ballot.marks)
         contents.remarks += ballot.remarks
     trackers = map(add_part, ballot.trackers, parts) if ballot and parts else (new_tracker() for _ in contents.rows)
     contents.returned += 1
@@ -188,7 +188,8 @@ def _write_ballots(poll: Poll, contents: _Contents) -> Ballots:
     contents.rows.clear()
     insert_rows(Ballot, ("question_id", "tracker", "grade"), ((ids[number - 1], *row) for number, *row in ballots))
     # sorted first: the order in which keys are drawn must not follow that of the envelopes
-    remarks = [(secrets.token_hex(REMARK_KEY), ids[index], text) for index, text in sorted(contents.remarks)]
+    subjects = ids[:: len(poll.vote_rules.ballot.line_names)]
+    remarks = [(secrets.token_hex(REMARK_KEY), subjects[index], text) for index, text in sorted(contents.remarks)]
     insert_rows(Remark, ("key", "question_id", "text"), sorted(remarks))
     return ballots
 

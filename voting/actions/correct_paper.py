@@ -10,7 +10,6 @@ from django.views.decorators.debug import sensitive_variables
 from voting import keys
 from voting.box import envelope_layout
 from voting.codes import paper_tracker
-from voting.counting import JudgedBallot, judge
 from voting.database import enable_secure_delete, insert_rows
 from voting.envelope import check_marks
 from voting.errors import CountChanged
@@ -23,6 +22,7 @@ from voting.states import Channel
 from voting.transitions import action, log_event, require_reason
 
 if TYPE_CHECKING:
+    from voting.counting import JudgedBallot
     from voting.specs import Actor
 
 SPARE = 1_000  # further tracker numbers to search, for rows that earlier corrections added
@@ -60,8 +60,7 @@ def correct_paper(*, poll: Poll, by: Actor, was: str, should_be: str, reason: st
 
 
 def _judge(poll: Poll, marks: str) -> JudgedBallot | None:
-    rules = poll.vote_rules
-    return judge(marks, blank_is=rules.blank_is, void_scope=rules.void_scope) if marks else None
+    return poll.vote_rules.judge(marks) if marks else None
 
 
 def _replace(ballots: Ballots, question: int, trackers: list[str], old: int | None, new: int | None) -> None:

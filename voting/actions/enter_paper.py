@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from django.views.decorators.debug import sensitive_variables
 
 from voting.box import envelope_layout
+from voting.counting import excess_choices
 from voting.envelope import check_marks
 from voting.errors import BadCount
 from voting.models import PaperEntry, Poll
@@ -20,7 +21,9 @@ from voting.paper_errors import (
     MoreThanCounted,
     NothingToResolve,
     SameTeller,
+    ScoresNeedBallots,
     TooFewToEnter,
+    TooManyInFavour,
     TotalsNotAllowed,
 )
 from voting.transitions import action, log_event, require_reason
@@ -36,7 +39,7 @@ MAX_NUMBER = 20_000
 def enter_paper(*, poll: Poll, by: Actor, number: int, marks: str) -> int:
     """Enter ballot `number` of the batch (from 1). Returns 1 for the first entry of this ballot, 2 for the second.
 
-    The entry is stored sealed. `marks`: see voting.envelope.
+    The entry is stored sealed. `marks`: see voting.marks.
     Raises BadBallot, BadCount, TooFewToEnter, MoreThanCounted, SameTeller, AlreadyEntered, MixedEntryMethods.
     """
     if not 1 <= number <= MAX_NUMBER:
@@ -53,11 +56,12 @@ def enter_paper(*, poll: Poll, by: Actor, number: int, marks: str) -> int:
 def enter_totals(*, poll: Poll, by: Actor, totals: PaperTotals) -> int:
     """Enter the totals (counted in 正) instead of single ballots. Returns 1 for the first entry, 2 for the second.
 
-    Not possible where one invalid row invalidates the whole ballot. Raises TotalsNotAllowed, TooFewToEnter,
-    MoreThanCounted, MixedEntryMethods, BadTotals, BadInvalid, SameTeller, AlreadyEntered.
+    Not possible for scores, nor where one invalid row invalidates the whole ballot. Raises TotalsNotAllowed,
+    TooFewToEnter, MoreThanCounted, MixedEntryMethods, BadTotals, BadInvalid, TooManyInFavour, SameTeller,
+    AlreadyEntered.
     """
-    if poll.vote_rules.void_scope != "row":
-        raise TotalsNotAllowed
+    if not poll.vote_rules.takes_totals:
+        raise ScoresNeedBallots if poll.vote_rules.ballot.is_scored else TotalsNotAllowed
     if PaperEntry.objects.filter(poll=poll).exclude(number=TOTALS).exists():
         raise MixedEntryMethods
     _check_totals(poll, totals)
@@ -138,3 +142,6 @@ def _check_totals(poll: Poll, totals: PaperTotals) -> None:
     invalid_rows = [row[-1] + (row[-2] if blank_is_invalid else 0) for row in totals.rows]
     if not 0 <= totals.invalid <= min(invalid_rows):
         raise BadInvalid
+    in_favour, valid = sum(row[0] for row in totals.rows), totals.returned - totals.invalid
+    if excess := excess_choices(poll.vote_rules.ballot, in_favour, valid):
+        raise TooManyInFavour(votes=excess[0].left, most=excess[0].right)

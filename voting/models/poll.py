@@ -93,6 +93,10 @@ class Poll(models.Model):
     def vote_rules(self) -> VoteRules:
         return VoteRules.from_facts(self.rules)
 
+    def subjects(self) -> list[Question]:
+        """The first line of each subject, in order."""
+        return list(self.questions.order_by("number"))[:: len(self.vote_rules.ballot.line_names)]
+
 
 class Question(models.Model):
     """One line of the ballot. A subject has a row for each of its lines (`voting.kinds`), all with its title and `ref`.

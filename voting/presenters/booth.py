@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from dataclasses import field as field_with
 from typing import TYPE_CHECKING
 
 from django.utils.translation import gettext as _
@@ -11,6 +12,8 @@ from voting.book import is_frozen
 from voting.box import check_box_key
 from voting.errors import NoSuchVote
 from voting.key_errors import VoteAltered
+from voting.kinds import PLAIN_BALLOT, BallotSpec
+from voting.line_words import line_title
 from voting.models import Poll, Question
 from voting.states import BEFORE_OPENING, State
 
@@ -56,13 +59,26 @@ class DisplayOptions:
 
 
 @dataclass(frozen=True, slots=True)
+class BallotCell:
+    """Where one mark is made. `value` and `mistake`: only on a form that is shown again."""
+
+    field: str
+    name: str = ""
+    maximum: int = 0
+    value: str = field_with(default="", repr=False)
+    mistake: str = ""
+
+
+@dataclass(frozen=True, slots=True)
 class BallotQuestion:
-    """One question, and the names of its form fields."""
+    """One subject, and the names of its form fields. `comment`: only on a form that is shown again."""
 
     number: int
     title: str
     subtitle: str
     recused: bool
+    cells: tuple[BallotCell, ...] = field_with(default=(), repr=False)
+    comment: str = field_with(default="", repr=False)
 
     @property
     def field(self) -> str:
@@ -88,6 +104,36 @@ class BallotPage:
     remark_chars: int
     trackers: bool
     box_key: str  # the public key of the box; empty before opening
+    spec: BallotSpec = PLAIN_BALLOT
+    not_chosen: str = ""
+    mistake: str = ""  # why the form is shown again
+
+    @property
+    def line_titles(self) -> list[str]:
+        """One for each tracker."""
+        return [line_title(question.title, name) for question in self.questions for name in self.spec.line_names]
+
+    @property
+    def is_paged(self) -> bool:
+        """With JavaScript, one subject a screen."""
+        return len(self.spec.marked_names) > 1
+
+    @property
+    def full_marks(self) -> int:
+        return sum(self.spec.maxima)
+
+    # for the script and the server alike, which both fill in the braces
+    @property
+    def impossible_words(self) -> str:
+        return _("{name}: enter a whole number from 0 to {most}.")
+
+    @property
+    def incomplete_words(self) -> str:
+        return _("{name} has no score. Score all criteria, or leave all blank.")
+
+    @property
+    def too_many_words(self) -> str:
+        return _("You are in favour of {n}, but at most {most} are allowed. Take some back.")
 
     @property
     def open(self) -> bool:
@@ -122,19 +168,35 @@ def ballot_page(poll: Poll) -> BallotPage:
     return _page(poll, list(poll.questions.order_by("number")))
 
 
+def _subjects(spec: BallotSpec, lines: list[Question]) -> tuple[BallotQuestion, ...]:
+    names = spec.marked_names
+    maxima = spec.maxima if spec.is_scored else (0,) * len(names)
+    subjects = []
+    for number, line in enumerate(lines[:: len(spec.line_names)], start=1):
+        fields = [f"q{number}-{place}" for place in range(1, len(names) + 1)] if len(names) > 1 else [f"q{number}"]
+        cells = tuple(map(BallotCell, fields, names, maxima))
+        subjects.append(BallotQuestion(number, line.title, line.subtitle, line.recused > 0, cells))
+    return tuple(subjects)
+
+
 def _page(poll: Poll, questions: list[Question]) -> BallotPage:
     rules = poll.vote_rules
+    is_choice = rules.ballot.kind == "choose"
     blank_is_invalid = rules.blank_is == "invalid"
     return BallotPage(
         code=poll.code,
         title=poll.title,
         phase=phase_of(poll.state),
-        questions=tuple(BallotQuestion(q.number, q.title, q.subtitle, q.recused > 0) for q in questions),
-        grades=tuple((str(index), label) for index, label in enumerate(rules.grades)),
+        questions=_subjects(rules.ballot, questions),
+        grades=tuple(
+            (str(index), label) for index, label in enumerate(rules.grades[:1] if is_choice else rules.grades)
+        ),
         blank=_("invalid row") if blank_is_invalid else _("abstention"),
         blank_is_invalid=blank_is_invalid,
         blank_voids_ballot=blank_is_invalid and rules.void_scope == "ballot",
         remark_chars=rules.remark_chars if rules.remarks else 0,
         trackers=rules.secrecy == "trackers",
         box_key=poll.public_key,
+        spec=rules.ballot,
+        not_chosen=rules.grades[1] if is_choice else "",
     )

@@ -11,12 +11,14 @@ from django.db.models import Count, Sum
 from django.utils.translation import gettext as _
 
 from voting import book
-from voting.counting import ChannelFigures, Discrepancy, reconcile
+from voting.counting import ChannelFigures, Discrepancy, excess_choices, reconcile, total_of
 from voting.errors import NotPublished
+from voting.line_words import count_figures, count_headings, line_titles
 from voting.models.ballot import Ballot, Remark, SignedBook
 from voting.rules import Base, GradingRule, QuestionCount
 from voting.rules import grade as grade_of
-from voting.specs import CertifiedTally, QuestionTally
+from voting.specs import CertifiedTally, QuestionTally, SubjectTally
+from voting.statement import spec_of, stated_counts, stated_outcomes
 from voting.states import SIGNED, State
 from voting.verify import is_of_first_release
 
@@ -49,14 +51,16 @@ def opened_ballots(poll: Poll) -> Ballots:
 def tally(poll: Poll, ballots: Ballots | None = None) -> Tallied:
     """Count now. Before certification only those who count and certify may see this."""
     rules = poll.vote_rules
-    no_ballots = QuestionCount((0,) * len(rules.grades), 0, 0)
-    counts = dict.fromkeys(poll.questions.values_list("number", flat=True), no_ballots)
-    counts |= book.count_grouped(_grouped(poll, ballots), len(rules.grades))
+    numbers = poll.questions.values_list("number", flat=True)
+    counts = {number: QuestionCount((0,) * rules.codes_on_line(number), 0, 0) for number in numbers}
+    counts |= book.count_grouped(_grouped(poll, ballots), rules.codes_on_line)
     channels = tuple(ChannelFigures(c.channel, c.issued, c.returned, c.valid, c.invalid) for c in poll.channels.all())
     discrepancies = reconcile(
         due=poll.due, present=poll.present, channels=channels, questions=counts, printed=poll.printed_figures,
         box_errors=poll.box_errors, k=rules.k,
     )  # fmt: skip
+    in_favour = sum(counted.grades[0] for counted in counts.values())
+    discrepancies += excess_choices(rules.ballot, in_favour, total_of(channels).valid)
     return Tallied(counts, channels, tuple(discrepancies))
 
 
@@ -83,13 +87,14 @@ def _grouped(poll: Poll, ballots: Ballots | None) -> Iterable[tuple[int, int, in
 
 def lines_to_confirm(poll: Poll) -> list[QuestionLine]:
     """The counts that two scrutineers compare before they certify."""
-    counts = tally(poll).questions
-    headings = [*poll.vote_rules.grades, _("Abstentions"), _("Invalid")]
-    lines = []
-    for number, title in poll.questions.order_by("number").values_list("number", "title"):
-        count = counts[number]
-        lines.append((title, list(zip(headings, [*count.grades, count.abstain, count.invalid], strict=True))))
-    return lines
+    counts, rules = tally(poll).questions, poll.vote_rules
+    headings = [*count_headings(rules), _("Abstentions"), _("Invalid")]
+    lines = [
+        (title, list(zip(headings, count_figures(rules, counts[number]), strict=True)))
+        for number, title in enumerate(line_titles(poll), start=1)
+    ]
+    size = len(rules.ballot.line_names)
+    return lines[size - 1 :: size] if rules.ballot.is_scored else lines  # the totals decide
 
 
 def build_book(poll: Poll, ballots: Ballots | None = None) -> bytes:
@@ -153,18 +158,25 @@ def certified_tally(poll: Poll) -> CertifiedTally:
     sheet = json.loads(poll.totals)
     if is_of_first_release(sheet):
         sheet = _completed(sheet, poll.vote_rules.grading)
+    spec, lines = spec_of(sheet), sheet["questions"]
+    subjects = zip(lines[:: len(spec.line_names)], stated_outcomes(sheet, lines), strict=True)
     return CertifiedTally(
         code=poll.code,
         title=poll.title,
         round=poll.round,
         scale=tuple(sheet["scale"]),
-        questions=tuple(_question_tally(question) for question in sheet["questions"]),
+        questions=tuple(map(_question_tally, lines, stated_counts(spec, lines))),
         due=sheet["due"],
         present=sheet["present"],
         channels=tuple(ChannelFigures(**channel) for channel in sheet["channels"]),
         total=ChannelFigures(**sheet["total"]),
         book_sha256=sheet["book_sha256"],
         signed_by=tuple(sheet["signed_by"]),
+        ballot=spec,
+        subjects=tuple(
+            SubjectTally(number, line["title"], line["ref"], outcome)
+            for number, (line, outcome) in enumerate(subjects, start=1)
+        ),
     )
 
 
@@ -179,9 +191,10 @@ def _completed(sheet: dict[str, Any], rule: GradingRule | None) -> dict[str, Any
     return sheet | {"total": total, "questions": questions}
 
 
-def _question_tally(row: dict[str, Any]) -> QuestionTally:
+def _question_tally(row: dict[str, Any], counted: QuestionCount) -> QuestionTally:
+    stated = {"bases": {}, "base": sum(counted.grades), "grade": ""} | row  # a line of scores states none of them
     names = ("number", "title", "ref", "abstain", "invalid", "bases", "base", "grade")
-    return QuestionTally(grades=tuple(row["grades"]), **{name: row[name] for name in names})
+    return QuestionTally(grades=counted.grades, **{name: stated[name] for name in names})
 
 
 def published_book(poll: Poll) -> dict[str, Any]:
@@ -205,7 +218,7 @@ def counted_trackers(poll: Poll) -> list[str]:
 
 
 def remarks(poll: Poll) -> dict[int, list[str]]:
-    """Remarks by question number, in random order (of their keys).
+    """Remarks by the number of their subject, in random order (of their keys).
 
     Raises NotPublished before closing, and for fewer than k ballots.
     """
@@ -214,6 +227,7 @@ def remarks(poll: Poll) -> dict[int, list[str]]:
         raise NotPublished
     texts: dict[int, list[str]] = defaultdict(list)
     rows = Remark.objects.filter(question__poll=poll).order_by("key")
+    lines = len(poll.vote_rules.ballot.line_names)
     for number, text in rows.values_list("question__number", "text"):
-        texts[number].append(text)
+        texts[(number - 1) // lines + 1].append(text)
     return dict(texts)

@@ -10,6 +10,7 @@ from django.views.decorators.http import require_safe
 
 from voting.book import verifier
 from voting.errors import NoSuchVote, NotPublished
+from voting.line_words import line_title
 from voting.models import Poll
 from voting.presenters.booth import DisplayOptions, get_poll
 from voting.queries import results
@@ -91,6 +92,9 @@ def _questions(poll: Poll) -> list[dict[str, object]]:
         -2: translation.gettext("invalid"),
     }
     return [
-        {"title": q["title"], "ballots": [(tracker, labels[grade]) for tracker, grade in q["ballots"]]}
+        {
+            "title": line_title(q["title"], q.get("criterion", "")),
+            "ballots": [(tracker, labels.get(code, code)) for tracker, code in q["ballots"]],  # a score is itself
+        }
         for q in book["questions"]
     ]

@@ -21,11 +21,12 @@ from voting import rate_limit
 from voting.actions.cast_ballot import complete_trackers, id_of, seal_here, store_envelope
 from voting.ballot_store import find_poll, find_slip
 from voting.codes import KEY, new_tracker
-from voting.envelope import BLANK
 from voting.errors import BadBallot, BoxReplaced, NoSuchVote, SpentSlip, TooManyAttempts, UnknownSlip
 from voting.key_errors import VoteAltered
+from voting.marks import is_void_by_scores, mistakes_in
 from voting.models import Poll
 from voting.presenters.booth import BallotPage, DisplayOptions, ballot_page, checked_ballot_page, get_poll, phase_of
+from voting.presenters.filled import posted_marks, review_rows, with_mistakes
 from voting.sealing import SignedEnvelope
 from voting.states import SlipStatus, State
 from voting.views.responses import PRIVATE_HEADERS, private_response, render_page, render_text
@@ -33,6 +34,8 @@ from voting.workers import end_with
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
+
+    from voting.marks import Mistake
 
 _MAX_CACHED = 3_000  # 500 halls, each in a few phases and text sizes
 _cached_pages: dict[tuple[object, ...], bytes] = {}
@@ -95,11 +98,21 @@ def review(request: HttpRequest, code: str) -> HttpResponse:
         except NoSuchVote as refusal:
             return _refused(display, refusal)
         end_with(code)
-        allowed = dict(ballot.grades)
-        choices = [request.POST.get(question.field, "") for question in ballot.questions]
-        marks = "".join(choice if choice in allowed else BLANK for choice in choices)
-        trackers = [new_tracker() for _ in ballot.questions]
+        marks = posted_marks(ballot, request.POST.dict())
+        if mistakes := mistakes_in(ballot.spec, marks):
+            return _form_again(request, code, display, mistakes)
+        trackers = [new_tracker() for _ in ballot.line_titles]
         return _review_page(display, ballot, marks, trackers, _remarks(request, ballot), secrets.token_hex(KEY))
+
+
+@sensitive_variables()
+def _form_again(request: HttpRequest, code: str, display: DisplayOptions, mistakes: list[Mistake]) -> HttpResponse:
+    """Never cached: it holds one voter's marks."""
+    try:
+        ballot = with_mistakes(checked_ballot_page(get_poll(code)), request.POST.dict(), mistakes)
+    except VoteAltered as refusal:
+        return _refused(display, refusal)
+    return render_page("voting/vote.html", display, {"form": ballot}, status=BadBallot.status)
 
 
 @sensitive_variables()
@@ -144,7 +157,7 @@ def _cast_by_form(request: HttpRequest, code: str, display: DisplayOptions) -> H
         return render_page("voting/refused.html", display, {"refusal": refusal, "code": code}, status=refusal.status)
     except Refusal as refusal:
         return _review_page(display, ballot, marks, trackers, remarks, once, refusal, slip)
-    pairs = list(zip(ballot.questions, complete_trackers(trackers, parts), strict=False))
+    pairs = list(zip(ballot.line_titles, complete_trackers(trackers, parts), strict=False))
     return render_page("voting/counted.html", display, {"form": ballot, "pairs": pairs})
 
 
@@ -173,7 +186,7 @@ def _parse_envelope(request: HttpRequest) -> SignedEnvelope:
 
 
 def _remarks(request: HttpRequest, ballot: BallotPage) -> dict[int, str]:
-    """The remarks of the form by index of the question."""
+    """The remarks of the form by index of the subject."""
     if not ballot.remark_chars:
         return {}
     # a browser sends each line break as two characters, but counts one in maxlength
@@ -192,20 +205,12 @@ def _review_page(
     refusal: Refusal | None = None,
     typed: str = "",
 ) -> HttpResponse:
-    labels = {BLANK: ballot.blank, **dict(ballot.grades)}
-    rows = [
-        {
-            "question": question,
-            "label": labels.get(mark, ""),
-            "blank": mark == BLANK,
-            "remark": remarks.get(index, ""),
-        }
-        for index, (question, mark) in enumerate(zip(ballot.questions, marks, strict=False))
-    ]
+    rows = review_rows(ballot, marks, remarks)
     facts = {
         "form": ballot,
         "rows": rows,
-        "blanks": marks.count(BLANK),
+        "blanks": sum(row.blank for row in rows),
+        "is_void": is_void_by_scores(ballot.spec, marks),
         "marks": marks,
         "trackers": ",".join(trackers),
         "once": once,

@@ -20,10 +20,12 @@ from documents.forms import answer_form, posted
 from voting.actions import correct_paper as correcting
 from voting.actions import enter_paper as entering
 from voting.actions.enrol_officer import choose_first_pins, identify_officer
-from voting.forms import BallotForm, CorrectForm, OfficerForm, ResolveForm, TotalsForm
+from voting.forms import OfficerForm
+from voting.line_words import marked_titles
 from voting.paper import TOTALS, Difference, PaperTotals, differences
 from voting.paper_errors import NothingToResolve
-from voting.paper_marks import WHOLE_BALLOT_KEY, bundle_position, mark_keys, mark_labels, strokes
+from voting.paper_forms import BallotForm, CorrectForm, ResolveForm, TotalsForm
+from voting.paper_marks import WHOLE_BALLOT_KEY, agreed_keys, bundle_position, mark_keys, mark_labels, strokes
 from voting.queries.figures import turnout
 from voting.queries.tellers import has_entered, teller_progress, unresolved_entries
 from voting.states import Role, State
@@ -35,7 +37,7 @@ if TYPE_CHECKING:
 
     from voting.access import StaffAccess
     from voting.models import Poll
-    from voting.specs import Actor
+    from voting.specs import Actor, VoteRules
 
 PAPER_ROLES = (Role.TELLER, Role.CHIEF)
 
@@ -135,7 +137,7 @@ def enter_totals(request: HttpRequest, code: str) -> HttpResponse:
 def _takes_totals(poll: Poll, by: Actor) -> bool:
     """Whether this teller can begin with totals, add the second entry, or replace their own."""
     progress = teller_progress(poll, by.officer_id)
-    may_begin = poll.vote_rules.void_scope == "row" and not progress.first
+    may_begin = poll.vote_rules.takes_totals and not progress.first
     return poll.state == State.ENDED and (may_begin or progress.awaits_my_totals or progress.has_my_totals)
 
 
@@ -231,9 +233,9 @@ def _common_facts(poll: Poll, access: StaffAccess, by: Actor) -> dict[str, objec
         "by": by,
         "progress": teller_progress(poll, by.officer_id),
         "figures": turnout(poll),
-        "keys": mark_keys(poll.vote_rules.grades),
+        "keys": mark_keys(poll.vote_rules.grades, poll.vote_rules.ballot),
         "may_type": poll.state == State.ENDED,
-        "totals_allowed": poll.vote_rules.void_scope == "row",
+        "totals_allowed": poll.vote_rules.takes_totals,
     }
 
 
@@ -242,18 +244,20 @@ def _differences_facts(
     poll: Poll, access: StaffAccess, by: Actor, invalid_form: ResolveForm | None = None
 ) -> dict[str, object]:
     """`invalid_form` is shown again at the difference that it is about."""
-    titles = list(poll.questions.order_by("number").values_list("title", flat=True))
+    titles, rules = marked_titles(poll), poll.vote_rules
     items = []
     for difference in differences(poll):
         number = difference.number
         form = ResolveForm(poll=poll, initial={"number": number}, auto_id=f"d{number}-%s")
+        if rules.ballot.criteria and number != TOTALS and difference.first and difference.second:
+            form.initial["marks"] = agreed_keys(difference.first, difference.second, rules.grades, rules.ballot)
         if invalid_form and invalid_form.data.get("number") == str(number):
             form = invalid_form
         items.append(
             {
                 "difference": difference,
                 "position": bundle_position(number) if number != TOTALS else None,
-                "lines": _compare(difference, titles, poll.vote_rules.grades),
+                "lines": _compare(difference, titles, rules),
                 "form": form,
             }
         )
@@ -261,8 +265,8 @@ def _differences_facts(
 
 
 @sensitive_variables()
-def _compare(difference: Difference, titles: list[str], grades: tuple[str, ...]) -> list[tuple[str, str, str]]:
-    """(title, first entry, second entry) for each question; empty while an entry is missing."""
+def _compare(difference: Difference, titles: list[str], rules: VoteRules) -> list[tuple[str, str, str]]:
+    """(title, first entry, second entry) of each row; with criteria, of those that differ. Empty without both."""
     entries = (difference.first, difference.second)
     if not all(entries):
         return []
@@ -270,5 +274,6 @@ def _compare(difference: Difference, titles: list[str], grades: tuple[str, ...])
         totals = [PaperTotals.from_text(text).rows for text in entries]
         texts = [[" · ".join(strokes(count) or "0" for count in row) for row in rows] for rows in totals]
     else:
-        texts = [mark_labels(marks, grades) for marks in entries]
-    return list(zip(titles, *texts, strict=True))
+        texts = [mark_labels(marks, rules.grades, rules.ballot) for marks in entries]
+    rows = list(zip(titles, *texts, strict=True))
+    return [row for row in rows if row[1] != row[2] or not rules.ballot.criteria] or rows

@@ -30,6 +30,7 @@ from voting.actions.print_slips import print_more_slips as make_more
 from voting.actions.print_slips import print_slips as make
 from voting.actions.print_slips import void_batch as void
 from voting.forms import PrintForm, SurplusForm
+from voting.line_words import count_headings, line_titles
 from voting.presenters.slips import address_errors, entitled_groups, qr, slip_wording
 from voting.queries.figures import new_pins, printings, turnout
 from voting.slips.sheet import stream
@@ -195,8 +196,8 @@ def begin_trial(request: HttpRequest, code: str) -> HttpResponseBase:
 def end_trial(request: HttpRequest, code: str) -> HttpResponse:
     poll, access, by = get_poll_for_organiser(request, code)
     report = end(poll=poll, by=by)
-    labels = [*poll.vote_rules.grades, _("abstained"), _("invalid")]
-    rows = list(zip(poll.questions.all(), report.trial_counts, strict=False))
+    labels = [*count_headings(poll.vote_rules), _("abstained"), _("invalid")]
+    rows = list(zip(line_titles(poll), report.trial_counts, strict=False))
     facts = {"poll": poll, "access": access, "report": report, "labels": labels, "rows": rows}
     return render(request, "voting/zero_report.html", {**facts, "renewals": new_pins(poll)})
 

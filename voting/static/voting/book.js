@@ -14,11 +14,11 @@
       for (const tracker of book) lines.set(tracker, [["", form.dataset.counted]]);
       return;
     }
-    const words = (grade) => (grade === -1 ? form.dataset.abstained : grade === -2 ? form.dataset.invalid : book.scale[grade]);
+    const words = (grade) => (grade === -1 ? form.dataset.abstained : grade === -2 ? form.dataset.invalid : book.scale[grade] || String(grade));
     for (const question of book.questions) {
       for (const [tracker, grade] of question.ballots) {
         const known = lines.get(tracker) || [];
-        lines.set(tracker, [...known, [question.title, words(grade)]]);
+        lines.set(tracker, [...known, [question.title, question.criterion, words(grade)]]);
       }
     }
   };

@@ -10,6 +10,7 @@
   const WIDTH = 720;
   const LINE = 76;
   const EDGE = 36;
+  const ROWS = 100; // in one column: an old phone draws no larger picture
 
   window.keepTrackers = (names, trackers) => {
     list.textContent = "";
@@ -34,24 +35,29 @@
 
   function draw(names, trackers) {
     const canvas = document.createElement("canvas");
-    canvas.width = WIDTH;
-    canvas.height = 170 + LINE * trackers.length;
+    const columns = Math.ceil(trackers.length / ROWS);
+    const rows = Math.ceil(trackers.length / columns);
+    const scale = columns > 1 ? 0.5 : 1;
+    canvas.width = WIDTH * columns * scale;
+    canvas.height = (170 + LINE * rows) * scale;
     const pen = canvas.getContext("2d");
     const family = getComputedStyle(document.body).fontFamily;
     pen.fillStyle = "#fff";
     pen.fillRect(0, 0, canvas.width, canvas.height);
+    pen.scale(scale, scale);
     pen.fillStyle = "#211d18";
     pen.font = `bold 34px ${family}`;
     pen.fillText(section.dataset.heading, EDGE, 64);
     pen.font = `26px ${family}`;
     pen.fillText(section.dataset.title, EDGE, 112, WIDTH - 2 * EDGE);
     trackers.forEach((tracker, index) => {
-      const y = 180 + LINE * index;
+      const x = WIDTH * Math.floor(index / rows);
+      const y = 180 + LINE * (index % rows);
       pen.font = `28px ${family}`;
-      pen.fillText(names[index], EDGE, y, 300);
+      pen.fillText(names[index], x + EDGE, y, 380);
       pen.font = `bold 34px ${family}`;
       pen.textAlign = "right";
-      pen.fillText(tracker, WIDTH - EDGE, y);
+      pen.fillText(tracker, x + WIDTH - EDGE, y, 250);
       pen.textAlign = "left";
     });
     picture.src = save.href = canvas.toDataURL("image/png");

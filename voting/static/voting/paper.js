@@ -1,5 +1,5 @@
 // Paper ballots by keyboard alone: a key fills a line and goes to the next, backspace goes back,
-// the last line waits for Enter. Totals are shown in strokes beside the number.
+// the last line waits for Enter. A score is ended by Enter. Totals are shown in strokes beside the number.
 (() => {
   "use strict";
 
@@ -16,6 +16,11 @@
           fields[fields.length - 1].focus();
           return;
         }
+        if (form.dataset.scores && !form.dataset.keys.includes(key)) {
+          field.setAttribute("aria-invalid", !(Number(field.value) <= Number(field.dataset.most))); // to be read twice
+          return;
+        }
+        field.removeAttribute("aria-invalid");
         field.value = form.dataset.keys.includes(key) ? key : "";
         if (field.value && fields[index + 1]) fields[index + 1].focus();
       });
@@ -27,7 +32,8 @@
           target.focus();
         }
         if (event.key === "Enter") {
-          const empty = fields.find((other) => !other.value);
+          const following = form.dataset.scores && field.value && fields[index + 1];
+          const empty = following || fields.find((other) => !other.value);
           if (empty) {
             event.preventDefault();
             empty.focus();

@@ -1,15 +1,15 @@
-// The ballot on a phone: one tap a name, a review, one confirmation. Words come from the page.
+// The ballot on a phone: one tap a row, a review, one confirmation. Words come from the page; marks.js reads the form.
 // The secret is read from the address's fragment and never sent: it signs the ballot, which seal.js seals.
 (() => {
   "use strict";
 
   const booth = document.getElementById("booth");
-  const needed = [window.fetch, window.crypto, window.TextEncoder, window.nacl, window.sealBallot, window.keepTrackers];
+  const needed = [window.fetch, window.crypto, window.TextEncoder, window.nacl, window.sealBallot, window.keepTrackers,
+    window.ballotMarks];
   if (!booth || !needed.every(Boolean)) return; // the form works without this script
   const ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
   const SECRET = 16;
   const TRACKER = 10;
-  const BLANK = "-";
   const TIMEOUT = 15000; // milliseconds until a send is called lost
   const IDLE = 180000; // a shared tablet forgets after three minutes
   const DOUBLE_TAP = 350;
@@ -24,9 +24,12 @@
   const fill = (list, children) => { list.textContent = ""; list.append(...children); };
   const form = part("ballot");
   const questions = Array.from(form.querySelectorAll(".question"));
+  const marks = window.ballotMarks(booth, questions);
   const fresh = () => ({ secret: "", marks: [], remarks: [], trackers: [], once: "", counted: false });
   const smooth = window.matchMedia("(prefers-reduced-motion: reduce)").matches ? "auto" : "smooth";
   let state = fresh();
+  let open = []; // for each subject, whether a mark is missing
+  let pages = null; // where there is one subject a screen
   let boxKey = booth.dataset.key;
   let arrows = false; // an arrow key chooses on its way to another grade
   let hasFailed = false; // the form is the browser's again
@@ -43,19 +46,19 @@
     } catch (full) { /* a private window: then a reload begins anew */ }
   };
   const name = (index) => questions[index].querySelector(".who").textContent;
-  const radio = (index) => questions[index].querySelector("input:checked");
   const remark = (index) => questions[index].querySelector("textarea");
   const gather = () => {
-    state.marks = questions.map((_question, index) => (radio(index) ? radio(index).value : BLANK));
+    state.marks = marks.read();
     state.remarks = questions.map((_question, index) => (remark(index) ? remark(index).value.trim() : ""));
     remember();
     const missing = part("missing");
-    if (state.marks.includes(BLANK)) missing.textContent = missing.dataset.name.replace("{name}", name(nextMissing(0)));
+    open = questions.map((_question, index) => marks.isOpen(index));
+    if (open.includes(true)) missing.textContent = missing.dataset.name.replace("{name}", name(nextMissing(0)));
   };
   // from that name on, and then from the top; -1: nobody
   const nextMissing = (from) => {
-    const later = state.marks.indexOf(BLANK, from);
-    return later < 0 ? state.marks.indexOf(BLANK) : later;
+    const later = open.indexOf(true, from);
+    return later < 0 ? open.indexOf(true) : later;
   };
 
   function begin() {
@@ -68,18 +71,27 @@
       state.secret = scanned;
       history.replaceState(null, "", location.pathname + location.search); // neither history nor a shared link keeps it
     }
-    state.marks.forEach((mark, index) => {
-      const choice = questions[index] && questions[index].querySelector(`input[value="${mark}"]`);
-      if (choice) choice.checked = true;
-      if (questions[index] && remark(index)) remark(index).value = state.remarks[index] || "";
+    marks.restore(state.marks);
+    state.remarks.forEach((text, index) => {
+      if (questions[index] && remark(index)) remark(index).value = text;
     });
     form.noValidate = true; // the script leads to who is missing
     part("typing").hidden = Boolean(state.secret);
     if (state.counted) return done();
     gather();
+    if (window.ballotPages) pages = window.ballotPages({ form, questions, marks, complain, finish: guarded(check) });
+  }
+
+  // says what cannot be cast, or takes that back
+  function complain(mistake) {
+    const box = part("mistake");
+    const sentence = mistake ? mistake.sentence : "";
+    if (box.textContent !== sentence) box.textContent = sentence;
+    box.hidden = !mistake;
   }
 
   function lead(index) {
+    if (pages) return pages.show(index);
     form.classList.add("moving"); // the second half of a double tap must not choose for the next name
     setTimeout(() => form.classList.remove("moving"), DOUBLE_TAP);
     questions[index].querySelector("input").focus({ preventScroll: true });
@@ -94,9 +106,11 @@
 
   function chosen(event) {
     const index = questions.indexOf(event.target.closest(".question"));
-    const first = state.marks[index] === BLANK;
+    const first = open[index];
     gather();
-    if (first && event.target.type === "radio" && !arrows) moveOn(index);
+    const mistake = marks.mistake({ finished: false });
+    complain(mistake);
+    if (first && event.target.type === "radio" && !arrows && !pages && !mistake) moveOn(index);
   }
 
   function pressed(event) {
@@ -108,6 +122,11 @@
 
   function check() {
     gather();
+    const mistake = marks.mistake({ finished: true });
+    if (mistake) {
+      if (mistake.input) { lead(mistake.index); mistake.input.focus(); }
+      return complain(mistake);
+    }
     const list = part("chosen");
     fill(list, questions.map((_question, index) => {
       const row = element("li", "");
@@ -115,15 +134,18 @@
       back.type = "button";
       back.setAttribute("aria-label", `${list.dataset.change} ${name(index)}`);
       back.addEventListener("click", () => { only("booth"); lead(index); });
-      row.append(element("span", name(index)), element("strong", radio(index) ? radio(index).parentElement.textContent : list.dataset.blank), back);
-      row.classList.toggle("marked", !radio(index));
+      const { label, details } = marks.words(index, list.dataset.blank);
+      row.append(element("span", name(index)), element("strong", label), back);
+      row.classList.toggle("marked", marks.isBlank(index));
+      if (details) row.append(element("span", details, "tracker"));
       if (state.remarks[index]) row.append(element("span", state.remarks[index], "tracker"));
       return row;
     }));
-    const left = state.marks.filter((mark) => mark === BLANK).length;
+    const left = questions.filter((_question, index) => marks.isBlank(index)).length;
     const title = part("review-title");
     title.textContent = left ? title.dataset.some.replace("{n}", left) : title.dataset.whole;
     if (part("blank-note")) part("blank-note").hidden = !left;
+    if (part("void-note")) part("void-note").hidden = !marks.isVoid();
     showMessage([]);
     only("review");
   }
@@ -170,7 +192,7 @@
     if (!part("typing").hidden) state.secret = plain(part("slip").value).slice(0, SECRET);
     if (state.secret.length !== SECRET) return typeAgain([button.dataset.letters]);
     if (!state.once) { // a ballot that is sent again is the same envelope
-      state.trackers = questions.map(newTracker);
+      state.trackers = marks.lineTitles.map(newTracker);
       state.once = window.newOnce();
     }
     const envelope = seal(); // a phone that cannot do this has sent nothing
@@ -205,11 +227,12 @@
 
   function done() {
     form.reset();
+    if (pages) pages.clear();
     fill(part("chosen"), []);
     part("slip").value = "";
     if (state.trackers.length) {
       part("tracker-list").hidden = false;
-      window.keepTrackers(questions.map((_question, index) => name(index)), state.trackers);
+      window.keepTrackers(marks.lineTitles, state.trackers);
     }
     only("done");
   }
@@ -227,6 +250,7 @@
     hasFailed = true;
     forget();
     form.noValidate = false;
+    if (pages) pages.stop();
     part("missing").textContent = part("missing").dataset.any;
     part("plain").hidden = false;
     only("booth");
@@ -251,7 +275,7 @@
   form.addEventListener("keydown", guarded(pressed));
   form.addEventListener("keyup", () => { arrows = false; });
   form.addEventListener("change", guarded(chosen));
-  form.addEventListener("submit", guarded((event) => { event.preventDefault(); moveOn(0); }));
+  form.addEventListener("submit", guarded((event) => { event.preventDefault(); if (pages) pages.next(); else moveOn(0); }));
   part("rest").addEventListener("click", guarded((event) => { event.preventDefault(); check(); }));
   part("change").addEventListener("click", () => only("booth"));
   part("send").addEventListener("click", guarded(send));

@@ -141,5 +141,5 @@ def test_what_a_member_who_reports_does_with_the_own_line_is_read_out_and_printe
     assert [question.recused for question in here.poll.questions.all()] == [0, recused]
     assert here.poll.vote_rules.recused_count == (rule == "blank")
     booth = Client().get(reverse("vote", args=[here.poll.code])).content.decode()
-    assert ("您就是这位代表的，此项不选。" in booth) == bool(recused)
+    assert ("测评对象是您本人的，此项不填。" in booth) == bool(recused)
     assert ("本人一栏不填" in text_of(implementation_plan(here.plan))) == bool(recused)

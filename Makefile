@@ -49,6 +49,7 @@ folder: setup  # everything in one folder to carry to an office's computer
 # Two parts run at a time, so that no core idles while a test waits for a server or a page; each prints when it ends.
 test: tools lint contracts
 	@$(MAKE) --no-print-directory -o setup -j2 --output-sync TOGETHER=yes test-sqlite types migrations e2e test-services
+	@$(PY) -m tests.coverage_floor .coverage.json
 	@$(PY) -m tests.tools report
 ifdef TOGETHER
 test-services: test-sqlite
@@ -86,8 +87,8 @@ migrations: setup
 	  $(PY) -m tests.with_services $(PY) manage.py lintmigrations --skip-checks --quiet ok ignore --no-cache --project-root-path . \
 	    --ignore-name 0001_initial 0003_subjects 0005_bare_names 0002_terms_and_objections --include-apps $(OWN_APPS)
 
-test-sqlite: setup
-	$(PYTEST) --ignore=tests/e2e -m "not services and not faults"
+test-sqlite: setup  # also measures branch coverage, into .coverage.json
+	$(PYTEST) --ignore=tests/e2e -m "not services and not faults" --cov --cov-report=json:.coverage.json
 test-services: setup  # every test to which the database or the broker could make a difference
 	$(PY) -m tests.with_services $(PYTEST) --ignore=tests/e2e -m "not once and not faults"
 e2e: setup

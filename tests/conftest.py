@@ -26,6 +26,12 @@ FIRST = (
     {"test_whole_year", "test_memory", "test_file_storage", "test_killed_worker", "test_kill", "test_linkage"},
 )
 
+# These visit everything, so they say little about what is checked, and tracing would add minutes: no coverage.
+CRAWLS = {
+    "test_every_page", "test_private_facts", "test_valid_forms", "test_closed_years", "test_random_walks",
+    "test_permissions", "test_upgrade",
+}  # fmt: skip
+
 # a slow machine is no fault; what a failing example was is printed so that it can be tried again
 hypothesis.settings.register_profile("house", deadline=None, print_blob=True)
 hypothesis.settings.load_profile("house")
@@ -43,6 +49,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
         of_pages = item.path.stem.endswith(("_page", "_pages", "_views")) and item.path.stem != "test_every_page"
         if of_pages or not (asks or item.get_closest_marker("django_db") or item.get_closest_marker("services")):
             item.add_marker(pytest.mark.once)
+        if item.path.stem in CRAWLS and item.config.getoption("cov_source"):
+            item.add_marker(pytest.mark.no_cover)
 
 
 @pytest.hookimpl(trylast=True, specname="pytest_collection_modifyitems")

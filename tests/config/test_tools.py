@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from tests import tools
+from tests import coverage_floor, tools
 from tests.once import ROOT
 
 APT = """echo "apt-get $*" >>"$HERE/calls"
@@ -79,3 +79,12 @@ def test_a_test_without_its_program_is_skipped_but_not_in_ci(ci, outcome, tmp_pa
     command = [sys.executable, "-m", "pytest", "-q", "--tb=no", "-p", "tests.skipping"]
     done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
     assert outcome in done.stdout, done.stdout + done.stderr
+
+
+@pytest.mark.parametrize(
+    ("above", "is_whole", "passes"), [(-1, True, False), (0, True, True), (1, True, True), (-1, False, True)]
+)
+def test_coverage_below_its_floor_fails_a_whole_run(above, is_whole, passes):
+    taken = coverage_floor.FLOOR * 10 + above
+    summary = {"covered_branches": taken, "missing_branches": 1000 - taken}
+    assert coverage_floor.judge(summary, is_whole=is_whole)[1] is passes

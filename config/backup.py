@@ -22,8 +22,10 @@ from django.core.files.storage import default_storage
 from django.core.management import CommandError
 from django.db import connection, connections
 
+from config import transfer
 from config.transfer import referenced_files
 from documents.portable import sync_folder
+from evaluation.roster.models import Congress
 
 PUBLIC_KEY = Path(settings.DATA_DIR) / "backup.key"
 LOST_FILES = "lost-files.txt"  # in the data folder: names of missing files that no longer fail a backup
@@ -45,21 +47,31 @@ class MovableFile(File):  # type: ignore[type-arg]  # generic in the stubs only
 def make_key() -> str:
     """Keep the public half beside the data and return the secret one, which is stored nowhere."""
     identity = pyrage.x25519.Identity.generate()
-    PUBLIC_KEY.write_text(str(identity.to_public()))
+    use_key(str(identity.to_public()))
     return str(identity)
+
+
+def use_key(public: str) -> None:
+    PUBLIC_KEY.write_text(public)
+
+
+def has_office() -> bool:
+    """Whether there is anything to back up. Also works on data of earlier releases, and before any table exists."""
+    return "roster_congress" in connection.introspection.table_names() and Congress.objects.exists()
+
+
+def occupied() -> list[str]:
+    """The tables and files that a restore would overwrite."""
+    files = () if (settings.DATA_DIR / RESTORING).exists() else stored_files()
+    return [*transfer.occupied_tables("default"), *files]
 
 
 def back_up(target: Path, incomplete: Path) -> list[str]:
     """Return the files that rows refer to and that are missing. If there are any, the backup is named `incomplete`."""
-    key = pyrage.x25519.Recipient.from_str(PUBLIC_KEY.read_text())
     unfinished = target.with_name(f"{target.name}.part")
     try:
         with unfinished.open("wb") as file:
-            with (
-                _pipe(lambda plain: pyrage.encrypt_io(plain, file, [key]), write=True) as plain,
-                tarfile.open(fileobj=plain, mode="w|gz") as archive,
-            ):
-                missing = _pack(archive)
+            missing = write_to(file)
             file.flush()
             os.fsync(file.fileno())
         unfinished.replace(incomplete if missing else target)
@@ -67,6 +79,16 @@ def back_up(target: Path, incomplete: Path) -> list[str]:
     finally:
         unfinished.unlink(missing_ok=True)
     return missing
+
+
+def write_to(file: IO[bytes]) -> list[str]:
+    """Return the files that rows refer to and that are missing."""
+    key = pyrage.x25519.Recipient.from_str(PUBLIC_KEY.read_text().strip())
+    with (
+        _pipe(lambda plain: pyrage.encrypt_io(plain, file, [key]), write=True) as plain,
+        tarfile.open(fileobj=plain, mode="w|gz") as archive,
+    ):
+        return _pack(archive)
 
 
 def accept_missing() -> list[str]:
@@ -197,6 +219,8 @@ def _save_database(folder: Path) -> Path:
 def _load_database(folder: Path) -> None:
     if connection.vendor == "sqlite":
         connections.close_all()
+        for ending in ("-wal", "-shm"):  # left by a killed program, they would be applied to the restored file
+            Path(f"{connection.settings_dict['NAME']}{ending}").unlink(missing_ok=True)
         shutil.move(folder / SQLITE, connection.settings_dict["NAME"])
         return
     with connection.cursor() as cursor:

@@ -18,6 +18,7 @@ pages: list[URLPattern | URLResolver] = [
     path("help/<slug:name>/", login_not_required(views.guide), name="guide"),
     path("language/", login_not_required(views.set_language), name="set_language"),
     path("text-size/", login_not_required(views.set_text_size), name="set_text_size"),
+    path("", include("config.backups.urls")),
     path("", include("workflows.urls")),
     path("", include("evaluation.roster.urls")),
     path("", include("evaluation.account.urls")),

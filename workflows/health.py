@@ -5,7 +5,7 @@ before every other middleware: who asks has neither the site's name nor its encr
 """
 
 import shutil
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -27,6 +27,9 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.calendar import missing_year
 from evaluation.core.models import Job, LastRun
+from evaluation.roster.keepers import backup_keeper
+from evaluation.roster.models import Membership
+from evaluation.roster.states import Role
 from voting.key_network import unreachable_holders
 from voting.models import Poll
 from voting.states import State
@@ -90,7 +93,7 @@ def health_checks() -> Iterator[HealthCheck]:
     )
 
 
-def further_signs() -> Iterator[HealthCheck]:
+def further_signs(*, may_back_up: bool = False) -> Iterator[HealthCheck]:
     """What takes longer to find out."""
     jobs = jobs_now()
     waits = jobs["oldest"] < LONGEST_WAIT
@@ -124,7 +127,7 @@ def further_signs() -> Iterator[HealthCheck]:
             else _("All machines that hold voting keys are responding."),
             _("Ask your IT department to check duty-keys there. Do not restart the other machines until it is back."),
         )
-    yield _backup_sign()
+    yield backup_sign(may_save=may_back_up)
     yield _holidays_sign()
 
 
@@ -143,17 +146,27 @@ def _holidays_sign() -> HealthCheck:
     return HealthCheck("holidays", not missing, words % {"year": missing or today.year}, remedy, "holidays")
 
 
-def _backup_sign() -> HealthCheck:
+def backup_sign(*, may_save: bool = False) -> HealthCheck:
     saved = _happened("backup")
     return HealthCheck(
         "backup",
-        time() - saved < OLDEST_BACKUP,
+        abs(time() - saved) < OLDEST_BACKUP,
         _("Last backup: %(day)s.")
         % {"day": date_format(datetime.fromtimestamp(saved, timezone.get_current_timezone()))}
         if saved
         else _("The system has not been backed up yet."),
-        _("Ask the person who installed the system to run a backup: manage.py back_up"),
+        _("Save a backup now.") if may_save else _("The highest office's administrator saves one under Settings."),
+        "back_up" if may_save else "",
     )
+
+
+def overdue_backup(memberships: Sequence[Membership]) -> list[HealthCheck]:
+    """For the home page of whoever can save one. Not on their first day, and not for demonstration data."""
+    a_day_ago = timezone.now() - timedelta(days=1)
+    settled = [by for by in memberships if by.role == Role.ADMINISTRATOR and by.user.date_joined < a_day_ago]
+    if (settings.DATA_DIR / "demonstration").exists() or not backup_keeper(settled):
+        return []
+    return [sign for sign in (backup_sign(may_save=True),) if not sign.well]
 
 
 def worth_a_notice() -> list[HealthCheck]:
@@ -178,7 +191,8 @@ def _files_answer() -> bool:
 
 def _silence() -> float:
     """Seconds since the last sweep. A laptop was off at night, so there it counts from the start of this program."""
-    return time() - max(0 if settings.BEHIND_PROXY else STARTED, _happened("sweep"))
+    since_sweep = abs(time() - _happened("sweep"))  # a sweep in the future was before the clock was set back
+    return since_sweep if settings.BEHIND_PROXY else min(since_sweep, abs(time() - STARTED))
 
 
 def jobs_now() -> dict[str, float]:
@@ -235,7 +249,7 @@ def metrics(request: HttpRequest) -> HttpResponse:
         jobs = jobs_now()
         figures |= {
             "duty_database_up": 1,
-            "duty_seconds_since_sweep": time() - _happened("sweep"),
+            "duty_seconds_since_sweep": abs(time() - _happened("sweep")),
             "duty_jobs_waiting": jobs["waiting"],
             "duty_oldest_job_seconds": jobs["oldest"],
             "duty_jobs_failed": jobs["failed"],

@@ -4,7 +4,9 @@ from django.utils.translation import pgettext_lazy
 from evaluation.core.site_map import (
     BESIDE_NAME,
     EVALUATION,
+    Chapter,
     MenuArea,
+    add_guide,
     add_menu_entry,
     link_guide,
 )
@@ -16,3 +18,4 @@ add_menu_entry(MenuArea(_("To do"), order=10), "my_todos", _("To do"), EVERYBODY
 add_menu_entry(EVALUATION, "year", pgettext_lazy("menu", "Year"), LEADERS, order=10, stage=A_YEAR)
 add_menu_entry(BESIDE_NAME, "list_notices", _("Notifications"), EVERYBODY, order=20)
 link_guide("draw-up-a-plan", paths=["year"])
+add_guide(Chapter.DOCUMENTS, "save-a-backup", order=40)

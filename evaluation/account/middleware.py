@@ -33,7 +33,7 @@ SENT_ANEW = {FIELD, "looked", "cancel_to", "csrfmiddlewaretoken"}
 NEEDS_PASSWORD = frozenset(
     {
         "create_user", "reset_password", "make_personal_links", "grant_role", "create_congress",
-        "second_factor", "stop_second_factor", "my_data", "erase_user", "save_event_log",
+        "second_factor", "stop_second_factor", "my_data", "erase_user", "save_event_log", "back_up", "backup_key",
         "officers",  # in the place of two scrutineers with new PINs one person alone could certify a vote
     }
 )  # fmt: skip

@@ -128,3 +128,39 @@ def test_a_restore_that_failed_can_be_repeated_and_lists_the_lost_votes(
     assert re.findall(r"vote-(\w+)", capsys.readouterr().out) == [State.OPEN, State.ENDED]
     with pytest.raises(CommandError, match="already holds data"):
         restore()
+
+
+@pytest.mark.parametrize("keep", [1, 2, 3])
+def test_the_new_backup_stays_when_the_clock_is_behind(old: Path, keep: int) -> None:
+    later = [old.with_name(f"duty-2999010{day}-030000.tar.gz.age") for day in (1, 2)]
+    for file in later:
+        file.touch()
+    call_command("back_up", old.parent, keep=keep)
+    kept = sorted(old.parent.glob("*.age"))
+    assert kept[0].stat().st_size
+    assert kept[1:] == later[3 - keep :]
+
+
+def test_an_empty_installation_gives_neither_backup_nor_key(old: Path) -> None:
+    LogSeal.objects.all().delete()
+    Congress.objects.all().delete()
+    key = backup.PUBLIC_KEY.read_text()
+    with pytest.raises(CommandError, match="no office is set up"):
+        call_command("back_up", old.parent, new_key=True, keep=1)
+    assert (list(old.parent.glob("*.age")), backup.PUBLIC_KEY.read_text()) == ([old], key)
+
+
+@pytest.mark.usefixtures("old")
+def test_a_key_is_not_replaced_without_a_warning(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    key = backup.PUBLIC_KEY.read_text()
+    monkeypatch.setattr(sys, "stdin", StringIO())
+    terminal = patch.object(sys, "stdin", **{"isatty.return_value": True})
+    with terminal, patch("builtins.input", return_value=""), pytest.raises(CommandError, match="not replaced"):
+        call_command("back_up", new_key=True)
+    assert backup.PUBLIC_KEY.read_text() == key
+    capsys.readouterr()
+    call_command("back_up", new_key=True)
+    assert "WARNING: there is a key already" in capsys.readouterr().err
+    assert backup.PUBLIC_KEY.read_text() != key

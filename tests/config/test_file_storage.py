@@ -104,7 +104,9 @@ def test_a_backup_holds_the_files_and_brings_them_to_another_storage(
 ) -> None:
     use("before")
     default_storage.save("papers/plan.docx", ContentFile("一份文件".encode()))
-    saved = python(with_tables(tmp_path_factory, tmp_path / "old"), "manage.py", "back_up", "--new-key", str(tmp_path))
+    old = with_tables(tmp_path_factory, tmp_path / "old")
+    python(old, "manage.py", "shell", "-c", "Congress.objects.create(code='qinghe', level='town')")
+    saved = python(old, "manage.py", "back_up", "--new-key", str(tmp_path))
     assert saved.returncode == 0, saved.stderr
     (key,), (file,) = re.findall(r"AGE-SECRET-KEY-\w+", saved.stdout), tmp_path.glob("duty-*.age")
     use("after")

@@ -16,13 +16,14 @@ from evaluation.plan.models import Plan
 from evaluation.plan.queries import plans_seen_by, running_plan
 from evaluation.plan.states import PlanState, Process
 from evaluation.plan.transitions import REMIND
+from evaluation.roster.keepers import backup_keeper
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 from evaluation.roster.transitions import CREATE_CONGRESS
 from evaluation.single.presenters import home_card
 from workflows.definitions import flow_of
 from workflows.deployment import unfinished_deployment
-from workflows.health import further_signs, health_checks
+from workflows.health import further_signs, health_checks, overdue_backup
 from workflows.overview.chart import draw
 from workflows.overview.home import HomePage
 from workflows.overview.inbox import done_by
@@ -48,6 +49,7 @@ def my_todos(request: MemberRequest) -> HttpResponse:
     home = HomePage(who, request.memberships, today, lists_all=request.GET.get("show") == "all")
     onboarding = [] if home.unfinished_years else onboarding_steps(who, home.draft)
     is_above = who.role in ABOVE
+    problems = [sign for sign in health_checks() if not sign.well] if CREATE_CONGRESS.role_may(who) else []
     facts = {
         "home": home,
         "single": home_card(who),
@@ -59,7 +61,7 @@ def my_todos(request: MemberRequest) -> HttpResponse:
         "onboarding": onboarding,
         "first_open": next((step for step in onboarding if not step.done), None),
         "done": done_by(who),
-        "signs": [sign for sign in health_checks() if not sign.well] if CREATE_CONGRESS.role_may(who) else [],
+        "signs": [*problems, *overdue_backup(request.memberships)],
     }
     return render(request, "workflows/my_todos.html", facts)
 
@@ -68,7 +70,8 @@ def my_todos(request: MemberRequest) -> HttpResponse:
 @only_who_may(CREATE_CONGRESS)
 def health(request: MemberRequest) -> HttpResponse:
     """For who looks after the program; `health.HealthMiddleware` tells the same to other programs."""
-    return render(request, "workflows/health.html", {"signs": [*health_checks(), *further_signs()]})
+    signs = [*health_checks(), *further_signs(may_back_up=backup_keeper(request.memberships) is not None)]
+    return render(request, "workflows/health.html", {"signs": signs})
 
 
 READERS = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER})

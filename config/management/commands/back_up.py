@@ -1,23 +1,30 @@
 """`python manage.py back_up FOLDER`: database and files in one encrypted file, while the site runs."""
 
 import subprocess
+import sys
 from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
 
+from django.conf import settings
 from django.core.management import BaseCommand, CommandError
 from django.db import connection
 from django.utils import timezone
 
 from config import backup
+from config.backups.keys import key_in_use, mark_of
 from workflows.health import backed_up
 
 NEW_KEY = """The key of your backups, shown only now. Nobody can restore one without it:
 
   {key}
 
-Print it or save it on a stick, and keep it in the safe, not on this computer.
+Its number is {mark}. Print it or save it on a stick, and keep it in the safe, not on this computer.
 """
+REPLACING = """WARNING: there is a key already (number {mark}). The new one replaces it for later backups.
+Earlier backups open only with the old key: keep it as long as you keep them."""
+NOTHING_TO_SAVE = 3  # exit status: `duty upgrade` goes on
+EMPTY = "Nothing was saved: no office is set up in {folder}. If your data is elsewhere, set DATA_DIR to its folder."
 INCOMPLETE = """The backup is incomplete. Missing files, listed above: {count}.
 Everything else was saved to {file}. No older backup was deleted.
 Put the files back from an older backup. If they are lost for good, run this once: back_up {folder} --accept-missing"""
@@ -33,14 +40,27 @@ class Command(BaseCommand):
         parser.add_argument("--accept-missing", action="store_true", help="stop expecting files that are missing now")
 
     def handle(self, *_args: Any, **options: Any) -> None:
+        if options["keep"] is not None and options["keep"] < 0:
+            raise CommandError("--keep takes the number of backups to keep. Nothing was saved or deleted.")
+        if options["folder"] and not backup.has_office():
+            raise CommandError(EMPTY.format(folder=settings.DATA_DIR), returncode=NOTHING_TO_SAVE)
         if options["new_key"]:
-            self.stdout.write(NEW_KEY.format(key=backup.make_key()))
+            self._warn_of_replacing()
+            key = backup.make_key()
+            self.stdout.write(NEW_KEY.format(key=key, mark=mark_of(key_in_use())))
         if folder := options["folder"]:
             for name in backup.accept_missing() if options["accept_missing"] else ():
                 self.stdout.write(f"Accepted as lost: {name}")
             self._save(folder, options["keep"])
         elif not options["new_key"]:
             raise CommandError("Name the folder for the backup: manage.py back_up FOLDER")
+
+    def _warn_of_replacing(self) -> None:
+        """A person is asked. A script is only warned, since it cannot answer."""
+        if public := key_in_use():
+            self.stderr.write(REPLACING.format(mark=mark_of(public)))
+            if sys.stdin.isatty() and input("Replace the key? Type yes: ").strip().lower() != "yes":
+                raise CommandError("The key was not replaced, and nothing was saved.")
 
     def _save(self, folder: Path, keep: int | None) -> None:
         if not backup.PUBLIC_KEY.exists():
@@ -58,12 +78,12 @@ class Command(BaseCommand):
             backed_up()
         self.stdout.write(f"Saved {target} ({target.stat().st_size / 1024**2:.1f} MB).")
         if keep:
-            _rotate(folder, keep)
+            _rotate(target, keep)
 
 
-def _rotate(folder: Path, keep: int) -> None:
-    """Delete what is older than the newest `keep` complete backups."""
-    backups = sorted(folder.glob("duty-*.tar.gz.age"))
+def _rotate(new: Path, keep: int) -> None:
+    """Delete what is older than the newest `keep` complete backups. `new` is the newest, whatever the clock said."""
+    backups = [*sorted(set(new.parent.glob("duty-*.tar.gz.age")) - {new}), new]
     newest = [file for file in backups if "incomplete" not in file.name][-keep:]
     for old in backups[: backups.index(newest[0])]:
         old.unlink()

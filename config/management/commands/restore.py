@@ -15,6 +15,7 @@ from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 
 from config import backup, transfer
+from config.backups.keys import read_key
 from config.programs import only_program
 from config.upgrading import refuse_unknown_data
 from voting.models import Poll
@@ -29,14 +30,13 @@ class Command(BaseCommand):
 
     def handle(self, *_args: Any, **options: Any) -> None:
         with only_program(settings.DATA_DIR, otherwise="The site runs. Stop it first."):
-            files = () if (settings.DATA_DIR / backup.RESTORING).exists() else backup.stored_files()
-            if full := [*transfer.occupied_tables("default"), *files]:
+            if full := backup.occupied():
                 raise CommandError(
                     f"This installation already holds data ({', '.join(full[:5])}). Nothing was changed. Set DATA_DIR "
                     "and DATABASE_URL to an empty folder and an empty database."
                 )
             key = getpass("Key of the backups: ") if sys.stdin.isatty() else sys.stdin.readline()
-            _restore(options["file"], key.strip())
+            _restore(options["file"], read_key(key) or key.strip())
             refuse_unknown_data(MigrationLoader(connection))  # restored, for the version that made it
             if transfer.lacks_migrations("default"):  # a backup of an older version
                 call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)

@@ -3,6 +3,7 @@
 from django.conf import settings
 from django.contrib.auth import login
 from django.contrib.auth.decorators import login_not_required
+from django.db import connection
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
@@ -26,11 +27,8 @@ LOOPBACK = {"127.0.0.1", "::1"}
 @require_http_methods(["GET", "POST"])
 def set_up(request: HttpRequest) -> HttpResponse:
     """Available until a congress exists, from localhost or with the code shown at startup."""
-    if Congress.objects.exists():
-        return redirect("sign_in")
-    code = request.GET.get("code", "")
-    if not (_sits_at_this_computer(request) or is_set_up_code(code)):
-        return render(request, "roster/set_up_code.html", {"wrong": bool(code)}, status=403)
+    if refused := turned_away(request):
+        return refused
     form = SetUpForm(posted(request))
 
     def begin(*, password: str, **_others: object) -> None:
@@ -40,7 +38,18 @@ def set_up(request: HttpRequest) -> HttpResponse:
         login(request, user, backend=BACKEND)
 
     then = redirect("hold_meeting" if "meeting" in request.POST else "/")
-    return answer_form(request, begin, form, template="roster/set_up.html", then=then)
+    facts = {"may_restore": connection.vendor == "sqlite"}
+    return answer_form(request, begin, form, template="roster/set_up.html", facts=facts, then=then)
+
+
+def turned_away(request: HttpRequest) -> HttpResponse | None:
+    """The answer for whoever may not set this installation up, or None."""
+    if Congress.objects.exists():
+        return redirect("sign_in")
+    code = request.GET.get("code", "")
+    if not (_sits_at_this_computer(request) or is_set_up_code(code)):
+        return render(request, "roster/set_up_code.html", {"wrong": bool(code)}, status=403)
+    return None
 
 
 def _sits_at_this_computer(request: HttpRequest) -> bool:

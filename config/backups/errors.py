@@ -1,0 +1,68 @@
+from django.utils.translation import gettext_lazy as _
+
+from documents.errors import Refusal
+
+NOT_RESTORED = _("Nothing was restored.")
+
+
+class NoKey(Refusal):
+    code = "backup.no_key"
+    what = _("No backup was made.")
+    why = _("There is no backup key yet.")
+    now = _("Create the backup key first.")
+
+
+class FilesMissing(Refusal):
+    code = "backup.files_missing"
+    what = _("No backup was made.")
+    why = _("Some stored files cannot be found (%(count)s in all), such as “%(name)s”.")
+    now = _("Put them back from an older backup, or tick the box below to go on without them.")
+
+
+class KeyKeptByServer(Refusal):
+    code = "backup.key_kept_by_server"
+    what = _("The key was not replaced.")
+    why = _("This server's nightly backups use the same key.")
+    now = _("Ask the person who looks after the server to replace it.")
+
+
+class KeyOutdated(Refusal):
+    code = "backup.key_outdated"
+    what = _("This key was not put into use.")
+    why = _("Another key has been created since, or you signed in again.")
+    now = _("Destroy this copy and create a new key.")
+
+
+class OtherKey(Refusal):
+    code = "backup.other_key"
+    what = NOT_RESTORED
+    why = _("Key %(mark)s does not open this backup.")
+    now = _("Use the key that was in use on the day of the backup. Its number is usually in the name of the file.")
+
+
+class Damaged(Refusal):
+    code = "backup.damaged"
+    what = NOT_RESTORED
+    why = _("The file is not a backup of this system, or it is damaged or incomplete.")
+    now = _("Copy the file again, or choose another backup. Its name ends in “.tar.gz.age”.")
+
+
+class OfServers(Refusal):
+    code = "backup.of_servers"
+    what = NOT_RESTORED
+    why = _("This page restores only a backup of one computer, on one computer.")
+    now = _("Ask the person who looks after the server to run the “restore” command.")
+
+
+class OfOtherVersion(Refusal):
+    code = "backup.of_other_version"
+    what = NOT_RESTORED
+    why = _("The backup was made by a newer version, or by a trial version.")
+    now = _("Install the version that made it, or a later one, and restore it there.")
+
+
+class NotEmpty(Refusal):
+    code = "backup.not_empty"
+    what = NOT_RESTORED
+    why = _("This installation already holds data.")
+    now = _("Restore the backup in a new installation.")

@@ -1,0 +1,82 @@
+from typing import Any
+
+from django import forms
+from django.contrib.auth import BACKEND_SESSION_KEY
+from django.utils.translation import gettext_lazy as _
+
+from config.backups.keys import read_key
+from documents.forms import posted
+from documents.limits import UploadField
+from documents.sandbox.limits import MEGABYTE
+from evaluation.account.signing_in import confirm
+from evaluation.roster.middleware import DIRECTORY
+from evaluation.roster.requests import MemberRequest
+
+
+class PasswordForm(forms.Form):
+    """Asks every time. The field is that of `Safeguards`, which also sends users of a directory there to sign in."""
+
+    password_again = forms.CharField(
+        label=_("Your sign-in password"),
+        strip=False,
+        widget=forms.PasswordInput(attrs={"autocomplete": "current-password"}),
+    )
+
+    def __init__(self, request: MemberRequest) -> None:
+        super().__init__(posted(request))
+        self.request = request
+        if request.session.get(BACKEND_SESSION_KEY) == DIRECTORY:
+            del self.fields["password_again"]
+
+    def clean_password_again(self) -> None:
+        if not confirm(self.request, self.cleaned_data["password_again"]):
+            raise forms.ValidationError(_("This is not your password."))
+
+
+class BackupForm(PasswordForm):
+    accept_missing = forms.BooleanField(label=_("The missing files are lost for good"), required=False)
+
+
+class ReplaceKeyForm(PasswordForm):
+    replace = forms.BooleanField(label=_("I understand that the new key does not open earlier backups"))
+
+
+class KeepKeyForm(forms.Form):
+    key = forms.CharField(max_length=200, widget=forms.HiddenInput)
+    kept = forms.BooleanField(label=_("I have printed the key, or saved it somewhere other than this computer"))
+
+
+class KeyForm(forms.Form):
+    """Gives `key`, from its file or as typed."""
+
+    unremarked = True
+    key_file = UploadField(label=_("Key file"), required=False, largest=MEGABYTE)
+    key = forms.CharField(
+        label=_("Or enter the printed key"),
+        help_text=_("Spaces and capitals do not matter."),
+        required=False,
+        max_length=300,
+        widget=forms.Textarea(attrs={"rows": 2, "autocomplete": "off", "spellcheck": "false"}),
+    )
+
+    def clean(self) -> dict[str, Any]:
+        file = self.cleaned_data.pop("key_file", None)
+        if self.errors:
+            return self.cleaned_data
+        text = file.read().decode("utf-8-sig", errors="ignore") if file else self.cleaned_data["key"]
+        if key := read_key(text):
+            return self.cleaned_data | {"key": key}
+        if file:
+            raise forms.ValidationError({"key_file": _("This file holds no backup key.")})
+        if text:
+            raise forms.ValidationError({"key": _("A character is wrong or missing. Compare it group by group.")})
+        raise forms.ValidationError({"key": _("Choose the key file or enter the key.")})
+
+
+class BackupFileField(forms.FileField):
+    """Unlike other uploads it has no limit: it is as large as the office's data."""
+
+
+class RestoreForm(KeyForm):
+    file = BackupFileField(label=_("Backup file"), help_text=_("Its name ends in “.tar.gz.age”."))
+    field_order = ["file"]

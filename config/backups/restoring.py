@@ -1,0 +1,60 @@
+"""A restore from the set-up page. The page checks and unpacks the backup; `finish_restore` puts it in place.
+
+In between `serve` stops the site, whose programs hold the empty database and its secret key.
+"""
+
+import sqlite3
+import tarfile
+from contextlib import closing
+from pathlib import Path
+
+import pyrage
+from django.conf import settings
+from django.core.management import CommandError
+from django.db import connection
+from django.db.migrations.loader import MigrationLoader
+
+from config import backup
+from config.backups.errors import Damaged, NotEmpty, OfOtherVersion, OfServers, OtherKey
+from config.backups.keys import mark_of, public_half
+from config.upgrading import refuse_unknown_data
+
+WAITING = "restore-waiting"  # in the data folder
+
+
+def waiting_folder() -> Path:
+    return Path(settings.DATA_DIR) / WAITING
+
+
+def prepare_restore(file: Path, key: str) -> None:
+    """Raises a Refusal; nothing is kept then."""
+    if connection.vendor != "sqlite":
+        raise OfServers
+    if backup.occupied() or waiting_folder().exists():
+        raise NotEmpty
+    try:
+        with backup.unpacked(file, key) as folder:
+            _check_version(folder / backup.SQLITE)
+            folder.rename(waiting_folder())
+    except pyrage.DecryptError as error:
+        if "No matching keys" in str(error):
+            raise OtherKey(mark=mark_of(public_half(key))) from error
+        raise Damaged from error
+    except CommandError as error:
+        raise OfServers from error
+    except (tarfile.TarError, sqlite3.DatabaseError) as error:
+        raise Damaged from error
+    except OSError as error:
+        if error.errno:  # of the disk; age reports a cut or altered file without a number
+            raise
+        raise Damaged from error
+
+
+def _check_version(database: Path) -> None:
+    loader = MigrationLoader(None)
+    with closing(sqlite3.connect(database)) as saved:
+        loader.applied_migrations = dict.fromkeys(saved.execute("SELECT app, name FROM django_migrations"))  # type: ignore[arg-type]  # only the keys are read
+    try:
+        refuse_unknown_data(loader)
+    except CommandError as error:
+        raise OfOtherVersion from error

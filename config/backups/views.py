@@ -1,0 +1,162 @@
+from http import HTTPStatus
+from pathlib import Path
+
+from django.conf import settings
+from django.contrib import messages
+from django.contrib.auth.decorators import login_not_required
+from django.core.exceptions import ValidationError
+from django.core.files.uploadedfile import TemporaryUploadedFile
+from django.core.files.uploadhandler import TemporaryFileUploadHandler
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.utils.http import content_disposition_header
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+from django.views.decorators.csrf import csrf_exempt, csrf_protect
+from django.views.decorators.debug import sensitive_post_parameters
+from django.views.decorators.http import require_http_methods, require_POST
+
+from config import backup
+from config.backups import keys
+from config.backups.errors import FilesMissing, KeyKeptByServer, KeyOutdated
+from config.backups.forms import BackupForm, KeepKeyForm, KeyForm, PasswordForm, ReplaceKeyForm, RestoreForm
+from config.backups.restoring import prepare_restore, waiting_folder
+from config.backups.saving import send_backup
+from documents.forms import answer_form, posted
+from evaluation.core.audit import log_event
+from evaluation.roster.keepers import backup_keeper
+from evaluation.roster.middleware import BY_LINK
+from evaluation.roster.models import Membership
+from evaluation.roster.requests import MemberRequest
+from evaluation.roster.views.set_up import turned_away
+from workflows.health import backup_sign
+
+OFFERED = "backup_key"  # session: the public half of a key that was shown and is not in use yet
+
+
+def _keeper(request: MemberRequest) -> Membership:
+    """In whichever role the person is working: on a laptop one clerk has them all."""
+    by = backup_keeper(request.memberships)
+    if by is None or BY_LINK in request.session:
+        raise Http404
+    return by
+
+
+def _mark_in_use() -> str:
+    return keys.mark_of(public) if (public := keys.key_in_use()) else ""
+
+
+@sensitive_post_parameters()
+@require_http_methods(["GET", "POST"])
+def back_up(request: MemberRequest) -> HttpResponseBase:
+    by = _keeper(request)
+    if request.method == "GET" and not keys.key_in_use():
+        return redirect("backup_key")
+    return answer_form(
+        request,
+        lambda accept_missing, **_password: send_backup(by, accept_missing=accept_missing),
+        BackupForm(request),
+        template="backups/back_up.html",
+        facts={"mark": _mark_in_use(), "last": backup_sign(), "files_missing": FilesMissing.code},
+        then=lambda download: download,
+    )
+
+
+@sensitive_post_parameters()
+@require_http_methods(["GET", "POST"])
+def backup_key(request: MemberRequest) -> HttpResponse:
+    """Show a new key. Backups use it only once its owner has said that it is kept."""
+    _keeper(request)
+    mark = _mark_in_use()
+
+    def offer(**_confirmed: object) -> str:
+        if mark and settings.BEHIND_PROXY:
+            raise KeyKeptByServer
+        key = keys.new_key()
+        request.session[OFFERED] = keys.public_half(key)
+        return key
+
+    def show(key: str) -> HttpResponse:
+        return render(request, "backups/key_sheet.html", _sheet(key) | {"form": KeepKeyForm(initial={"key": key})})
+
+    form = ReplaceKeyForm(request) if mark else PasswordForm(request)
+    return answer_form(request, offer, form, template="backups/new_key.html", facts={"mark": mark}, then=show)
+
+
+def _sheet(key: str) -> dict[str, object]:
+    return {"groups": keys.groups_of(key), "mark": keys.mark_of(keys.public_half(key))}
+
+
+@sensitive_post_parameters()
+@require_POST
+def keep_backup_key(request: MemberRequest) -> HttpResponse:
+    """The buttons of the key's sheet: save it as a file, or put it into use."""
+    by, key = _keeper(request), keys.read_key(request.POST.get("key", ""))
+    if key is None or keys.public_half(key) not in {request.session.get(OFFERED), keys.key_in_use()}:
+        raise KeyOutdated
+    public = keys.public_half(key)
+    if "file" in request.POST:
+        name = content_disposition_header(as_attachment=True, filename=f"backup-key{keys.mark_of(public)}.txt")
+        return HttpResponse(keys.key_file(key), "text/plain; charset=utf-8", headers={"Content-Disposition": name})
+
+    def use(**_confirmed: object) -> None:
+        if public != keys.key_in_use():
+            log_event(by, "backup.set_key", by.congress, key=keys.mark_of(public), former=_mark_in_use())
+            backup.use_key(public)
+        request.session.pop(OFFERED, None)
+
+    return answer_form(
+        request,
+        use,
+        KeepKeyForm(request.POST),
+        template="backups/key_sheet.html",
+        facts=_sheet(key),
+        message=_("The key is in use. Now save a backup."),
+        then=redirect("back_up"),
+    )
+
+
+@sensitive_post_parameters()
+@require_http_methods(["GET", "POST"])
+def check_backup_key(request: MemberRequest) -> HttpResponse:
+    """A lost key can be replaced as long as this computer works, so its loss should be noticed before that ends."""
+    _keeper(request)
+
+    def check(*, key: str) -> None:
+        if (public := keys.public_half(key)) != keys.key_in_use():
+            raise ValidationError(
+                _("This is key %(mark)s. New backups do not use it.") % {"mark": keys.mark_of(public)}
+            )
+        messages.success(request, _("This is the right key. Put it back in a safe place."))
+
+    form = KeyForm(posted(request), request.FILES or None)
+    facts = {"mark": _mark_in_use()}
+    return answer_form(request, check, form, template="backups/check_key.html", facts=facts, then=redirect("back_up"))
+
+
+@login_not_required
+@csrf_exempt  # checked in `_restore`: that reads the upload, and only who passes the guard may send one of any size
+@sensitive_post_parameters()
+@never_cache
+@require_http_methods(["GET", "POST"])
+def restore_backup(request: HttpRequest) -> HttpResponse:
+    if refused := turned_away(request):
+        return refused
+    if waiting_folder().exists():  # not 200: the page asks until the site is back
+        return render(request, "backups/restoring.html", status=HTTPStatus.CONFLICT)
+    request.upload_handlers = [TemporaryFileUploadHandler(request)]
+    return _restore(request)
+
+
+@csrf_protect
+def _restore(request: HttpRequest) -> HttpResponse:
+    def prepare(*, file: TemporaryUploadedFile, key: str) -> None:
+        prepare_restore(Path(file.temporary_file_path()), key)
+
+    return answer_form(
+        request,
+        prepare,
+        RestoreForm(posted(request), request.FILES or None),
+        template="backups/restore.html",
+        then=lambda _nothing: render(request, "backups/restoring.html"),
+    )

@@ -1,0 +1,36 @@
+"""`python manage.py finish_restore`: `serve` runs it, with the site stopped, after a restore on the set-up page."""
+
+import shutil
+from typing import Any
+
+from django.core.management import BaseCommand, call_command
+
+from config import backup, transfer
+from config.backups.restoring import waiting_folder
+from evaluation.core.audit import log_event
+from evaluation.roster.models import Congress
+from evaluation.roster.queries import system_membership
+
+NOT_EMPTY = "The uploaded backup was not restored: there is data here now. / 本机已有数据，上传的备份未予恢复。"
+RESTORED = "The backup is restored. / 备份已恢复。"
+
+
+class Command(BaseCommand):
+    help = "Puts a backup that was uploaded on the set-up page in place. Only while the site is stopped."
+
+    def handle(self, *_args: Any, **_options: Any) -> None:
+        folder = waiting_folder()
+        if not (folder / backup.SQLITE).exists():  # nothing waits, or only its empty folders are left
+            shutil.rmtree(folder, ignore_errors=True)
+            return
+        if backup.occupied():
+            shutil.rmtree(folder)
+            self.stderr.write(NOT_EMPTY)
+            return
+        backup.restore(folder)
+        shutil.rmtree(folder)
+        if transfer.lacks_migrations("default"):
+            call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
+        for congress in Congress.objects.filter(parent=None):
+            log_event(system_membership(congress), "backup.restore", congress)
+        self.stdout.write(RESTORED)

@@ -130,6 +130,9 @@ class CorrectForm(forms.Form):
             help_text=_("Leave blank if the entry was a duplicate."),
             **options,
         )
+        if poll.vote_rules.ballot.is_scored:
+            self.fields["was"].label = _("Original entry: all scores, with spaces between them")
+            self.fields["should_be"].label = _("Corrected entry: all scores, with spaces between them")
         self.order_fields(["was", "should_be", "reason"])
 
 

@@ -46,7 +46,9 @@ def agreed_keys(first: str, second: str, grades: tuple[str, ...], ballot: Ballot
     """What two entries have in common as it is typed, with "?" where they differ: only those need typing again."""
     keys = {key.mark: key.key for key in mark_keys(grades, ballot)}
     pairs = zip(split_marks(ballot, first), split_marks(ballot, second), strict=True)
-    return " ".join((keys.get(mark) or _as_score(mark, ballot)) if mark == other else "?" for mark, other in pairs)
+    typed = [(keys.get(mark) or _as_score(mark, ballot)) if mark == other else "?" for mark, other in pairs]
+    size = len(ballot.marked_names)
+    return "\n".join("   ".join(typed[start : start + size]) for start in range(0, len(typed), size))
 
 
 def _as_score(mark: str, ballot: BallotSpec) -> str:

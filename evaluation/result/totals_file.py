@@ -82,14 +82,14 @@ class TotalsList:
     void: int
 
 
-def read_totals(sheets: Sequence[Sheet], findings: Findings) -> list[TotalsList]:
+def read_totals(sheets: Sequence[Sheet], findings: Findings, *, fewest_grades: int = 2) -> list[TotalsList]:
     """The lists that could be read. What is wrong with them, or with others, goes to `findings`."""
     sheets = [replace(sheet, cells=_plain(sheet.cells)) for sheet in sheets]
     known = Layout("totals", (SUBJECT, *BESIDE_GRADES))
     words = {plain_word(cell) for sheet in sheets for line in sheet.cells for cell in line if isinstance(cell, str)}
     names = known.names({}) | {word: word for word in words if _GRADE.fullmatch(word)}
     lists = Lists(sheets, names, known.like, answers={})
-    taken = [each for each in lists.offered if len(_grade_columns(each)) > 1]
+    taken = [each for each in lists.offered if len(_grade_columns(each)) >= fewest_grades]
     lists.account(taken, findings)
     if not taken:
         reason = _("No table of totals was found. It needs a column 姓名 and a column for each grade, best first.")

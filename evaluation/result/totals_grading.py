@@ -47,6 +47,26 @@ def grade_list(listed: TotalsList, rule: KnownRule | None, members: int, finding
     return list(graded.values())
 
 
+def list_votes(listed: TotalsList, members: int, findings: Findings) -> list[GradedRow]:
+    """The rows without an error of a list that has only votes in favour: they need not add up to the ballots."""
+    faulty = {finding.row for finding in findings.all if finding.severity is Severity.ERROR}
+    heading, rows = listed.grades[0], []
+    for record in (record for record in listed.records if record.row not in faulty):
+        figures = cast("dict[str, int | None]", record.values)
+        row = GradedRow(
+            str(record.values["name"]), {heading: figures[heading] or 0}, figures["abstained"] or 0,
+            (figures["invalid"] or 0) if "invalid" in listed.words else listed.void, None,
+        )  # fmt: skip
+        added = row.counts[heading] + row.abstained + row.invalid
+        limits = (figures["returned"], listed.returned, figures["issued"], listed.issued, members)
+        if added > (most := min(filter(None, limits), default=added)):
+            reason = _("This row has %(left)s ballots, but only %(right)s people may vote. Check both figures.")
+            findings.error("refused", record.row, listed.words[heading], reason=reason % {"left": added, "right": most})
+        else:
+            rows.append(row)
+    return rows
+
+
 def _graded(record: Record, listed: TotalsList, rules: TotalsRules, findings: Findings) -> GradedRow | None:
     """Each row is a sheet of its own: a table may hold the votes of several groups."""
     figures = cast("dict[str, int | None]", record.values)

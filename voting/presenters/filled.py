@@ -81,7 +81,7 @@ def review_rows(ballot: BallotPage, marks: str, remarks: Mapping[int, str]) -> l
         labels[BLANK] = ballot.not_chosen
     for index, (question, own) in enumerate(zip(ballot.questions, marking.marks_by_subject(spec, marks), strict=False)):
         words = [str(int(mark)) if spec.is_scored and marking.is_number(mark) else labels.get(mark, "") for mark in own]
-        details = "　".join(f"{cell.name} {word}" for cell, word in zip(question.cells, words, strict=False))
+        details = "　".join(f"{cell.name}\u00a0{word}" for cell, word in zip(question.cells, words, strict=False))
         if spec.is_scored and marking.is_number("".join(own)):
             label = _("{n} points").format(n=sum(map(int, own)))
         elif len(set(words)) == 1:

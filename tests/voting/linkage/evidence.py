@@ -19,7 +19,6 @@ from tests.scanning import runs_of
 from tests.voting.linkage.meeting import PLACE, QUESTIONS, Meeting
 from voting.actions.cast_ballot import complete_trackers
 from voting.codes import tracker_parts
-from voting.envelope import Layout
 from voting.sealing import open_box
 
 if TYPE_CHECKING:
@@ -28,7 +27,6 @@ if TYPE_CHECKING:
 
 Guess = list[str]
 LETTERS, LENGTH = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ", 10  # of a tracker
-LAYOUT = Layout(QUESTIONS, 3, 20)
 SYSTEM = {
     "sqlite": ["rowid"],
     "postgresql": ["ctid", "xmin::text::bigint", "cmin::text::bigint", "pg_xact_commit_timestamp(xmin)"],
@@ -191,7 +189,7 @@ def from_keys(meetings: list[Meeting], files: Iterable[Path]) -> dict[str, Guess
     found: dict[str, Guess] = {}
     for meeting in meetings:
         slips, envelopes = meeting.copied.spent, meeting.copied.envelopes
-        opened = [open_box(key, LAYOUT, slips, envelopes).ballots for key in left]
+        opened = [open_box(key, meeting.layout, slips, envelopes).ballots for key in left]
         found[meeting.code] = [
             tracker
             for ballots in opened

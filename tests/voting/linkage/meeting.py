@@ -6,14 +6,17 @@ The insider knows the exact order of casting, which is the best case for the att
 from __future__ import annotations
 
 import logging
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from django.db import connection
 
 from tests.voting.hall import Hall, make_poll
+from tests.voting.kinds import RULES
 from voting.actions.cast_ballot import complete_trackers, seal_here, store_envelope
+from voting.box import envelope_layout
 from voting.codes import new_tracker
+from voting.marks import score_marks
 from voting.models import Credential, Poll
 from voting.models.ballot import Ballot, Envelope
 
@@ -21,8 +24,20 @@ if TYPE_CHECKING:
     import random
 
     from tests.voting.linkage.leaks import Leak
+    from voting.envelope import Layout
 
 VOTERS, QUESTIONS = 30, 3
+KINDS = (  # taken in turn, each with three lines: subjects, rules, and the marks of one voter
+    (3, {}, lambda dice: "".join(dice.choices("012-", weights=(6, 3, 1, 1), k=QUESTIONS))),
+    (1, RULES["criteria"], lambda dice: "".join(dice.choices("012-", k=QUESTIONS))),
+    (
+        1,
+        RULES["score"] | {"ballot": replace(RULES["score"]["ballot"], void_all_same=False)},
+        lambda dice: score_marks(dice.choices(range(41), k=2)),
+    ),
+    (3, RULES["for_against"], lambda dice: "".join(dice.choices("01-", k=QUESTIONS))),
+    (3, RULES["choose"], lambda dice: "".join(dice.sample("00--", QUESTIONS))),
+)
 PLACE = {"sqlite": "rowid", "postgresql": "ctid"}
 
 log = logging.getLogger("linkage.meeting")
@@ -43,6 +58,7 @@ class Meeting:
     truth: list[list[str]]  # voter in the order of casting → tracker by question
     remarks: list[str]  # voter in the order of casting → the remark, whose author everybody recognises
     copied: Copied
+    layout: Layout
 
     @property
     def trackers(self) -> set[str]:
@@ -51,12 +67,13 @@ class Meeting:
 
 def hold(leak: Leak, dice: random.Random) -> Meeting:
     """Hold one vote from preparation to certification, with one planted leak or none."""
-    room = Hall(make_poll(voters=VOTERS, questions=QUESTIONS, remarks=True, remark_chars=20)).enrol()
+    subjects, rules, any_marks = KINDS[Poll.objects.count() % len(KINDS)]
+    room = Hall(make_poll(voters=VOTERS, questions=subjects, remarks=True, remark_chars=20, **rules)).enrol()
     room.print(VOTERS).hand_out_singly(VOTERS).open()
     drawn = dice.sample(room.slips, VOTERS)
     truth, remarks = [], []
     for place, slip in enumerate(drawn):
-        marks = "".join(dice.choices("012-", weights=(6, 3, 1, 1), k=QUESTIONS))
+        marks = any_marks(dice)
         remark = f"{room.poll.code}-{place}"
         trackers = cast_through_a_proxy(room.poll.code, slip, marks, remark)
         leak.after_cast(trackers)
@@ -68,12 +85,12 @@ def hold(leak: Leak, dice: random.Random) -> Meeting:
     room.count()
     copy_the_ballots()
     room.certify()
-    return Meeting(room.poll.code, truth, remarks, copied)
+    return Meeting(room.poll.code, truth, remarks, copied, envelope_layout(room.poll))
 
 
 def cast_through_a_proxy(code: str, slip: str, marks: str, remark: str) -> list[str]:
     """A proxy that writes down every request and every answer, one after the other. Returns the voter's trackers."""
-    own = [new_tracker() for _ in marks]
+    own = [new_tracker() for _ in range(QUESTIONS)]
     envelope = seal_here(code=code, secret=slip, marks=marks, trackers=own, remarks={0: remark})
     parts = store_envelope(code=code, envelope=envelope)
     log.info("192.168.1.23 sent %s and got %s", envelope.as_message(), parts)

@@ -86,7 +86,7 @@ def test_tellers_type_scores_as_they_stand_and_the_chief_retypes_only_what_diffe
     assert enter("51", "40", "-", "-", "/", "07") == 302
     assert open_entries(room.poll)[1][FIRST][0] == "061040------xxx007"
     sit("总监立")
-    assert "? 40 - - / 7</textarea>" in client.get(address).content.decode()
+    assert "?   40\n-   -\n/   7</textarea>" in client.get(address).content.decode()
     offered = {"number": 1, "reason": "看原票", "marks": "? 40 - - / 7"}
     assert client.post(f"{address}resolve/", offered).status_code != 302
     assert client.post(f"{address}resolve/", offered | {"take": "second"}).status_code == 302

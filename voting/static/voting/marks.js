@@ -56,7 +56,7 @@
       const unmarked = isChoice && inFavour() ? rules.notChosen : blank;
       const word = (cell) => (isScored ? String(score(cell)) : checked(cell).parentElement.textContent);
       const own = cells[index].map((cell) => (isEmpty(cell) ? unmarked : word(cell)));
-      const details = own.length > 1 ? own.map((text, place) => `${cells[index][place].dataset.name} ${text}`).join("　") : "";
+      const details = own.length > 1 ? own.map((text, place) => `${cells[index][place].dataset.name}\u00a0${text}`).join("　") : "";
       if (isScored && !empty(index).length) return { label: filled(rules.points, { n: total(index) }), details };
       return new Set(own).size === 1 ? { label: own[0], details: "" } : { label: "", details };
     }

@@ -31,7 +31,7 @@
       form.classList.add("moving"); // the second half of a double tap must not act on the next subject
       setTimeout(() => form.classList.remove("moving"), DOUBLE_TAP);
       questions[index].focus({ preventScroll: true });
-      window.scrollTo(0, 0);
+      questions[index].scrollIntoView();
     }
 
     // `finished`: forwards; going back leaves a subject half done

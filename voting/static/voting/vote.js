@@ -137,7 +137,7 @@
       const { label, details } = marks.words(index, list.dataset.blank);
       row.append(element("span", name(index)), element("strong", label), back);
       row.classList.toggle("marked", marks.isBlank(index));
-      if (details) row.append(element("span", details, "tracker"));
+      if (details) row.append(element("span", details, "tracker details"));
       if (state.remarks[index]) row.append(element("span", state.remarks[index], "tracker"));
       return row;
     }));

@@ -105,6 +105,7 @@ server: setup  # as root: the script for servers on a bare Debian 12 in a folder
 
 bench: setup  # ratios against the limits, each measured in one interleaved run; wants PostgreSQL and wrk
 	$(PY) -m tests.bench.casting
+	$(PY) -m tests.bench.scores
 	$(PY) -m tests.bench.evening
 	$(PY) -m tests.bench.slips
 	$(PY) -m tests.bench.papers

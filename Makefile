@@ -4,6 +4,7 @@
 #   make quick PART=evaluation/report                        style, types and the tests of one part, in a minute
 #   make setup [WHEELS=folder]                               environment and assets only (offline: from wheels)
 #   make folder PYTHON=python-3.11.9-embed-amd64.zip         a folder for an office's Windows laptop, to start there
+#   make windows                                             builds that folder and uses it under Wine
 #   make bench, make screenshots                             figures, pictures
 SHELL := /bin/bash
 PY := .venv/bin/python
@@ -21,7 +22,7 @@ PIP_EXACTLY := --disable-pip-version-check --require-hashes --no-deps
 PARTS ?= runtime servers develop
 REQUIREMENTS := $(PARTS:%=requirements/%.txt)
 
-.PHONY: setup assets run wheelhouse folder test tools lint types contracts migrations test-sqlite test-services e2e journeys quick faults server bench screenshots
+.PHONY: setup assets run wheelhouse folder windows test tools lint types contracts migrations test-sqlite test-services e2e journeys quick faults server bench screenshots
 
 setup: .venv/.ready assets
 .venv/.ready: $(REQUIREMENTS)
@@ -102,6 +103,8 @@ faults: setup  # servers of a city fail while people vote and work; wants Postgr
 	$(PY) -m pytest -m faults
 server: setup  # as root: the script for servers on a bare Debian 12 in a folder; wants debootstrap and systemd-container
 	tests/servers/drill
+windows: setup  # the folder for Windows, used under Wine; wants wine, gcc-mingw-w64-x86-64-win32 and micromamba
+	$(PY) -m tests.windows.run
 
 bench: setup  # ratios against the limits, each measured in one interleaved run; wants PostgreSQL and wrk
 	$(PY) -m tests.bench.casting
@@ -121,3 +124,4 @@ bench: setup  # ratios against the limits, each measured in one interleaved run;
 	$(PY) -m tests.bench.tables
 	$(PY) -m tests.bench.mishaps
 	$(PY) -m tests.bench.year_size
+	$(PY) -m tests.bench.idle

@@ -11,6 +11,7 @@ from __future__ import annotations
 import multiprocessing
 import os
 import signal
+import sys
 from contextlib import suppress
 from pathlib import Path
 from threading import Event, Lock, Thread
@@ -34,6 +35,10 @@ START = 10.0  # seconds that a new worker may need on a busy laptop
 LATE = 300.0  # whoever sends late ballots all day long has the workers replaced this often, in seconds
 QUIET = 60.0  # seconds in which nobody opened a page or sent a form
 QUIET_AT_LATEST = 600.0  # seconds after which the worker ends although people go on working
+ON_PURPOSE = (
+    "To wipe the ballots from memory, the web worker is replaced. The next line is no fault.\n"
+    "为清除内存中的测评票，正在更换网站进程，约需十秒。下一行提示不是故障。\n"
+)
 _polls: set[str] = set()
 _delays: set[float] = set()
 _lock = Lock()
@@ -96,6 +101,7 @@ def _replace_workers(after: float = 0) -> None:
             (Path(settings.DATA_DIR) / "vote-over").write_text("")  # the proxy forgets, too: duty-proxy.path
     if not UNIX:
         _wait_for_a_quiet_moment()
+        sys.stderr.write(ON_PURPOSE)
         os.kill(os.getpid(), signal.SIGTERM)  # granian starts another one
         return
     granian = multiprocessing.parent_process()

@@ -192,7 +192,7 @@ def _completed(sheet: dict[str, Any], rule: GradingRule | None) -> dict[str, Any
 
 
 def _question_tally(row: dict[str, Any], counted: QuestionCount) -> QuestionTally:
-    stated = {"bases": {}, "base": sum(counted.grades), "grade": ""} | row  # a line of scores states none of them
+    stated: dict[str, Any] = {"bases": {}, "base": sum(counted.grades), "grade": "", **row}  # scores state none
     names = ("number", "title", "ref", "abstain", "invalid", "bases", "base", "grade")
     return QuestionTally(grades=counted.grades, **{name: stated[name] for name in names})
 

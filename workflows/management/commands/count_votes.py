@@ -96,7 +96,7 @@ def _graded(sheets: list[Sheet], options: dict[str, Any], findings: Findings) ->
     rule, members = KNOWN.get(options["rule"]), options["members"] or 0
     if rule and rule.base == "members" and not members:
         raise CommandError(_("This rule counts all members, present or not. Say how many there are with --members."))
-    seats, results = options["seats"], []
+    seats, results = options["seats"], list[Result]()
     for listed in read_totals(sheets, findings, fewest_grades=1 if seats and not rule else 2):
         has_grades = len(listed.grades) > 1
         rows = grade_list(listed, rule, members, findings) if has_grades else list_votes(listed, members, findings)

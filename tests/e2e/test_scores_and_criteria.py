@@ -52,7 +52,7 @@ def test_mistakes_are_caught_on_the_phone_and_the_box_holds_what_was_marked(phon
     page.locator("#skip").click()
     expect(page.locator("#mistake")).to_contain_text("“工作实绩”尚未评分")
     page.keyboard.type("7")
-    expect(page.locator("#q1 .sum b")).to_have_text("67")
+    expect(page.locator("#q1 [data-sum]")).to_have_text("67")
     page.keyboard.press("Enter")
     page.locator("#skip").click()
     page.locator("#q3-1-score").fill("0")

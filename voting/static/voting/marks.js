@@ -11,7 +11,7 @@
     const rules = booth.dataset;
     const isScored = rules.kind === "score";
     const isChoice = rules.kind === "choose";
-    const cells = questions.map((question) => Array.from(question.querySelectorAll(".marks, .score[data-name]")));
+    const cells = questions.map((question) => Array.from(question.querySelectorAll(".marks:not(.same), .score[data-name]")));
     const all = [].concat(...cells);
     const input = (cell) => cell.querySelector("input");
     const checked = (cell) => cell.querySelector("input:checked");

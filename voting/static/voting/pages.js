@@ -7,7 +7,8 @@
   // `complain(mistake)` shows what cannot be cast; `finish()` leads to the review
   window.ballotPages = ({ form, questions, marks, complain, finish }) => {
     const [pager, previous, next, skip] = ["pager", "previous", "next", "skip"].map((id) => document.getElementById(id));
-    const extras = [pager, ...form.querySelectorAll(".for-all, .sum")];
+    const extras = [pager, ...form.querySelectorAll("[data-extra]")];
+    const replaced = form.querySelectorAll(".cast > button, .cast > p");
     let current = Math.max(0, questions.findIndex((_question, index) => marks.isOpen(index)));
     let hasSeenAll = false; // who comes from the review to change one subject returns to it
     const isLast = () => hasSeenAll || current === questions.length - 1;
@@ -15,19 +16,18 @@
     function draw() {
       if (pager.hidden) return;
       const left = marks.empty(current).length;
-      const sum = questions[current].querySelector(".sum b");
+      const sum = questions[current].querySelector("[data-sum]");
       questions.forEach((question, index) => { question.hidden = index !== current; });
       next.textContent = left ? next.dataset.left.replace("{n}", left) : next.dataset[isLast() ? "last" : "next"];
       next.classList.toggle("primary", !left);
       previous.disabled = !current;
       skip.disabled = !left;
-      if (sum) sum.textContent = left || marks.mistakeOf(current, false) ? "" : marks.total(current);
+      if (sum) sum.textContent = left || marks.mistakeOf(current, false) ? "—" : marks.total(current);
     }
 
     function show(index) {
       current = index;
       draw();
-      document.body.classList.toggle("past-first", index > 0);
       form.classList.add("moving"); // the second half of a double tap must not act on the next subject
       setTimeout(() => form.classList.remove("moving"), DOUBLE_TAP);
       questions[index].focus({ preventScroll: true });
@@ -46,7 +46,6 @@
       if (!mayLeave(true)) return;
       if (!isLast()) return show(current + 1);
       hasSeenAll = true;
-      document.body.classList.remove("past-first");
       finish();
     }
 
@@ -75,15 +74,17 @@
     next.addEventListener("click", fillOrGoOn);
     skip.addEventListener("click", goOn);
     for (const extra of extras) extra.hidden = false;
+    for (const part of replaced) part.hidden = true;
     form.classList.add("paged");
     draw();
 
     return {
       show,
       next: fillOrGoOn,
-      clear: () => { for (const sum of form.querySelectorAll(".sum b")) sum.textContent = ""; },
+      clear: () => { for (const sum of form.querySelectorAll("[data-sum]")) sum.textContent = ""; },
       stop: () => {
         for (const extra of extras) extra.hidden = true;
+        for (const part of replaced) part.hidden = false;
         for (const question of questions) question.hidden = false;
         form.classList.remove("paged");
       },

@@ -22,7 +22,7 @@ PIP_EXACTLY := --disable-pip-version-check --require-hashes --no-deps
 PARTS ?= runtime servers develop
 REQUIREMENTS := $(PARTS:%=requirements/%.txt)
 
-.PHONY: setup assets run wheelhouse folder windows test tools lint types contracts migrations test-sqlite test-services e2e journeys quick faults server bench screenshots
+.PHONY: webkit setup assets run wheelhouse folder windows test tools lint types contracts migrations test-sqlite test-services e2e journeys quick faults server bench screenshots
 
 setup: .venv/.ready assets
 .venv/.ready: $(REQUIREMENTS)
@@ -94,6 +94,8 @@ test-services: setup  # every test to which the database or the broker could mak
 	$(PY) -m tests.with_services $(PYTEST) --ignore=tests/e2e -m "not once and not faults"
 e2e: setup
 	$(PYTEST) -m e2e tests/e2e
+webkit: setup  # casts a ballot in WebKitGTK; wants webkit2gtk-driver, xvfb and xauth
+	xvfb-run --auto-servernum $(PY) -m pytest tests/webkit_ballot.py
 journeys: e2e  # its name in the first release
 
 screenshots: setup  # pictures of the documentation, into docs/pictures/

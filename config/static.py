@@ -1,6 +1,6 @@
 """Which static files are served, and under which names."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -9,6 +9,8 @@ from django.conf import settings
 from django.contrib.staticfiles.finders import AppDirectoriesFinder, BaseFinder
 from django.core.files.storage import FileSystemStorage
 from whitenoise.storage import CompressedManifestStaticFilesStorage
+
+from config.old_browsers import for_old_browsers
 
 UNUSED = {"viewflow"}  # 77 MB of an interface that is replaced; its stray files break the manifest
 # in the order of the cascade
@@ -27,6 +29,30 @@ class OwnFilesFinder(AppDirectoriesFinder):
         self.apps = [name for name in self.apps if name.split(".")[0] not in UNUSED]
         self.storages = {name: self.storages[name] for name in self.apps if name in self.storages}
 
+    def find_in_app(self, app: str, path: str) -> str | None:
+        source = super().find_in_app(app, path)
+        return _served(path, [Path(source)]).path(path) if source and path.endswith(".css") else source
+
+    def list(self, ignore_patterns: Iterable[str] | None) -> Iterator[tuple[str, Any]]:
+        for path, storage in super().list(ignore_patterns):
+            yield path, _served(path, [Path(storage.path(path))]) if path.endswith(".css") else storage
+
+
+@cache
+def _rewritten(css: str) -> bytes:
+    return for_old_browsers(css).encode()
+
+
+def _served(path: str, sources: Iterable[Path]) -> FileSystemStorage:
+    """The storage in which `path` holds these style sheets, rewritten for old browsers."""
+    content = b"\n".join(_rewritten(source.read_text(encoding="utf-8")) for source in sources)
+    storage = FileSystemStorage(Path(settings.STATIC_ROOT) / "joined")
+    file = Path(storage.path(path))
+    if not file.exists() or file.read_bytes() != content:
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_bytes(content)
+    return storage
+
 
 class JoinedStylesFinder(BaseFinder):
     """The sheets of all components as one file, so that a page asks for one instead of sixteen."""
@@ -42,13 +68,7 @@ class JoinedStylesFinder(BaseFinder):
 
     def _joined(self) -> FileSystemStorage:
         parts = Path(__file__).parent / "static" / "config" / "ui"
-        joined = b"\n".join((parts / f"{name}.css").read_bytes() for name in STYLES)
-        storage = FileSystemStorage(Path(settings.STATIC_ROOT) / "joined")
-        file = Path(storage.path(ALL_STYLES))
-        if not file.exists() or file.read_bytes() != joined:
-            file.parent.mkdir(parents=True, exist_ok=True)
-            file.write_bytes(joined)
-        return storage
+        return _served(ALL_STYLES, [parts / f"{name}.css" for name in STYLES])
 
 
 class HashedFiles(CompressedManifestStaticFilesStorage):  # type: ignore[misc]  # the library has no types

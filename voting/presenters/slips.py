@@ -32,7 +32,7 @@ def slip_wording(poll: Poll, *, trial: bool = False) -> Wording:
         title=poll.title,
         lead=_("Scan with your phone to vote"),
         steps=(
-            _("1. Scan the code. WeChat works too."),
+            _("1. Scan with the camera or a browser."),
             _("2. Choose a grade for each name, check and submit."),
             _("3. One slip, one ballot. No one can trace it to you."),
         ),

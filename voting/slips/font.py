@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-SOURCE = Path(__file__).parent / "fonts" / "NotoSansCJKsc-GB2312.otf"
+SOURCE = Path(__file__).parent / "fonts" / "NotoSansCJKsc-GBK.otf"
 UNKNOWN = "〓"  # printed for characters that the font lacks
 EM = 1000
 

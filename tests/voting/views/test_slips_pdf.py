@@ -10,6 +10,7 @@ import pytest
 import segno
 from django.test import Client
 from django.utils import translation
+from fontTools.ttLib import TTFont
 from pytest_django import Settings
 
 from tests.voting.hall import ORGANISER, Hall
@@ -17,7 +18,7 @@ from voting.actions.print_slips import print_slips
 from voting.codes import grouped, new_secret
 from voting.models import Credential, Poll
 from voting.presenters.slips import address_errors, slip_wording
-from voting.slips.font import glyphs_for
+from voting.slips.font import SOURCE, glyphs_for
 from voting.slips.qr import MASK, codes_for
 from voting.slips.sheet import TEXT_BOTTOM, TEXT_LEFT, Wording, _text_beside_qr, stream
 from voting.views.slips import _stream_or_void
@@ -140,3 +141,12 @@ def test_on_a_server_of_many_halls_the_typed_address_names_the_vote(
     assert f"/v/{poll.code}/" in slip_wording(poll).typing
     assert poll.title in client.get(f"/v/{poll.code.lower()}/", follow=True).text, "phones type small letters"
     assert poll.title in client.get(f"/v/{poll.code}", follow=True).text
+
+
+def test_slips_print_any_gbk_character(wording: Wording) -> None:
+    title = "硚口埇浉瀍猇鄠垟䶮𠮷"
+    assert title in read(stream(replace(wording, title=title), [new_secret()])).pages[0].extract_text()
+    codes = (bytes([row, cell]) for row in range(0x81, 0xFF) for cell in range(0x40, 0xFF))
+    gbk = {sign for code in codes for sign in code.decode("gbk", errors="ignore") if sign.isprintable()}
+    with TTFont(SOURCE, lazy=True) as font:
+        assert gbk - set(map(chr, font.getBestCmap())) == set()

@@ -22,6 +22,7 @@ from evaluation.account.signing_in import DEVICE
 from evaluation.core.audit import log_event
 from evaluation.core.qr import qr
 from evaluation.core.tables import send_excel
+from evaluation.core.wording import join_sentences
 from evaluation.roster.middleware import BY_LINK, SEEN
 from evaluation.roster.requests import MemberRequest, safe_path
 from voting.codes import grouped
@@ -73,11 +74,19 @@ def my_data(request: MemberRequest) -> HttpResponse:
     return send_excel(_("My data"), list(sheets_of(request.user)))
 
 
+def _with_clock(refusal: str) -> str:
+    """A laptop without internet has no time server, and no code fits while its clock is wrong."""
+    words = _("The system's clock shows %(time)s. If your phone differs by a minute or more, correct the wrong clock.")
+    return str(join_sentences(refusal, words % {"time": f"{timezone.localtime():%Y-%m-%d %H:%M:%S}"}))
+
+
 @require_http_methods(["GET", "POST"])
 def ask_code(request: MemberRequest) -> HttpResponse:
     def accept(*, code: str) -> None:
         if not factor.accept(request, request.user, code):
-            raise ValidationError({"code": _("This code is not valid. Wait for the next one and enter it.")})
+            raise ValidationError(
+                {"code": _with_clock(_("This code is not valid. Wait for the next one and enter it."))}
+            )
 
     then = redirect(safe_path(request, request.GET.get("next", "/")))
     return answer_form(request, accept, CodeForm(posted(request)), template="account/ask_code.html", then=then)
@@ -92,7 +101,9 @@ def second_factor(request: MemberRequest) -> HttpResponse:
     def begin(*, code: str) -> list[str]:
         if codes := factor.begin(request, request.membership, code):
             return codes
-        raise ValidationError({"code": _("Incorrect code. Scan the QR code again, then enter the latest code.")})
+        raise ValidationError(
+            {"code": _with_clock(_("Incorrect code. Scan the QR code again, then enter the latest code."))}
+        )
 
     def offer() -> dict[str, object]:
         address = factor.offered(request, request.user).config_url

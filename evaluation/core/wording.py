@@ -6,9 +6,10 @@ from contextlib import suppress
 from datetime import date, datetime
 from typing import Any
 
+from django.conf import settings
 from django.utils.formats import date_format
 from django.utils.functional import lazy
-from django.utils.translation import gettext, pgettext
+from django.utils.translation import gettext, override, pgettext
 
 Fact = str | int | date
 ISO_DAY = re.compile(r"\d{4}-\d\d-\d\d")
@@ -26,6 +27,12 @@ def format_message(text: str, facts: Mapping[str, Any]) -> str:
     if "what" in facts:
         shown["what"] = gettext(str(facts["what"])) % shown
     return gettext(text) % shown
+
+
+def stored_day(day: date) -> str:
+    """For text that is stored and later read by others: in the office's language, whichever its writer uses."""
+    with override(settings.LANGUAGE_CODE):
+        return date_format(day, "DATE_FORMAT")
 
 
 def join_words(words: Iterable[object]) -> str:

@@ -15,6 +15,7 @@ from evaluation.core.recording import (
 )
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
+from evaluation.core.wording import stored_day
 from evaluation.roster.models import Membership
 from evaluation.suggestion.actions.days import check_ahead, check_later, next_turn
 from evaluation.suggestion.actions.notifications import notify, occasion, office, signers
@@ -77,7 +78,7 @@ def ask_for_time(*, suggestion: Suggestion, by: Membership, until: date, reason:
     suggestion.longer_until = until
     suggestion.save(update_fields=["longer_until"])
     notify(suggestion, office(suggestion), ASKS_LONGER, once=occasion(suggestion, "asks"), department=_name(by))
-    return Logged(suggestion, {"words": f"{date_format(until, 'DATE_FORMAT')}：{required_reason(reason)}"})
+    return Logged(suggestion, {"words": f"{stored_day(until)}：{required_reason(reason)}"})
 
 
 @action(ANSWER)

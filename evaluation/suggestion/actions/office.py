@@ -13,7 +13,7 @@ from evaluation.core.recording import (
 )
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
-from evaluation.core.wording import join_words
+from evaluation.core.wording import join_words, stored_day
 from evaluation.duty.kinds import Kind
 from evaluation.roster.models import Department, Membership
 from evaluation.suggestion.actions.days import check_delayed, check_later
@@ -118,7 +118,7 @@ def extend(*, suggestion: Suggestion, by: Membership, until: date) -> Logged[Sug
     suggestion.save(update_fields=["extended_to", "longer_until", "missed_on"])
     people = {*signers(suggestion), *departments(suggestion)}
     notify(suggestion, people, LONGER, once=occasion(suggestion, "longer"), date=until)
-    return Logged(suggestion, {"words": date_format(until, "DATE_FORMAT")})
+    return Logged(suggestion, {"words": stored_day(until)})
 
 
 @action(CLOSE_RATING)

@@ -3,14 +3,13 @@
 from datetime import date
 from typing import TYPE_CHECKING
 
-from django.utils.formats import date_format
-
 from evaluation.cases.models import Promise
 from evaluation.cases.photos import save_photos
 from evaluation.cases.states import Outcome
 from evaluation.core.recording import backdate, happened_on
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
+from evaluation.core.wording import stored_day
 from evaluation.roster.models import Membership
 from evaluation.suggestion.actions.days import check_later, next_turn
 from evaluation.suggestion.actions.notifications import departments, notify, occasion, office, signers
@@ -47,7 +46,7 @@ def move_promise(*, suggestion: Suggestion, by: Membership, reason: str, due_on:
     promise.save(update_fields=["asked_until", "note"])
     people = {*signers(suggestion), *office(suggestion)}
     notify(suggestion, people, ASKS_POSTPONEMENT, once=occasion(suggestion, "moved"), date=due_on)
-    return Logged(suggestion, {"words": f"{date_format(due_on, 'DATE_FORMAT')}：{promise.note}"})
+    return Logged(suggestion, {"words": f"{stored_day(due_on)}：{promise.note}"})
 
 
 @action(POSTPONE)
@@ -63,7 +62,7 @@ def postpone(*, suggestion: Suggestion, by: Membership, reason: str, due_on: dat
     backdate(later, by)
     people = {*signers(suggestion), *departments(suggestion)}
     notify(suggestion, people, POSTPONED, once=f"postponed:{earlier.pk}", date=due_on)
-    words = f"{date_format(due_on, 'DATE_FORMAT')}：{earlier.note}"
+    words = f"{stored_day(due_on)}：{earlier.note}"
     return Logged(suggestion, {"words": words, "due_on": due_on.isoformat()})
 
 

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from config.background import EMBEDDED, celery_settings
 from config.databases import database, direct_database
 from config.logs import log_settings
+from config.mail import mail_settings
 from config.places import ROOT, default_data_folder
 from config.security import directory_settings, security_settings
 from config.storage import file_storage
@@ -174,9 +175,8 @@ LISTENS_ON: str = env("LISTENS_ON", default="")
 
 # Without EMAIL_URL no mail leaves, and people are listed for a call instead.
 MAIL_LEAVES = bool(env("EMAIL_URL", default=""))
-vars().update(env.email_url("EMAIL_URL", default="dummymail://"))
+vars().update(mail_settings(env))
 EMAIL_TIMEOUT = 20
-DEFAULT_FROM_EMAIL: str = env("EMAIL_FROM", default="duty@localhost")
 
 # redis://… or amqp://…; without it the queue is a folder and needs no server
 CELERY_BROKER_URL: str = env("CELERY_BROKER_URL", default=EMBEDDED)

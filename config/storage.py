@@ -6,9 +6,13 @@ from typing import Any
 from urllib.parse import unquote, urlsplit
 
 import environ
+from django.core.exceptions import ImproperlyConfigured
 from django.core.files.storage import FileSystemStorage
 
 from documents.portable import sync_folder
+
+# Alibaba OSS and Tencent COS want the bucket in the host's name. A city's own storage seldom has such names in the DNS.
+BUCKET_IN_HOST = (".aliyuncs.com", ".myqcloud.com")
 
 
 class DurableFiles(FileSystemStorage):
@@ -33,15 +37,25 @@ def file_storage(env: environ.Env) -> dict[str, Any]:
         return {"BACKEND": "config.storage.DurableFiles"}
     from botocore.config import Config  # noqa: PLC0415 - only servers have it
 
+    host, bucket = url.netloc.rpartition("@")[2], url.path.strip("/")
+    style = env("FILES_ADDRESSING", default="virtual" if url.hostname.endswith(BUCKET_IN_HOST) else "path")
+    if style not in {"path", "virtual"}:
+        message = f"FILES_ADDRESSING is {style!r}. Set it to path or virtual."
+        raise ImproperlyConfigured(message)
+    if style == "virtual" and not bucket:  # as the provider's console shows it
+        bucket, _dot, host = host.partition(".")
     options = {
         "access_key": unquote(url.username or ""),
         "secret_key": unquote(url.password or ""),
-        "endpoint_url": f"{url.scheme}://{url.netloc.rpartition('@')[2]}",
+        "endpoint_url": f"{url.scheme}://{host}",
         "region_name": env("FILES_REGION", default="us-east-1"),  # what most servers of this kind expect
-        "bucket_name": url.path.strip("/"),
+        "bucket_name": bucket,
         "file_overwrite": False,
         "client_config": Config(
-            s3={"addressing_style": "path"},  # no name in the DNS for each bucket
+            s3={"addressing_style": style},
+            # the checksums that boto3 adds by default are Amazon's; OSS and COS refuse such an upload
+            request_checksum_calculation="when_required",
+            response_checksum_validation="when_required",
             signature_version="s3v4",
             connect_timeout=2,  # seconds; by itself it waits for minutes, and pages with it
             read_timeout=20,

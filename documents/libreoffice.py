@@ -15,6 +15,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.errors import Refusal
 from documents.isolation import isolated, minimal_environment, run
 from documents.layout.fonts import fontconfig_rules
+from documents.pdf_support import OLDEST_LIBREOFFICE, has_chinese_font, libreoffice_version
 from documents.portable import end_group, start_group
 from documents.sandbox.limits import OFFICE_MEMORY, OFFICE_SECONDS
 
@@ -63,6 +64,14 @@ class ConversionFailed(Refusal):
     now = _("Use the Word file. If the template was edited, check that it still opens in Word.")
 
 
+class ChineseFontMissing(ConversionFailed):
+    """LibreOffice would print empty boxes, and report no error."""
+
+    code = "libreoffice.no_chinese_font"
+    why = _("No Chinese font is installed on this computer, so the text would be empty boxes.")
+    now = _("Use the Word file, or ask the administrator to install a Chinese font (fonts-noto-cjk).")
+
+
 def find_libreoffice() -> str | None:
     """The path of the program; None when it is not installed."""
     return shutil.which("soffice") or shutil.which("libreoffice") or next(map(str, _off_the_path()), None)
@@ -73,6 +82,20 @@ def _off_the_path() -> Iterator[Path]:
     for folder in filter(None, map(os.getenv, ("PROGRAMW6432", "PROGRAMFILES", "PROGRAMFILES(X86)"))):
         yield from Path(folder).glob("LibreOffice*/program/soffice.exe")
     yield from sorted(OPT.glob("libreoffice*/program/soffice"), reverse=True)
+
+
+def can_make_pdf() -> bool:
+    return find_libreoffice() is not None and has_chinese_font()
+
+
+def why_no_archival_pdf() -> str:
+    """What keeps this computer from making legible PDF/A, in the words of an archive; empty if nothing does."""
+    program = find_libreoffice()
+    if program is None:
+        return "未安装 LibreOffice"
+    if (libreoffice_version(program) or OLDEST_LIBREOFFICE) < OLDEST_LIBREOFFICE:
+        return "的 LibreOffice 版本过低"
+    return "" if has_chinese_font() else "未安装中文字体"
 
 
 def to_pdf(
@@ -88,6 +111,8 @@ def to_pdf(
         raise LibreOfficeMissing
     if not files:
         return []
+    if not has_chinese_font():
+        raise ChineseFontMissing
     with tempfile.TemporaryDirectory(prefix="papers-") as name:
         folder = Path(name)
         sources = [folder / f"{number:05d}.{ending}" for number in range(len(files))]

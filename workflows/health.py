@@ -12,9 +12,11 @@ from datetime import datetime, timedelta
 from functools import cache
 from http import HTTPStatus
 from pathlib import Path
+from secrets import token_hex
 from time import time
 
 from django.conf import settings
+from django.core.files.base import ContentFile
 from django.core.files.storage import FileSystemStorage, default_storage
 from django.db import DatabaseError, Error, connection
 from django.db.migrations.executor import MigrationExecutor
@@ -110,11 +112,13 @@ def further_signs(*, may_back_up: bool = False) -> Iterator[HealthCheck]:
         _("The reason is in the log. Contact the person who installed the system."),
     )
     if not isinstance(default_storage, FileSystemStorage):
-        answers = _files_answer()
+        failure = _storage_failure()
         yield HealthCheck(
             "storage",
-            answers,
-            _("File storage is working.") if answers else _("File storage is not responding."),
+            not failure,
+            _("File storage is not responding, or refuses files: %(reason)s") % {"reason": failure}
+            if failure
+            else _("File storage is working."),
             _("Contact the person who maintains it. Uploads and documents will work again as soon as it is back."),
         )
     if settings.KEY_HOLDERS:
@@ -181,12 +185,18 @@ def worth_a_notice() -> list[HealthCheck]:
     ]
 
 
-def _files_answer() -> bool:
+def _storage_failure() -> str:
+    """Why a file could not be written, read back and deleted; empty if it could."""
+    content = token_hex(8).encode()
     try:
-        default_storage.exists("health")
-    except Exception:  # noqa: BLE001 - each kind of storage has errors of its own
-        return False
-    return True
+        name = default_storage.save(f"health/{content.decode()}", ContentFile(content))
+        try:
+            with default_storage.open(name) as file:
+                return "" if file.read() == content else str(_("a file came back changed"))
+        finally:
+            default_storage.delete(name)
+    except Exception as error:  # noqa: BLE001 - each kind of storage has errors of its own
+        return str(error) or type(error).__name__
 
 
 def _silence() -> float:

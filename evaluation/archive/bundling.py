@@ -8,7 +8,7 @@ from django.core.files.base import File
 from django.utils import timezone
 
 from documents.bundle import BundleEntry, BundleMeta, IndexRow, read_index, write_bundle
-from documents.libreoffice import find_libreoffice
+from documents.libreoffice import why_no_archival_pdf
 from evaluation.archive.contents import fonds_of
 from evaluation.archive.models import Bundle, Supplement
 from evaluation.archive.queries import current_bundle
@@ -20,7 +20,7 @@ def write_to(
 ) -> None:
     """Save the row with its file, size and digest. `naming`: the fields of `BundleMeta` that name an earlier bundle."""
     log_seal = plan.congress.log_seals.last()
-    why_no_pdf = "" if find_libreoffice() else "封存时本机未安装 LibreOffice，无法生成 PDF。"
+    why_no_pdf = f"封存时本机{lack}，无法生成 PDF。" if (lack := why_no_archival_pdf()) else ""
     if plan.papers.filter(uploaded=True).exists():
         why_no_pdf += "上传的文件按原样保存，不另转 PDF。"
     meta = BundleMeta(

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 
 from documents import zipping
 from documents.bundle import safe_name
-from documents.libreoffice import find_libreoffice, to_pdf
+from documents.libreoffice import can_make_pdf, to_pdf
 from evaluation.archive.catalogue import Entry, deputies_of, of_deputy, of_meeting
 from evaluation.archive.letters import record_of
 from evaluation.meeting.models import Meeting
@@ -32,7 +32,7 @@ def make_kit(meeting: Meeting, *, progress: Progress = lambda _done, _of: None) 
     Raises ConversionFailed.
     """
     wanted = list(entries_of(meeting))
-    printed = find_libreoffice() is not None
+    printed = can_make_pdf()
     of = len(wanted) * (2 if printed else 1)
     files: list[tuple[str, bytes]] = []
     parts = []

@@ -5,7 +5,7 @@ the job up a few seconds later.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 from threading import local
 from weakref import ref
@@ -15,11 +15,19 @@ from django.utils import timezone
 
 from evaluation.core.models import Job
 
+LONGEST_REASON = 300
 _listeners: list[Callable[[Sequence[Job]], None]] = []
 
 
 class NotSent(Exception):  # noqa: N818 - an answer, not an error of the program
-    """Nothing was sent (connection or address refused): it may be tried again."""
+    """Nothing was sent (connection or address refused): it may be tried again.
+
+    `reason`: the other side's own words. `for_good`: it would refuse again. `wait`: it asks for this pause.
+    """
+
+    def __init__(self, reason: str = "", *, for_good: bool = False, wait: timedelta | None = None) -> None:
+        self.reason, self.for_good, self.wait = " ".join(str(reason).split())[:LONGEST_REASON], for_good, wait
+        super().__init__(self.reason)
 
 
 def on_enqueue(listener: Callable[[Sequence[Job]], None]) -> None:

@@ -11,7 +11,7 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
-from documents.libreoffice import find_libreoffice
+from documents.libreoffice import can_make_pdf
 from evaluation.core.transitions import allowed
 from evaluation.core.wording import join_words
 from evaluation.meeting.models import Meeting
@@ -112,7 +112,7 @@ class MeetingPage:
 
     @cached_property
     def has_pdf(self) -> bool:
-        return find_libreoffice() is not None
+        return can_make_pdf()
 
     @cached_property
     def results(self) -> list[Result]:

@@ -62,9 +62,9 @@ def finish(job: Job) -> bool:
     return bool(_claimed(job).update(state=State.DONE, finished_at=timezone.now(), error=""))
 
 
-def retry_later(job: Job, error: str) -> bool:
-    """Requeue the job with backoff."""
-    later = timezone.now() + backoff(job.attempts)
+def retry_later(job: Job, error: str, wait: timedelta | None = None) -> bool:
+    """Requeue the job with backoff, or for after `wait`."""
+    later = timezone.now() + (wait or backoff(job.attempts))
     return bool(_claimed(job).update(state=State.WAITING, claimed_at=None, due_at=later, error=error))
 
 

@@ -5,6 +5,7 @@ import logging
 from django.db import transaction
 from django.utils.translation import gettext_noop
 
+from documents.characters import printable
 from documents.disk import is_disk_full
 from documents.errors import Refusal
 from evaluation.core.models import Job
@@ -45,9 +46,8 @@ def run(job_id: int) -> bool:
         logger.warning("job %s (%s) was taken over by another worker", job.pk, job.kind)
     except Refusal as refusal:
         claim.fail(job, str(refusal))
-    except NotSent:
-        logger.warning("job %s (%s) was not sent", job.pk, job.kind)
-        _again(known, job, NOT_SENT)
+    except NotSent as answer:
+        _not_sent(known, job, answer)
     except Exception as error:
         logger.exception("job %s (%s) failed, attempt %s", job.pk, job.kind, job.attempts)
         if known.style is Style.EXTERNAL:
@@ -76,6 +76,17 @@ def _end(job: Job, ending: Ending | None) -> None:
         ending()
     if not claim.finish(job):
         raise ClaimLost
+
+
+def _not_sent(known: Runner, job: Job, answer: NotSent) -> None:
+    logger.warning("job %s (%s) was not sent: %s", job.pk, job.kind, answer.reason)
+    error = printable(f"{NOT_SENT}\n{answer.reason}").strip()
+    if answer.wait:  # a rate limit ends by itself, however often it is met
+        claim.retry_later(job, error, answer.wait)
+    elif answer.for_good:
+        claim.fail(job, error)
+    else:
+        _again(known, job, error)
 
 
 def _again(known: Runner, job: Job, error: str) -> None:

@@ -11,34 +11,34 @@ from django.utils.translation import override
 
 from evaluation.core.jobs import NotSent
 from evaluation.core.wording import format_message
+from workflows.notices.robots import ADDRESSES, SIGNED, Robot
+from workflows.notices.robots import NotConfirmed as NotConfirmed  # noqa: PLC0414 - released under this path
 
 # the services of mainland offices, and plain JSON for a gateway inside the office's network
-KINDS = frozenset({"wecombot", "dingtalk", "feishu", "json", "jsons"})
+KINDS = frozenset({*ADDRESSES, "json", "jsons"})
 ANSWERS_WITHIN = 5  # seconds
+TOKEN_AND_SECRET = re.compile(r"([\w-]+)/?(?:[?&]secret=([\w-]+))?", re.ASCII)
 
 
-class NotConfirmed(Exception):  # noqa: N818 - an answer of the outside world
-    """The robot did not confirm the message."""
-
-
-# the addresses as DingTalk and Feishu show them; a signed DingTalk robot adds &secret=SEC… to its own
-AS_SHOWN = (
-    (re.compile(r"https://oapi\.dingtalk\.com/robot/send\?access_token=(\w+)&secret=(\w+)"), r"dingtalk://\2@\1"),
-    (re.compile(r"https://oapi\.dingtalk\.com/robot/send\?access_token=(\w+)"), r"dingtalk://\1"),
-    (re.compile(r"https://open\.feishu\.cn/open-apis/bot/v2/hook/([\w-]+)/?"), r"feishu://\1"),
-)
+def with_secret(address: str, secret: str) -> str:
+    """The address as it is stored."""
+    return f"{address}{'&' if '?' in address else '?'}secret={secret}" if secret else address
 
 
 def robot(address: str) -> Any:
     """The robot behind an address as its service shows it (https://…) or as apprise writes it; None if unknown."""
-    from apprise import Apprise  # noqa: PLC0415 - it takes its time, and few offices have a robot
+    for service, beginning in ADDRESSES.items():
+        if address.startswith(beginning) and (match := TOKEN_AND_SECRET.fullmatch(address.removeprefix(beginning))):
+            token, secret = match.groups("")
+            return Robot(service, token, secret) if service in SIGNED or not secret else None
+    from apprise import Apprise  # noqa: PLC0415 - it takes its time, and few offices have a gateway
 
-    for shown, written in AS_SHOWN:
-        if match := shown.fullmatch(address):
-            address = match.expand(written)
-            break
-    found = Apprise.instantiate(address, suppress_exceptions=True)
-    return found if found is not None and _kind(found) in KINDS else None
+    known: Any = Apprise.instantiate(address, suppress_exceptions=True)
+    if known is None or (kind := _kind(known)) not in KINDS:
+        return None
+    if kind == "dingtalk":
+        return Robot(kind, known.token, known.secret or "", tuple(known.targets))
+    return Robot(kind, known.key if kind == "wecombot" else known.token) if kind in ADDRESSES else known
 
 
 def _kind(found: Any) -> str:
@@ -47,15 +47,19 @@ def _kind(found: Any) -> str:
 
 
 def send(address: str, text: str, facts: Mapping[str, Any], link: str) -> None:
-    """Send the sentence in Chinese. Raises NotSent when nobody answers there, NotConfirmed without a confirmation."""
-    found = robot(address)
-    if found is None or not answers(found):
-        raise NotSent
+    """Send the sentence in Chinese. Raises NotSent if it was refused or not reached, NotConfirmed without an answer."""
+    receiver = robot(address)
+    if receiver is None:
+        raise NotSent(for_good=True)
     with override(settings.LANGUAGE_CODE):
         body = format_message(text, facts)
     if link:
         body = f"{body}\n{settings.PUBLIC_URL}{link}"
-    if not found.notify(body=body, body_format="text"):
+    if isinstance(receiver, Robot):
+        receiver.post(body)
+    elif not answers(receiver):
+        raise NotSent
+    elif not receiver.notify(body=body, body_format="text"):
         raise NotConfirmed
 
 

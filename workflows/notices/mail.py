@@ -1,9 +1,11 @@
 """One notice as an e-mail."""
 
+import logging
 import smtplib
+from contextlib import suppress
 
 from django.conf import settings
-from django.core.mail import EmailMultiAlternatives, get_connection
+from django.core.mail import EmailMessage, EmailMultiAlternatives, get_connection
 from django.template.loader import render_to_string
 from django.utils.translation import gettext, override
 
@@ -13,7 +15,9 @@ from evaluation.core.models import Notice
 from evaluation.core.references import texts_of
 from workflows.notices.queries import roles_of
 
+logger = logging.getLogger(__name__)
 SUBJECT_LONGEST = 80
+PERMANENT = 500
 
 
 def can_send() -> bool:
@@ -45,21 +49,51 @@ def message(notice: Notice, address: str) -> EmailMultiAlternatives:
 
 
 def send(notice: Notice, address: str) -> bool:
-    """Send it. False when the server refuses the address for good.
-
-    Raises NotSent when surely nothing went out; anything else that it raises leaves that open.
-    """
+    """Send it. False when the server refuses the address for good. Raises what `hand_over` does."""
     try:
-        server = get_connection()
-        server.open()
-    except (OSError, smtplib.SMTPException) as error:
-        raise NotSent from error
-    try:
-        server.send_messages([message(notice, address)])
-    except smtplib.SMTPRecipientsRefused:
-        return False
-    except (smtplib.SMTPSenderRefused, smtplib.SMTPDataError) as error:
-        raise NotSent from error
-    finally:
-        server.close()
+        hand_over(message(notice, address))
+    except NotSent as answer:
+        if answer.for_good and isinstance(answer.__cause__, smtplib.SMTPRecipientsRefused):
+            logger.warning("notice %s was not sent: %s", notice.pk, answer.reason)
+            return False
+        raise
     return True
+
+
+def hand_over(letter: EmailMessage) -> None:
+    """Raises NotSent when surely nothing went out; anything else that it raises leaves that open."""
+    server = get_connection()
+    try:
+        try:
+            server.open()
+        except (OSError, UnicodeError) as error:  # smtplib's errors are OSErrors; it takes ASCII passwords only
+            raise _not_sent(error) from error
+        try:
+            server.send_messages([letter])
+        except (smtplib.SMTPRecipientsRefused, smtplib.SMTPResponseException) as error:
+            raise _not_sent(error) from error
+    finally:
+        with suppress(OSError):  # the answer to QUIT changes nothing
+            server.close()
+
+
+def _not_sent(error: Exception) -> NotSent:
+    """A reply of 4xx means "later", one of 5xx "never" (RFC 5321, 4.2.1)."""
+    reply: bytes | str
+    if isinstance(error, smtplib.SMTPRecipientsRefused):
+        code, reply = next(iter(error.recipients.values()))
+    elif isinstance(error, smtplib.SMTPResponseException):
+        code, reply = error.smtp_code, error.smtp_error
+    else:
+        return NotSent(f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT} {getattr(error, 'reason', error)}")
+    return NotSent(f"{code} {_decoded(reply)}", for_good=code >= PERMANENT)
+
+
+def _decoded(reply: bytes | str) -> str:
+    """NetEase and QQ reply in GBK."""
+    if isinstance(reply, str):
+        return reply
+    try:
+        return reply.decode()
+    except UnicodeDecodeError:
+        return reply.decode("gb18030", errors="replace")

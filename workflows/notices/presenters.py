@@ -63,7 +63,8 @@ class StuckLine:
     @property
     def error(self) -> str:
         """A refusal keeps its own sentences; the rest are sentences of the catalogue."""
-        return gettext(self.job.error) if self.job.error else ""
+        sentence, _newline, answer = self.job.error.partition("\n")  # the second line is another server's
+        return f"{gettext(sentence)} {answer}".strip() if sentence else ""
 
     @property
     def uncertain(self) -> bool:

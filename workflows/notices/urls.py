@@ -13,4 +13,6 @@ urlpatterns = [
     path("stuck/<int:number>/resolve/", views.resolve_job, name="resolve_job"),
     path("group-chats/", views.list_group_chats, name="list_group_chats"),
     path("group-chats/<int:number>/end/", views.end_group_chat, name="end_group_chat"),
+    path("group-chats/<int:number>/test/", views.try_group_chat, name="try_group_chat"),
+    path("settings/mail/", views.try_mail, name="try_mail"),
 ]

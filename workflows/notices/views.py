@@ -3,13 +3,14 @@
 from functools import partial
 from itertools import groupby
 
+from django.conf import settings
 from django.contrib import messages
 from django.core.paginator import Paginator
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_POST, require_safe
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms import posted
 from evaluation.core.notices import mark_read
@@ -18,8 +19,9 @@ from evaluation.core.tables import render_list
 from evaluation.core.views import answer, only_who_may
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
-from workflows.notices import actions, transitions
-from workflows.notices.forms import GroupChatForm
+from evaluation.roster.transitions import CREATE_CONGRESS
+from workflows.notices import actions, mail, transitions, trying
+from workflows.notices.forms import GroupChatForm, RecipientForm
 from workflows.notices.presenters import CallLine, NoticeLine, stuck_lines
 from workflows.notices.queries import calls_open_to, group_chats, my_notices, roles_of, stuck_work
 from workflows.notices.tables import CallsTable
@@ -125,3 +127,27 @@ def end_group_chat(request: MemberRequest, number: int) -> HttpResponse:
     chat = get_object_or_404(group_chats(request.membership), pk=number)
     actions.end_group_chat(chat=chat, by=request.membership)
     return redirect("list_group_chats")
+
+
+@require_POST
+@only_who_may(transitions.END_CHAT)
+def try_group_chat(request: MemberRequest, number: int) -> HttpResponse:
+    chat = get_object_or_404(group_chats(request.membership), pk=number)
+    trying.try_group_chat(chat=chat, by=request.membership)
+    messages.success(request, _("The bot accepted the test message. Look for it in the group chat."))
+    return redirect("list_group_chats")
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(CREATE_CONGRESS)
+def try_mail(request: MemberRequest) -> HttpResponse:
+    server = f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}" if mail.can_send() else ""
+    return answer(
+        request,
+        trying.try_mail,
+        RecipientForm(posted(request), initial={"address": request.user.email}),
+        template="notices/try_mail.html",
+        facts={"server": server, "sender": settings.DEFAULT_FROM_EMAIL},
+        message=_("The mail server accepted the test message. Look for it in the inbox and the spam folder."),
+        then=redirect("try_mail"),
+    )

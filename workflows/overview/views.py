@@ -24,6 +24,7 @@ from evaluation.single.presenters import home_card
 from workflows.definitions import flow_of
 from workflows.deployment import unfinished_deployment
 from workflows.health import further_signs, health_checks, overdue_backup
+from workflows.health_of_documents import document_signs
 from workflows.overview.chart import draw
 from workflows.overview.home import HomePage
 from workflows.overview.inbox import done_by
@@ -71,7 +72,7 @@ def my_todos(request: MemberRequest) -> HttpResponse:
 def health(request: MemberRequest) -> HttpResponse:
     """For who looks after the program; `health.HealthMiddleware` tells the same to other programs."""
     signs = [*health_checks(), *further_signs(may_back_up=backup_keeper(request.memberships) is not None)]
-    return render(request, "workflows/health.html", {"signs": signs})
+    return render(request, "workflows/health.html", {"signs": [*signs, *document_signs()]})
 
 
 READERS = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER})

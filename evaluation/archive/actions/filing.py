@@ -11,7 +11,7 @@ from django.core.files.base import ContentFile
 
 from documents.errors import Refusal
 from documents.facts import KINDS
-from documents.libreoffice import find_libreoffice, to_pdf
+from documents.libreoffice import to_pdf, why_no_archival_pdf
 from evaluation.archive.actions.destroying import delete_with_files
 from evaluation.archive.actions.destroying import destroy_material as destroy_material  # noqa: PLC0414 - released here
 from evaluation.archive.catalogue import Entry, entries
@@ -86,7 +86,7 @@ def file_papers(
 
     Each paper is kept in a transaction of its own, so it can be stopped and started again.
     """
-    with_pdf = pdf and find_libreoffice() is not None
+    with_pdf = pdf and not why_no_archival_pdf()
     wanted = [entry for entry in entries(plan) if KINDS[entry.kind].filed]
     of = len(wanted) * (2 if with_pdf else 1)
     papers = file_drafts(plan, wanted, by, lambda done: progress(done, of))
@@ -156,6 +156,8 @@ def _file_draft(plan: Plan, entry: Entry, known: dict[tuple[str, str], str], by:
 
 def file_pdfs(plan: Plan, papers: Iterable[Paper], by: Membership, progress: Callable[[int], object]) -> list[Paper]:
     """A PDF beside each generated Word file that has none; what LibreOffice cannot convert stays without."""
+    if why_no_archival_pdf():
+        return []
     last = {(paper.kind, paper.file_name): paper for paper in papers if not paper.uploaded}
     lacking = [paper for paper in last.values() if paper.file_name.endswith(".docx") and not _has_pdf(paper, last)]
     pdfs: list[Paper] = []

@@ -12,7 +12,7 @@ from django.views.decorators.http import require_POST, require_safe
 from documents.downloads import download
 from documents.facts import KINDS
 from documents.finals import media_type
-from documents.libreoffice import find_libreoffice
+from documents.libreoffice import can_make_pdf
 from evaluation.archive import actions
 from evaluation.archive.catalogue import Entry, deputies_of, of_deputy, of_meeting, of_plan
 from evaluation.archive.comparing import is_doubtful
@@ -120,7 +120,7 @@ def _facts(by: Membership, plan: Plan, entries: Iterable[Entry]) -> dict[str, ob
     return {
         "plan": plan,
         "folders": folders,
-        "pdf": find_libreoffice() is not None,
+        "pdf": can_make_pdf(),
         "uploads": uploads,
         "doubted_templates": doubted_templates(plan.congress, {row.paper.kind for row in rows}) if uploads else [],
     }

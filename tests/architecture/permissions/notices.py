@@ -26,6 +26,9 @@ list_group_chats   GET    200     404    404    404    404   404     404    404 
 list_group_chats   POST   409     404    404    404    404   404     404    404    409   | 409    404   409    | in
 list_file          GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 save_list_file     GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
+try_mail           GET    404     404    404    404    404   404     404    404    200   | 404    404   404    | in
+try_mail           POST   404     404    404    404    404   404     404    404    422   | 404    404   404    | in
+try_group_chat     POST   409     404    404    404    404   404     404    404    409   | 404    404   404    | in
 end_group_chat     POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
 """
 
@@ -37,7 +40,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     call = Call.objects.create(notice=notice)
     job = jobs.enqueue(kind="notice.mail", key="mail", congress_id=people.town.pk, facts={"notice": notice.pk})
     Job.objects.filter(pk=job.pk).update(state=Job.State.FAILED)
-    chat = GroupChat.objects.create(congress=people.town, name="工作群", address="json://127.0.0.1")
+    chat = GroupChat.objects.create(congress=people.town, name="工作群", address="")  # no robot: nothing is sent
     name = default_storage.save("lists/x.xlsx", ContentFile(b"PK"))
     facts: dict[str, str | int | bool | None] = {"by": people.insider.pk, "title": "述职报告", "file": name}
     wanted = {"number": jobs.enqueue(kind=MAKE_LIST, key="list", congress_id=people.town.pk, facts=facts).pk}
@@ -48,6 +51,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         "make_call": {"number": call.pk},
         "send_again": {"number": job.pk},
         "resolve_job": {"number": job.pk},
+        "try_group_chat": {"number": chat.pk},
         "end_group_chat": {"number": chat.pk},
     }
 

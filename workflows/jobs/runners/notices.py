@@ -4,12 +4,13 @@ from datetime import timedelta
 from typing import Any
 
 from django.db.models import QuerySet
+from django.db.models.functions import Now
 from django.urls import reverse
 from django.utils import timezone, translation
 from django.utils.translation import gettext_noop
 
 from evaluation.core import jobs
-from evaluation.core.models import Call, GroupChat, Notice
+from evaluation.core.models import Call, GroupChat, Job, Notice
 from evaluation.core.notices import announce
 from evaluation.roster.models import Deputy, Membership
 from evaluation.roster.states import Role
@@ -20,6 +21,9 @@ from workflows.jobs.work import Work
 from workflows.notices import group_chat, mail
 
 UNWELL = gettext_noop("The system needs attention. %(problem)s %(remedy)s")
+SENDING_ATTEMPTS = 7  # over two hours: a mail provider's quota lasts 15 minutes or an hour
+MESSAGES_A_MINUTE = 18  # to one robot. WeCom and DingTalk take 20; the rest is left for test messages
+A_MINUTE = timedelta(minutes=1)
 
 
 @runner("notices.deliver", bulk=True)
@@ -59,14 +63,21 @@ def _list_for_a_call(notice: Notice, deputy: Deputy | None) -> None:
     Call.objects.get_or_create(notice=notice, defaults={"phone": phone})
 
 
-@runner("notice.mail", style=Style.EXTERNAL)
+@runner("notice.mail", style=Style.EXTERNAL, attempts=SENDING_ATTEMPTS)
 def send_mail(work: Work) -> Ending:
+    """Whoever the mail will not reach is listed for a call."""
     notice = Notice.objects.select_related("user", "congress").filter(pk=work.facts["notice"]).first()
-    # a notification goes with an entry that was taken back
-    if notice is None or mail.send(notice, work.facts["to"]):
+    if notice is None:  # a notification goes with an entry that was taken back
         return lambda: None
     deputy = _deputies(Notice.objects.filter(pk=notice.pk)).get(notice.user_id)
-    return lambda: _list_for_a_call(notice, deputy)  # the address is refused for good
+    try:
+        is_sent = mail.send(notice, work.facts["to"])
+    except jobs.NotSent as answer:
+        is_last = answer.for_good or work.job.attempts >= SENDING_ATTEMPTS
+        if is_last and notice.user_id not in _office(notice.congress_id):
+            _list_for_a_call(notice, deputy)
+        raise
+    return lambda: is_sent or _list_for_a_call(notice, deputy)
 
 
 @runner("notices.to_groups")
@@ -79,10 +90,13 @@ def to_groups(work: Work) -> None:
         )  # fmt: skip
 
 
-@runner("notice.group", style=Style.EXTERNAL)
+@runner("notice.group", style=Style.EXTERNAL, attempts=SENDING_ATTEMPTS)
 def send_to_group(work: Work) -> None:
     facts = {name.removeprefix("fact."): fact for name, fact in work.facts.items() if name.startswith("fact.")}
     chat = GroupChat.objects.get(pk=work.facts["chat"])
+    lately = Job.objects.filter(kind="notice.group", facts__chat=chat.pk, claimed_at__gt=Now() - A_MINUTE)
+    if lately.count() > MESSAGES_A_MINUTE:  # this one included
+        raise jobs.NotSent(wait=A_MINUTE)
     group_chat.send(chat.address, work.facts["text"], facts, work.facts["link"])
 
 

@@ -1,0 +1,43 @@
+"""Test messages. They are sent at once, so that whoever sets a service up reads its answer."""
+
+from collections.abc import Callable
+from functools import partial
+from http.client import HTTPException
+
+from django.conf import settings
+from django.core.mail import EmailMessage
+from django.utils.translation import gettext, gettext_noop
+
+from evaluation.core.audit import log_event
+from evaluation.core.jobs import NotSent
+from evaluation.core.models import GroupChat
+from evaluation.roster.models import Membership
+from workflows.notices import group_chat, mail
+from workflows.notices.errors import BotTestFailed, MailTestFailed, NoMailServer, Unconfirmed
+
+TEXT = gettext_noop("This is a test message from %(office)s. You do not need to do anything.")
+
+
+def try_mail(*, address: str, by: Membership) -> None:
+    """Raises NoMailServer, MailTestFailed, Unconfirmed."""
+    if not mail.can_send():
+        raise NoMailServer
+    text = gettext(TEXT) % {"office": by.congress}
+    letter = EmailMessage(gettext("Test message"), f"{text}\n{settings.PUBLIC_URL}", to=[address])
+    _try(partial(mail.hand_over, letter), MailTestFailed)
+    log_event(by, "notices.try_mail", by.congress)
+
+
+def try_group_chat(*, chat: GroupChat, by: Membership) -> None:
+    """Raises BotTestFailed, Unconfirmed."""
+    _try(partial(group_chat.send, chat.address, TEXT, {"office": str(chat.congress)}, ""), BotTestFailed)
+    log_event(by, "notices.try_group_chat", chat, name=chat.name)
+
+
+def _try(send: Callable[[], object], failure: type[MailTestFailed | BotTestFailed]) -> None:
+    try:
+        send()
+    except NotSent as error:
+        raise failure(reason=error.reason or gettext("no connection")) from error
+    except (group_chat.NotConfirmed, OSError, HTTPException) as error:
+        raise Unconfirmed from error

@@ -55,6 +55,7 @@ INSTALLED_APPS = [
     "evaluation.library",
     "evaluation.holiday",
     "evaluation.single",
+    "evaluation.review",
     "evaluation.result",
     "evaluation.meeting",
     "evaluation.opinion",
@@ -109,6 +110,7 @@ MIDDLEWARE = [
     "axes.middleware.AxesMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
+    "evaluation.review.middleware.SubjectWords",
     "config.middleware.Refusals",
     "evaluation.core.per_page.middleware",
 ]

@@ -41,6 +41,7 @@ pages: list[URLPattern | URLResolver] = [
     path("", include("evaluation.meeting.urls")),
     path("", include("evaluation.result.urls")),
     path("", include("evaluation.single.urls")),
+    path("", include("evaluation.review.urls")),
     path("", include("workflows.notices.urls")),
     path("", include("workflows.jobs.urls")),
     path("", include("evaluation.public.urls")),

@@ -10,6 +10,7 @@ import zipfile
 from documents.facts import KINDS, Paper, kind_of
 from documents.layout.properties import title_in
 from documents.templates import Template, default_template
+from documents.vocabulary import NAME_OF_PAPER, reword
 
 NAMES: dict[str, str] = {key: kind.name for key, kind in KINDS.items()}
 _INVALID_IN_NAMES = re.compile(r'[\x00-\x1f<>:"/\\|?*\ud800-\udfff]')
@@ -18,13 +19,13 @@ _MAX_NAME = 60
 
 def render(paper: Paper, template: Template | None = None) -> bytes:
     """The Word file (.docx) of a paper. The same facts and template give the same bytes."""
-    return (template or default_template(kind_of(paper))).fill(paper)
+    return (template or default_template(kind_of(paper), paper.subjects)).fill(paper)
 
 
 def file_name(paper: Paper) -> str:
     """For example 反馈意见书（沈望舒）.docx."""
     about = _INVALID_IN_NAMES.sub("", paper.about)[:_MAX_NAME]
-    return NAMES[kind_of(paper)] + (f"（{about}）" if about else "") + ".docx"
+    return reword(NAMES[kind_of(paper)], paper.subjects, NAME_OF_PAPER) + (f"（{about}）" if about else "") + ".docx"
 
 
 def title_of(word: bytes) -> str:

@@ -41,6 +41,10 @@ LIST = frozenset(
 )
 # actions after which the process may belong further on or further back
 ANEW = frozenset({"plan.add_step", "plan.record_paper_stages", "plan.remove_assessment", "result.correct_tally"})
+OF_A_FURTHER_RATING = frozenset(
+    {*WHOLE_MEETING, *LIST, *ANEW, "plan.publish_plan", "plan.cancel_plan", "result.record_tally"}
+    | {"result.feed_back", "result.take_back_feedback"}
+)
 
 
 def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
@@ -52,6 +56,20 @@ def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
     for plan, subjects in _subjects(action, targets).items():
         if plan.state != PlanState.DRAFT:
             _follow(plan, subjects, by, action, targets[0])
+            if plan.is_single_meeting and plan.copied_from_id and action in OF_A_FURTHER_RATING:
+                _follow_review(plan, by, action)
+
+
+def _follow_review(further: Plan, by: Membership, action: str) -> None:
+    """The review waits for this single meeting, which rates some of its subjects again."""
+    review = Plan.objects.get(pk=further.copied_from_id or 0)
+    if review.state != PlanState.RUNNING:
+        return
+    todos.refresh(Assessment, review.assessments.values_list("pk", flat=True))
+    if action in {"plan.publish_plan", "result.correct_tally"}:  # it may have gone on to its archive
+        start_anew(review)
+    advance(review, by)
+    todos.refresh(Plan, [review.pk])
 
 
 def _follow(plan: Plan, subjects: Rounds, by: Membership, action: str, target: Model) -> None:

@@ -12,6 +12,7 @@ from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 from django.utils.translation import get_language, pgettext_lazy
 
+from documents.vocabulary import DEPUTY, speaking_of
 from evaluation.core.site_map import BESIDE_NAME, EVALUATION, MenuArea, menu_entries
 from evaluation.plan.queries import A_YEAR, stages_never_used
 from evaluation.roster.audiences import EVERYBODY, LEADERS, OFFICE  # noqa: F401 - an earlier release had them here
@@ -88,7 +89,7 @@ def _for_meetings(*, is_short: bool) -> list[tuple[Promise, tuple[Line, ...]]]:
     """
     place = _AREAS.index(EVALUATION)
     label, lines = TABLE[place]
-    plans = tuple(line for line in lines if line[0] == "list_plans")
+    plans = tuple(line for line in lines if line[0] in {"list_plans", "list_reviews"})
     own = tuple(line for line in lines if line not in plans)
     if not is_short:
         return [*TABLE[:place], (label, own + plans), *TABLE[place + 1 :]]
@@ -97,6 +98,7 @@ def _for_meetings(*, is_short: bool) -> list[tuple[Promise, tuple[Line, ...]]]:
 
 
 @lru_cache(maxsize=1024)
+@speaking_of(DEPUTY)  # the same on the pages of every plan
 def _menu(role: str, unused: frozenset[str], path: str, _language: str | None, *, is_short: bool = False) -> Menu:
     def items(lines: tuple[Line, ...]) -> Items[MenuItem]:
         return Items(

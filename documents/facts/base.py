@@ -11,6 +11,7 @@ from functools import cache
 from typing import Annotated, Any, get_args, get_origin, get_type_hints
 
 from documents.moved import former_arguments
+from documents.vocabulary import DEPUTY
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,6 +74,7 @@ class Round(Office):
     )
     has_plan: Annotated[bool, P("有实施方案", "there is a plan for the year; otherwise it is a single meeting")] = True
     channels: Annotated[str, P("征求意见方式", "how opinions are collected (走访、座谈)")] = "走访、座谈"
+    subjects: str = DEPUTY  # chooses the vocabulary
     in_groups: bool = True  # those who report belong to deputies' groups
 
     @property
@@ -124,6 +126,11 @@ class Paper:
     def about(self) -> str:
         """The deputy, for the file name; empty for papers about the whole round."""
         return ""
+
+    @property
+    def subjects(self) -> str:
+        """What is evaluated, which chooses the vocabulary."""
+        return self.round.subjects if isinstance(self.round, Round) else DEPUTY
 
     @property
     def under_seal(self) -> bool:

@@ -6,6 +6,7 @@ import segno
 
 from documents.pictures.drawing import GILT, GOLD, HALL, INK, PAGE, RED, SOFT, Drawing, width_of
 from documents.pictures.tally import draw_mark
+from documents.vocabulary import DEPUTY, reword
 
 WHITE = "#fff"
 MIDDLE, EDGE = 105, 14  # mm
@@ -25,6 +26,7 @@ class Poster:
     phone: str = ""
     over: bool = False
     asked: tuple[str, str] = ("代表做得怎么样？", "有什么事要他们办？")
+    subjects: str = DEPUTY
 
 
 def draw_poster(poster: Poster) -> str:
@@ -41,7 +43,7 @@ def draw_poster(poster: Poster) -> str:
     page.text(MIDDLE, 78, poster.about, size, anchor="middle", colour=WHITE)
     page.rect(MIDDLE, 114, 0.3, 131, GOLD)
     for middle, title, address, lines in (
-        (56.5, "说一说", poster.opinion_url, poster.asked),
+        (56.5, "说一说", poster.opinion_url, tuple(reword(line, poster.subjects) for line in poster.asked)),
         (153.5, "查结果", poster.look_up, ("说过的事办到哪一步？", "扫码，输入查询码")),
     ):
         page.text(middle, 130, title, 17, bold=True, song=True, anchor="middle")
@@ -54,7 +56,11 @@ def draw_poster(poster: Poster) -> str:
 
 def _foot(page: Drawing, poster: Poster) -> None:
     page.line(EDGE, 257, PAGE[0] - EDGE, INK, 0.8)
-    words = f"不用留姓名。{poster.until}前说的，都会送到代表手里。" if poster.until else "不用留姓名，也不用留电话。"
+    words = (
+        reword(f"不用留姓名。{poster.until}前说的，都会送到代表手里。", poster.subjects)
+        if poster.until
+        else "不用留姓名，也不用留电话。"
+    )
     if poster.over:
         words = "本次征求意见已经结束，左边的码不再接收意见。"
     page.text(MIDDLE, 269, words, 6, bold=poster.over, anchor="middle", colour=RED if poster.over else INK)

@@ -21,6 +21,7 @@ from documents.templates.nodes import Frame, NodeList, render_nodes
 from documents.templates.required import find_missing
 from documents.templates.special_paragraphs import style_ids
 from documents.templates.upload import MAIN, parse_xml, read_parts
+from documents.vocabulary import DEPUTY
 from documents.wording import wording
 
 __all__ = [
@@ -86,8 +87,10 @@ def default_file(kind: str) -> bytes:
 
 
 @cache
-def default_template(kind: str) -> Template:
-    return compile_template(kind, default_file(kind))
+def default_template(kind: str, subjects: str = DEPUTY) -> Template:
+    if subjects == DEPUTY:
+        return compile_template(kind, default_file(kind))
+    return compile_template(kind, build_word_file(wording(kind, subjects)))
 
 
 def find_errors(kind: str, data: bytes) -> list[TemplateError]:

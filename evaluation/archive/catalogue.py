@@ -7,6 +7,7 @@ from functools import partial
 from django.db.models import QuerySet
 
 from documents.facts import IssuingNotice, Paper
+from documents.vocabulary import speaking_of
 from evaluation.archive.papers import presidium_report, published_results, result_bulletin
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState
@@ -49,7 +50,15 @@ def meetings_of(plan: Plan) -> QuerySet[Meeting]:
 def of_plan(plan: Plan) -> Iterator[Entry]:
     """The papers about the year as a whole."""
     for entry in plan_papers.papers(plan):
-        yield replace(entry, facts=partial(_covering, plan, entry)) if entry.kind == "issuing_notice" else entry
+        covering = partial(_covering, plan, entry) if entry.kind == "issuing_notice" else entry.facts
+        yield _worded(plan, replace(entry, facts=covering))
+
+
+def _worded(plan: Plan, entry: Entry) -> Entry:
+    """In the words for the plan's subjects, also where no page asks for it."""
+    if plan.is_about_deputies:
+        return entry
+    return replace(entry, subjects=plan.subjects, facts=speaking_of(plan.subjects)(partial(entry.facts)))
 
 
 def _covering(plan: Plan, notice: Entry) -> Paper:
@@ -69,7 +78,9 @@ def of_deputy(assessment: Assessment) -> Iterator[Entry]:
         return
     name = assessment.subject.name
     for kind, make, suffix in offers:
-        yield Entry(f"{kind}-{assessment.code}{suffix}", kind, name, make, assessment=assessment)
+        yield _worded(
+            assessment.plan, Entry(f"{kind}-{assessment.code}{suffix}", kind, name, make, assessment=assessment)
+        )
 
 
 def meeting_name(meeting: Meeting) -> str:
@@ -84,7 +95,9 @@ def of_meeting(meeting: Meeting) -> Iterator[Entry]:
     """The papers of one meeting that can be made now: the kit before, the sheets of the count after."""
     name = meeting_name(meeting)
     for kind, make, suffix in meeting_papers.papers(meeting):
-        yield Entry(f"{kind}-{meeting.code}{suffix}", kind, name, make, meeting_code=meeting.code)
+        yield _worded(
+            meeting.plan, Entry(f"{kind}-{meeting.code}{suffix}", kind, name, make, meeting_code=meeting.code)
+        )
 
 
 def find(plan: Plan, key: str) -> Entry | None:

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
+from django.db.models import Q, QuerySet
 from django.utils.timezone import localdate
 
 from documents.bundle import BundleEntry, Folder, IndexRow, archive_code, safe_name
@@ -39,19 +40,24 @@ BY_THE_DEPUTY = OF_ITEMS | {"duty_report"}
 FROM_PAPER = "据代录内容生成，非本人原件"
 PHOTOS = (".jpg", ".png", ".bmp", ".webp", ".heic")  # one page each
 MAY_BECOME_JPEG = (".webp", ".heic")  # by losing their position
-BODY = "RD"  # 机构代码 in a 档号; a single meeting adds H and its number in the year, a supplement B and its own
+BODY = "RD"  # 机构代码 in a 档号; a single meeting adds H and its number, a review P, a supplement B and its own
 
 
 def papers(plan: Plan) -> list[Paper]:
     """Kept papers in the order of the year; of several makings of one paper the last counts."""
     last = {(paper.kind, paper.file_name): paper for paper in filed_papers(plan)}
-    kinds, meetings = list(KINDS), ["", *plan.meetings.order_by("starts_at", "pk").values_list("code", flat=True)]
+    kinds, meetings = list(KINDS), ["", *_meetings(plan).order_by("starts_at", "pk").values_list("code", flat=True)]
 
     def sort_key(paper: Paper) -> tuple[int, int, int, str]:
         order = paper.assessment.order if paper.assessment else 0
         return kinds.index(paper.kind), order, meetings.index(paper.meeting_code), paper.file_name
 
     return sorted(_of_record(list(last.values())), key=sort_key)
+
+
+def _meetings(plan: Plan) -> QuerySet[Meeting]:
+    """With the further ratings of a review."""
+    return Meeting.objects.filter(Q(plan=plan) | Q(plan__in=plan.copies.single_meetings()))
 
 
 def _of_record(filed: list[Paper]) -> Iterator[Paper]:
@@ -122,7 +128,7 @@ def _content(paper: Paper) -> Callable[[], Iterable[bytes]]:
 
 def polls(plan: Plan) -> Iterator[Poll]:
     """The certified votes of the plan's meetings."""
-    codes = Meeting.objects.filter(plan=plan).exclude(poll_code="").values_list("poll_code", flat=True)
+    codes = _meetings(plan).exclude(poll_code="").values_list("poll_code", flat=True)
     yield from Poll.objects.filter(code__in=list(codes), state__in=SIGNED).order_by("code")
 
 
@@ -138,11 +144,11 @@ def supplement_rows(
 
 
 def _body(plan: Plan) -> str:
-    """A year may hold several single meetings beside its plan, and no two papers share a 档号."""
-    if not plan.is_single_meeting:
+    """A year may hold several single meetings and reviews beside its plan, and no two papers share a 档号."""
+    if plan.is_year:
         return BODY
-    so_far = Plan.objects.single_meetings().filter(congress=plan.congress_id, year=plan.year, pk__lte=plan.pk)
-    return f"{BODY}H{so_far.count()}"
+    so_far = Plan.objects.filter(process=plan.process, congress=plan.congress_id, year=plan.year, pk__lte=plan.pk)
+    return f"{BODY}{'P' if plan.is_review else 'H'}{so_far.count()}"
 
 
 def _numbered(plan: Plan, filed: Sequence[Paper], attached: Sequence[Attachment], body: str) -> Iterator[IndexRow]:

@@ -93,7 +93,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
 
 def _reporting_again(plan: Plan, results: QuerySet[Result]) -> tuple[str, ...]:
     rules = rules_of(plan)
-    if "report_again" not in rules.after_poor:
+    if "report_again" not in rules.after_poor or not plan.is_about_deputies:
         return ()
     seated = results.filter(not_ended(mandate="assessment__mandate")).order_by("assessment__order", "pk")
     rated = seated.select_related("assessment__mandate__deputy").prefetch_related("grades")

@@ -12,6 +12,7 @@ from documents.templates import InvalidTemplate, Template
 from documents.templates.finished import Doubt, doubt_of, has_few_placeholders
 from documents.templates.required import find_missing
 from documents.templates.sandboxed import open_template
+from documents.vocabulary import DEPUTY
 from evaluation.archive.errors import NAMES_DEPUTIES, FinishedPaper
 from evaluation.archive.models import OwnTemplate
 from evaluation.core.wording import join_words
@@ -40,7 +41,7 @@ def render_own(congress: Congress, paper: Paper) -> bytes:
     kind = kind_of(paper)
     own = OwnTemplate.objects.filter(congress=congress, kind=kind, given_up_at=None)
     last = own.order_by("pk").values_list("pk", "uploaded_at").last()
-    if last is None:
+    if last is None or paper.subjects != DEPUTY:  # an office words its templates for deputies
         return render(paper)
     template, text = _compiled(*last)
     doubt = _doubt(congress, template, text) if has_few_placeholders(template) else None

@@ -48,7 +48,7 @@ def missing_from(meeting: Meeting) -> list[Invitee]:
 
 def reporting(meeting: Meeting) -> list[Invitee]:
     """Who is on the agenda, in its order."""
-    return [_reporter(agenda_item.assessment) for agenda_item in agenda_of(meeting)]
+    return [_reporter(agenda_item.assessment) for agenda_item in agenda_of(meeting) if agenda_item.subject.attends]
 
 
 def _reporter(assessment: Assessment) -> Invitee:

@@ -23,6 +23,7 @@ from documents.facts import (
     Totals,
     ZeroReport,
 )
+from documents.vocabulary import reword
 from evaluation.meeting.models import Meeting, line_of, on_agenda
 from evaluation.meeting.presenters.officers import SCRUTINY, officers_of, signers
 from evaluation.meeting.presenters.outcome import outcomes_of
@@ -101,7 +102,7 @@ def deputies_note(meeting: Meeting) -> str:
 def _agenda(meeting: Meeting) -> tuple[str, ...]:
     rules = rules_of(meeting)
     outcome = "宣布测评结果" if rules.announce == "on_the_spot" else "说明测评结果会后反馈"
-    items = [SEQUENCE_WORDS[part] for part in rules.sequence]
+    items = [reword(SEQUENCE_WORDS[part], meeting.plan.subjects) for part in rules.sequence]
     at = items.index(SEQUENCE_WORDS["vote"]) + 1 if SEQUENCE_WORDS["vote"] in items else len(items)
     return ("清点到会人数，通过监票人、计票人", *items[:at], outcome, *items[at:])
 
@@ -131,10 +132,11 @@ def _has_groups(meeting: Meeting) -> bool:
 
 def _addressee(meeting: Meeting, facts: Round) -> str:
     """Everybody whom the notice asks for something."""
+    rated = reword("各述职代表", facts.subjects)
     if not facts.by_committee:
         groups = "各代表小组，" if _has_groups(meeting) else ""
-        return (f"{meeting.group.name}，" if meeting.group else groups) + "各选民代表、各述职代表"
-    return f"{facts.organiser}各组成人员，各述职代表" + ("，各列席单位" if guests_words(meeting) else "")
+        return (f"{meeting.group.name}，" if meeting.group else groups) + f"各选民代表、{rated}"
+    return f"{facts.organiser}各组成人员，{rated}" + ("，各列席单位" if guests_words(meeting) else "")
 
 
 def agenda(meeting: Meeting) -> Agenda:

@@ -3,6 +3,7 @@
 from typing import Any
 
 from documents.facts.minutes import ReasonRow
+from documents.vocabulary import reword
 from evaluation.meeting import steps
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting, StepDone, line_of
 from evaluation.meeting.queries import done_steps
@@ -33,7 +34,11 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
         else:
             listed.append(name)
         if reason := _skipped(done.get(Step(steps.QUESTIONS, item.order).key)):
-            skipped.append(ReasonRow(name=f"向{name}代表提问", reason=respell(reason)))
+            skipped.append(
+                ReasonRow(
+                    name=reword("向{name}代表提问", meeting.plan.subjects).format(name=name), reason=respell(reason)
+                )
+            )
     if reason := _skipped(done.get(steps.LEADERSHIP)):
         skipped.append(ReasonRow(name="领导讲话", reason=respell(reason)))
     return {
@@ -62,5 +67,11 @@ def _away(item: AgendaItem, facts: dict[str, Any], person: Attendee | None) -> s
 def _leave(person: Attendee) -> str:
     """Only voters count towards 应到 and 请假, so anybody else is marked as what they are."""
     reason = f"签到后离会：{person.leave_reason}" if person.signed_in_at else person.leave_reason
-    part = "述职代表" if person.reports else "工作人员" if person.staff else "列席人员"
+    part = (
+        reword("述职代表", person.meeting.plan.subjects)
+        if person.reports
+        else "工作人员"
+        if person.staff
+        else "列席人员"
+    )
     return reason if person.votes else f"{part}，{reason}"

@@ -4,6 +4,7 @@ from datetime import date
 
 from django.utils import timezone
 
+from documents.vocabulary import reword
 from evaluation.meeting.recorded import WAYS, signers_of
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.plan.parameters import Rules
@@ -38,7 +39,8 @@ def announcement_words(tally: RecordedTally | None, deputy: str = "代表") -> s
     public = Rules.of(tally.meeting.plan.parameters).announce == "on_the_spot"
     if tally.notified_on is None:
         return "测评结果未在会上宣布。"
-    return f"测评结果未在会上宣布，已于{_day(tally.notified_on)}{'公布' if public else f'向{deputy}本人反馈'}。"
+    told = reword(f"向{deputy}本人反馈", tally.meeting.plan.subjects, "feedback_letter")
+    return f"测评结果未在会上宣布，已于{_day(tally.notified_on)}{'公布' if public else told}。"
 
 
 def signers_words(tally: RecordedTally) -> str:

@@ -114,6 +114,19 @@ class WrongDeputies(ListedErrors):
     now = _("Remove these deputies from the list or correct the roster.")
 
 
+class WrongSubjects(ListedErrors):
+    code = "plan.wrong_subjects"
+    what = _("The list was not saved.")
+    now = _("Correct these lines and save again.")
+
+
+class OtherSubjects(Refusal):
+    code = "plan.other_subjects"
+    what = _("This cannot be done in this plan.")
+    why = _("The plan evaluates another kind of subject.")
+    now = _("Open the plan and change its list there.")
+
+
 class WrongTies(ListedErrors):
     code = "plan.wrong_ties"
     what = _("No name was linked.")

@@ -6,15 +6,15 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from evaluation.core.codes import CodeField
-from evaluation.plan.states import Delivery, Participation, PlanState, Process, Stage, SubjectKind
+from evaluation.plan.states import NO_YEAR, Delivery, Participation, PlanState, Process, Stage, SubjectKind
 from evaluation.plan.subjects import KINDS, Subject
-from evaluation.roster.models import Congress, DeputyGroup, Mandate, Membership, Term
+from evaluation.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
 
 
 class PlanQuerySet(models.QuerySet["Plan"]):
     def years(self) -> "PlanQuerySet":
-        """What an office knows as its plans."""
-        return self.exclude(process=Process.MEETING)
+        """The yearly plans for deputies."""
+        return self.exclude(process__in=NO_YEAR)
 
     def single_meetings(self) -> "PlanQuerySet":
         return self.filter(process=Process.MEETING)
@@ -34,6 +34,7 @@ class Plan(models.Model):
     title = models.CharField(_("title"), max_length=120)
     scheme = models.CharField(_("scheme"), max_length=30)  # key of the preset it was made from
     process = models.CharField(max_length=30, default="cycle", db_default="cycle")  # name of its definition
+    subjects = models.CharField(max_length=12, default="deputy", db_default="deputy")  # a key of `SUBJECTS`
     parameters = models.JSONField(_("parameters"), default=dict)
     state = models.CharField(_("state"), max_length=10, choices=PlanState, default=PlanState.DRAFT)
     copied_from = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="copies")
@@ -61,6 +62,19 @@ class Plan(models.Model):
     @property
     def is_single_meeting(self) -> bool:
         return self.process == Process.MEETING
+
+    @property
+    def is_review(self) -> bool:
+        return self.process == Process.REVIEW
+
+    @property
+    def is_year(self) -> bool:
+        """Whether it is one of `years()`."""
+        return not self.is_single_meeting and not self.is_review
+
+    @property
+    def is_about_deputies(self) -> bool:
+        return self.subjects == SubjectKind.DEPUTY
 
     def get_state_display(self) -> str:  # type: ignore[no-redef]  # Django adds its own only where there is none
         """A single meeting owes no report upward."""
@@ -220,6 +234,12 @@ class Assessment(models.Model):
     post = models.CharField(_("post"), max_length=120, blank=True, default="", db_default="")
     pinyin = models.CharField(max_length=120, blank=True, editable=False, default="", db_default="")
     initials = models.CharField(max_length=30, blank=True, editable=False, default="", db_default="")
+    # the unit whose accounts write and answer for it
+    department = models.ForeignKey(
+        Department, models.PROTECT, null=True, blank=True, related_name="assessments", db_index=False
+    )
+    # of a further rating: the first assessment of this subject, in its review
+    repeats = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="repeated", db_index=False)
     group = models.ForeignKey(DeputyGroup, models.PROTECT, null=True, blank=True, related_name="assessments")
     order = models.PositiveSmallIntegerField(_("order"), default=0)
     participation = models.CharField(
@@ -250,7 +270,8 @@ class Assessment(models.Model):
             ),
             models.CheckConstraint(
                 condition=Q(kind=SubjectKind.DEPUTY, mandate__isnull=False, name="", post="")
-                | Q(kind=SubjectKind.NAME) & ~Q(name=""),
+                | Q(kind=SubjectKind.NAME) & ~Q(name="")
+                | Q(kind__in=["department", "official", "matter"], mandate=None) & ~Q(name=""),
                 name="assessment_subject",
             ),
             models.UniqueConstraint(fields=["plan", "name"], condition=~Q(name=""), name="assessment_name_once"),

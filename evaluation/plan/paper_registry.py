@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Generic, NamedTuple, TypeVar, cast
 from documents.bundle import Folder
 from documents.facts import KINDS, Paper
 from documents.papers import file_name
+from documents.vocabulary import DEPUTY, NAME_OF_PAPER, reword
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.steps import steps_of
 
@@ -30,10 +31,11 @@ class Entry:
     facts: Callable[[], Paper]
     assessment: Assessment | None = None
     meeting_code: str = ""
+    subjects: str = DEPUTY
 
     @property
     def title(self) -> str:
-        return KINDS[self.kind].name
+        return reword(KINDS[self.kind].name, self.subjects, NAME_OF_PAPER)
 
     def file_name(self, paper: Paper) -> str:
         """The name under which it is filed: of several meetings or visits each has its own."""

@@ -22,11 +22,12 @@ from documents.facts import (
     Round,
     ScheduleRow,
 )
+from documents.vocabulary import DEPUTY, reword, speaking_of, word_for
 from evaluation.plan import rule_sentences
 from evaluation.plan.days import chinese_day, day_of, span_words
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
-from evaluation.plan.parameters import Rules
+from evaluation.plan.parameters import PARAMETERS, Rules
 from evaluation.plan.queries import approval_of, due_on, list_fingerprint, rules_of, schedule_of, taking_part
 from evaluation.plan.reviewing import Reviewing
 from evaluation.plan.scheme_of_record import own_scheme
@@ -45,12 +46,15 @@ LEVEL_WORDS = {
 }
 STAGE_WORDS = {
     Stage.DEPLOYMENT: ("动员部署", "制定并印发方案，部署述职工作。"),
+    Stage.INVESTIGATION: ("调查研究", "组织调查，形成调查报告。"),
     Stage.DRAFTING: ("撰写报告", "述职代表撰写书面述职报告并按时上交。"),
     Stage.REVIEW: ("审核报告", "审核述职报告，提出修改意见。"),
     Stage.OPINIONS: ("征求意见", "通过{channels}等形式征求选区选民意见建议。"),
+    Stage.CIRCULATION: ("印发报告", "将述职报告发给参加评议的人员。"),
     Stage.MEETING: ("述职评议", "召开{meeting}，听取述职，提问评议，进行无记名测评。"),
     Stage.FEEDBACK: ("反馈结果", "向代表本人反馈测评结果和评议意见。"),
     Stage.RECTIFICATION: ("整改提高", "针对问题制定措施，逐项整改销号。"),
+    Stage.RATING_AGAIN: ("再次测评", "对测评未通过的，听取整改情况报告，再次进行测评。"),
     Stage.ARCHIVE: ("整理归档", "收集述职评议材料，整理归档。"),
     Stage.REPORTING: ("总结上报", "汇总测评结果和评议情况，形成报告上报。"),
 }
@@ -67,7 +71,8 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None) -> Round:
     office = facts_of_office(congress, plan.year)
     return Round(
         **asdict(office),
-        deputies=("" if plan.is_single_meeting else "、".join(levels)) + "人大代表",  # nobody has said of which level
+        deputies=_subjects_word(plan, levels),
+        subjects=plan.subjects,
         has_plan=not plan.is_single_meeting,
         audience=f"{office.organiser}组成人员" if committee else "选民代表",
         by_committee=committee,
@@ -82,9 +87,21 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None) -> Round:
         leader_remarks=rules.leadership_remarks,
         blank_abstains=rules.blank_is == "abstain",
         void_ballot=rules.void_scope == "ballot",
-        meeting_name=rules.meeting_name,
+        meeting_name=_own_or_reworded(plan, "meeting_name"),
         channels="、".join(CHANNEL_WORDS[channel] for channel in rules.channels) or CHANNEL_WORDS["visit"],
     )
+
+
+def _own_or_reworded(plan: Plan, rule: str) -> str:
+    """A text among the rules; its default is about deputies."""
+    text: str = getattr(rules_of(plan), rule)
+    return reword(text, plan.subjects) if text == PARAMETERS[rule].default else text
+
+
+def _subjects_word(plan: Plan, levels: list[str]) -> str:
+    if not plan.is_about_deputies:
+        return word_for("subject", plan.subjects)
+    return ("" if plan.is_single_meeting else "、".join(levels)) + "人大代表"  # nobody has said of which level
 
 
 def level_word(level: str, plan: Plan) -> str:
@@ -94,9 +111,9 @@ def level_word(level: str, plan: Plan) -> str:
     return LEVEL_WORDS[Level(level)]
 
 
-def period_words(rules: Rules, year: int) -> str:
+def period_words(rules: Rules, year: int, subjects: str = DEPUTY) -> str:
     """The period reported on."""
-    return "当选代表以来" if rules.period == "since_elected" else f"{year}年度"
+    return reword("当选代表以来", subjects) if rules.period == "since_elected" else f"{year}年度"
 
 
 def deputy_row(assessment: Assessment) -> DeputyRow:
@@ -111,13 +128,15 @@ def deputy_row(assessment: Assessment) -> DeputyRow:
 
 def mandate_words(assessment: Assessment) -> str:
     """What the deputy was elected to: 市人大代表, or 人大代表 where no roster says so."""
+    if not assessment.plan.is_about_deputies:
+        return word_for("scope", assessment.plan.subjects)
     level = assessment.subject.level
     return f"{level_word(level, assessment.plan) if level else ''}人大代表"
 
 
 def post_words(assessment: Assessment) -> str:
     """Work unit and post for a table. Falls back to the mandate if the roster has neither, as in towns."""
-    return assessment.subject.post or mandate_words(assessment)
+    return assessment.subject.post or (mandate_words(assessment) if assessment.plan.is_about_deputies else "")
 
 
 def votes_words(counts: Mapping[str, int], abstained: int = 0, invalid: int = 0) -> str:
@@ -149,7 +168,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
     reporting = tuple(replace(deputy_row(about), post=post_words(about)) for about in listed)
     of_plan = _of_plan(plan, rules, listed)
     dates = schedule_of(plan)
-    with override("zh-hans"):
+    with override("zh-hans"), speaking_of(plan.subjects):
         rule = (rule_words(rules.grading) if rules.grading else "") + warnings_words(rules.warnings)
         own_line = own_line_words(rules) if rules.own_line != "filled" else ""
     drafting = dates.get(Stage.DRAFTING)
@@ -159,7 +178,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         **of_plan,
         basis=rules.legal_basis,
         status=_status(plan),
-        period=period_words(rules, plan.year),
+        period=period_words(rules, plan.year, plan.subjects),
         items=tuple(plan.content_items.values_list("text", flat=True)),
         reporting=reporting,
         schedule=tuple(
@@ -176,10 +195,10 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         report_due=chinese_day(drafting[1]) if drafting else "",
         report_to=reviewer_words(plan, rules),
         open_items=open_items,
-        procedure=rule_sentences.procedure(rules),
+        procedure=reword(rule_sentences.procedure(rules), plan.subjects),
         own_constituency=rules.own_constituency_only,
         published_later=rules.published_later,
-        after_poor=rule_sentences.after_poor(rules),
+        after_poor=reword(rule_sentences.after_poor(rules), plan.subjects),
         objection_days=rules.objection_days,
     )
 
@@ -192,7 +211,7 @@ def _of_plan(plan: Plan, rules: Rules, listed: list[Assessment]) -> dict[str, An
         "own_title": plan.title if plan.title != default_title(plan.year) or own_scheme(plan) else "",
         "by_groups": any(about.group_id for about in listed) if listed else plan.congress.groups.exists(),
         "word_minimum": rules.word_minimum,
-        "delivery": rule_sentences.delivery(rules, written),
+        "delivery": reword(rule_sentences.delivery(rules, written), plan.subjects),
     }
 
 
@@ -203,8 +222,8 @@ def _launched_on(plan: Plan) -> date | None:
 def schedule_row(stage: Stage, period: str, shared: Round) -> ScheduleRow:
     """What is done in a stage."""
     name, work = STAGE_WORDS[stage]
-    work = work.format(meeting=shared.meeting_name, channels=shared.channels)
-    return ScheduleRow(stage=name, period=period, work=work)
+    work = reword(work, shared.subjects).format(meeting=shared.meeting_name, channels=shared.channels)
+    return ScheduleRow(stage=reword(name, shared.subjects), period=period, work=work)
 
 
 def _status(plan: Plan) -> str:
@@ -226,10 +245,11 @@ def issuing_notice(plan: Plan, open_items: tuple[OpenItem, ...] = (), *, attache
     attached = implementation_plan(plan, open_items)
     approval = approval_of(plan)
     committee = rules_of(plan).evaluators == "committee"
+    readers = reword("组成人员、各述职代表", plan.subjects)
     return IssuingNotice(
         round=round_of(plan),
         made_on=attached.made_on,
-        addressee=f"{organiser_of(plan.congress)}组成人员、各述职代表" if committee else _deputies(attached.by_groups),
+        addressee=f"{organiser_of(plan.congress)}{readers}" if committee else _deputies(attached.by_groups),
         approved=approval.meeting if approval else "",
         plan=attached,
         attached_apart=attached_apart or own_scheme(plan) is not None,
@@ -277,8 +297,8 @@ def mobilisation_notice(plan: Plan) -> MobilisationNotice:
     return MobilisationNotice(
         round=round_of(plan),
         **of_plan,
-        addressee=_deputies(rules.evaluators == "voters" and of_plan["by_groups"]),
-        period=period_words(rules, plan.year),
+        addressee=reword(_deputies(rules.evaluators == "voters" and of_plan["by_groups"]), plan.subjects),
+        period=period_words(rules, plan.year, plan.subjects),
         items=tuple(plan.content_items.values_list("text", flat=True)),
         reporting=tuple(deputy_row(assessment) for assessment in listed),
         report_due=due_on(plan, Stage.DRAFTING),

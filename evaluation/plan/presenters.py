@@ -27,7 +27,7 @@ from evaluation.plan.reviewing import Reviewing
 from evaluation.plan.scheme_of_record import own_scheme
 from evaluation.plan.sources import Item, StageDays, days_with_source, items_with_source
 from evaluation.plan.states import Delivery, PlanState, Source, Stage
-from evaluation.plan.subjects import subject_columns
+from evaluation.plan.subjects import applying, subject_columns
 from evaluation.plan.transitions import AMEND, CANCEL, CHOOSE, COPY, EDIT, RECORD_PAPER_STAGES, TIE_NAMES
 from evaluation.plan.validation import undated
 from evaluation.plan.wording import share_words, warnings_words, words_for
@@ -107,7 +107,7 @@ class PlanPage:
                 number=entry["value"] if type(entry["value"]) is int and entry["value"] else None,
             )
             for key, parameter in PARAMETERS.items()
-            if (entry := parameters.get(key)) is not None
+            if (entry := parameters.get(key)) is not None and applying([key], self.plan.subjects)
         ]
 
     @cached_property

@@ -11,7 +11,7 @@ from evaluation.core.per_page import once_per_page
 from evaluation.plan.from_text import scheme_in
 from evaluation.plan.models import Approval, Assessment, Closing, Plan, PlanStep, SchemeText
 from evaluation.plan.parameters import Rules
-from evaluation.plan.schemes import Preset, presets
+from evaluation.plan.schemes import Preset, preset_named
 from evaluation.plan.states import Delivery, Participation, PlanState, Process, Stage
 from evaluation.plan.subjects import subject_key
 from evaluation.roster.lapsing import in_force
@@ -120,7 +120,7 @@ def draft_fingerprint(plan: Plan) -> str:
 def scheme_of(plan: Plan) -> Preset | None:
     """The scheme from which the plan was drawn up: the office's own text, or one of the presets."""
     own = SchemeText.objects.filter(plan=plan).values_list("text", flat=True).first()
-    return scheme_in(own, plan.congress.level) if own else presets().get(plan.scheme)
+    return scheme_in(own, plan.congress.level) if own else preset_named(plan.scheme)
 
 
 def approval_of(plan: Plan) -> Approval | None:

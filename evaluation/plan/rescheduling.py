@@ -8,10 +8,11 @@ from evaluation.plan.states import Stage
 
 Days = tuple[date, date]
 AT_LEAST = timedelta(days=30)  # default: the least that a whole year's round gets when all its days are over
-_PREPARING = (Stage.DEPLOYMENT, Stage.DRAFTING, Stage.REVIEW, Stage.OPINIONS)
+_PREPARING = (Stage.DEPLOYMENT, Stage.INVESTIGATION, Stage.DRAFTING, Stage.REVIEW, Stage.OPINIONS, Stage.CIRCULATION)
 # stage → the stages that come before it; rectification may go on after archiving and reporting
 FOLLOWS: Mapping[str, tuple[Stage, ...]] = {
     Stage.REVIEW: (Stage.DRAFTING,),
+    Stage.RATING_AGAIN: (Stage.RECTIFICATION,),
     Stage.MEETING: _PREPARING,
     **dict.fromkeys((Stage.FEEDBACK, Stage.RECTIFICATION, Stage.ARCHIVE, Stage.REPORTING), (Stage.MEETING,)),
 }

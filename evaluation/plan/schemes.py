@@ -6,16 +6,17 @@ A file holds what the scheme says, and where its defaults differ from those that
 import tomllib
 from collections.abc import Mapping
 from copy import deepcopy
-from dataclasses import dataclass
-from datetime import date
+from dataclasses import dataclass, field
+from datetime import date, timedelta
 from functools import cache
 from pathlib import Path
 from typing import Any
 
 from evaluation.plan.parameters import PARAMETERS
-from evaluation.plan.states import Process
+from evaluation.plan.states import Process, SubjectKind
 
 PRESETS = Path(__file__).parent / "presets"
+SHARED = PRESETS / "review" / "_shared.toml"
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,6 +36,19 @@ class Days:
 
 
 @dataclass(frozen=True, slots=True)
+class Offsets:
+    """A stage's first and last day as so many days from the meeting, and their source."""
+
+    first: int
+    last: int
+    source: str
+    basis: str
+
+    def around(self, meeting_on: date) -> tuple[date, date]:
+        return meeting_on + timedelta(days=self.first), meeting_on + timedelta(days=self.last)
+
+
+@dataclass(frozen=True, slots=True)
 class Preset:
     """One scheme as data: what a new plan starts from."""
 
@@ -47,11 +61,23 @@ class Preset:
     schedule: Mapping[str, Days]  # by stage
     parameters: Mapping[str, Mapping[str, Any]]
     process: str = Process.CYCLE.value  # the definition that its plans follow
+    subjects: str = SubjectKind.DEPUTY.value
+    around_meeting: Mapping[str, Offsets] = field(default_factory=dict)  # by stage, in place of `schedule`
 
 
 def presets() -> dict[str, Preset]:
-    """All presets by key, read from the folder."""
+    """The presets of a year for deputies by key, read from the folder."""
     return {path.stem: _preset(path) for path in sorted(PRESETS.glob("*.toml"))}
+
+
+def review_presets() -> dict[str, Preset]:
+    """The presets of reviews (工作评议) by key. Each states where it differs from the file that they share."""
+    paths = sorted(SHARED.parent.glob("[!_]*.toml"))
+    return {path.stem: _preset(path, _parsed(SHARED)) for path in paths}
+
+
+def preset_named(key: str) -> Preset | None:
+    return presets().get(key) or review_presets().get(key)
 
 
 def usual_preset(level: str) -> Preset:
@@ -65,8 +91,10 @@ def _parsed(path: Path) -> dict[str, Any]:
     return tomllib.loads(path.read_text(encoding="utf-8"))
 
 
-def _preset(path: Path) -> Preset:
-    raw = deepcopy(_parsed(path))  # a plan changes its parameters
+def _preset(path: Path, shared: Mapping[str, Any] | None = None) -> Preset:
+    own, shared = _parsed(path), shared or {}
+    raw = {**shared, **own, "parameters": {**shared.get("parameters", {}), **own["parameters"]}}
+    raw = deepcopy(raw)  # a plan changes its parameters
     return Preset(
         key=raw["key"],
         name=raw["name"],
@@ -74,9 +102,11 @@ def _preset(path: Path) -> Preset:
         content_items=tuple(raw["content_items"]),
         usual_for=tuple(raw["usual_for"]),
         items_basis=raw["items_basis"],
-        schedule={stage: Days(**days) for stage, days in raw["schedule"].items()},
+        schedule={stage: Days(**days) for stage, days in raw.get("schedule", {}).items()},
         parameters=_stated(raw["parameters"]),
         process=raw.get("process", Process.CYCLE.value),
+        subjects=raw.get("subjects", SubjectKind.DEPUTY.value),
+        around_meeting={stage: Offsets(**days) for stage, days in raw.get("around_meeting", {}).items()},
     )
 
 

@@ -42,6 +42,9 @@ def days_with_source(plan: Plan) -> list[StageDays]:
         stated = known.get(stage)
         unchanged = stated is not None and stated.in_year(plan.year) == days
         source, basis = (Source(stated.source), stated.basis) if stated and unchanged else (Source.LOCAL, "")
+        offsets, meeting = preset.around_meeting.get(stage) if preset else None, dated.get(Stage.MEETING)
+        if offsets and meeting and offsets.around(meeting[0])[1] == days[1]:
+            source, basis = Source(offsets.source), offsets.basis
         found.append(StageDays(stage, *days, source, basis))
     return found
 
@@ -50,7 +53,8 @@ def items_with_source(plan: Plan) -> list[Item]:
     """The plan's content items in their order."""
     preset = scheme_of(plan)
     stated, basis = (preset.content_items, preset.items_basis) if preset else ((), "")
+    source = Source.DEFAULT if plan.is_review else Source.SCHEME  # no text states those of a review
     return [
-        Item(item.text, Source.SCHEME, basis) if item.text in stated else Item(item.text, Source.LOCAL, "")
+        Item(item.text, source, basis) if item.text in stated else Item(item.text, Source.LOCAL, "")
         for item in plan.content_items.all()
     ]

@@ -20,18 +20,25 @@ class Process(StrEnum):
 
     CYCLE = "cycle"
     MEETING = "meeting"
+    REVIEW = "review"
+
+
+NO_YEAR = (Process.MEETING, Process.REVIEW)  # several of these run beside the year of the deputies
 
 
 class Stage(TextChoices):
     """The stages of a year that have dates of their own (domain: 部署 … 上报)."""
 
     DEPLOYMENT = "deployment", _("Launch")
+    INVESTIGATION = "investigation", _("Investigation")
     DRAFTING = "drafting", _("Report writing")
     REVIEW = "review", _("Report review")
     OPINIONS = "opinions", _("Opinion collection")
+    CIRCULATION = "circulation", _("Reports sent to members")
     MEETING = "meeting", _("Report and evaluation meeting")
     FEEDBACK = "feedback", _("Feedback")
     RECTIFICATION = "rectification", _("Rectification")
+    RATING_AGAIN = "rating_again", _("Second rating")
     ARCHIVE = "archive", _("Archiving")
     REPORTING = "reporting", _("Report to higher level")
 
@@ -44,6 +51,18 @@ class SubjectKind(TextChoices):
 
     DEPUTY = "deputy"
     NAME = "name"
+    DEPARTMENT = "department"
+    OFFICIAL = "official"
+    MATTER = "matter"
+
+
+# what a plan or a single meeting can be about; bare names stand among deputies
+SUBJECTS = {
+    SubjectKind.DEPUTY.value: pgettext_lazy("subjects", "Deputies"),
+    SubjectKind.DEPARTMENT.value: pgettext_lazy("subjects", "Departments or other units"),
+    SubjectKind.OFFICIAL.value: pgettext_lazy("subjects", "Appointed officials or judges"),
+    SubjectKind.MATTER.value: pgettext_lazy("subjects", "Reports or projects"),
+}
 
 
 class Participation(TextChoices):

@@ -15,12 +15,19 @@ from evaluation.core.recording import Owner
 from evaluation.plan.states import SubjectKind
 from evaluation.roster.models import Membership
 from evaluation.roster.seats import has_ended
+from evaluation.roster.states import Role
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
     from datetime import date
 
     from evaluation.plan.models import Assessment
     from evaluation.roster.models import Deputy, Mandate
+
+RULES_FOR_DEPUTIES = frozenset(
+    {"reporting_level", "coverage", "voters_about", "voters_minimum", "voters_share", "own_constituency_only"}
+    | {"own_line", "peers_review", "stages"}
+)
 
 
 class Subject:
@@ -83,6 +90,16 @@ class Subject:
     @property
     def deputy_id(self) -> int | None:
         return mandate.deputy_id if (mandate := self.assessment.mandate) else None
+
+    @property
+    def unit_name(self) -> str:
+        """The name of the unit that writes and answers for it, and whose people are conflicted; empty if none does."""
+        return ""
+
+    @property
+    def attends(self) -> bool:
+        """Whether it has a line on the list of its meeting."""
+        return True
 
     @property
     def constituency_id(self) -> int | None:
@@ -151,7 +168,62 @@ class SeatedDeputy(Subject):
         return self._mandate.deputy
 
 
-KINDS: dict[str, type[Subject]] = {SubjectKind.DEPUTY: SeatedDeputy, SubjectKind.NAME: BareName}
+class Official(Subject):
+    """Somebody whom the congress appointed. The office records for them."""
+
+
+class OfUnit(Subject):
+    """A subject for which the accounts of `assessment.department` write and answer; without one, the office records."""
+
+    @property
+    def owner(self) -> Owner:
+        return Owner(self.unit_name or self.name, department_id=self.assessment.department_id)
+
+    @property
+    def accounts(self) -> QuerySet[Membership]:
+        return Membership.objects.filter(role=Role.DEPARTMENT, department=self.assessment.department_id or 0)
+
+    def is_reader(self, member: Membership) -> bool:
+        unit = self.assessment.department_id
+        return unit is not None and (member.role, member.department_id) == (Role.DEPARTMENT, unit)
+
+
+class Unit(OfUnit):
+    """A department or another body. Its `post` is the name of its head."""
+
+    @property
+    def unit_name(self) -> str:
+        return self.name
+
+    @property
+    def plain_name(self) -> str:
+        """Brackets are a part of such names."""
+        return self.name
+
+
+class Matter(OfUnit):
+    """A report or a project. Its `post` is the name of the responsible unit."""
+
+    @property
+    def unit_name(self) -> str:
+        return self.post
+
+    @property
+    def plain_name(self) -> str:
+        return self.name
+
+    @property
+    def attends(self) -> bool:
+        return False
+
+
+KINDS: dict[str, type[Subject]] = {
+    SubjectKind.DEPUTY: SeatedDeputy,
+    SubjectKind.NAME: BareName,
+    SubjectKind.DEPARTMENT: Unit,
+    SubjectKind.OFFICIAL: Official,
+    SubjectKind.MATTER: Matter,
+}
 
 
 def named_by_roster(path: str = "") -> Q:
@@ -160,8 +232,18 @@ def named_by_roster(path: str = "") -> Q:
 
 
 def bears_name(name: str) -> Q:
-    """Selects the bare names that are this person's. A namesake is told apart by a mark, or by tying the name."""
-    return Q(kind=SubjectKind.NAME, mandate=None, name=name)
+    """Selects the bare names and officials that are this person, and the units that they head.
+
+    A namesake is told apart by a mark, or by tying the name.
+    """
+    heads = Q(kind=SubjectKind.DEPARTMENT, post=name) & ~Q(post="")
+    return Q(kind__in=[SubjectKind.NAME, SubjectKind.OFFICIAL], mandate=None, name=name) | heads
+
+
+def of_units_of(user_id: int, path: str = "") -> Q:
+    """Selects the subjects of the units for which this person has an account."""
+    units = Membership.objects.filter(user=user_id, role=Role.DEPARTMENT, ended_at=None).exclude(department=None)
+    return Q((f"{path}department__isnull", False), (f"{path}department__in", units.values("department")))
 
 
 def subject_columns(path: str = "") -> tuple[str, ...]:
@@ -197,3 +279,8 @@ def subject_search(path: str = "", *, spelt: bool = True) -> tuple[str, ...]:
 def name_contains(typed: str, path: str = "") -> Q:
     """Selects the subjects with this in their name."""
     return Q(*((lookup, typed) for lookup in subject_search(path, spelt=False)), _connector=Q.OR)
+
+
+def applying(rules: Iterable[str], subjects: str) -> tuple[str, ...]:
+    """Those of these keys of rules that mean something for a plan with such subjects."""
+    return tuple(key for key in rules if subjects == SubjectKind.DEPUTY or key not in RULES_FOR_DEPUTIES)

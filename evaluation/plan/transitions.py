@@ -20,6 +20,7 @@ from evaluation.plan.errors import (
     NotUnderWay,
     OnlyForAMeeting,
     OnlyForAYear,
+    OtherSubjects,
 )
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import assessments, plans
@@ -54,6 +55,12 @@ OF_A_YEAR = [Condition(~Q(process=Process.MEETING), OnlyForAYear)]
 CREATE = Transition("plan.create_plan", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 READ = Transition("plan.read_plan", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 EDIT = planning("plan.edit_plan", within={DRAFT}, not_now=NotADraft)
+CHOOSE_SUBJECTS = planning(
+    "plan.choose_subjects",
+    within={DRAFT},
+    not_now=NotADraft,
+    needs=[Condition(~Q(subjects=SubjectKind.DEPUTY), OtherSubjects)],
+)
 CHOOSE = planning(
     "plan.choose_deputies", within={DRAFT}, not_now=NotADraft, who=staff(Role.ORGANISER, Role.GROUP_LEADER)
 )
@@ -85,7 +92,9 @@ ADD_STEP = planning("plan.add_step", within={RUNNING, SEALED}, not_now=NotUnderW
 
 DEFER = about_deputy("plan.defer_assessment")
 WITHDRAW = about_deputy("plan.withdraw_assessment")
-REPLACE = about_deputy("plan.replace_assessment")
+REPLACE = about_deputy(
+    "plan.replace_assessment", needs=[*in_open_year(""), Condition(Q(plan__subjects=SubjectKind.DEPUTY), OtherSubjects)]
+)
 REMOVE = about_deputy(
     "plan.remove_assessment",
     who=office,
@@ -123,7 +132,12 @@ ON_THE_LIST = [
 ]
 NAME_REVIEWER = about_deputy("plan.name_reviewer", who=office, needs=ON_THE_LIST)
 SET_DELIVERY = about_deputy("plan.set_delivery", needs=ON_THE_LIST)
-TIE_NAMES = planning("plan.tie_names", within={RUNNING, SEALED, FINISHED}, not_now=NothingToTie)
+TIE_NAMES = planning(
+    "plan.tie_names",
+    within={RUNNING, SEALED, FINISHED},
+    not_now=NothingToTie,
+    needs=[Condition(Q(subjects=SubjectKind.DEPUTY), OtherSubjects)],
+)
 UNTIE_NAME = about_deputy(
     "plan.untie_name",
     who=office,

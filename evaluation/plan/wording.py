@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, override, pgettext
 
 from documents.bundle.retention import RETAINED
+from documents.vocabulary import DEPUTY, word_for
 from evaluation.core.wording import join_clauses, join_words, labelled
 from evaluation.plan.contradictions import Contradiction
 from evaluation.plan.kinds import BASES, Coverage, Kind, ResultWarning
@@ -22,8 +23,10 @@ from voting.rules import Asked, Base, GradingRule, Threshold, Verdict
 DECIMALS = 4  # of a percentage; a share that needs more is written as a fraction
 
 
-def default_title(year: int) -> str:
+def default_title(year: int, subjects: str = DEPUTY) -> str:
     """Always in Chinese, whatever the user's language, because it appears on every document."""
+    if subjects != DEPUTY:
+        return f"{year}年{word_for('scope', subjects)}实施方案"
     with override("zh-hans"):
         return _("Duty report and evaluation plan for %(year)s") % {"year": year}
 

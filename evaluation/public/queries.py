@@ -12,6 +12,7 @@ from evaluation.cases.states import Standing
 from evaluation.duty.kinds import Kind
 from evaluation.duty.queries import verified
 from evaluation.duty.states import ActivityState
+from evaluation.plan.states import SubjectKind
 from evaluation.public.models import Article, Site
 from evaluation.result.models import Result
 from evaluation.result.publicity import public_results
@@ -98,6 +99,7 @@ def promises_of(congress: Congress) -> QuerySet[Promise]:
 def results_of(congress: Congress) -> QuerySet[Result]:
     """Results that were announced at the meeting, or published afterwards."""
     found = Result.objects.filter(public_results(), assessment__plan__congress=congress).select_related("publication")
+    found = found.filter(assessment__plan__subjects=SubjectKind.DEPUTY)  # these pages are about deputies
     found = found.select_related("assessment__plan", "assessment__mandate__deputy").prefetch_related("grades")
     return found.order_by("-assessment__plan__year", "assessment__order", "pk")
 

@@ -11,7 +11,7 @@ from evaluation.rectification.forms import ProblemForm
 from evaluation.rectification.raised import candidates
 from evaluation.rectification.states import ItemSource
 from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
+from evaluation.roster.states import SUBJECT_ROLES
 
 
 class ListForm(ProblemForm):
@@ -24,7 +24,7 @@ class ListForm(ProblemForm):
         self.assessment = assessment
         self.ticked = data.getlist("raised") if data else []
         self.fields["problem"].required = not self.ticked
-        if by.role == Role.DEPUTY:
+        if by.role in SUBJECT_ROLES:
             del self.fields["source"]
 
     @property

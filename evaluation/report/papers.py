@@ -16,7 +16,7 @@ def duty_report(report: DutyReport) -> DutyReportPaper:
         round=round_of(assessment.plan),
         made_on=day_of(version.saved_at) if version else None,
         **about(assessment),
-        period=period_words(rules, assessment.plan.year),
+        period=period_words(rules, assessment.plan.year, assessment.plan.subjects),
         text=version.text if version else report.text,
         greeting="主任、各位副主任、各位委员" if rules.evaluators == "committee" else "各位选民代表",
         words=version.words_high if version else 0,

@@ -19,6 +19,7 @@ from documents.facts import (
     TallySheet,
     Totals,
 )
+from documents.vocabulary import reword
 from evaluation.core.recording import recordings_of
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers import deputies_note, leftover_words, printing_words, where
@@ -256,5 +257,8 @@ def _objected_before(result: Result, day: date | None) -> bool:
 def _consequences(result: Result) -> str:
     """What the plan provides for after a poor result."""
     rules = Rules.of(result.assessment.plan.parameters)
-    follows = [words for key, words in AFTER_POOR_WORDS.items() if key in rules.after_poor]
+    subjects = result.assessment.plan.subjects
+    follows = [
+        reword(words, subjects, "feedback_letter") for key, words in AFTER_POOR_WORDS.items() if key in rules.after_poor
+    ]
     return f"按照实施方案，{'，'.join(follows)}。" if follows and is_poor_result(result, rules) else ""

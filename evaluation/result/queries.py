@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.translation import gettext
 
 from evaluation.core.calendar import last_day_as_told
+from evaluation.core.transitions import NOBODY
 from evaluation.meeting.models import Meeting, Remark
 from evaluation.meeting.tellers import open_to_teller
 from evaluation.opinion.models import Opinion
@@ -17,6 +18,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import due_on, rules_of
 from evaluation.plan.relations import interested, of, oneself, reviewer
 from evaluation.plan.states import Stage
+from evaluation.plan.subjects import of_units_of
 from evaluation.result.models import RemarkState, Result, VoterRemark
 from evaluation.result.publicity import PUBLISHES_LATER
 from evaluation.result.states import ResultState
@@ -43,7 +45,7 @@ def visible_to(member: Membership) -> QuerySet[Result]:
     - a teller: those of a vote in which they hold an office, until its meeting is over
     - announced at the meeting or published after it: those `IN_THE_HALL`, a deputy while holding a seat
     - public: the superior congress's office and presidium too
-    - the own result: once the deputy has been told, and no sooner in any other role
+    - the own result: once the deputy or the unit has been told, and no sooner in any other role
     """
     near = inside = Q(assessment__plan__congress=member.congress_id)
     if member.role in RECEIVING:
@@ -52,6 +54,8 @@ def visible_to(member: Membership) -> QuerySet[Result]:
         readable = inside if member.role == Role.SYSTEM else inside | _public(congresses)
     elif member.role in IN_THE_HALL:
         readable = _announced(Plan.objects.filter(congress=member.congress_id))
+    elif member.role == Role.DEPARTMENT:
+        readable = NOBODY
     elif member.role == Role.TELLER:
         served = Officer.objects.filter(name=member.user.name).values("poll__code")
         meetings = Meeting.objects.filter(open_to_teller(member), poll_code__in=served)
@@ -63,6 +67,7 @@ def visible_to(member: Membership) -> QuerySet[Result]:
     if member.role == Role.GROUP_LEADER:
         readable |= Q(assessment__group_id=member.group_id) | Q(assessment__reviewer__user_id=member.user_id)
     own = Q(assessment__mandate__in=Mandate.objects.filter(deputy__memberships__user=member.user_id))
+    own |= of_units_of(member.user_id, "assessment__")
     return results().filter(near, (readable & ~own) | (own & inside & Q(notified_at__isnull=False)))
 
 

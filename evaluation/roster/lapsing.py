@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import datetime
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, Expression, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from evaluation.core.audit import log_event
@@ -35,9 +35,13 @@ def in_force() -> QuerySet[Membership]:
     return Membership.objects.filter(~lapsed(), ended_at=None)
 
 
+READ_WITH_ROLES: dict[str, Expression] = {}  # what later modules need on every page, without a query of their own
+
+
 def roles_in_force(user_id: int) -> list[Membership]:
     """`in_force` for one person. Every request asks, and most people hold no role that could lapse."""
     roles = Membership.objects.filter(user=user_id, ended_at=None).select_related("congress", "group", "user")
+    roles = roles.annotate(**READ_WITH_ROLES)
     if any(role.role in WITH_A_SEAT for role in roles):
         return list(roles.exclude(lapsed()))
     return list(roles)

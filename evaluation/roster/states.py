@@ -39,6 +39,7 @@ class Role(TextChoices):
 
 
 OFFICE_ROLES = (Role.ADMINISTRATOR, Role.ORGANISER)
+SUBJECT_ROLES = (Role.DEPUTY, Role.DEPARTMENT)  # write and answer for what is evaluated
 GUARDED_ROLES = (*OFFICE_ROLES, Role.AUDITOR)  # given and ended by administrators alone, never opened by a card
 HANDED_OVER = (*OFFICE_ROLES, Role.GROUP_LEADER)  # work that somebody else can go on with
 

@@ -17,6 +17,7 @@ from evaluation.meeting.transitions import SET_AGENDA
 from evaluation.plan import actions as plan_actions
 from evaluation.plan.actions.bare_names import TypedName, add_name, rename
 from evaluation.plan.actions.choose_deputies import report_in_year, reporting_elsewhere
+from evaluation.plan.actions.choose_subjects import list_subjects
 from evaluation.plan.matching import Matching
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import PlanState
@@ -31,7 +32,9 @@ CHANGED = "会议安排有变动"  # kept as the reason for withdrawing a vote
 def hold_meeting(*, congress: Congress, outline: Outline, by: Membership, from_roster: bool = True) -> Meeting:
     """Make a meeting that is ready to begin. `from_roster`: a name that one seated deputy bears means that deputy."""
     day = timezone.localdate(outline.starts_at)
-    plan = plan_actions.create_meeting_plan(congress=congress, title=outline.title, day=day, rules=outline.rules, by=by)
+    plan = plan_actions.create_meeting_plan(
+        congress=congress, title=outline.title, day=day, rules=outline.rules, subjects=outline.subjects, by=by
+    )
     assessments = _list_names(plan, outline.reporting, from_roster=from_roster)
     plan = plan_actions.publish_plan(plan=plan, by=by)
     meeting = meeting_actions.create_meeting(plan=plan, **_details(outline), by=by)
@@ -89,6 +92,8 @@ def _details(outline: Outline) -> dict[str, Any]:
 
 def _list_names(plan: Plan, names: Sequence[TypedName], *, from_roster: bool) -> list[Assessment]:
     """Their assessments in this order. Whoever is in the plan already keeps theirs."""
+    if not plan.is_about_deputies:
+        return list_subjects(plan, names)
     known = {about.subject.name: about for about in plan.assessments.select_related("mandate__deputy")}
     matching, assessments = Matching(plan), []
     for order, (name, post) in enumerate(names, start=1):
@@ -116,7 +121,9 @@ def _list_people(meeting: Meeting, outline: Outline, by: Membership) -> None:
     guests = list(meeting.attendees.all())
     numbered = 0 if outline.voting_by == VotingBy.PAPER else outline.voter_count
     voters = outline.voters or [TypedName(f"{number}{NUMBERED}") for number in range(1, numbered + 1)]
-    lines = dict(zip((item.subject.name for item in agenda_of(meeting)), reporting(meeting), strict=True))
+    lines = dict(
+        zip((item.subject.name for item in agenda_of(meeting) if item.subject.attends), reporting(meeting), strict=True)
+    )
     people = [replace(lines.pop(name, Invitee(name, post)), votes=True) for name, post in voters]
     added = meeting_actions.invite_attendees(meeting=meeting, people=[*people, *lines.values()], by=by)
     for order, person in enumerate([*added, *guests], start=1):

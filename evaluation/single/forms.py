@@ -12,12 +12,15 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
+from documents.vocabulary import reword
 from evaluation.core.doubts import question
 from evaluation.meeting.states import VotingBy
 from evaluation.plan.actions.bare_names import TypedName, name_errors
+from evaluation.plan.forms.subjects import HELP, checked_subjects
 from evaluation.plan.known_rules import CARDS, KNOWN, VOTES_ONLY
 from evaluation.plan.parameters import PARAMETERS
 from evaluation.plan.schemes import usual_preset
+from evaluation.plan.states import SUBJECTS, SubjectKind
 from evaluation.plan.validation import LONGEST_GRADE
 from evaluation.roster.forms.office import DATE
 from evaluation.roster.models import Congress
@@ -50,6 +53,7 @@ class OutlineForm(forms.Form):
     hour = forms.TimeField(label=_("Start time"), widget=forms.TimeInput(attrs={"type": "time"}, format="%H:%M"))
     place = forms.CharField(label=_("Place"), max_length=120)
     host_name = forms.CharField(label=_("Chair"), max_length=60, required=False)
+    subjects = forms.ChoiceField(label=_("Kind of subject"), choices=list(SUBJECTS.items()), required=False)
     reporting = LongTextField(
         label=_("Who reports"),
         help_text=_("Type or paste names in speaking order. A post may follow a name."),
@@ -85,6 +89,9 @@ class OutlineForm(forms.Form):
         """`before`: the meeting that is being changed. `printed`: its slips are."""
         super().__init__(*args, **kwargs)
         self.before, self.printed = before, printed
+        self.fields["subjects"].disabled = before is not None
+        if before and before.subjects in HELP:
+            self.fields["reporting"].help_text = HELP[SubjectKind(before.subjects)]
         rule: Any = self.fields["rule"]
         known = [(key, gettext("%(what)s: %(message)s") % _named(key)) for key in KNOWN]
         rule.choices = [(VOTES_ONLY, _("No rule: only the votes are reported")), *known]
@@ -97,8 +104,12 @@ class OutlineForm(forms.Form):
     def is_unfolded(self) -> bool:
         return any(field.errors for field in self.folded)
 
+    def clean_subjects(self) -> str:
+        return str(self.cleaned_data["subjects"] or SubjectKind.DEPUTY)
+
     def clean_reporting(self) -> tuple[TypedName, ...]:
-        people = _checked(people_in(self.cleaned_data["reporting"]))
+        typed = self.cleaned_data["reporting"]
+        people = checked_subjects(typed) if self.cleaned_data.get("subjects") in HELP else _checked(people_in(typed))
         if len(people) > MOST_REPORTING:
             words = _("These are %(count)s names. One meeting takes up to %(most)s: hold two.")
             raise forms.ValidationError(words % {"count": len(people), "most": MOST_REPORTING})
@@ -122,7 +133,10 @@ class OutlineForm(forms.Form):
         if self.errors:
             return data
         voters = data["voters"]
+        if data["title"] == _usual_title():
+            data["title"] = reword(data["title"], data["subjects"])
         outline = Outline(
+            subjects=data["subjects"],
             **{name: data[name] for name in ("title", "place", "host_name", "reporting", "voting_by", "rule")},
             **{name: data[name] for name in AS_IN_THE_PLAN} | {"minutes_limit": data["minutes_limit"] or 0},
             starts_at=timezone.make_aware(datetime.combine(data["day"], data["hour"])),
@@ -172,12 +186,16 @@ def _doubts(outline: Outline) -> Iterator[str]:
         yield gettext("%s both reports and votes. (For two people, add a village or unit in brackets.)") % name
 
 
+def _usual_title() -> str:
+    return f"{timezone.localdate().year}年代表述职评议会"
+
+
 def usual_answers(congress: Congress) -> dict[str, Any]:
     """The initial values for an office's first meeting."""
     usual = usual_preset(congress.level).parameters
     return {
         **{name: PARAMETERS[name].default for name in ("blank_is", "void_scope", "ballot_remarks")},
-        "title": f"{timezone.localdate().year}年代表述职评议会",
+        "title": _usual_title(),
         "hour": time(9),
         "scale": "、".join(usual["scale"]["value"]),
         "evaluators": usual["evaluators"]["value"],
@@ -197,6 +215,7 @@ def answers_of(outline: Outline) -> dict[str, Any]:
         "minutes_limit": outline.minutes_limit or None,
         "day": outline.starts_at.date(),
         "hour": outline.starts_at.time(),
+        "subjects": outline.subjects,
         "reporting": as_typed(outline.reporting),
         "voters": as_typed(outline.voters) or str(outline.voter_count),
         "scale": scale if scale in USUAL_SCALES else OWN_SCALE,

@@ -12,6 +12,7 @@ from evaluation.meeting.states import VotingBy
 from evaluation.plan.actions.bare_names import TypedName
 from evaluation.plan.known_rules import KNOWN, VOTES_ONLY, card_of
 from evaluation.plan.parameters import PARAMETERS
+from evaluation.plan.states import SubjectKind
 
 AS_IN_THE_PLAN = (
     "announce", "evaluators", "minutes_limit", "leadership_remarks", "ballot_remarks", "blank_is", "void_scope",
@@ -27,6 +28,7 @@ class Outline:
     starts_at: datetime
     place: str
     host_name: str = ""
+    subjects: str = SubjectKind.DEPUTY.value
     reporting: tuple[TypedName, ...]
     voters: tuple[TypedName, ...] = ()
     voter_count: int = 0
@@ -70,6 +72,7 @@ def outline_of(meeting: Meeting) -> Outline:
         starts_at=timezone.localtime(meeting.starts_at),
         place=meeting.place,
         host_name=meeting.host_name,
+        subjects=meeting.plan.subjects,
         reporting=tuple(TypedName(item.subject.name, item.subject.post) for item in agenda_of(meeting)),
         voters=() if meeting.voters_expected else tuple(TypedName(person.name, person.title) for person in voters),
         voter_count=meeting.voters_expected and attendance_of(meeting).due,

@@ -20,12 +20,14 @@ from evaluation.meeting import actions as meeting
 from evaluation.meeting.models import AgendaItem, Attendee, Remark
 from evaluation.opinion import actions as opinion
 from evaluation.plan import actions as plan
+from evaluation.plan.actions.bare_names import TypedName
 from evaluation.plan.matching import bare_names, free_mandates
 from evaluation.points import actions as points
 from evaluation.points.schemes import presets as points_presets
 from evaluation.public import actions as public
 from evaluation.report import actions as report
 from evaluation.result import tally_actions
+from evaluation.review import actions as review
 from evaluation.roster import actions as roster
 from evaluation.roster.models import Mandate, VoterRep
 from evaluation.roster.read_for import read_for
@@ -117,6 +119,8 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
     letter = {"key": "hand_over-20260330"}
     template = {"kind": "mobilisation_notice"}
     return {
+        plan.choose_subjects: {"names": [TypedName("镇农技站", "田守望")]},
+        review.record_step: {"step": "investigation", "day": today, "text": "调查情况。"},
         appraisal.begin_appraisal: {"scheme": "rongchang"},
         appraisal.edit_scheme: {"rules": lambda row: row.scheme},
         appraisal.set_exemption: {"is_exempt": True},

@@ -20,7 +20,7 @@ from evaluation.library.actions import add_text
 from evaluation.library.models import Text
 from evaluation.meeting.models import Meeting
 from evaluation.plan.actions import create_meeting_plan
-from evaluation.plan.actions.bare_names import add_name
+from evaluation.plan.actions.bare_names import TypedName, add_name
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.steps import write_steps
 from evaluation.points import actions as points
@@ -32,6 +32,7 @@ from evaluation.report.actions import open_report, submit_report
 from evaluation.report.models import DutyReport
 from evaluation.result.actions import feed_back, raise_objection
 from evaluation.result.models import Publication, Result, Talk
+from evaluation.review.actions import start_review
 from evaluation.roster.models import Constituency, Mandate, VoterRep
 from evaluation.station import actions as station
 from evaluation.station.models import Concern, Station
@@ -93,6 +94,22 @@ class World(Cycle):
         add_name(draft, "路无册")
         write_steps(draft)
         return update(draft, state="running")
+
+    def _make_review(self) -> Plan:
+        names = [TypedName("镇水利站")]
+        return start_review(
+            congress=self.people.town, scheme="department", names=names, meeting_on=self.today, by=self.by
+        )
+
+    @cached_property
+    def draft_review(self) -> Plan:
+        return self._make_review()
+
+    @cached_property
+    def reviewed_unit(self) -> Assessment:
+        draft = self._make_review()
+        write_steps(draft)
+        return update(draft, state="running").assessments.get()
 
     @cached_property
     def tied_name(self) -> Assessment:

@@ -13,12 +13,13 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
+from documents.vocabulary import DEPUTY, reword
 from evaluation.core.asks import Reply, asked_of
 from evaluation.core.models import Todo
 from evaluation.core.tables import number_of
 from evaluation.meeting.transitions import CREATE as CREATE_MEETING
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.states import PlanState, Process, Stage
+from evaluation.plan.states import NO_YEAR, PlanState, Stage
 from evaluation.plan.subjects import subject_name
 from evaluation.plan.todos import period_of
 from evaluation.plan.transitions import CHOOSE, REMIND
@@ -164,7 +165,7 @@ class HomePage:
         """The years under way in the present role; none for who has no part in them."""
         if self.who.role in ELSEWHERE:
             return []
-        own = [plan for plan in self.plans if plan.congress_id == self.who.congress_id and not plan.is_single_meeting]
+        own = [plan for plan in self.plans if plan.congress_id == self.who.congress_id and plan.is_year]
         asked = stages_asked(own, self._seen)
         return [Year(plan, self.who, asked[plan.pk]) for plan in own]
 
@@ -274,9 +275,11 @@ class HomePage:
 
     def _todos(self, who: Membership) -> list[TodoLine]:
         years = {period_of(year.plan): year.plan.year for year in self.years}
+        subjects = {period_of(plan): plan.subjects for plan in self.plans}
         return [
             TodoLine(
-                line.title, line.url, who, self.of_year(years.get(line.todo.period), line.about), line.todo.due_on,
+                reword(str(line.title), subjects.get(line.todo.period, DEPUTY)), line.url, who,
+                self.of_year(years.get(line.todo.period), line.about), line.todo.due_on,
             )
             for asked, line in self._listed if asked == who.pk
         ]  # fmt: skip
@@ -291,7 +294,7 @@ def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> Qu
     outlived = Todo.objects.filter(period=Concat(Value("plan:"), Cast(OuterRef("pk"), CharField())))
     own = Plan.objects.filter(congress__in=congresses).exclude(state=PlanState.CANCELLED)
     own = own.annotate(to_publish=Exists(publishable().filter(assessment__plan=OuterRef("pk"))))
-    is_open_year = ~Q(state=PlanState.FINISHED) & ~Q(process=Process.MEETING)
+    is_open_year = ~Q(state=PlanState.FINISHED) & ~Q(process__in=NO_YEAR)
     plans = own.filter(is_open_year | Exists(outlived) | Q(to_publish=True)).order_by("year", "pk")
     plans = plans.prefetch_related(steps_with_days())
     return plans.annotate(

@@ -12,7 +12,7 @@ from evaluation.core.models import Todo
 from evaluation.core.tables import number_of
 from evaluation.plan.models import Assessment
 from evaluation.plan.queries import plans_seen_by
-from evaluation.plan.states import Participation, PlanState, Process
+from evaluation.plan.states import NO_YEAR, Participation, PlanState
 from evaluation.result.models import Result
 from evaluation.result.publicity import public_results
 from evaluation.roster.models import Congress, Membership
@@ -51,7 +51,7 @@ def progress_of_subordinates(who: Membership, *, with_results: bool = True) -> l
     """The congresses directly below that of the reader, in one query."""
     if who.congress.level == Level.TOWN:
         return []
-    years = plans_seen_by(who).exclude(process=Process.MEETING)
+    years = plans_seen_by(who).exclude(process__in=NO_YEAR)
     latest = years.filter(congress=OuterRef("pk")).order_by("-year", "-pk").values("pk")[:1]
     joined = FilteredRelation("plans", condition=Q(plans__pk=Subquery(latest)))
     congresses = Congress.objects.filter(parent=who.congress_id).annotate(plan=joined).order_by("code")

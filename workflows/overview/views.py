@@ -14,7 +14,7 @@ from evaluation.core.tables import as_excel, render_list
 from evaluation.core.views import only_for, only_who_may
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import plans_seen_by, running_plan
-from evaluation.plan.states import PlanState, Process
+from evaluation.plan.states import NO_YEAR, PlanState
 from evaluation.plan.transitions import REMIND
 from evaluation.roster.keepers import backup_keeper
 from evaluation.roster.requests import MemberRequest
@@ -94,7 +94,7 @@ def year(request: MemberRequest) -> HttpResponse:
     """The year that runs now, else the latest; where there is none, the list of plans says what to do."""
     own = plans_seen_by(request.membership).filter(congress=request.membership.congress_id)
     over = (
-        own.exclude(process=Process.MEETING)
+        own.exclude(process__in=NO_YEAR)
         .exclude(state__in=(PlanState.DRAFT, PlanState.CANCELLED))
         .order_by("-year", "-pk")
     )
@@ -118,7 +118,7 @@ def subordinates(request: MemberRequest) -> HttpResponse:
 @require_safe
 def year_of(request: MemberRequest, code: str) -> HttpResponse:
     plan = plan_of(request, code)
-    if plan.is_single_meeting:
+    if not plan.is_year:
         return redirect("plan", code)
     deploying = unfinished_deployment(plan)
     if request.htmx and "progress" in request.GET:

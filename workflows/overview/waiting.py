@@ -12,6 +12,7 @@ from django.db.models import BooleanField, ExpressionWrapper, Min, Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from documents.vocabulary import reword
 from evaluation.core.models import Todo
 from evaluation.core.todos import WRITTEN, title_of
 from evaluation.core.transitions import NOBODY
@@ -44,7 +45,7 @@ class Waiting:
 
     @property
     def title(self) -> str:
-        return _("Duty reports") if self.of else title_of(self.kinds[0])
+        return reword(_("Duty reports") if self.of else str(title_of(self.kinds[0])), self.plan.subjects)
 
     @property
     def is_rectification(self) -> bool:

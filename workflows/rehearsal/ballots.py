@@ -2,6 +2,7 @@
 
 import json
 from collections import Counter
+from collections.abc import Sequence
 from http import HTTPStatus
 from random import Random
 from typing import TYPE_CHECKING
@@ -19,7 +20,6 @@ from voting.codes import new_tracker
 from voting.paper import PaperTotals
 from voting.queries.figures import surplus
 from voting.queries.results import book_bytes, book_name, totals_bytes, totals_name
-from workflows.rehearsal import texts
 
 if TYPE_CHECKING:
     from evaluation.meeting.models import Meeting
@@ -61,20 +61,20 @@ def cast_all(world: "World", poll: "Poll", slips: list[str], *, by_hand: bool = 
 
     `lost`: exactly so many slips do not come back.
     """
-    questions, scale = poll.questions.count(), len(poll.vote_rules.grades)
+    likely, scale = _likely(world, poll), len(poll.vote_rules.grades)
     phone = Client()
     for secret in slips[: poll.roll.filter(drawn=True).count() - on_paper(poll, by_hand=by_hand) - lost]:
-        marks = "".join(_mark(world.chance, scale) for _ in range(questions))
-        remarks = [world.chance.choice(texts.REMARKS) if world.chance.random() < RARE else "" for _ in marks]
+        marks = "".join(_mark(world.chance, scale, chances) for chances in likely)
+        remarks = [world.chance.choice(world.remarks) if world.chance.random() < RARE else "" for _ in marks]
         if lost or world.chance.random() < RETURNED:
             _cast(phone, poll.code, secret, marks, dict(enumerate(remarks)))
 
 
 def type_in(world: "World", poll: "Poll", tellers: "tuple[Actor, Actor]", chief: "Actor") -> None:
     """The paper ballots, each typed by two tellers; where one of them slips, the chief scrutineer settles it."""
-    questions, scale = poll.questions.count(), len(poll.vote_rules.grades)
+    likely, scale = _likely(world, poll), len(poll.vote_rules.grades)
     for number in range(1, on_paper(poll) + 1):
-        marks = "".join(_mark(world.chance, scale) for _ in range(questions))
+        marks = "".join(_mark(world.chance, scale, chances) for chances in likely)
         slipped = world.chance.random() < MISTYPED
         typed = ("-" if marks[0] != "-" else "0") + marks[1:] if slipped else marks
         for teller, keys in zip(tellers, (marks, typed), strict=True):
@@ -117,10 +117,14 @@ class NotCounted(RuntimeError):  # noqa: N818 - what happened, for the person at
     """The booth refused a ballot of the rehearsal."""
 
 
-def _mark(chance: Random, scale: int) -> str:
+def _likely(world: "World", poll: "Poll") -> list[Sequence[float]]:
+    return [world.chances.get(question.title, LIKELY) for question in poll.questions.all()]
+
+
+def _mark(chance: Random, scale: int, likely: Sequence[float] = LIKELY) -> str:
     drawn, passed = chance.random(), 0.0
     for place in range(scale):
-        passed += LIKELY[place] if place < len(LIKELY) else RARE
+        passed += likely[place] if place < len(likely) else RARE
         if drawn < passed:
             return str(place)
     return "-"

@@ -1,7 +1,7 @@
 """Who is who in a rehearsal: a congress with its people, set up as an administrator would."""
 
 from collections import Counter
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from pathlib import Path
@@ -29,7 +29,7 @@ from evaluation.roster.queries import (
 from evaluation.roster.read_for import read_for
 from evaluation.roster.setting_up import set_up_congress
 from evaluation.roster.states import GroupRole, Level, Role
-from workflows.rehearsal import names
+from workflows.rehearsal import names, texts
 from workflows.rehearsal.clock import Clock
 from workflows.rehearsal.mishaps import Mishap, Mishaps, mandate_of
 
@@ -56,12 +56,14 @@ class Office:
 OFFICES = {
     "county": Office("county", "yunlan", "云岚县人大常委会", Level.COUNTY),
     "town": Office("town", "qinghe", "青禾镇人大", Level.TOWN),
+    "departments": Office("departments", "yunlan", "云岚县人大常委会", Level.COUNTY),
 }
 TABLE_NAMES = {"deputies": "代表名册", "voters": "选民代表名单", "attendance": "应到人员名单"}
 TABLES = {
     "county": (("deputies", names.county_deputies), ("attendance", names.county_attendance)),
     "town": (("deputies", names.town_deputies), ("voters", names.town_voters)),
 }
+TABLES["departments"] = TABLES["county"]
 
 
 @dataclass
@@ -77,6 +79,9 @@ class World:
     plan: "Plan" = field(init=False)
     left_out: list[str] = field(default_factory=list)  # groups without enough voter representatives
     mishaps: Mishaps = field(default_factory=Mishaps)
+    spoken: Sequence[texts.Spoken] = texts.SPOKEN  # in the hall
+    remarks: Sequence[str] = texts.REMARKS  # on ballots
+    chances: Mapping[str, Sequence[float]] = field(default_factory=dict)  # name → how often each grade is marked
     _deputies: "dict[int, Membership]" = field(default_factory=dict)
 
     @property

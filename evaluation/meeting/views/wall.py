@@ -15,6 +15,7 @@ from django.utils.translation import get_language
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
+from documents.vocabulary import speak_of
 from evaluation.core.qr import qr
 from evaluation.meeting.live import timed, version_of, version_shown
 from evaluation.meeting.models import Meeting
@@ -59,7 +60,9 @@ def speaker_clock(request: HttpRequest, code: str) -> HttpResponse:
 
 
 def _meeting(code: str) -> Meeting:
-    return get_object_or_404(Meeting.with_practice.select_related("plan__congress"), code=code)
+    meeting = get_object_or_404(Meeting.with_practice.select_related("plan__congress"), code=code)
+    speak_of(meeting.plan.subjects)
+    return meeting
 
 
 def _asked(request: HttpRequest) -> tuple[int, bool]:

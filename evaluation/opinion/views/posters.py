@@ -9,6 +9,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms import answer_form, posted
 from documents.pictures.poster import Poster, draw_poster
+from documents.vocabulary import reword, speak_of
 from evaluation.core.pictures import as_picture
 from evaluation.opinion import actions
 from evaluation.opinion.forms import PostForm
@@ -57,11 +58,12 @@ def poster_picture(request: MemberRequest, code: str, kind: str) -> HttpResponse
     congress, days = assessment.plan.congress, schedule_of(assessment.plan).get(Stage.OPINIONS)
     drawn = Poster(
         office=organiser_of(congress),
-        about=f"{assessment.subject.name}代表今年述职，请您说句话",
+        about=reword("{name}代表今年述职，请您说句话", assessment.plan.subjects).format(name=assessment.subject.name),
         opinion_url=printed_address(request, reverse("post_opinion", args=[code])),
         look_up=printed_address(request, reverse("look_up")),
         until=f"{days[1].month}月{days[1].day}日" if days else "",
         phone=congress.phone,
+        subjects=assessment.plan.subjects,
         over=takes is None or not open_about(takes),
     )
     return as_picture(draw_poster(drawn), kind)
@@ -76,6 +78,7 @@ def post_opinion(request: HttpRequest, code: str) -> HttpResponse:
     if poster is None or not about:  # the words of somebody who was still writing are shown once more, to be copied
         return render(request, "opinion/poster_closed.html", {"text": request.POST.get("text", "")}, status=410)
     name_office(request, poster.plan.congress)
+    speak_of(poster.plan.subjects)
     return answer_form(
         request,
         lambda **typed: actions.post_opinion(poster=poster, by=system_membership(poster.plan.congress), **typed),

@@ -1,5 +1,6 @@
 from evaluation.plan.actions.add_step import add_step
 from evaluation.plan.actions.choose_deputies import choose_deputies
+from evaluation.plan.actions.choose_subjects import choose_subjects
 from evaluation.plan.actions.create_plan import copy_plan, create_plan
 from evaluation.plan.actions.edit_plan import amend_plan, edit_plan
 from evaluation.plan.actions.end_plan import cancel_plan, finish_plan
@@ -25,6 +26,7 @@ __all__ = [
     "amend_plan",
     "cancel_plan",
     "choose_deputies",
+    "choose_subjects",
     "confirm_scheme",
     "copy_plan",
     "create_meeting_plan",

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.transitions import Logged, action
-from evaluation.plan.errors import ReportsTwice, WrongDeputies
+from evaluation.plan.errors import OtherSubjects, ReportsTwice, WrongDeputies
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import list_fingerprint, rules_of
 from evaluation.plan.transitions import CHOOSE
@@ -24,6 +24,8 @@ def choose_deputies(
     `seen`: the `list_fingerprint` of the list that the chooser saw; None where nobody looked at one.
     Raises ChangedMeanwhile when the list is another by now, and WrongDeputies.
     """
+    if not plan.is_about_deputies:
+        raise OtherSubjects
     group_id = by.group_id if by.role == Role.GROUP_LEADER else None
     if seen is not None and seen != list_fingerprint(plan, group_id):
         raise ChangedMeanwhile

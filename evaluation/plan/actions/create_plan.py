@@ -7,7 +7,7 @@ from evaluation.plan.actions.common import replace_items, replace_schedule
 from evaluation.plan.errors import UnknownScheme
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import open_term, schedule_of
-from evaluation.plan.schemes import presets
+from evaluation.plan.schemes import preset_named
 from evaluation.plan.transitions import COPY, CREATE
 from evaluation.plan.wording import default_title
 from evaluation.roster.models import Congress, Membership
@@ -16,7 +16,7 @@ from evaluation.roster.models import Congress, Membership
 @action(CREATE)
 def create_plan(*, congress: Congress, scheme: str, year: int, by: Membership, title: str = "") -> Logged[Plan]:
     """A draft with every parameter, content item and date of the scheme `scheme`. Raises UnknownScheme."""
-    preset = presets().get(scheme)
+    preset = preset_named(scheme)
     if preset is None:
         raise UnknownScheme(scheme=scheme)
     plan = Plan.objects.create(
@@ -25,7 +25,8 @@ def create_plan(*, congress: Congress, scheme: str, year: int, by: Membership, t
         year=year,
         scheme=scheme,
         process=preset.process,
-        title=title.strip() or default_title(year),
+        subjects=preset.subjects,
+        title=title.strip() or default_title(year, preset.subjects),
         parameters=dict(preset.parameters),
     )
     replace_items(plan, list(preset.content_items))
@@ -39,13 +40,14 @@ def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
 
     Deputies are not copied. What last year left open follows when the new plan is published.
     """
-    preset = presets().get(plan.scheme)
+    preset = preset_named(plan.scheme)
     copy = Plan.objects.create(
         congress=plan.congress,
         term=open_term(plan.congress),
         year=year,
         scheme=plan.scheme,
         process=plan.process,
+        subjects=plan.subjects,
         title=plan.title.replace(str(plan.year), str(year)),
         # the scheme's values for parameters that were added to the product after `plan` was drawn up
         parameters={**(preset.parameters if preset else {}), **plan.parameters},

@@ -13,7 +13,7 @@ from evaluation.plan.errors import InvalidPlan, VoteFixesRules
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import FROZEN, PARAMETERS, with_defaults
 from evaluation.plan.queries import open_term, taking_part
-from evaluation.plan.states import PlanState, Process, Source, Stage
+from evaluation.plan.states import PlanState, Process, Source, Stage, SubjectKind
 from evaluation.plan.transitions import CREATE_FOR_MEETING, REVISE_FOR_MEETING
 from evaluation.plan.validation import find_errors
 from evaluation.roster.models import Congress, Membership
@@ -27,7 +27,13 @@ Parameters = dict[str, Mapping[str, Any]]
 
 @action(CREATE_FOR_MEETING)
 def create_meeting_plan(
-    *, congress: Congress, title: str, day: date, by: Membership, rules: Mapping[str, Any] | None = None
+    *,
+    congress: Congress,
+    title: str,
+    day: date,
+    by: Membership,
+    rules: Mapping[str, Any] | None = None,
+    subjects: str = SubjectKind.DEPUTY,
 ) -> Logged[Plan]:
     """A draft that needs only its subjects before `publish_plan`. Raises InvalidPlan, TextTooLong.
 
@@ -38,6 +44,7 @@ def create_meeting_plan(
         term=open_term(congress),
         year=day.year,
         process=Process.MEETING,
+        subjects=SubjectKind(subjects).value,
         title=clean_text(title, LONGEST_TITLE),
         parameters=_checked(_usual_rules(congress), rules or {}, day),
     )

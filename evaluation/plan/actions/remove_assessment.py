@@ -16,7 +16,7 @@ from evaluation.plan.models import Assessment
 from evaluation.plan.states import Participation
 from evaluation.plan.transitions import REMOVE
 from evaluation.roster.models import Mandate, Membership
-from evaluation.roster.states import Role
+from evaluation.roster.states import SUBJECT_ROLES
 
 REASON = "录入有误"
 
@@ -51,7 +51,7 @@ def _entries_about(assessment: Assessment) -> Iterator[str]:
     """What somebody has entered about the deputy. Later stages are reached by their relations only."""
     entered = {
         _("a duty report"): Q(report__versions__submitted=True)
-        | Q(report__draft__gt="", report__saved_by__role=Role.DEPUTY),
+        | Q(report__draft__gt="", report__saved_by__role__in=SUBJECT_ROLES),
         _("opinions from voters"): Q(opinions__isnull=False),
         _("a place on a meeting's agenda"): Q(agenda_items__isnull=False, agenda_items__left_at=None),
         _("rectification items"): Q(items__isnull=False),

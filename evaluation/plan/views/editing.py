@@ -28,10 +28,12 @@ from evaluation.plan.rescheduling import reschedule
 from evaluation.plan.schedule import ScheduleTable
 from evaluation.plan.schemes import usual_preset
 from evaluation.plan.states import Stage
+from evaluation.plan.subjects import applying
 from evaluation.plan.transitions import AMEND, CANCEL, CHOOSE, COPY, CREATE, EDIT, PUBLISH
 from evaluation.plan.validation import stages_of
 from evaluation.plan.views.approving import approval_form
 from evaluation.plan.views.common import page_for
+from evaluation.plan.views.subjects import choose_subjects
 from evaluation.roster.requests import MemberRequest
 
 RULES = tuple(key for key in EDITED if key not in KEYS)
@@ -78,7 +80,10 @@ def edit_plan(request: MemberRequest, code: str) -> HttpResponse:
     page = page_for(request, code, EDIT)
     plan = page.plan
     form = RulesForm(
-        posted(request), parameters=plan.parameters, keys=RULES, initial={"lock_version": plan.lock_version}
+        posted(request),
+        parameters=plan.parameters,
+        keys=applying(RULES, plan.subjects),
+        initial={"lock_version": plan.lock_version},
     )
     if "try" in request.POST:
         return render(request, "plan/rules_live.html", {"form": form})
@@ -123,6 +128,8 @@ def edit_schedule(request: MemberRequest, code: str) -> HttpResponse:
 def choose_deputies(request: MemberRequest, code: str) -> HttpResponse:
     """Who reports, beside what the coverage rule proposes; a long roster has several pages."""
     page = page_for(request, code, CHOOSE)
+    if not page.plan.is_about_deputies:
+        return choose_subjects(request, code)
     choosing = Choosing(page.plan, request.membership, request.GET.get("page", "1"))
     mandates = choosing.ticked(request.POST.getlist("mandate"))
     if request.POST.get("seen") == choosing.fingerprint:  # a refused list keeps its ticks, unless it changed meanwhile
@@ -196,7 +203,7 @@ def amend_plan(request: MemberRequest, code: str) -> HttpResponse:
         schedule=schedule_of(plan),
         stages=tuple(Stage),
         parameters=plan.parameters,
-        keys=AMENDED,
+        keys=applying(AMENDED, plan.subjects),
         initial={"lock_version": plan.lock_version},
     )
     dates = ScheduleTable(form)

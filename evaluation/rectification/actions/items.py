@@ -43,7 +43,7 @@ from evaluation.rectification.transitions import (
     SUGGEST,
 )
 from evaluation.roster.models import Mandate, Membership
-from evaluation.roster.states import Role
+from evaluation.roster.states import SUBJECT_ROLES
 from evaluation.suggestion.actions import submit as submit_suggestion
 from evaluation.suggestion.actions import write as write_suggestion
 from evaluation.suggestion.models import Suggestion
@@ -67,7 +67,7 @@ def plan_item(
         raise WordsNeeded(field=Item._meta.get_field("measure").verbose_name)  # noqa: SLF001 - Django documents it
     check_day(by, item.assessment)
     former = item.due_on
-    if former and former != due_on and item.deadline.is_late(timezone.localdate()) and by.role == Role.DEPUTY:
+    if former and former != due_on and item.deadline.is_late(timezone.localdate()) and by.role in SUBJECT_ROLES:
         raise DayPassed(day=date_format(former, "DATE_FORMAT"))
     if former != due_on:
         item.escalated_at = None  # the new deadline can be escalated again

@@ -39,7 +39,7 @@ from evaluation.rectification.transitions import (
     SIGN_OFF,
 )
 from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
+from evaluation.roster.states import SUBJECT_ROLES
 
 
 @action(ADD)
@@ -62,7 +62,7 @@ def add_item(
         raise ListClosed(name=assessment.subject.name, day=day)
     if not problem.strip():
         raise WordsNeeded(field=Item._meta.get_field("problem").verbose_name)  # noqa: SLF001 - Django documents it
-    name, origin = FIELDS.get(type(raised), ("", ItemSource.SELF if by.role == Role.DEPUTY else source))
+    name, origin = FIELDS.get(type(raised), ("", ItemSource.SELF if by.role in SUBJECT_ROLES else source))
     item, made = Item.objects.get_or_create(
         assessment=assessment,
         problem=problem.strip(),

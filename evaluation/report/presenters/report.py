@@ -28,7 +28,7 @@ from evaluation.report.states import ReportState
 from evaluation.report.transitions import ACCEPT, EXTEND, RETURN, SAVE, SUBMIT, TAKE_BACK, WITHDRAW
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import memberships_of
-from evaluation.roster.states import Role
+from evaluation.roster.states import SUBJECT_ROLES, Role
 
 
 class ReportPage:
@@ -140,7 +140,7 @@ class ReportPage:
     @cached_property
     def as_deputy(self) -> Membership | None:
         """The deputy membership that the user must switch to in order to edit or withdraw their own report."""
-        if not self.own or self.report.state == ReportState.ACCEPTED or self.reader.role == Role.DEPUTY:
+        if not self.own or self.report.state == ReportState.ACCEPTED or self.reader.role in SUBJECT_ROLES:
             return None
         mine = memberships_of(self.reader.user).filter(congress_id=self.plan.congress_id, role=Role.DEPUTY)
         return mine.filter(pk__in=self.subject.accounts).first()

@@ -1,0 +1,53 @@
+"""Departments, officials or named things as a clerk types or pastes them: one a line."""
+
+import re
+from collections.abc import Iterable
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from documents.limits import LongTextField
+from evaluation.plan.actions.bare_names import TypedName
+from evaluation.plan.actions.choose_subjects import subject_errors
+from evaluation.plan.states import SubjectKind
+
+_SERIAL = re.compile(
+    r"^(?:\d{1,3}(?:[.．](?!\d)|[、)）]|\s)|[(（](?:\d{1,3}|[一二三四五六七八九十]+)[)）]|[一二三四五六七八九十]+、)\s*"
+)
+_HEADING = re.compile(r"(?:序号\s*)?(?:姓名|(?:单位|部门|项目|事项)?名称|被评议(?:单位|部门|人员))(?:\s.*)?")
+HELP = {
+    SubjectKind.DEPARTMENT: _("One unit a line. Its head may follow a colon."),
+    SubjectKind.OFFICIAL: _("One person a line. The post may follow a colon."),
+    SubjectKind.MATTER: _("One report or project a line. The responsible unit may follow a colon."),
+}
+
+
+def subjects_in(text: str) -> list[TypedName]:
+    """After a colon, or in the next cells of a pasted table, stands the post. Serial numbers are dropped."""
+    lines = (line.strip() for line in text.splitlines())
+    split = (re.split(r"[:：\t]", _SERIAL.sub("", line)) for line in lines if line and not _HEADING.fullmatch(line))
+    return [TypedName(" ".join(name.split()), " ".join(" ".join(rest).split())) for name, *rest in split]
+
+
+def as_lines(names: Iterable[TypedName]) -> str:
+    return "\n".join(f"{name}：{post}" if post else name for name, post in names)
+
+
+def checked_subjects(text: str) -> tuple[TypedName, ...]:
+    """Raises ValidationError."""
+    names = subjects_in(text)
+    if errors := list(subject_errors(names)):
+        raise forms.ValidationError(errors)
+    return tuple(names)
+
+
+class SubjectsForm(forms.Form):
+    names = LongTextField(label=_("Who or what is evaluated"), widget=forms.Textarea(attrs={"rows": 8}))
+
+    def __init__(self, *args: Any, subjects: str, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["names"].help_text = HELP[SubjectKind(subjects)]
+
+    def clean_names(self) -> tuple[TypedName, ...]:
+        return checked_subjects(self.cleaned_data["names"])

@@ -1,0 +1,149 @@
+"""Starting a review, recording its steps, and setting up a further rating."""
+
+from collections.abc import Sequence
+from datetime import date, datetime
+
+from django.utils import timezone
+
+from documents.templates.nodes import chinese_number
+from evaluation.core.actions import atomic_action
+from evaluation.core.texts import clean_text
+from evaluation.core.transitions import Logged, action
+from evaluation.meeting import actions as meeting_actions
+from evaluation.meeting.invitees import Invitee
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.states import VotingBy
+from evaluation.opinion.actions import close_collection
+from evaluation.opinion.queries import not_closed
+from evaluation.plan import actions as plan_actions
+from evaluation.plan.actions.bare_names import TypedName
+from evaluation.plan.actions.choose_subjects import list_subjects
+from evaluation.plan.errors import UnknownScheme
+from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.queries import assessments
+from evaluation.plan.schemes import review_presets
+from evaluation.result.poor import told_result
+from evaluation.result.queries import meeting_of
+from evaluation.review.errors import BeforeTheResult, NotAfterLastRating, NothingToRateAgain, NotRecorded, TextMissing
+from evaluation.review.models import RecordedStep
+from evaluation.review.queries import meeting_days
+from evaluation.review.ratings import Ratings, ratings_of
+from evaluation.review.states import WITH_TEXT, Step
+from evaluation.review.transitions import RECORD_STEP
+from evaluation.roster.models import Congress, Membership
+from evaluation.roster.states import Level
+
+LONGEST_TEXT, LONGEST_PEOPLE, LONGEST_TITLE = 20_000, 200, 120
+
+
+@atomic_action
+def start_review(
+    *, congress: Congress, scheme: str, names: Sequence[TypedName], meeting_on: date, by: Membership, title: str = ""
+) -> Plan:
+    """A draft with its subjects, and all days counted from the meeting. Raises UnknownScheme, WrongSubjects."""
+    preset = review_presets().get(scheme)
+    if preset is None:
+        raise UnknownScheme(scheme=scheme)
+    plan = plan_actions.create_plan(congress=congress, scheme=scheme, year=meeting_on.year, title=title, by=by)
+    today = timezone.localdate()
+    spans = {stage: offsets.around(meeting_on) for stage, offsets in preset.around_meeting.items()}
+    schedule = {stage: (today if first < today <= last else first, last) for stage, (first, last) in spans.items()}
+    town = {"approved_by": {"value": "presidium", "source": "default"}} if congress.level == Level.TOWN else {}
+    plan = plan_actions.edit_plan(plan=plan, lock_version=plan.lock_version, parameters=town, schedule=schedule, by=by)
+    Plan.objects.filter(pk=plan.pk).update(steps_done=["edit_grading", "edit_plan", "edit_schedule"])
+    plan_actions.choose_subjects(plan=plan, names=names, by=by)
+    plan.refresh_from_db()
+    return plan
+
+
+@action(RECORD_STEP)
+def record_step(
+    *, assessment: Assessment, step: str, day: date, by: Membership, people: str = "", text: str = ""
+) -> Logged[RecordedStep]:
+    """Record a step, or correct it. Passing the opinions on closes their collection.
+
+    Raises NotRecorded, NothingToRateAgain, TextTooLong, and what closing a collection does.
+    """
+    step, text = Step(step), clean_text(text, LONGEST_TEXT)
+    if day > timezone.localdate():
+        raise NotRecorded
+    if step in WITH_TEXT and not text:
+        raise TextMissing
+    _check_turn(assessment, step, day)
+    if step == Step.OPINIONS and not_closed(assessments().filter(pk=assessment.pk)).exists():
+        close_collection(assessment=assessment, by=by)
+    entry = {"day": day, "people": clean_text(people, LONGEST_PEOPLE), "text": text, "by": by}
+    recorded, is_new = RecordedStep.objects.update_or_create(assessment=assessment, step=step, defaults=entry)
+    return Logged(recorded, {"step": step.value, "day": day.isoformat(), "corrects": not is_new})
+
+
+def _check_turn(assessment: Assessment, step: Step, day: date) -> None:
+    if step not in {Step.LETTER, Step.WAIVER}:
+        return
+    if told_result(assessment) is None or day < meeting_days([assessment]).get(assessment.pk, day):
+        raise BeforeTheResult
+    ratings = ratings_of([assessment])[0]
+    if step == Step.WAIVER and not (ratings.may_repeat or ratings.awaits_another):
+        raise NothingToRateAgain
+
+
+@atomic_action
+def record_steps(*, subjects: Sequence[Assessment], step: str, day: date, by: Membership, **words: str) -> None:
+    """The same step for several subjects: for all, or for none."""
+    for assessment in subjects:
+        record_step(assessment=assessment, step=step, day=day, by=by, **words)
+
+
+@atomic_action
+def rate_again(
+    *, plan: Plan, subjects: Sequence[Assessment], starts_at: datetime, place: str, by: Membership, host_name: str = ""
+) -> Meeting:
+    """A single meeting under the review's rules. Raises NothingToRateAgain, NotAfterLastRating."""
+    plan = Plan.objects.select_for_update(no_key=True).get(pk=plan.pk)
+    chosen = list(assessments().filter(plan=plan, pk__in=[about.pk for about in subjects]))
+    for about in chosen:
+        RECORD_STEP.check(by, about)
+    failed, day = ratings_of(chosen), timezone.localdate(starts_at)
+    if not failed or not all(ratings.may_repeat for ratings in failed):
+        raise NothingToRateAgain
+    if any(day <= held for held in meeting_days([ratings.last for ratings in failed]).values()):
+        raise NotAfterLastRating
+    RecordedStep.objects.filter(assessment__in=chosen, step=Step.WAIVER).delete()
+    title = _title(plan, failed)
+    again = plan_actions.create_meeting_plan(
+        congress=plan.congress, title=title, day=day, subjects=plan.subjects, by=by
+    )
+    again.parameters, again.copied_from = plan.parameters | {"approved_by": again.parameters["approved_by"]}, plan
+    again.save(update_fields=["parameters", "copied_from"])
+    listed = list_subjects(again, [TypedName(about.name, about.post) for about in chosen])
+    for about, first in zip(listed, chosen, strict=True):
+        about.repeats = first
+    Assessment.objects.bulk_update(listed, ["repeats"])
+    again = plan_actions.publish_plan(plan=again, by=by)
+    meeting = meeting_actions.create_meeting(
+        plan=again, title=title, place=place, starts_at=starts_at, host_name=host_name, by=by
+    )
+    meeting_actions.set_agenda(meeting=meeting, assessments=listed, by=by)
+    _invite(meeting, failed[0].last, by)
+    return meeting
+
+
+def _title(plan: Plan, failed: Sequence[Ratings]) -> str:
+    numbers = {len(ratings.each) + 1 for ratings in failed}
+    which = f"第{chinese_number(numbers.pop())}次" if len(numbers) == 1 else "再次"
+    return f"{plan.title.removesuffix('实施方案')[: LONGEST_TITLE - 10]}{which}测评会"
+
+
+def _invite(meeting: Meeting, last: Assessment, by: Membership) -> None:
+    """Today's members; without a roster those of the last time, by name or else by number."""
+    before = meeting_of(last)
+    meeting_actions.fill_attendees(meeting=meeting, by=by)
+    meeting.voting_by = before.voting_by if before else ""
+    if not meeting.attendees.filter(votes=True).exists():
+        voters = list(before.attendees.filter(votes=True)) if before else []
+        people = [Invitee(person.name, person.title, votes=True) for person in voters]
+        if people:
+            meeting_actions.invite_attendees(meeting=meeting, people=people, by=by)
+        else:
+            meeting.voting_by, meeting.voters_expected = VotingBy.PAPER, last.result.due
+    meeting.save(update_fields=["voting_by", "voters_expected"])

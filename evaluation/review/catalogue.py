@@ -1,0 +1,29 @@
+"""The papers of a review that can be made now."""
+
+from collections.abc import Iterator
+from functools import partial
+
+from documents.facts import KINDS
+from evaluation.archive.catalogue import meetings_of, of_meeting
+from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.paper_registry import Entry, Offer, deputy_papers, plan_papers
+from evaluation.plan.queries import taking_part
+from evaluation.plan.states import PlanState, Stage
+from evaluation.review.papers import investigation_report, rating_rounds
+from evaluation.review.states import Step
+
+
+@deputy_papers.register(order=5, stage=Stage.INVESTIGATION)
+def investigation(assessment: Assessment) -> Iterator[Offer]:
+    for recorded in assessment.review_steps.filter(step=Step.INVESTIGATION):
+        yield Offer("investigation_report", partial(investigation_report, recorded))
+
+
+@plan_papers.register(order=60, stage=Stage.RATING_AGAIN)
+def further_ratings(plan: Plan) -> Iterator[Entry]:
+    """The papers of the further meetings are filed with the review, so that its archive is whole."""
+    if taking_part(plan).filter(result__notified_at__isnull=False).exists():
+        yield Entry("rounds", "rating_rounds", "", partial(rating_rounds, plan))
+    for again in plan.copies.single_meetings().exclude(state=PlanState.CANCELLED):
+        for meeting in meetings_of(again):
+            yield from (entry for entry in of_meeting(meeting) if KINDS[entry.kind].filed)

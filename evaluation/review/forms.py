@@ -1,0 +1,115 @@
+from datetime import date, datetime, time
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+from django.utils.formats import date_format
+from django.utils.translation import get_language, gettext
+from django.utils.translation import gettext_lazy as _
+
+from documents.limits import LongTextField
+from evaluation.core.doubts import question
+from evaluation.plan.actions.bare_names import TypedName
+from evaluation.plan.forms.subjects import checked_subjects
+from evaluation.plan.models import Assessment
+from evaluation.plan.schemes import review_presets
+from evaluation.plan.states import Stage
+from evaluation.review.actions import LONGEST_PEOPLE, LONGEST_TEXT, LONGEST_TITLE
+from evaluation.review.states import WITH_TEXT, Step
+from evaluation.roster.forms.office import DATE
+
+YEARS = range(2000, 2101)
+
+
+def _plausible(day: date) -> None:
+    if day.year not in YEARS:
+        raise forms.ValidationError(_("Check the year of this date."))
+
+
+class StartForm(forms.Form):
+    scheme = forms.ChoiceField(label=_("Kind of review"), widget=forms.RadioSelect)
+    names = LongTextField(
+        label=_("Who or what is evaluated"),
+        help_text=_(
+            "One a line. After a colon: the head of a unit, the post of a person, or the unit behind a project."
+        ),
+        widget=forms.Textarea(attrs={"rows": 6}),
+    )
+    meeting_on = forms.DateField(
+        label=_("Meeting date"),
+        help_text=_("All deadlines are counted from it. You can change them before you publish."),
+        widget=DATE,
+        validators=[_plausible],
+    )
+    title = forms.CharField(label=_("Title"), required=False, max_length=LONGEST_TITLE)
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        scheme: Any = self.fields["scheme"]
+        english = get_language() == "en"
+        scheme.choices = [(key, preset.name_en if english else preset.name) for key, preset in review_presets().items()]
+
+    def clean_names(self) -> tuple[TypedName, ...]:
+        return checked_subjects(self.cleaned_data["names"])
+
+    def clean(self) -> dict[str, Any]:
+        if not self.errors:
+            preset = review_presets()[self.cleaned_data["scheme"]]
+            due = preset.around_meeting[Stage.DRAFTING].around(self.cleaned_data["meeting_on"])[1]
+            late = gettext("For this meeting the draft reports were due on %s, which has passed.") % date_format(due)
+            question(self, [late] if due < timezone.localdate() else [])
+        return {name: value for name, value in self.cleaned_data.items() if name in self.declared_fields}
+
+
+class StepForm(forms.Form):
+    """`others`: the subjects for which the same step is still asked."""
+
+    day = forms.DateField(label=_("Date"), widget=DATE, validators=[_plausible])
+    people = forms.CharField(label=_("Who investigated"), required=False, max_length=LONGEST_PEOPLE)
+    text = LongTextField(label=_("Reason"), longest=LONGEST_TEXT, widget=forms.Textarea(attrs={"rows": 3}))
+    for_all = forms.BooleanField(required=False)
+
+    def __init__(self, *args: Any, step: Step, others: int = 0, **kwargs: Any) -> None:
+        super().__init__(*args, prefix=step.value, **kwargs)
+        self.fields["for_all"].label = gettext("Record the same for the others that wait (%d)") % others
+        if step == Step.INVESTIGATION:
+            self.fields["text"].label = _("Text of the report")
+            self.fields["text"].help_text = _("Paste it, or enter its gist and upload the file as the final version.")
+            self.fields["text"].widget.attrs["rows"] = 10
+        has = {
+            "people": step == Step.INVESTIGATION,
+            "text": step in WITH_TEXT,
+            "for_all": step not in WITH_TEXT and others,
+        }
+        self.fields = {name: field for name, field in self.fields.items() if has.get(name, True)}
+
+
+class AgainForm(forms.Form):
+    """Its cleaned data are the arguments of `rate_again`."""
+
+    subjects = forms.TypedMultipleChoiceField(
+        label=_("Who or what is evaluated"), coerce=int, widget=forms.CheckboxSelectMultiple
+    )
+    day = forms.DateField(label=_("Meeting date"), widget=DATE, validators=[_plausible])
+    hour = forms.TimeField(
+        label=_("Start time"), initial=time(9), widget=forms.TimeInput(attrs={"type": "time"}, format="%H:%M")
+    )
+    place = forms.CharField(label=_("Place"), max_length=120)
+    host_name = forms.CharField(label=_("Chair"), max_length=60, required=False)
+
+    def __init__(self, *args: Any, failed: list[Assessment], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.failed = failed
+        subjects: Any = self.fields["subjects"]
+        subjects.choices = [(about.pk, about.subject.name) for about in failed]
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if self.errors:
+            return data
+        return {
+            "subjects": [about for about in self.failed if about.pk in data["subjects"]],
+            "starts_at": timezone.make_aware(datetime.combine(data["day"], data["hour"])),
+            "place": data["place"],
+            "host_name": data["host_name"],
+        }

@@ -1,0 +1,48 @@
+"""A page about one plan speaks of that plan's subjects."""
+
+from collections.abc import Callable
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q
+from django.http import HttpRequest, HttpResponse
+
+from documents.vocabulary import DEPUTY, speak_of, speaking_of
+from evaluation.meeting.models import Meeting
+from evaluation.opinion.models import OpinionPoster
+from evaluation.plan.models import Assessment, Plan
+from evaluation.rectification.models import Item
+from evaluation.roster.lapsing import READ_WITH_ROLES
+
+_near = Q(congress=OuterRef("congress")) | Q(congress__parent=OuterRef("congress"))
+READ_WITH_ROLES["has_other_subjects"] = Exists(Plan.objects.filter(_near).exclude(subjects=DEPUTY))
+
+
+class SubjectWords:
+    """Chooses the vocabulary by the code in the address. An office that evaluates deputies alone pays no query.
+
+    Pages without a sign-in call `speak_of` themselves.
+    """
+
+    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
+        self.get_response = get_response
+
+    def __call__(self, request: HttpRequest) -> HttpResponse:
+        with speaking_of(DEPUTY):
+            return self.get_response(request)
+
+    def process_view(self, request: HttpRequest, _view: object, _args: object, kwargs: dict[str, Any]) -> None:
+        code = kwargs.get("code") or request.GET.get("plan", "")
+        if code.isalnum() and getattr(getattr(request, "membership", None), "has_other_subjects", False):
+            speak_of(subjects_behind(code))
+
+
+def subjects_behind(code: str) -> str:
+    """Of the plan that has this code, or to which the row with this code belongs."""
+    plans = (
+        Assessment.objects.filter(code=code).values("plan"),
+        Meeting.with_practice.filter(code=code).values("plan"),
+        OpinionPoster.objects.filter(code=code).values("plan"),
+        Item.objects.filter(code=code).values("assessment__plan"),
+    )
+    behind = Q(Q(code=code), *(Q(pk__in=plan) for plan in plans), _connector=Q.OR)
+    return Plan.objects.filter(behind).values_list("subjects", flat=True).first() or DEPUTY

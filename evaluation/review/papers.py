@@ -1,0 +1,58 @@
+"""From a review to its own two papers."""
+
+from datetime import date
+
+from documents.facts import InvestigationReport, RatingRounds, RoundsRow
+from documents.templates.nodes import chinese_number
+from evaluation.plan.days import chinese_day
+from evaluation.plan.models import Plan
+from evaluation.plan.papers import about, round_of, votes_words
+from evaluation.plan.queries import taking_part
+from evaluation.result.models import Result
+from evaluation.result.poor import told_result
+from evaluation.review.models import RecordedStep
+from evaluation.review.queries import meeting_days
+from evaluation.review.ratings import Ratings, ratings_of
+
+STANDINGS = {True: "通过", False: "未通过", None: "待测评"}
+
+
+def investigation_report(recorded: RecordedStep) -> InvestigationReport:
+    """调查报告."""
+    assessment = recorded.assessment
+    return InvestigationReport(
+        round=round_of(assessment.plan),
+        made_on=recorded.day,
+        **about(assessment),
+        team=recorded.people,
+        text=recorded.text,
+    )
+
+
+def rating_rounds(plan: Plan) -> RatingRounds:
+    """历次测评结果对照表: the results that their subjects know, dated by the last meeting that gave one."""
+    subjects = ratings_of(list(taking_part(plan).select_related("plan")))
+    days = meeting_days([rated for ratings in subjects for rated in ratings.each if told_result(rated)])
+    most = max(len(ratings.each) for ratings in subjects)
+    return RatingRounds(
+        round=round_of(plan),
+        made_on=max(days.values(), default=None),
+        headings=tuple(f"第{chinese_number(number)}次测评" for number in range(1, most + 1)),
+        rows=tuple(_row(ratings, days, most) for ratings in subjects),
+    )
+
+
+def _row(ratings: Ratings, days: dict[int, date], most: int) -> RoundsRow:
+    cells = [_cell(told_result(rated), days.get(rated.pk)) for rated in ratings.each]
+    standing = "未通过，不再测评" if ratings.is_waived and not ratings.has_passed else STANDINGS[ratings.has_passed]
+    return RoundsRow(name=ratings.first.subject.name, cells=(*cells, *["—"] * (most - len(cells))), standing=standing)
+
+
+def _cell(result: Result | None, day: date | None) -> str:
+    if result is None:
+        return "—"
+    return "\n".join(filter(None, [result.grade, figures_of(result), chinese_day(day) if day else ""]))
+
+
+def figures_of(result: Result) -> str:
+    return votes_words({row.grade: row.count for row in result.grades.all()}, result.abstained, result.invalid_rows)

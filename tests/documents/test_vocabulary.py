@@ -1,0 +1,40 @@
+import re
+
+import pytest
+from django.utils.translation import gettext, override
+
+from documents.facts import PAPERS, OfRound
+from documents.vocabulary import _tables, reword, speaking_of
+from documents.wording import wording
+from tests.evaluation.review.words import about_deputies
+
+OF_A_PLAN = [kind for kind, facts in PAPERS.items() if issubclass(facts, OfRound) or kind == "archive_index"]
+PLACEHOLDER = re.compile(r"\{\{[^{}]*\}\}")
+
+
+@pytest.mark.parametrize(
+    ("subjects", "never"), [("department", "代表|述职"), ("matter", "代表|述职"), ("official", "代表")]
+)
+def test_no_branch_of_any_paper_calls_another_subject_a_deputy(subjects, never):
+    left = {kind: about_deputies(PLACEHOLDER.sub("", wording(kind, subjects)), never) for kind in OF_A_PLAN}
+    assert {kind: places for kind, places in left.items() if places} == {}
+
+
+def test_every_phrase_for_a_paper_still_stands_in_it():
+    """A sentence that was edited would otherwise be reworded word by word."""
+    papers = {kind: phrases for kind, phrases in _tables()["papers"].items() if kind in PAPERS}
+    gone = [phrase for kind, phrases in papers.items() for phrase in phrases if phrase not in wording(kind)]
+    assert gone == ["于次年再次述职"]  # it is filled in
+
+
+def test_placeholders_and_other_deputies_stay():
+    text = "{{述职代表}}%(deputy)s：每名代表听取人大代表和选民代表的意见"
+    assert reword(text, "department") == "{{述职代表}}%(deputy)s：每个单位听取人大代表和选民代表的意见"
+
+
+def test_messages_are_reworded_in_both_languages_and_only_inside():
+    with speaking_of("department"):
+        assert gettext("Duty report") == "工作报告"
+        with override("en"):
+            assert gettext("Duty report") == "Work report"
+    assert gettext("Duty report") == "述职报告"

@@ -1,0 +1,171 @@
+"""工作评议: departments, officials or reports, from the investigation to a rating that is passed.
+
+A further rating is a single meeting under the same rules (`evaluation/review/ratings.py`); this process waits for it.
+"""
+
+from django.utils.translation import gettext_lazy as _
+from viewflow import this
+from viewflow.workflow import Activation, flow
+
+from evaluation.plan.actions import finish_plan
+from evaluation.plan.states import Process, Stage
+from evaluation.plan.todos import waived_on_paper
+from evaluation.rectification import todos as rectification
+from evaluation.report import todos as report
+from evaluation.result import todos as result
+from evaluation.review import todos as review
+from evaluation.review.ratings import ratings_of
+from evaluation.roster.queries import system_membership
+from workflows import conditions, deployment
+from workflows.definitions import defines
+from workflows.flows.common import LOCK
+from workflows.flows.who import the_organiser
+from workflows.nodes import Launch, Meet, Step
+from workflows.scope import Scope, scope_of
+
+waived_on_paper(Stage.INVESTIGATION, review.INVESTIGATE)
+waived_on_paper(Stage.OPINIONS, review.PASS_ON)
+waived_on_paper(Stage.CIRCULATION, review.CIRCULATE)
+waived_on_paper(Stage.FEEDBACK, review.DELIVER)
+waived_on_paper(Stage.RATING_AGAIN, review.RATE_AGAIN)
+
+
+def nobody_is_rated_again(scope: Scope) -> bool:
+    subjects = ratings_of(list(scope.deputies().select_related("plan")))
+    return not any(ratings.needs_another or ratings.awaits_another for ratings in subjects)
+
+
+@defines(Process.REVIEW)
+class ReviewFlow(flow.Flow):
+    """The review of departments, officials or reports"""
+
+    process_title = _("Work review")
+    lock_impl = LOCK
+
+    start = flow.StartHandle().Annotation(title=_("Plan published")).Next(this.deploy)
+
+    deploy = Launch(this.open_reports).Annotation(title=_("Launch")).Next(this.prepare)
+
+    prepare = flow.Split().Annotation(title=_("Prepare")).Next(this.inquiry).Next(this.opinions).Next(this.drafting)
+
+    # -- 监督法 13 and 14
+    inquiry = Step(review.INVESTIGATE.title, stage=Stage.INVESTIGATION, early=True, asks=[review.INVESTIGATE]).Next(
+        this.heard
+    )
+
+    opinions = Step(review.PASS_ON.title, stage=Stage.OPINIONS, early=True, asks=[review.PASS_ON]).Next(this.heard)
+
+    # -- 监督法 15: the draft 20 days before the meeting, the final text 10, to the members 7
+    drafting = Step(_("Draft the reports"), stage=Stage.DRAFTING, early=True, asks=[report.DRAFT, report.REVISE]).Next(
+        this.revision
+    )
+
+    revision = Step(
+        _("Review reports and return any that need changes"),
+        stage=Stage.REVIEW,
+        early=True,
+        asks=[report.DRAFT, report.REVISE, report.REVIEW],
+        undone_by=["report.return_report", "report.take_back_submission", "plan.rejoin_round"],
+    ).Next(this.before_meeting)
+
+    before_meeting = flow.Split().Annotation(title=_("Prepare")).Next(this.circulation).Next(this.ready)
+
+    circulation = Step(review.CIRCULATE.title, stage=Stage.CIRCULATION, early=True, asks=[review.CIRCULATE]).Next(
+        this.rated
+    )
+
+    ready = Step(
+        _("Prepare for the meeting"),
+        stage=Stage.MEETING,
+        early=True,
+        who=the_organiser,
+        page="meetings",
+        over=conditions.meetings_ready,
+        after=["meeting.make_ready", "meeting.set_agenda"],
+    ).Next(this.count)
+
+    count = Step(
+        _("Hold the meeting and count the votes"),
+        stage=Stage.MEETING,
+        early=True,
+        who=the_organiser,
+        page="meetings",
+        over=conditions.counted,
+        after=["result.make_results"],
+        on_paper=_("Enter the results of the meeting held on paper"),
+        paper_page="record_held_meeting",
+    ).Next(this.rated)
+
+    rated = Meet().Annotation(title=_("The result is there")).Next(this.heard)
+
+    heard = Meet().Annotation(title=_("Everyone heard")).Next(this.announce)
+
+    announce = Step(
+        _("Announce results"),
+        stage=Stage.MEETING,
+        early=True,
+        when=conditions.announces,
+        who=the_organiser,
+        page="meetings",
+        over=conditions.all_notified,
+        after=["result.announce_results"],
+        on_paper=_("Record that the results were announced"),
+    ).Next(this.letter)
+
+    # -- 监督法 17: 评议意见 as an official letter, rectification, and the report on it
+    letter = Step(
+        review.DELIVER.title,
+        stage=Stage.FEEDBACK,
+        early=True,
+        asks=[result.GIVE_RESULT, result.READ_REMARKS, result.ANSWER, review.DELIVER],
+    ).Next(this.rectification)
+
+    rectification = Step(
+        _("Rectification: plan, carry out, sign off, close lists"),
+        stage=Stage.RECTIFICATION,
+        early=True,
+        asks=rectification.KINDS,
+        over=lambda scope: not rectification.holds_up(scope.deputies()),
+        after=["rectification.close_list"],
+    ).Next(this.again)
+
+    again = Step(
+        _("Rate again until it is passed"),
+        stage=Stage.RATING_AGAIN,
+        early=True,
+        listed=lambda rules: "report_again" in rules.after_poor,
+        asks=[review.RATE_AGAIN],
+        over=nobody_is_rated_again,
+        after=["review.record_step"],
+    ).Next(this.archive)
+
+    # -- not early: a sealed review takes no further rating
+    archive = Step(
+        _("Archive the review"),
+        stage=Stage.ARCHIVE,
+        who=the_organiser,
+        page="archive",
+        over=conditions.sealed,
+        after=["archive.seal_bundle"],
+    ).Next(this.report_upward)
+
+    report_upward = Step(
+        _("Report to higher level"),
+        stage=Stage.REPORTING,
+        early=True,
+        who=the_organiser,
+        page="archive",
+        over=conditions.reported_upward,
+        after=["archive.report_upward"],
+    ).Next(this.finish)
+
+    finish = flow.Function(this.finish_review).Annotation(title=_("Close the record")).Next(this.end)
+
+    end = flow.End().Annotation(title=_("End"))
+
+    def open_reports(self, activation: Activation) -> None:
+        deployment.deploy(scope_of(activation).plan)
+
+    def finish_review(self, activation: Activation) -> None:
+        plan = scope_of(activation).plan
+        finish_plan(plan=plan, by=system_membership(plan.congress))

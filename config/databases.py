@@ -23,7 +23,7 @@ def database(env: environ.Env, data: Path) -> dict[str, Any]:
     if "DATABASE_URL" not in env:
         chosen["NAME"] = str(data / "db.sqlite3")  # not through the URL, in which # ? % of a folder's name are signs
         _fetch_misplaced(data / "db.sqlite3")
-    chosen["CONN_MAX_AGE"] = None  # a connection for each request costs nine tenths of the speed
+    chosen["CONN_MAX_AGE"] = None  # opening a connection costs more than most requests
     chosen["ATOMIC_REQUESTS"] = False  # side effects belong in on_commit
     if "sqlite" in chosen["ENGINE"]:
         chosen["OPTIONS"] = {

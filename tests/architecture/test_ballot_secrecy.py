@@ -1,4 +1,4 @@
-"""The secrecy of the ballot as the shape of tables and transactions (properties 1, 2, 3, 5)."""
+"""The secrecy of the ballot as the shape of tables and transactions."""
 
 import random
 import re
@@ -29,7 +29,7 @@ def own_keys(settings: Any, tmp_path: Any) -> None:
     settings.DATA_DIR = tmp_path
 
 
-def test_property_1_the_box_holds_nothing_that_leads_to_a_person() -> None:
+def test_the_box_holds_nothing_that_leads_to_a_person() -> None:
     """No foreign key to people, no serial, no timestamp, no address, no user agent, no session key, no digest."""
     allowed = {
         Envelope: {"id": models.UUIDField, "poll": models.ForeignKey, "sealed": models.BinaryField},
@@ -50,7 +50,7 @@ def test_property_1_the_box_holds_nothing_that_leads_to_a_person() -> None:
                 assert field.related_model._meta.label in {"voting.Poll", "voting.Question"}  # type: ignore[union-attr]
 
 
-def test_property_1_no_table_points_into_the_box() -> None:
+def test_no_table_points_into_the_box() -> None:
     for model in apps.get_models():
         for field in model._meta.get_fields():
             if field.is_relation and field.concrete:
@@ -58,7 +58,7 @@ def test_property_1_no_table_points_into_the_box() -> None:
 
 
 @pytest.mark.django_db
-def test_property_1_the_database_agrees_with_the_models() -> None:
+def test_the_database_agrees_with_the_models() -> None:
     with connection.cursor() as cursor:
         for model in BOX:
             described = connection.introspection.get_table_description(cursor, model._meta.db_table)
@@ -82,7 +82,7 @@ def dump() -> dict[str, list[str]]:
     """Every row of every voting table in physical order, but for random keys of another kind and the clock.
 
     The list of people is read by its key: the desk moves its rows before the vote, and when PostgreSQL
-    reuses the space of an old version is chance. That casting leaves it alone is property 3.
+    reuses the space of an old version is chance. Another test shows that casting leaves it alone.
     """
     lines: dict[str, list[str]] = {}
     physical = "rowid" if connection.vendor == "sqlite" else "ctid"
@@ -114,7 +114,7 @@ def unswept(transactional_db: None) -> Iterator[None]:
 
 @pytest.mark.django_db(transaction=True, reset_sequences=True)
 @pytest.mark.usefixtures("unswept")
-def test_property_2_the_order_of_casting_leaves_no_trace(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_order_of_casting_leaves_no_trace(monkeypatch: pytest.MonkeyPatch) -> None:
     """The same ballots with the same trackers in three orders: the same bytes in the same places."""
     dice = random.Random(2)  # noqa: S311 - the same vote three times
     votes = [("".join(dice.choice("012-") for _ in range(3)), [new_tracker() for _ in range(3)]) for _ in range(30)]
@@ -199,7 +199,7 @@ def watching() -> Iterator[Watch]:
 
 
 @pytest.mark.django_db(transaction=True)
-def test_property_3_people_and_box_are_never_written_in_one_transaction() -> None:
+def test_people_and_box_are_never_written_in_one_transaction() -> None:
     with watching() as watch:
         room = Hall(make_poll(remarks=True)).enrol().print(30, paper=5).hand_out_singly(25, 5).open()
         for slip in room.slips[:9]:
@@ -219,7 +219,7 @@ def test_property_3_people_and_box_are_never_written_in_one_transaction() -> Non
 
 
 @pytest.mark.django_db(transaction=True)
-def test_property_3_the_watch_would_see_a_mixed_transaction() -> None:
+def test_the_watch_would_see_a_mixed_transaction() -> None:
     from django.db import transaction  # noqa: PLC0415 - only here
 
     room = Hall(make_poll()).enrol()
@@ -229,7 +229,7 @@ def test_property_3_the_watch_would_see_a_mixed_transaction() -> None:
     assert [t for t in watch.transactions if t & PEOPLE_TABLES and t & BOX_TABLES]
 
 
-def test_property_5_ballots_to_different_questions_share_no_identifier(hall: Callable[..., Hall]) -> None:
+def test_ballots_to_different_questions_share_no_identifier(hall: Callable[..., Hall]) -> None:
     room = hall(questions=12).print().hand_out_singly(30).open()
     for slip in room.slips:
         room.cast(slip, "0" * 12)
@@ -238,7 +238,7 @@ def test_property_5_ballots_to_different_questions_share_no_identifier(hall: Cal
     assert len(set(trackers)) == len(trackers) == 30 * 12
 
 
-def test_property_5_also_for_paper_whose_trackers_come_from_one_seed(hall: Callable[..., Hall]) -> None:
+def test_paper_ballots_share_no_identifier_though_their_trackers_have_one_seed(hall: Callable[..., Hall]) -> None:
     """Each question is shuffled by itself: not even the seed tells which rows were one sheet of paper."""
     from voting import keys  # noqa: PLC0415 - only here
     from voting.actions.end_casting import end_casting  # noqa: PLC0415 - only here

@@ -1,4 +1,4 @@
-"""What the product says of a ballot, to a log or in an error report: nothing (property 6)."""
+"""What the product says of a ballot, to a log or in an error report: nothing."""
 
 import io
 import logging
@@ -15,7 +15,7 @@ from voting.codes import new_tracker, public_key
 from voting.errors import SpentSlip
 
 
-def test_property_6_nothing_secret_is_written_to_log_or_database_log(hall: Callable[..., Hall]) -> None:
+def test_nothing_secret_is_written_to_log_or_database_log(hall: Callable[..., Hall]) -> None:
     """Every logger at its loudest, every statement with its parameters, every event and every refusal."""
     heard, marks = io.StringIO(), "210" * 8
     handler = logging.StreamHandler(heard)
@@ -42,7 +42,7 @@ def test_property_6_nothing_secret_is_written_to_log_or_database_log(hall: Calla
         assert secret not in said
 
 
-def test_property_6_an_error_report_shows_no_local_variable_of_casting_and_closing(
+def test_an_error_report_shows_no_local_variable_of_casting_and_closing(
     hall: Callable[..., Hall], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Django's report of a crash in the middle of casting or closing is cleansed, frame by frame."""

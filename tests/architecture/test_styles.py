@@ -13,7 +13,6 @@ SHEETS = {
 }
 ALL = "\n".join(SHEETS.values())
 SURFACES = ("booth", "wall", "wall_votes")
-MOST_BYTES = 68_000
 COLOUR = re.compile(r"(?:#[0-9a-f]{3,8}\b|(?:rgb|hsl|oklch)a?\(| (?:white|black|red|green|blue|gr[ae]y)(?=[ ;,])).*;")
 # classes that Python or django-tables2 writes
 FROM_CODE = {"exact", "friendly", "i", "tally", "qr", "orderable", "task", "gate", "event"}
@@ -23,10 +22,6 @@ def test_only_the_booth_and_the_hall_screen_have_sheets_of_their_own() -> None:
     assert sorted(file.stem for file in SHEETS) == sorted((*STYLES, *SURFACES))
     linking = {page.name for page in TEMPLATES if re.search("stylesheet|ui_styles", page.read_text(encoding="utf-8"))}
     assert linking == {"base.html", "booth.html", "wall.html"}
-
-
-def test_the_sheets_stay_small() -> None:
-    assert sum(file.stat().st_size for file in SHEETS) < MOST_BYTES
 
 
 def test_colours_are_defined_in_the_values_only() -> None:

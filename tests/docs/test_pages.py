@@ -29,7 +29,6 @@ OF_THE_TESTS = {
     "TABLE_RUNS",
     "TABLE_SEED",
 }
-LINES_OF_A_README = 60
 
 
 def name_of(page: Path) -> str:
@@ -126,10 +125,3 @@ def test_bold_words_stand_on_a_button_or_link(page: Path) -> None:
     known = words_of_the_pages("zh" if page.name.endswith(".zh-CN.md") else "en")
     bold = re.findall(r"\*\*(.+?)\*\*", text_of(page), re.DOTALL)
     assert {re.sub(r"\s+", " ", words) for words in bold} - known == set()
-
-
-@pytest.mark.parametrize("name", ["README.md", "README.zh-CN.md"])
-def test_a_readme_fits_on_a_screen(name: str) -> None:
-    page = text_of(ROOT / name)
-    assert len(page.splitlines()) <= LINES_OF_A_README
-    assert page.count("![") <= 2

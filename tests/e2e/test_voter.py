@@ -179,7 +179,6 @@ def test_a_lost_answer_is_repeated_with_the_same_trackers(phone: Opens, room: Ha
 
 
 def test_every_ballot_has_the_same_length(phone: Opens, room: Hall) -> None:
-    """Property 7."""
     lengths = []
     for slip, grades, remark in ((room.slips[0], ("满意",) * 3, ""), (room.slips[1], (), "“好”\n" * 20)):
         voter = scans(phone(), room, slip)

@@ -1,4 +1,4 @@
-"""Casting: once, whole, sealed, and the same to everybody who looks on (property 18)."""
+"""Casting: once, whole, sealed, and the same to everybody who looks on."""
 
 import re
 from collections.abc import Callable
@@ -45,7 +45,7 @@ def test_a_ballot_that_does_not_fit_uses_nothing_up(hall: Callable[..., Hall], m
 
 
 def test_nobody_can_choose_a_tracker(hall: Callable[..., Hall]) -> None:
-    """Neither a dictated one, as a receipt for somebody else, nor the same one under two questions (property 5)."""
+    """Neither a dictated one, as a receipt for somebody else, nor the same one under two questions."""
     room = hall().print().hand_out(30).open()
     one = new_tracker()
     for wrong in ([one], ["short", one, new_tracker()], ["0IO1!!!!!!", one, "A" * 10]):
@@ -128,7 +128,7 @@ def test_a_slip_can_send_only_what_it_has_signed(hall: Callable[..., Hall]) -> N
     store_envelope(code=room.poll.code, envelope=mine)
 
 
-def test_property_18_every_wrong_slip_takes_the_same_path(hall: Callable[..., Hall]) -> None:
+def test_every_wrong_slip_takes_the_same_path(hall: Callable[..., Hall]) -> None:
     room, other = hall().print().hand_out(30).open(), hall().print().hand_out(30).open()
     room.cast(room.slips[0], "000")
     wrong = {

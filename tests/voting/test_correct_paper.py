@@ -1,4 +1,4 @@
-"""Corrections of paper come with a reason and in time, and touch no phone (property 10)."""
+"""Corrections of paper come with a reason and in time, and touch no phone."""
 
 from collections.abc import Callable
 
@@ -23,7 +23,7 @@ def paper_rows(poll: Poll) -> dict[int, tuple[int, ...]]:
     return {n: c.grades for n, c in tally(poll).questions.items()}
 
 
-def test_property_10_a_correction_needs_a_reason_and_comes_before_certification(
+def test_a_correction_needs_a_reason_and_comes_before_certification(
     hall: Callable[..., Hall],
 ) -> None:
     room = enter_twice(poll_with_paper(hall, slips=20, paper=5), ["111", "111", "222", "012", "000"])
@@ -55,7 +55,7 @@ def test_property_10_a_correction_needs_a_reason_and_comes_before_certification(
 
 
 @pytest.mark.django_db(transaction=True)
-def test_property_5_the_rows_of_a_corrected_ballot_are_not_known_by_their_place(hall: Callable[..., Hall]) -> None:
+def test_the_rows_of_a_corrected_ballot_are_not_known_by_their_place(hall: Callable[..., Hall]) -> None:
     """Changed or added together, they would lie together, and on PostgreSQL share a transaction of their own."""
     room = enter_twice(poll_with_paper(hall, slips=20, paper=5), ["111", "111", "222", "012", "000"]).close()
     correct_paper(poll=room.poll, by=room.chief, was="012", should_be="201", reason="看原票")

@@ -88,7 +88,7 @@ figures = st.builds(
     ),
     st.integers(0, 9),
 )
-def test_property_11_every_broken_figure_is_named(
+def test_every_broken_figure_is_named(
     due: int,
     present: int,
     channels: list[ChannelFigures],
@@ -122,7 +122,7 @@ def test_property_11_every_broken_figure_is_named(
     ),
     st.integers(2, 8),
 )
-def test_property_9_no_figure_is_about_fewer_than_k_people(groups: dict[str, tuple[int, ...]], k: int) -> None:
+def test_no_figure_is_about_fewer_than_k_people(groups: dict[str, tuple[int, ...]], k: int) -> None:
     """Neither shown nor obtainable by subtracting what is shown from the total."""
     merged = merge_small_groups(groups, k)
     people = sum(figures[0] for figures in groups.values())

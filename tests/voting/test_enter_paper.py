@@ -1,4 +1,4 @@
-"""Paper: two entries by two people, and differences settled (property 15)."""
+"""Paper: two entries by two people, and differences settled."""
 
 from collections.abc import Callable
 
@@ -57,7 +57,7 @@ def test_one_spoilt_row_spoils_the_ballot_where_the_rule_says_so(hall: Callable[
     assert all(q.invalid == 2 for q in result.questions)
 
 
-def test_property_15_the_second_entry_needs_another_person(hall: Callable[..., Hall]) -> None:
+def test_the_second_entry_needs_another_person(hall: Callable[..., Hall]) -> None:
     room = poll_with_paper(hall)
     first, second = room.tellers
     assert enter_paper(poll=room.poll, by=first, number=1, marks="000") == 1

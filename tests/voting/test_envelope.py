@@ -1,4 +1,4 @@
-"""Envelopes: one length for all, and closed to whoever has the database alone (properties 7, 8)."""
+"""Envelopes: one length for all, and closed to whoever has the database alone."""
 
 from collections.abc import Callable, Mapping
 
@@ -27,7 +27,7 @@ trackers_of_three = st.lists(st.text(ALPHABET, min_size=10, max_size=10), min_si
     trackers_of_three,
     st.dictionaries(st.integers(0, 2), st.text("好差 ，a", min_size=1, max_size=20)),
 )
-def test_property_7_every_envelope_of_a_poll_has_the_same_length(
+def test_every_envelope_of_a_poll_has_the_same_length(
     marks: str, trackers: list[str], remarks_sent: dict[int, str]
 ) -> None:
     layout = Layout(questions=3, grades=3, remark_chars=20)
@@ -37,7 +37,7 @@ def test_property_7_every_envelope_of_a_poll_has_the_same_length(
     assert unpack(layout, message) == ((b"k" * 32).hex(), ballot)
 
 
-def test_property_7_stored_envelopes_tell_nothing_by_their_length(hall: Callable[..., Hall]) -> None:
+def test_stored_envelopes_tell_nothing_by_their_length(hall: Callable[..., Hall]) -> None:
     room = hall(remarks=True).print().hand_out(30).open()
     remarks_sent: list[Mapping[int, str]] = [{}, {0: "好"}, {0: "讲实话" * 30, 1: "继续努力" * 20, 2: "很好" * 50}]
     for slip, marks, remark in zip(room.slips, ("000", "---", "210"), remarks_sent, strict=False):
@@ -53,7 +53,7 @@ def test_a_foreign_message_is_not_taken_for_a_ballot() -> None:
             unpack(layout, wrong)
 
 
-def test_property_8_nobody_can_open_an_envelope_with_the_database_alone(hall: Callable[..., Hall]) -> None:
+def test_nobody_can_open_an_envelope_with_the_database_alone(hall: Callable[..., Hall]) -> None:
     """The key is a file of the server's account; the row of the poll holds only the public half."""
     room = hall().print().hand_out(30).open()
     for slip in room.slips[:9]:

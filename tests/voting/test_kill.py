@@ -1,4 +1,4 @@
-"""Property 19: kill -9 of the web server or of the database loses no acknowledged ballot and doubles none.
+"""kill -9 of the web server or of the database loses no acknowledged ballot and doubles none.
 
 The tests start their own processes, a temporary PostgreSQL with durable settings, and a SQLite file.
 """
@@ -77,7 +77,7 @@ def kill(installation: Installation, victim: str, process: subprocess.Popen[str]
 
 
 @pytest.mark.parametrize(("installation", "victim"), VICTIMS, indirect=["installation"])
-def test_property_19_killed_in_the_middle_of_casting(installation: Installation, victim: str) -> None:
+def test_killed_in_the_middle_of_casting(installation: Installation, victim: str) -> None:
     """After the crash every voter sends again, with the same trackers."""
     vote = prepare(installation, VOTERS)
     process = installation.start("cast", vote.code)
@@ -99,7 +99,7 @@ def test_property_19_killed_in_the_middle_of_casting(installation: Installation,
 
 
 @pytest.mark.parametrize("installation", DATABASES, indirect=True)
-def test_property_19_and_6_web_server_killed_while_many_cast(installation: Installation) -> None:
+def test_web_server_killed_while_many_cast(installation: Installation) -> None:
     """Eight phones cast at once, the server dies, everybody sends again. Its debug log contains no secret."""
     vote = prepare(installation, VOTERS)
     web = Web(installation)
@@ -125,7 +125,7 @@ def test_property_19_and_6_web_server_killed_while_many_cast(installation: Insta
 
 @pytest.mark.parametrize(("installation", "victim"), VICTIMS, indirect=["installation"])
 @pytest.mark.parametrize("point", POINTS)
-def test_property_19_killed_in_the_middle_of_closing(installation: Installation, victim: str, point: str) -> None:
+def test_killed_in_the_middle_of_closing(installation: Installation, victim: str, point: str) -> None:
     vote = prepare(installation, FEW_VOTERS)
     cast_all(installation, vote)
     process = installation.start("close", vote.code, point)

@@ -53,13 +53,13 @@ def ended(hall, kind, paper=7):
 @pytest.mark.parametrize("kind", RULES)
 def test_phones_and_paper_give_the_result_that_the_verifier_finds_and_no_line_leads_to_another(hall, kind, tmp_path):
     room = enter_twice(ended(hall, kind), [*CAST[kind], CAST[kind][0]])
-    for box in (Envelope, PaperEntry):  # property 7
+    for box in (Envelope, PaperEntry):
         assert len({len(sealed) for sealed in box.objects.values_list("sealed", flat=True)}) == 1
     room.close()
     correct_paper(poll=room.poll, by=room.chief, was=CAST[kind][0], should_be=ON_PAPER[kind], reason="录错")
     written = list(Ballot.objects.values_list("question_id", "tracker"))
-    assert written == sorted(written)  # property 2
-    assert len({tracker for _line, tracker in written}) == len(written)  # property 5
+    assert written == sorted(written)
+    assert len({tracker for _line, tracker in written}) == len(written)
     assert not {tracker for _line, tracker in written} & set(Remark.objects.values_list("key", flat=True))
     assert len(lines_to_confirm(room.count().poll)) == (9 if kind == "criteria" else 3)
 
@@ -87,7 +87,7 @@ def test_phones_and_paper_give_the_result_that_the_verifier_finds_and_no_line_le
 
 
 def forgeries(raw_book, raw_sheet):
-    """Property 12: a changed line with all that follows from it; a result that does not follow, though signed."""
+    """A changed line with all that follows from it; a result that does not follow, though signed."""
     book = json.loads(raw_book)
     row = book["questions"][0]["ballots"][0]
     row[1] = 1 if row[1] == 0 else 0

@@ -1,4 +1,4 @@
-"""Property 4: with everything an insider could have, linking is no better than chance; planted leaks are found."""
+"""With everything an insider could have, linking is no better than chance; planted leaks are found."""
 
 import sys
 
@@ -24,14 +24,14 @@ def attack(leak: str, meetings: int, *, postgres: bool) -> tuple[int, str]:
         pytest.param(True, marks=pytest.mark.services, id="pg"),
     ],
 )
-def test_property_4_the_box_gives_no_better_than_chance(*, postgres: bool) -> None:
+def test_the_box_gives_no_better_than_chance(*, postgres: bool) -> None:
     status, output = attack("none", 12, postgres=postgres)
     assert status == 0, output
 
 
 @pytest.mark.once
 @pytest.mark.parametrize("leak", [n for n, kind in LEAKS.items() if "sqlite" in kind.databases and n != "none"])
-def test_property_4_each_leak_planted_alone_is_found_on_sqlite(leak: str) -> None:
+def test_each_leak_planted_alone_is_found_on_sqlite(leak: str) -> None:
     status, output = attack(leak, 1, postgres=False)
     assert status == 1, output
     assert LEAKS[leak].shows in output, output
@@ -39,13 +39,13 @@ def test_property_4_each_leak_planted_alone_is_found_on_sqlite(leak: str) -> Non
 
 @pytest.mark.services
 @pytest.mark.parametrize("leak", [name for name, kind in LEAKS.items() if "postgresql" in kind.databases])
-def test_property_4_each_leak_planted_alone_is_found_on_postgresql(leak: str) -> None:
+def test_each_leak_planted_alone_is_found_on_postgresql(leak: str) -> None:
     status, output = attack(leak, 1, postgres=True)
     assert status == 1, output
     assert LEAKS[leak].shows in output, output
 
 
-def test_property_4_the_power_is_what_we_say() -> None:
+def test_the_power_of_the_attack_is_what_we_say() -> None:
     """300 permutations (100 meetings of 3 questions), 40 sources."""
     threshold = quantile(300, 1e-4 / 40)
     assert tail(300, threshold) <= 1e-4 / 40 < tail(300, threshold - 1)

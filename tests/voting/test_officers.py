@@ -1,4 +1,4 @@
-"""Two people for the three actions that matter, found in the hall, with a PIN for one meeting (property 16)."""
+"""Two people for the three actions that matter, found in the hall, with a PIN for one meeting."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -32,7 +32,7 @@ def at_step(room: Hall, step: str) -> Callable[..., object]:
 
 
 @pytest.mark.parametrize("step", ["open", "close", "certify"])
-def test_property_16_opening_closing_and_certifying_need_two_people(hall: Callable[..., Hall], step: str) -> None:
+def test_opening_closing_and_certifying_need_two_people(hall: Callable[..., Hall], step: str) -> None:
     room = hall()
     action = at_step(room, step)
     before = room.poll.state
@@ -64,7 +64,7 @@ def test_property_16_opening_closing_and_certifying_need_two_people(hall: Callab
     assert (last.name, last.second) == ("总监立", "监一")
 
 
-def test_property_16_one_account_is_one_person(hall: Callable[..., Hall]) -> None:
+def test_one_account_is_one_person(hall: Callable[..., Hall]) -> None:
     room = hall().print()
     enrolled = enrol_officer(poll=room.poll, by=ORGANISER, name="监二", role=Role.SCRUTINEER, pin=PIN, ref="user:7")
     with pytest.raises(AlreadyEnrolled):  # the same account under another name
@@ -77,7 +77,7 @@ def test_property_16_one_account_is_one_person(hall: Callable[..., Hall]) -> Non
     open_poll(poll=room.poll, by=room.host, second=SecondOfficer(enrolled.officer_id, pin=PIN))
 
 
-def test_property_16_five_wrong_pins_lock_and_a_new_pin_unlocks(hall: Callable[..., Hall]) -> None:
+def test_five_wrong_pins_lock_and_a_new_pin_unlocks(hall: Callable[..., Hall]) -> None:
     room = hall()
     officer = room.scrutineer.officer_id
     for _ in range(4):
@@ -108,7 +108,7 @@ def test_a_pin_is_drawn_or_chosen_and_never_stored_open(hall: Callable[..., Hall
         enrol_officer(poll=room.poll, by=room.tellers[0], name="计四", role=Role.TELLER)
 
 
-def test_property_16_pins_die_with_the_meeting(hall: Callable[..., Hall]) -> None:
+def test_pins_die_with_the_meeting(hall: Callable[..., Hall]) -> None:
     room = hall()
     at_step(room, "certify")
     room.certify().announce()

@@ -1,4 +1,4 @@
-"""Printing: what it freezes, whom it lets vote, and where the secrets go (properties 9, 14, 20)."""
+"""Printing: what it freezes, whom it lets vote, and where the secrets go."""
 
 from collections.abc import Callable
 
@@ -78,7 +78,7 @@ def test_confused_characters_are_corrected() -> None:
     assert not set("0O1I") & set(ALPHABET)
 
 
-def test_property_14_printing_freezes_questions_rules_and_entitled(hall: Callable[..., Hall]) -> None:
+def test_printing_freezes_questions_rules_and_entitled(hall: Callable[..., Hall]) -> None:
     room = hall().print()
     assert len(room.poll.frozen_sha256) == 64
     with pytest.raises(WrongState):
@@ -105,7 +105,7 @@ def test_property_14_printing_freezes_questions_rules_and_entitled(hall: Callabl
     open_poll(poll=room.poll, by=room.host, second=room.second())
 
 
-def test_property_14_attendance_and_drawing_stay_live(hall: Callable[..., Hall]) -> None:
+def test_attendance_and_drawing_stay_live(hall: Callable[..., Hall]) -> None:
     room = hall().print().hand_out(10).open()
     late = room.poll.roll.filter(may_vote=True, attendance=Attendance.ABSENT).first()
     assert late is not None
@@ -118,7 +118,7 @@ def test_property_14_attendance_and_drawing_stay_live(hall: Callable[..., Hall])
         update_roll(poll=room.poll, by=room.scrutineer, entry_id=late.pk, attendance=Attendance.LEFT)
 
 
-def test_property_9_fewer_than_k_people_cannot_hold_a_secret_vote(hall: Callable[..., Hall]) -> None:
+def test_fewer_than_k_people_cannot_hold_a_secret_vote(hall: Callable[..., Hall]) -> None:
     few = hall(voters=4)
     with pytest.raises(TooFewEntitled):
         few.print(4)
@@ -127,7 +127,7 @@ def test_property_9_fewer_than_k_people_cannot_hold_a_secret_vote(hall: Callable
     hall(voters=5).print(5).open()
 
 
-def test_property_9_nor_a_group_under_k() -> None:
+def test_a_group_under_k_cannot_hold_a_secret_vote() -> None:
     roll = [RollSpec(f"人{n}", group="甲组" if n < 26 else "乙组") for n in range(30)]
     poll = prepare_poll(
         title="分组", questions=[QuestionSpec(1, "代表")], roll=roll, rules=VoteRules(grades=GRADES), by=ORGANISER
@@ -137,7 +137,7 @@ def test_property_9_nor_a_group_under_k() -> None:
     assert "乙组" in str(error.value)
 
 
-def test_property_9_also_not_when_the_list_shrinks_after_printing(hall: Callable[..., Hall]) -> None:
+def test_a_list_that_shrinks_under_k_after_printing_holds_no_vote(hall: Callable[..., Hall]) -> None:
     room = hall(voters=5).print(5)
     poll = type(room.poll).objects.filter(pk=room.poll.pk)
     poll.update(rules={**room.poll.rules, "k": 6})
@@ -145,7 +145,7 @@ def test_property_9_also_not_when_the_list_shrinks_after_printing(hall: Callable
         room.open()
 
 
-def test_property_20_nobody_without_a_vote_gets_a_slip_or_a_ballot(hall: Callable[..., Hall]) -> None:
+def test_nobody_without_a_vote_gets_a_slip_or_a_ballot(hall: Callable[..., Hall]) -> None:
     room = hall(guests=2).print()
     guest = room.poll.roll.filter(may_vote=False).first()
     assert guest is not None

@@ -42,7 +42,7 @@ from voting.states import State
 pytestmark = pytest.mark.django_db
 
 
-def test_property_13_until_publication_a_tracker_says_only_counted(hall: Callable[..., Hall]) -> None:
+def test_until_publication_a_tracker_says_only_counted(hall: Callable[..., Hall]) -> None:
     room = voted(hall)
     with pytest.raises(NotPublished):
         counted_trackers(room.poll)
@@ -87,7 +87,7 @@ def test_book_and_sheet_are_two_named_files(hall: Callable[..., Hall]) -> None:
     assert json.loads(book_bytes(room.poll))["frozen_sha256"] == room.poll.frozen_sha256
 
 
-def test_property_11_more_returned_than_issued_blocks_and_voids_the_round(hall: Callable[..., Hall]) -> None:
+def test_more_returned_than_issued_blocks_and_voids_the_round(hall: Callable[..., Hall]) -> None:
     room = hall().print().hand_out(8).open()
     for slip in room.slips[:9]:
         room.cast(slip, "012")
@@ -109,7 +109,7 @@ def test_property_11_more_returned_than_issued_blocks_and_voids_the_round(hall: 
     assert room.poll.channels.get(channel="slip").returned == 9, "the void one stays on record"
 
 
-def test_property_11_each_discrepancy_has_its_message(hall: Callable[..., Hall]) -> None:
+def test_each_discrepancy_has_its_message(hall: Callable[..., Hall]) -> None:
     room = voted(hall)
     room.close()
     Poll.objects.filter(pk=room.poll.pk).update(present=8, due=7, box_errors=1)
@@ -122,7 +122,7 @@ def test_property_11_each_discrepancy_has_its_message(hall: Callable[..., Hall])
     assert len(set(describe(broken))) == 4
 
 
-def test_property_11_the_database_itself_keeps_no_signed_result_that_breaks_a_rule(hall: Callable[..., Hall]) -> None:
+def test_the_database_itself_keeps_no_signed_result_that_breaks_a_rule(hall: Callable[..., Hall]) -> None:
     room = voted(hall)
     room.close().count().certify()
     assert (room.poll.issued, room.poll.returned) == (30, 9)
@@ -136,9 +136,7 @@ def test_property_11_the_database_itself_keeps_no_signed_result_that_breaks_a_ru
         Poll.objects.filter(pk=other.poll.pk).update(present=0, issued=9, state=State.CERTIFIED)
 
 
-def test_property_9_fewer_than_k_ballots_are_destroyed_unread(
-    hall: Callable[..., Hall], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_fewer_than_k_ballots_are_destroyed_unread(hall: Callable[..., Hall], monkeypatch: pytest.MonkeyPatch) -> None:
     room = voted(hall, ballots=4, remarks=True)
     monkeypatch.setattr(keys, "box_key", None)  # the key is not even looked at
     room.close()
@@ -157,7 +155,7 @@ def test_no_ballot_can_be_read_after_voiding_a_counted_round(hall: Callable[...,
     assert not any(table.objects.exists() for table in (Envelope, Ballot, Remark))
 
 
-def test_property_9_turnout_by_group_merges_small_groups(hall: Callable[..., Hall]) -> None:
+def test_turnout_by_group_merges_small_groups(hall: Callable[..., Hall]) -> None:
     room = hall()
     RollEntry.objects.filter(poll=room.poll, order__lte=3).update(group="丙组")
     RollEntry.objects.filter(poll=room.poll, order__gt=3, order__lte=10).update(group="乙组")

@@ -267,7 +267,7 @@ class Walker:
         elif state is not State.TRIAL:
             assert envelopes == 0
         if state not in OPENED:
-            assert ballots == 0, "nothing is open before closing (property 8), nor once the round is void"
+            assert ballots == 0, "nothing is open before closing, nor once the round is void"
         if state != State.ENDED:
             assert not PaperEntry.objects.filter(poll=self.poll).exists()
 

@@ -1,4 +1,4 @@
-"""Trial ballots can be cast before opening and are visibly wiped; the box opens at zero (property 17)."""
+"""Trial ballots can be cast before opening and are visibly wiped; the box opens at zero."""
 
 from collections.abc import Callable
 
@@ -17,7 +17,7 @@ from voting.states import State
 pytestmark = pytest.mark.django_db
 
 
-def test_property_17_a_trial_is_counted_shown_and_wiped(hall: Callable[..., Hall]) -> None:
+def test_a_trial_is_counted_shown_and_wiped(hall: Callable[..., Hall]) -> None:
     room = hall().print()
     trial = list(begin_trial(poll=room.poll, by=room.host, count=3).secrets)
     for slip, marks in zip(trial, ("012", "0-2", "010"), strict=True):
@@ -53,7 +53,7 @@ def test_an_empty_trial_and_a_second_one_are_possible(hall: Callable[..., Hall])
     assert room.poll.state == State.PRINTED
 
 
-def test_property_17_the_vote_does_not_open_during_a_trial_or_over_a_full_box(hall: Callable[..., Hall]) -> None:
+def test_the_vote_does_not_open_during_a_trial_or_over_a_full_box(hall: Callable[..., Hall]) -> None:
     room = hall().print()
     begin_trial(poll=room.poll, by=room.host)
     with pytest.raises(WrongState):

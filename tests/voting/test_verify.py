@@ -1,4 +1,4 @@
-"""Property 12: the verifier with the sheet rejects every changed book, whatever the attacker recomputes."""
+"""The verifier with the sheet rejects every changed book, whatever the attacker recomputes."""
 
 import copy
 import hashlib
@@ -83,7 +83,7 @@ def files(hall: Callable[..., Hall], dice: random.Random) -> tuple[bytes, bytes]
     return book_bytes(room.poll), totals_bytes(room.poll)
 
 
-def test_property_12_an_attacker_who_recomputes_every_hash_is_caught(files: tuple[bytes, bytes]) -> None:
+def test_an_attacker_who_recomputes_every_hash_is_caught(files: tuple[bytes, bytes]) -> None:
     book, sheet = files
     assert verify(book, sheet) == []
     assert recompute(json.loads(book)) == book, "the attacker writes the same format as we do"

@@ -116,7 +116,7 @@ def make_batch(poll: Poll, count: int, status: SlipStatus, *, trial: bool = Fals
 
 
 def check_entitled(poll: Poll) -> None:
-    """No figure may be about fewer than k people (property 9). Raises TooFewEntitled, GroupTooSmall."""
+    """No figure may be about fewer than k people. Raises TooFewEntitled, GroupTooSmall."""
     k = poll.vote_rules.k
     voters = poll.roll.filter(may_vote=True)
     entitled = voters.count()

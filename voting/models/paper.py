@@ -25,7 +25,7 @@ class PaperEntry(models.Model):
 
     class Meta:
         constraints = [
-            # property 15: two entries by two people
+            # two entries by two people
             models.UniqueConstraint(fields=["poll", "number", "officer"], name="voting_paper_two_people"),
             models.CheckConstraint(condition=models.Q(turn__in=(FIRST, SECOND, RESOLVED)), name="voting_paper_turn"),
         ]

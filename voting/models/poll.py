@@ -66,7 +66,7 @@ class Poll(models.Model):
         verbose_name_plural = pgettext_lazy("vote", "votes")
         constraints = [
             models.CheckConstraint(condition=models.Q(round__gte=1), name="poll_round"),
-            # property 11: 收回≤发出≤实到≤应到 and 印制=发出+销毁+说明原因的缺少数, or it is not certified
+            # 收回≤发出≤实到≤应到 and 印制=发出+销毁+说明原因的缺少数, or it is not certified
             models.CheckConstraint(
                 condition=~models.Q(state__in=SIGNED)
                 | models.Q(

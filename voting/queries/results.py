@@ -209,7 +209,7 @@ def counted_trackers(poll: Poll) -> list[str]:
     """All trackers without question or grade: they prove only that a ballot was counted.
 
     Raises NotPublished before certification: a paper ballot could still be added, and the difference between two lists
-    would show which trackers belong to it (property 5).
+    would show which trackers belong to it.
     """
     if poll.state not in SIGNED:
         raise NotPublished

@@ -161,7 +161,7 @@ def test_a_closed_vote_shows_no_ballot(room: Hall) -> None:
 
 
 def test_the_book_opens_when_the_result_is_announced(room: Hall) -> None:
-    """Property 13: before that only “counted”."""
+    """Before publication a tracker says only “counted”."""
     own = [new_tracker() for _ in range(3)]
     for slip in room.slips[1:10]:
         send(room, slip)

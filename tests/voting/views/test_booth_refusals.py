@@ -23,7 +23,6 @@ pytestmark = pytest.mark.django_db(transaction=True)
 def test_each_kind_of_wrong_slip_has_its_sentence_and_the_same_queries(
     hall: Callable[..., Hall], room: Hall, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
-    """Property 18."""
     other = hall().print().hand_out(30).open()
     send(room, room.slips[0])
     kinds = {
@@ -47,9 +46,7 @@ def test_before_opening_the_slip_is_told_to_wait(hall: Callable[..., Hall]) -> N
     assert send(early, early.slips[0]).json()["code"] == "voting.slip_not_open"
 
 
-def test_property_18_every_kind_of_wrong_slip_is_limited_alike_and_a_right_one_never(
-    hall: Callable[..., Hall], room: Hall
-) -> None:
+def test_every_kind_of_wrong_slip_is_limited_alike_and_a_right_one_never(hall: Callable[..., Hall], room: Hall) -> None:
     other = hall().print().hand_out(30).open()
     for slip in room.slips[:3]:
         assert send(room, slip).status_code == 200
@@ -147,7 +144,7 @@ def test_unexpected_request_bodies_are_refused_without_a_log(room: Hall, caplog:
     assert Envelope.objects.count() == 0
 
 
-def test_property_6_an_exception_while_casting_logs_no_secret(
+def test_an_exception_while_casting_logs_no_secret(
     room: Hall, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     def fault(*_: object, **__: object) -> None:

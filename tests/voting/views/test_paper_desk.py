@@ -111,7 +111,7 @@ def test_the_button_that_the_chief_presses_decides(
 
 
 def test_the_second_entry_needs_another_person(desk: Callable[[str], Client], room: Hall) -> None:
-    """Property 15: the same person types the own entry again, and it stays one entry."""
+    """The same person types the own entry again, and it stays one entry."""
     teller = desk("计一")
     assert enter(teller, room, 1, "012") == 302
     assert enter(teller, room, 1, "000") == 302
@@ -184,7 +184,6 @@ def test_one_button_enters_a_wholly_spoilt_ballot_and_totals_are_then_closed(
 
 
 def test_a_correction_between_closing_and_certification(desk: Callable[[str], Client], room: Hall) -> None:
-    """Property 10."""
     for name in ("计一", "计二"):
         client = desk(name)
         for number in range(1, 7):

@@ -3,6 +3,7 @@
 from typing import Any
 
 from django import forms
+from django.core.validators import MinValueValidator
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.meeting.actions import OfficerPin
@@ -96,19 +97,24 @@ class PaperCountForm(OfficersForm):
     `moving`: paper ballots were too few, and the two officers have cast `moved` of them with slips.
     """
 
-    issued = forms.IntegerField(label=_("Paper ballots issued"), min_value=0, initial=0)
+    issued = forms.IntegerField(label=_("Paper ballots issued"), min_value=0)
     returned = forms.IntegerField(
         label=_("Paper ballots in the box"),
         min_value=0,
-        initial=0,
         help_text=_("Count them without unfolding or reading them."),
     )
     moved = forms.IntegerField(min_value=0, initial=0, widget=forms.HiddenInput)
     cast = forms.IntegerField(min_value=0, initial=0, widget=forms.HiddenInput)
 
-    def __init__(self, *args: Any, moving: bool = False, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, moving: bool = False, fewest: int = 0, **kwargs: Any) -> None:
+        """`fewest`: so many people hold a ballot for whom no slip was printed."""
         super().__init__(*args, **kwargs)
         self.moving = moving
+        too_few = _("More people collected a ballot than there are slips: at least %(limit_value)s took paper.")
+        self.fields["issued"].validators = [
+            *self.fields["issued"].validators,
+            MinValueValidator(max(fewest, 0), too_few),
+        ]
         if moving:
             self.fields["issued"].widget, self.fields["returned"].widget = forms.HiddenInput(), forms.HiddenInput()
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from django.contrib import messages
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
 from django.shortcuts import redirect, render
@@ -67,6 +68,8 @@ def print_slips(request: HttpRequest, code: str) -> HttpResponseBase:
     def print_batch(**typed: Any) -> HttpResponseBase:
         if access.print_refusal:
             raise access.print_refusal
+        if len(asked) == 1:
+            _check_enough_slips(poll, typed, both=_way(request, poll, access) == "both")
         # made first: paper ballots are on record only with their file
         ballot = _ballot_file(poll) if asked == ["paper"] else None
         printed = _print(poll, by, typed)
@@ -89,6 +92,22 @@ def print_slips(request: HttpRequest, code: str) -> HttpResponseBase:
 
 def _way_key(poll: Poll) -> str:
     return f"voting-by:{poll.code}"
+
+
+def _way(request: HttpRequest, poll: Poll, access: StaffAccess) -> str:
+    return str(request.session.get(_way_key(poll)) or access.voting_by)
+
+
+def _check_enough_slips(poll: Poll, typed: dict[str, Any], *, both: bool) -> None:
+    """If either channel stays too small, paper ballots are cast with unused slips, and none can be printed then."""
+    figures = turnout(poll)
+    slips = figures.printed_slips + typed.get("count", 0)
+    if 0 < slips < figures.due and (both or figures.printed_paper or typed.get("paper")):
+        text = _(
+            "With paper and phones together, print a slip for every voter (%(due)s). If few people use either way, "
+            "the paper ballots are cast with spare slips to keep the vote secret."
+        )
+        raise ValidationError(text % {"due": figures.due})
 
 
 def _print_form(poll: Poll, only: str, data: QueryDict | None = None, *, for_everybody: bool = True) -> PrintForm:
@@ -209,7 +228,7 @@ def _number(request: HttpRequest) -> int:
 def _page(request: HttpRequest, poll: Poll, access: StaffAccess, sent: PrintForm | None = None) -> dict[str, object]:
     hall = poll.hall_address.rstrip("/")
     figures = turnout(poll)
-    way = request.session.get(_way_key(poll)) or access.voting_by
+    way = _way(request, poll, access)
     forms = {}
     if figures.printed_slips or way in {"phone", "both"}:
         forms["count"] = _print_form(poll, "count")

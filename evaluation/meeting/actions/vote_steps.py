@@ -12,7 +12,7 @@ from evaluation.core.wording import join_clauses
 from evaluation.meeting import steps
 from evaluation.meeting.actions.roll import organiser
 from evaluation.meeting.actions.run_sheet import do_step
-from evaluation.meeting.checks import missing
+from evaluation.meeting.checks import checks_for, missing
 from evaluation.meeting.errors import PracticeOnly, StepOutOfTurn, StepUnmet
 from evaluation.meeting.models import Meeting, StepDone
 from evaluation.meeting.queries import early_discrepancies_of, open_step, poll_of
@@ -105,7 +105,8 @@ def end_and_count(
     destroyed: int = 0,
 ) -> None:
     """Two scrutineers end the casting and allow the box to be opened. It is opened at once unless it waits for paper
-    ballots to be entered, for spares to be accounted for, or for key cards.
+    ballots to be entered, for spares to be accounted for, or for key cards. Too few ballots are never
+    destroyed without a further button.
 
     destroyed  spare slips and ballots that were destroyed in public
     Raises what `end_vote` raises; then, and for a wrong PIN of either, the vote stays open.
@@ -119,7 +120,8 @@ def end_and_count(
         destroy_surplus(poll=poll, by=actor, count=destroyed)
     release_box(poll=poll, by=actor, second=second.second)
     do_step(meeting=meeting, step=steps.CLOSE_VOTE, by=by)
-    if not (poll.key_cards or missing(meeting, Step(steps.COUNT)) or early_discrepancies_of(meeting)):
+    is_clear = all(check.met or check.by_button for check in checks_for(meeting, Step(steps.COUNT)))
+    if is_clear and not (poll.key_cards or early_discrepancies_of(meeting)):
         count_released_vote(meeting=meeting, by=by)
 
 

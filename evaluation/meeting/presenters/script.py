@@ -85,7 +85,7 @@ def void_words(meeting: Meeting, step: Step) -> str:
 
 def _default(meeting: Meeting, step: Step, facts: Facts) -> str:
     """The default sentence in this situation."""
-    if words := _on_paper_only(meeting, step):
+    if words := _with_paper(meeting, step):
         return words
     if step.kind == steps.SCRUTINEERS and not facts["names"]:
         return _(
@@ -104,8 +104,8 @@ def _default(meeting: Meeting, step: Step, facts: Facts) -> str:
     return str(WORDING[step.kind].host)
 
 
-def _on_paper_only(meeting: Meeting, step: Step) -> str:
-    """Where no slips were printed, nobody is told to scan one; else empty."""
+def _with_paper(meeting: Meeting, step: Step) -> str:
+    """Where paper ballots were printed; without slips nobody is told to scan one. Else empty."""
     words = {
         steps.SLIPS: _(
             "We now move to the vote. Sign and take one ballot each. Choose one grade for each deputy. Do not write "
@@ -117,9 +117,15 @@ def _on_paper_only(meeting: Meeting, step: Step) -> str:
         steps.CLOSE_VOTE: _("Has everyone voted? – Voting has now ended."),
     }
     poll = poll_of(meeting) if step.kind in words and not meeting.practice else None
-    if poll is None or not poll.printed_paper or poll.batches.filter(trial=False, voided=False).exists():
+    if poll is None or not poll.printed_paper:
         return ""
-    return words[step.kind]
+    if not poll.batches.filter(trial=False, voided=False).exists():
+        return words[step.kind]
+    either = _(
+        "We now move to the vote. Sign and take either a slip, at random, to vote by phone, or a paper ballot. "
+        "Do not write your name on it."
+    )
+    return either if step.kind == steps.SLIPS else ""
 
 
 def _leaders_give_results(meeting: Meeting) -> bool:

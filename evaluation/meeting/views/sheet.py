@@ -31,7 +31,7 @@ from evaluation.meeting.views.common import Page
 from evaluation.roster.requests import MemberRequest
 from voting.actions.close_poll import is_released
 from voting.models import Poll
-from voting.queries.figures import printings, surplus
+from voting.queries.figures import printings, surplus, turnout
 from voting.queries.results import QuestionLine, lines_to_confirm
 from voting.states import Role as Office
 from voting.states import State
@@ -157,12 +157,14 @@ def officers_form(
     if not poll.printed_paper:
         return OfficersForm(data, officers=officers, two=two, spares=surplus(poll))
     is_moving = moving is not None or bool(data and data.get("moved", "0") != "0")
+    figures = turnout(poll)
     return PaperCountForm(
         data,
         officers=officers,
         two=two or is_moving,
         moving=is_moving,
-        spares=surplus(poll),
+        fewest=figures.issued - figures.printed_slips,
+        spares=0 if figures.printed_slips else surplus(poll),  # spare slips may yet be needed for paper ballots
         initial=asdict(moving) if moving else None,
     )
 

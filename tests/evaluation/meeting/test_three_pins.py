@@ -10,6 +10,7 @@ from evaluation.meeting.actions import (
     call_vote,
     count_released_vote,
     end_vote,
+    set_hall_address,
 )
 from tests.evaluation.meeting.hall import ORGANISER, Hall
 from tests.evaluation.meeting.views import Make, SignedIn, address
@@ -82,7 +83,8 @@ def test_tellers_identify_themselves_once_and_the_box_then_opens_without_pins(ha
     here = at_opening(hall, paper=6)
     browser = signed_in(here.by)
     confirm(browser, here)
-    confirm(browser, here.cast(*BALLOTS, "00", "00"), issued=5, returned=5, moved=0, cast=0, destroyed="on", spares=4)
+    confirm(browser, here.cast(*BALLOTS, "00", "00"), issued=5, returned=5, moved=0, cast=0)
+    here.destroy_the_rest()
     assert browser.post(address("officers_action", here)).status_code == 409, "the paper is not entered yet"
     desk = reverse("enter_paper", args=[here.poll.code])
     for teller in here.poll.officers.filter(role=Role.TELLER):
@@ -139,3 +141,33 @@ def test_paper_ballots_are_on_record_only_with_their_file(hall: Make, signed_in:
     assert here.poll.printed_paper == 9
     assert "都已下载" not in browser.get(page).text, "the slips are missing"
     assert "都已下载" in browser.get(page, {"by": "paper"}).text
+
+
+def test_too_few_ballots_are_not_destroyed_by_the_button_that_ends_the_vote(hall: Make, signed_in: SignedIn) -> None:
+    here = at_opening(hall)
+    browser = signed_in(here.by)
+    confirm(browser, here)
+    confirm(browser, here.cast(*BALLOTS[:4]), destroyed="on", spares=3)
+    assert here.poll.state == State.ENDED
+
+
+@pytest.mark.parametrize(("issued", "state"), [("", State.OPEN), (1, State.OPEN), (2, State.ENDED)])
+def test_paper_ballots_are_counted_before_the_vote_ends(hall: Make, signed_in: SignedIn, issued, state) -> None:
+    """Twelve people drew, and ten slips exist."""
+    here = at_opening(hall, paper=6)
+    browser = signed_in(here.by)
+    confirm(browser, here)
+    assert browser.get(address("run_sheet", here)).context["officers_form"]["returned"].value() is None
+    confirm(browser, here.cast(*BALLOTS), issued=issued, returned=0, moved=0, cast=0)
+    assert here.poll.state == state
+
+
+@pytest.mark.parametrize(("slips", "status"), [(6, 422), (7, 200), (8, 200)])
+def test_beside_paper_there_is_a_slip_for_every_voter(hall: Make, signed_in: SignedIn, slips, status) -> None:
+    here = hall("county", 7).prepare()
+    set_hall_address(meeting=here.meeting, address="http://127.0.0.1:8000", by=here.by)
+    call_vote(meeting=here.meeting, by=here.by)
+    browser, page = signed_in(here.by), reverse("print_slips", args=[here.poll.code])
+    browser.get(page, {"by": "both"})
+    answer = browser.post(page, {"count": slips})
+    assert (answer.status_code, answer.getvalue().startswith(b"%PDF")) == (status, status == 200)

@@ -1,6 +1,6 @@
 """Reads the cells of a list as django-tables2 does, but inspects each column once instead of each cell."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from operator import attrgetter
 from typing import Any
 
@@ -11,10 +11,17 @@ from django_tables2 import Column
 from django_tables2.utils import Accessor, signature
 
 
-def values_of(table: Any) -> Iterator[list[Any]]:
-    """The heading and the rows of the Excel file."""
-    columns = [column for column in table.columns.iterall() if not column.column.exclude_from_export]
-    yield [str(column.header) for column in columns]
+def exportable(table: Any) -> dict[str, Any]:
+    """Name → column, of all that a file can have."""
+    return {column.name: column for column in table.columns.iterall() if not column.column.exclude_from_export}
+
+
+def values_of(table: Any, names: Sequence[str] | None = None) -> Iterator[list[Any]]:
+    """The heading and the rows of the Excel file. In `names`, an empty one stands for an empty column."""
+    by_name = exportable(table)
+    usual = [name for name in by_name if name not in table.optional]
+    columns = [by_name[name] if name else None for name in (usual if names is None else names)]
+    yield [str(column.header) if column else "" for column in columns]
     cells: list[Callable[[Any], object]] = []
     for row in table.rows:
         cells = cells or [_value_of(column, table, row.record) for column in columns]
@@ -22,6 +29,8 @@ def values_of(table: Any) -> Iterator[list[Any]]:
 
 
 def _value_of(column: Any, table: Any, example: object) -> Callable[[Any], object]:
+    if column is None:
+        return lambda _row: None
     is_default = getattr(column.value, "__func__", None) is Column.value  # which only passes on to `render`
     convert = column.column.render if is_default else column.value
     read, (wanted, anything) = reader(column, example), signature(convert)

@@ -10,6 +10,7 @@ from django.shortcuts import redirect
 from django.utils import translation
 
 from evaluation.core import jobs
+from evaluation.core.list_columns import is_choosing
 from evaluation.core.models import Job
 
 if TYPE_CHECKING:
@@ -25,7 +26,7 @@ AT_ONCE = 120  # most rows exported within the request: a town's lists come with
 def leave_to_worker(request: HttpRequest, title: str, rows: Sized | int) -> HttpResponse | None:
     """Queue the export and redirect to its progress page. None in the worker, or if it reads few rows."""
     by = getattr(request, "membership", None)
-    if by is None or hasattr(request, "on_progress") or _count(rows) <= AT_ONCE:
+    if by is None or hasattr(request, "on_progress") or is_choosing(request) or _count(rows) <= AT_ONCE:
         return None
     facts = {
         "by": by.pk,

@@ -235,3 +235,18 @@ class Todo(models.Model):
 
     def __str__(self) -> str:
         return self.key
+
+
+class ListColumns(models.Model):
+    """The columns that an office chose for the Excel file of one list."""
+
+    congress = models.ForeignKey("roster.Congress", models.CASCADE, related_name="+", db_index=False)
+    list_key = models.CharField(max_length=120)
+    columns = models.JSONField(default=list)  # [name, heading] in order; an empty column has no name
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [models.UniqueConstraint(fields=["congress", "list_key"], name="list_columns_once")]
+
+    def __str__(self) -> str:
+        return self.list_key

@@ -18,7 +18,7 @@ Each stage declares its lists in `tables.py`, with the columns of django-tables2
 The view answers with `render_list(request, ReportsTable(reports), "report/reports.html", {...})`; the template says
 `{% include "ui/table.html" %}`, and `{% search_box … %}` where `search` is set. The same address with `?format=xlsx`
 gives all rows as an Excel file, which a worker makes if they are many. Cells hold dates and numbers as such; the page
-writes dates in words.
+writes dates in words. The office can choose the file's columns (`list_columns`), among them those named in `optional`.
 Rows may be a queryset or a list; fetch what the cells show (`select_related`), or every row costs a query.
 """
 
@@ -45,7 +45,8 @@ from django.utils.translation import gettext as _
 
 from documents.downloads import download
 from documents.tables import MEDIA_TYPE, Sheet, Value, to_xlsx
-from evaluation.core.cells import percent_of, values_of
+from evaluation.core.cells import exportable, percent_of, values_of
+from evaluation.core.list_columns import Offer, choice_page, columns_asked
 from evaluation.core.long_lists import leave_to_worker
 
 if TYPE_CHECKING:
@@ -123,6 +124,8 @@ class Table(django_tables2.Table):
     reads: Sequence[str] = ()  # where the rows are wide: the only columns that cells and links need
     excel_language: str | None = None  # of the headings, if it is not the reader's
     has_excel = True
+    optional: Sequence[str] = ()  # columns that only a file has, and only if the office chooses them
+    exported: Sequence[str] = ()  # the columns of the file that is being made, for `complete`
     per_page = 50
     # on a phone: "cards brief" runs the values on in one line, "cards brief named" each after its heading
     looks = "cards"
@@ -222,16 +225,40 @@ def render_list(
 
 
 def table_as_excel(request: HttpRequest, table: Table) -> HttpResponse:
+    offer = _offer(table)
+    if page := choice_page(request, offer):
+        return page
+    columns = columns_asked(request, offer)
+    table.exported = [column.name for column in columns]
     table.data.data = _completed(table, table.data.data)
     on_progress = getattr(request, "on_progress", None)  # where a worker makes the file
     with translation.override(table.excel_language or translation.get_language()):
         lines = []
-        for number, line in enumerate(values_of(table)):
+        for number, line in enumerate(values_of(table, table.exported)):
             lines.append(line)
             if on_progress:
                 on_progress(number, len(table.data.data))
-        heading, *rows = lines
-        return as_excel(str(table.title), heading, rows)
+        return as_excel(str(table.title), [column.heading for column in columns], lines[1:])
+
+
+def _offer(table: Table) -> Offer:
+    with translation.override(table.excel_language or translation.get_language()):
+        headings = {name: str(column.header) for name, column in exportable(table).items()}
+    usual = [name for name in headings if name not in table.optional]
+    return Offer(f"{type(table).__module__}.{type(table).__name__}", str(table.title), headings, usual)
+
+
+def rows_as_excel(
+    request: HttpRequest, list_key: str, title: str, heading: Sequence[str], rows: Sequence[Sequence[Value]]
+) -> HttpResponse:
+    """`table_as_excel` for a list that has no `Table`. Its page includes `ui/columns_link.html`."""
+    offer = Offer.of_headings(list_key, title, heading)
+    if page := choice_page(request, offer):
+        return page
+    columns = columns_asked(request, offer)
+    cells = (dict(zip(offer.usual, row, strict=False)) for row in rows)
+    chosen = [[row.get(column.name) for column in columns] for row in cells]
+    return as_excel(title, [column.heading for column in columns], chosen)
 
 
 def _count_ahead(table: Table, rows: QuerySet[Any], page: str) -> None:

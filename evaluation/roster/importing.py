@@ -38,6 +38,7 @@ class Importer(ABC):
     kind: ClassVar[str]
     button: ClassVar[Promise]
     caution: ClassVar[Promise | str] = ""  # shown above the button
+    at_once: ClassVar[int | None] = None  # a confirmed table with more rows is saved by a worker
 
     def __init_subclass__(cls) -> None:
         _IMPORTERS[cls.kind] = cls
@@ -81,10 +82,12 @@ class Importer(ABC):
 
     def read(self, data: bytes, answers: dict[str, str] | None = None) -> Reading:
         """Read and check a file, with what this office answered before. Raises UnreadableTable."""
+        answers = self.remembered() | (answers or {})
         try:
-            reading = read_records(data, self.layout, self.remembered() | (answers or {}))
+            reading = read_records(data, self.layout, answers)
         except UnreadableFile as unreadable:
             raise UnreadableTable.of(unreadable) from unreadable
+        reading.findings.answers = answers
         self.check(reading)
         return reading
 

@@ -48,5 +48,6 @@ add_menu_entry(BESIDE_NAME, "settings", _("Settings"), {Role.ORGANISER}, order=9
 add_search(_("Deputies"), "deputies", search, hit, order=10)
 add_guide(Chapter.START, "import-a-roster", order=10, paths=["deputies", "voters", "import"])
 add_guide(Chapter.START, "import-a-table", order=15, paths=["imports"])
+add_guide(Chapter.DOCUMENTS, "export-a-list", order=25, paths=["lists"])
 add_guide(Chapter.START, "set-up-accounts", order=20, paths=["people"])
 add_guide(Chapter.START, "replace-a-lost-card", order=30, paths=["cards"])

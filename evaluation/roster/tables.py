@@ -95,6 +95,8 @@ class DeputiesTable(RosterTable):
     re_elected = Column("是否连任", visible=False)
     phone = Column("联系电话", accessor="deputy__phone", visible=False)
     reported = NumberColumn(_("Reported"))
+    ethnicity = Column("民族", accessor="deputy__ethnicity", visible=False)
+    education = Column("文化程度", accessor="deputy__education", visible=False)
     remark = TemplateColumn(
         template_name="roster/mandate_remark.html", verbose_name=_("Remark"), exclude_from_export=True
     )

@@ -1,5 +1,7 @@
 """Which term a year belongs to. The year of a change of term (换届) has two, and its figures are the longer one's."""
 
+from collections import defaultdict
+from collections.abc import Collection, Iterable
 from datetime import date, timedelta
 
 from django.db.models import Q
@@ -17,7 +19,11 @@ def _terms_of(congress_id: int) -> list[Term]:
 
 def terms_between(congress_id: int, first: date, last: date, *, since: date | None = None) -> list[Term]:
     """The terms that ran on any of these days. The one with most days (from `since`, if given) comes first."""
-    terms = (term for term in _terms_of(congress_id) if term.started_on <= last and first <= (term.ended_on or first))
+    return _longest_first(_terms_of(congress_id), first, last, since)
+
+
+def _longest_first(terms: Iterable[Term], first: date, last: date, since: date | None = None) -> list[Term]:
+    terms = (term for term in terms if term.started_on <= last and first <= (term.ended_on or first))
     return sorted(terms, key=lambda term: max(term.started_on, since or first) - min(term.ended_on or last, last))
 
 
@@ -41,3 +47,13 @@ def counted_in(congress_id: int, year: int, mandate: str = "") -> Q:
     if term is None:
         return Q(pk__in=[])
     return Q(**{f"{mandate}__term" if mandate else "term": term}) & seated(counting_day(term, year), mandate)
+
+
+def counted_in_all(congress_ids: Collection[int], year: int) -> Q:
+    """`counted_in` for several congresses, each with its own term. One query."""
+    ran = _longest_first(Term.objects.filter(congress__in=congress_ids), date(year, 1, 1), date(year, 12, 31))
+    terms = {term.congress_id: term for term in reversed(ran)}
+    by_day: dict[date, list[int]] = defaultdict(list)
+    for term in terms.values():
+        by_day[counting_day(term, year)].append(term.pk)
+    return Q(Q(pk__in=[]), *(Q(term__in=keys) & seated(day) for day, keys in by_day.items()), _connector=Q.OR)

@@ -15,8 +15,10 @@ from evaluation.roster.views import (
     terms,
     voters,
 )
+from evaluation.roster.views.list_columns import save_list_columns
 
 urlpatterns = [
+    path("lists/columns/", save_list_columns, name="save_list_columns"),
     path("set-up/", set_up.set_up, name="set_up"),
     path("sign-in/", signing.SignIn.as_view(), name="sign_in"),
     path("sign-out/", signing.sign_out, name="sign_out"),

@@ -118,6 +118,7 @@ class SuggestionsImporter(Importer):
     kind = "suggestions"
     button = gettext_lazy("Import suggestions")
     caution = gettext_lazy("They are saved as accepted, and all deputies can read them.")
+    at_once = 100
 
     def __init__(self, by: Membership, target: str = "") -> None:
         super().__init__(by, target)

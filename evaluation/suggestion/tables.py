@@ -1,5 +1,6 @@
 """The list of suggestions."""
 
+from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
@@ -17,6 +18,7 @@ from evaluation.core.search import TextSearch
 from evaluation.core.tables import Column, Table
 from evaluation.suggestion.deadlines import due_on
 from evaluation.suggestion.models import Suggestion
+from evaluation.suggestion.particulars import HEADINGS, add_particulars
 from evaluation.suggestion.queries import RuleBook, word_of
 from evaluation.suggestion.wording import MARKS
 
@@ -36,9 +38,18 @@ class SuggestionsTable(Table):
     state = Column(_("Status"), order_by="state")
     due = Column(_("Due"), accessor="clock_from")
 
-    def __init__(self, rows: QuerySet[Suggestion], book: RuleBook) -> None:
-        super().__init__(rows)
+    def __init__(self, rows: QuerySet[Suggestion], book: RuleBook, *, particulars: bool = False) -> None:
+        """`particulars`: also offer the columns that only the office may read."""
+        self.optional = tuple(HEADINGS) if particulars else ()
+        extra = [
+            (name, Column(HEADINGS[name], accessor=f"particulars__{name}", visible=False)) for name in self.optional
+        ]
+        super().__init__(rows, extra_columns=extra)
         self.book = book
+
+    def complete(self, rows: Sequence[Suggestion]) -> None:
+        if set(self.exported) & set(self.optional):
+            add_particulars(rows)
 
     def text_search(self, typed: str) -> TextSearch:
         return TextSearch(CaseText, typed, [word_of(self.book.congress_id)])

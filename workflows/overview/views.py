@@ -10,7 +10,7 @@ from django.views.decorators.vary import vary_on_headers
 from documents.pictures.chart import picture_of
 from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.pictures import as_picture
-from evaluation.core.tables import as_excel, render_list
+from evaluation.core.tables import render_list, rows_as_excel
 from evaluation.core.views import only_for, only_who_may
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import plans_seen_by, running_plan
@@ -186,4 +186,4 @@ def export_results(request: MemberRequest, code: str) -> HttpResponse:
         raise Http404
     title = _("Results for %(year)s") % {"year": plan.year}
     later = leave_to_worker(request, title, plan.assessments.all())
-    return later or as_excel(title, *results_table(plan, request.membership))
+    return later or rows_as_excel(request, "year_results", title, *results_table(plan, request.membership))

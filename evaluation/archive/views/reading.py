@@ -31,7 +31,7 @@ from evaluation.archive.tables import ArchivesTable, RetentionTable
 from evaluation.archive.transitions import FILE_PAPER, REPORT, SEAL
 from evaluation.archive.unfinished import going_on, unfinished
 from evaluation.core.long_lists import leave_to_worker
-from evaluation.core.tables import as_excel, render_list
+from evaluation.core.tables import as_excel, render_list, rows_as_excel
 from evaluation.core.transitions import allowed
 from evaluation.core.views import only_for
 from evaluation.core.wording import join_words
@@ -181,7 +181,7 @@ def export_filed_papers(request: MemberRequest, code: str) -> HttpResponse:
         ]
         for paper in sorted(filed_papers(plan), key=lambda paper: paper.made_at)
     ]
-    return as_excel(title, heading, rows)
+    return rows_as_excel(request, "filed_papers", title, heading, rows)
 
 
 @require_safe

@@ -7,7 +7,7 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from evaluation.core.tables import as_excel, number_of, render_list
+from evaluation.core.tables import as_excel, number_of, render_list, rows_as_excel
 from evaluation.core.transitions import allowed
 from evaluation.plan.choosing import Choosing
 from evaluation.plan.forms.simulation import SimulationForm
@@ -99,7 +99,7 @@ def export_coverage(request: MemberRequest, code: str) -> HttpResponse:
         for group, _about, choices in choosing.everybody
         for choice in choices
     ]
-    return as_excel(_("Coverage for %(year)s") % {"year": page.plan.year}, heading, rows)
+    return rows_as_excel(request, "coverage", _("Coverage for %(year)s") % {"year": page.plan.year}, heading, rows)
 
 
 @require_safe

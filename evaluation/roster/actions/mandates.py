@@ -25,7 +25,19 @@ from evaluation.roster.transitions import (
 )
 
 EDITABLE = frozenset(
-    {"name", "sex", "birth_month", "party", "employer_title", "category", "township", "phone", "email"}
+    {
+        "name",
+        "sex",
+        "birth_month",
+        "party",
+        "ethnicity",
+        "education",
+        "employer_title",
+        "category",
+        "township",
+        "phone",
+        "email",
+    }
 )
 
 

@@ -1,10 +1,13 @@
 """Tables of other modules between upload and confirmation, and their undoing. Saving is each module's own action."""
 
 from collections.abc import Collection, Mapping
+from uuid import uuid4
 
 from django.db import transaction
-from django.utils import timezone
+from django.utils import timezone, translation
 
+from evaluation.core import jobs
+from evaluation.core.models import Job
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.actions.tables import RETENTION
@@ -13,6 +16,8 @@ from evaluation.roster.importing import Importer, Saved, importer_of
 from evaluation.roster.models import KnownAnswer, Membership, TableImport
 from evaluation.roster.parsing.records import Reading
 from evaluation.roster.transitions import UNDO_TABLE_IMPORT
+
+SAVE_TABLE = "tables.save"
 
 
 def keep_upload(importer: Importer, file_name: str, data: bytes) -> TableImport:
@@ -55,6 +60,19 @@ def save_upload(importer: Importer, table: TableImport, reading: Reading) -> Sav
     saved = importer.save(reading)
     TableImport.objects.filter(pk=table.pk).update(undo=saved.undo or {}, summary=saved.message[:200])
     return saved
+
+
+def save_later(table: TableImport, digest: str) -> None:
+    """Leave the saving to a worker. `digest` stands for the preview that was confirmed."""
+    jobs.enqueue(
+        kind=SAVE_TABLE, key=f"table:{table.pk}:{uuid4().hex[:12]}", congress_id=table.congress_id,
+        facts={"table": table.pk, "digest": digest, "language": translation.get_language()},
+    )  # fmt: skip
+
+
+def saving_job(table: TableImport) -> Job | None:
+    """The latest attempt to save it in the background."""
+    return Job.objects.filter(congress=table.congress_id, key__startswith=f"table:{table.pk}:").order_by("pk").last()
 
 
 @action(UNDO_TABLE_IMPORT)

@@ -10,7 +10,7 @@ from evaluation.roster.parsing import DeputyRow, Finding, Severity
 from evaluation.roster.parsing.identity import Marks, marks_of
 from evaluation.roster.parsing.remarks import last_day
 
-PERSONAL = ("sex", "birth_month", "party", "employer_title", "category", "township", "phone")
+PERSONAL = ("sex", "birth_month", "party", "ethnicity", "education", "employer_title", "category", "township", "phone")
 
 
 def compare(

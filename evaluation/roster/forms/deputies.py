@@ -23,6 +23,8 @@ class DeputyForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
             "sex",
             "birth_month",
             "party",
+            "ethnicity",
+            "education",
             "employer_title",
             "category",
             "township",

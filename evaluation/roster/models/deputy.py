@@ -17,6 +17,8 @@ class Deputy(models.Model):
         _("born"), max_length=7, blank=True, help_text=_("year and month, for example 1973-01")
     )
     party = models.CharField(_("political affiliation"), max_length=30, blank=True)
+    ethnicity = models.CharField(_("ethnic group"), max_length=30, blank=True, default="", db_default="")
+    education = models.CharField(_("education"), max_length=30, blank=True, default="", db_default="")
     employer_title = models.CharField(_("employer and job title"), max_length=120, blank=True)
     category = models.CharField(_("category"), max_length=40, blank=True)
     township = models.CharField(_("township"), max_length=60, blank=True)

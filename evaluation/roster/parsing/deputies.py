@@ -51,6 +51,8 @@ def _row(reader: Reader, level: str) -> DeputyRow | None:
         sex=sex,
         birth_month=birth_month,
         party=reader.text("party"),
+        ethnicity=reader.text("ethnicity"),
+        education=reader.text("education"),
         employer_title=reader.text("employer_title") or reader.text("title"),
         category=reader.text("category"),
         township=reader.text("township"),

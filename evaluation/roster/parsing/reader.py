@@ -13,6 +13,7 @@ from evaluation.roster.parsing.rows import Line
 
 V = TypeVar("V")
 LONGEST = {"party": 30, "employer_title": 120, "title": 120, "category": 40, "trade": 40}  # letters; others 60
+LONGEST |= {"ethnicity": 30, "education": 30}
 # the closed lists, whose unknown values are asked about once
 CHOICES = {
     "sex": ("男", "女"),

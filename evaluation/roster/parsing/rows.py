@@ -47,6 +47,8 @@ class DeputyRow:
     end_reason: str = ""
     leave_reason: str = ""
     leave_until: str = ""  # as ended_on
+    ethnicity: str = ""
+    education: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -55,6 +55,8 @@ def parts_of(made_of: Composition) -> list[Part]:
     parts = [
         _part(_("Sex"), made_of.sex, people, dict(Sex.choices), fixed=True),
         _part(_("Political affiliation"), made_of.party, people, PARTY, fixed=True),
+        _part(_("Ethnic group"), made_of.ethnicity, people),
+        _part(_("Education"), made_of.education, people),
         _part(_("Category"), made_of.category, people),
         _part(_("Re-election"), made_of.re_elected, people, YES_NO, fixed=True),
         _part(_("Level"), made_of.level, made_of.mandates, dict(Level.choices), fixed=True),

@@ -26,6 +26,7 @@ class ImportPage:
         self.labels = {key: column.words[0] for key, column in self._columns.items()}
         errors = _once(reading.errors, reading)  # a value that is asked about can also be corrected row by row
         warnings = [each for each in _once(reading.warnings, reading) if each.code != "column_unread"]
+        warnings = [each for each in warnings if "question" not in each.facts]  # shown as questions
         self.errors = [self._cell_line(finding) for finding in errors[:SHOWN]]
         self.warnings = [self._cell_line(finding) for finding in warnings[:SHOWN]]
         self.more = len(errors) + len(warnings) - len(self.errors) - len(self.warnings)
@@ -41,7 +42,7 @@ class ImportPage:
     @property
     def value_questions(self) -> list[Question]:
         asked: dict[str, list[Finding]] = {}
-        for finding in _once(self.reading.errors, self.reading):
+        for finding in _once([*self.reading.errors, *self.reading.warnings], self.reading):
             if "question" in finding.facts:
                 asked.setdefault(str(finding.facts["question"]), []).append(finding)
         return [self._question(key, findings) for key, findings in list(asked.items())[:SHOWN]]
@@ -50,7 +51,9 @@ class ImportPage:
         rows = "、".join(str(row_label(each.row, self.reading.findings)) for each in findings[:8])
         about = {"row": rows + "…" * (len(findings) > 8), "column": findings[0].column}  # noqa: PLR2004 - a line's worth
         label = _("Row %(row)s, %(column)s: %(text)s") % {**about, "text": reason_of(findings[0])}
-        return Question(key, label, [(word, word) for word in self._columns[str(findings[0].facts["field"])].choices])
+        own = str(findings[0].facts.get("choices", "")).splitlines()  # where only the database knows them
+        choices = own or self._columns[str(findings[0].facts["field"])].choices
+        return Question(key, label, [(word, word) for word in choices])
 
     @property
     def column_questions(self) -> list[Question]:

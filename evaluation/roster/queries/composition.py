@@ -1,7 +1,9 @@
 """Demographic breakdown of a congress's deputies."""
 
 from collections import Counter
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+
+from django.db.models import QuerySet
 
 from evaluation.roster.models import Mandate, Term
 from evaluation.roster.seats import not_ended, seated
@@ -26,15 +28,20 @@ class Composition:
     level: Counter[str]
     group: Counter[str]
     township: Counter[str]
+    ethnicity: Counter[str] = field(default_factory=Counter)
+    education: Counter[str] = field(default_factory=Counter)
 
 
 def composition_of(term: Term, year: int | None = None) -> Composition:
     """The composition of a term at the end of a year, or else now or when it ended. One query."""
     counted = seated(counting_day(term, year)) if year or term.ended_on else not_ended()
+    return composition_among(Mandate.objects.filter(counted, term=term))
+
+
+def composition_among(mandates: QuerySet[Mandate], *, by_seat: bool = False) -> Composition:
+    """`by_seat`: somebody with two mandates counts twice, as they must where several rosters are added up."""
     rows = list(
-        Mandate.objects.filter(counted, term=term)
-        .order_by("group__order", "pk")
-        .values_list(
+        mandates.order_by("group__order", "pk").values_list(
             "deputy_id",
             "deputy__sex",
             "deputy__party",
@@ -43,9 +50,11 @@ def composition_of(term: Term, year: int | None = None) -> Composition:
             "level",
             "group__name",
             "deputy__township",
+            "deputy__ethnicity",
+            "deputy__education",
         )
     )
-    once = {row[0]: row for row in rows}.values()
+    once = rows if by_seat else list({row[0]: row for row in rows}.values())
     return Composition(
         people=len(once),
         mandates=len(rows),
@@ -56,7 +65,14 @@ def composition_of(term: Term, year: int | None = None) -> Composition:
         level=Counter(row[5] for row in rows),
         group=Counter(row[6] or "" for row in once),
         township=Counter(row[7] for row in once),
+        ethnicity=Counter(_ethnicity(row[8]) for row in once),
+        education=Counter(row[9] for row in once),
     )
+
+
+def _ethnicity(written: str) -> str:
+    """Rosters write 汉 or 汉族."""
+    return written if not written or written.endswith(("族", "人", "其他")) or written.isascii() else f"{written}族"
 
 
 def _party(party: str) -> str:

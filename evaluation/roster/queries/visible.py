@@ -19,10 +19,15 @@ LEVELS_BELOW = 3  # province → city → county → town
 
 def congresses_visible_to(by: Membership) -> QuerySet[Congress]:
     """The user's congress. Office and presidium also see subordinates (progress and published results only)."""
-    seen = Q(pk=by.congress_id)
     if by.ended_at is None and by.role in OVERSIGHT:
-        for depth in range(1, LEVELS_BELOW + 1):
-            seen |= Q(**{"__".join(["parent"] * depth): by.congress_id})
+        return with_subordinates(by.congress_id)
+    return Congress.objects.filter(pk=by.congress_id)
+
+
+def with_subordinates(congress_id: int) -> QuerySet[Congress]:
+    seen = Q(pk=congress_id)
+    for depth in range(1, LEVELS_BELOW + 1):
+        seen |= Q(**{"__".join(["parent"] * depth): congress_id})
     return Congress.objects.filter(seen)
 
 

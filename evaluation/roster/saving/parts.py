@@ -8,7 +8,7 @@ from django.db.models import Model
 from evaluation.roster.comparing import Change
 from evaluation.roster.models import Congress, Constituency, Deputy, DeputyGroup
 
-PERSONAL = ("sex", "birth_month", "party", "employer_title", "category", "township", "phone")
+PERSONAL = ("sex", "birth_month", "party", "ethnicity", "education", "employer_title", "category", "township", "phone")
 OF_MANDATE = (
     "group",
     "group_role",

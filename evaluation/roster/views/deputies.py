@@ -63,6 +63,8 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
         (_("Sex"), person.get_sex_display()),
         (_("Born"), person.birth_month),
         (_("Political affiliation"), person.party),
+        (_("Ethnic group"), person.ethnicity),
+        (_("Education"), person.education),
         (_("Category"), person.category),
         (_("Township"), person.township),
         (_("Phone"), person.phone),

@@ -11,6 +11,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.errors import Refusal
+from evaluation.core.models import Job
 from evaluation.roster.actions import table_imports as actions
 from evaluation.roster.errors import DoneBefore, PreviewGone
 from evaluation.roster.forms.table_answers import answers_given
@@ -52,8 +53,8 @@ def table_import(request: MemberRequest, number: int) -> HttpResponse:
     if table is None:
         raise PreviewGone
     importer = importer_of(table, by)
-    if table.saved_at:
-        return render(request, "roster/table_imported.html", {"table": table, "importer": importer})
+    if page := _saved_or_saving(request, importer, table):
+        return page
     if "discard" in request.POST:
         table.delete()
         messages.info(request, _("The spreadsheet was not imported."))
@@ -65,9 +66,28 @@ def table_import(request: MemberRequest, number: int) -> HttpResponse:
     if "confirm" in request.POST:
         reading = importer.read(bytes(table.data), table.answers)
         if not reading.errors and request.POST["confirm"] == ImportPage(reading, {}, {}).digest:
-            return _save(request, importer, table, reading)
-        messages.warning(request, _("Nothing was imported yet. Your changes are in the preview: check it again."))
+            if importer.at_once is None or len(reading.records) <= importer.at_once:
+                return _save(request, importer, table, reading)
+            actions.save_later(table, request.POST["confirm"])
+        else:
+            messages.warning(request, _("Nothing was imported yet. Your changes are in the preview: check it again."))
     return redirect("table_import", number)
+
+
+def _saved_or_saving(request: MemberRequest, importer: Importer, table: TableImport) -> HttpResponse | None:
+    """None while the table waits in its preview, which then says why a worker could not save it."""
+    job = actions.saving_job(table) if importer.at_once and not table.saved_at else None
+    is_polled = "HX-Request" in request.headers
+    if job and job.state in {Job.State.WAITING, Job.State.CLAIMED}:
+        template = "roster/saving_job.html" if is_polled else "roster/table_saving.html"
+        return render(request, template, {"table": table, "job": job})
+    if is_polled:
+        return HttpResponse(headers={"HX-Refresh": "true"})
+    if table.saved_at:
+        return render(request, "roster/table_imported.html", {"table": table, "importer": importer})
+    if job and job.error and request.method == "GET":
+        messages.error(request, _("The last attempt saved nothing: %(reason)s") % {"reason": _(job.error)})
+    return None
 
 
 def _preview(

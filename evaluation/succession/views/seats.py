@@ -10,7 +10,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms import posted
 from evaluation.core.long_lists import leave_to_worker
-from evaluation.core.tables import as_excel, wants_excel
+from evaluation.core.tables import rows_as_excel, wants_excel
 from evaluation.core.views import answer, check_form, only_who_may
 from evaluation.roster.queries import latest_term, mandates_visible_to
 from evaluation.roster.requests import MemberRequest
@@ -33,7 +33,9 @@ def term_change(request: MemberRequest) -> HttpResponse:
     page = Checklist(request.membership)
     if wants_excel(request):
         title = _("End-of-term handover list")
-        return leave_to_worker(request, title, sum(page.counts.values())) or as_excel(title, *page.sheet())
+        return leave_to_worker(request, title, sum(page.counts.values())) or rows_as_excel(
+            request, "handover", title, *page.sheet()
+        )
     tasks = page.of_term() if page.old else []
     return render(request, "succession/term_change.html", {"page": page, "tasks": tasks, "next": page.next_of(tasks)})
 

@@ -1,6 +1,5 @@
 """What only the database can say about a list: who its deputies and units are, and which numbers are taken."""
 
-import re
 from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import date
@@ -13,17 +12,15 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.core.recording import FIRST_DAY
-from evaluation.roster.models import Department, Mandate
+from evaluation.roster.models import Mandate
 from evaluation.roster.parsing.cells import squeezed
 from evaluation.roster.parsing.records import Reading, Record
 from evaluation.roster.queries import deputies_behind
 from evaluation.roster.seats import holds_seat
 from evaluation.suggestion.intake.texts import OPENING, number_of_file
+from evaluation.suggestion.intake.units import UnitNames
 from evaluation.suggestion.models import Intake, Suggestion
 from evaluation.suggestion.states import Kind
-
-LONGEST_UNIT = 60
-_UNIT_ROLE = re.compile(r"[(（](?:主办|会办|协办|分办|牵头)[)）]|(?:主办|会办|协办)(?:单位)?[:：]")
 
 
 @dataclass(slots=True)
@@ -52,8 +49,7 @@ class ListCheck:
             for name in {mandate.deputy.name, mandate.deputy.distinct_name}:
                 self.mandates[name].append(mandate)
         self.own = set(Mandate.objects.filter(deputy__in=deputies_behind(by.user)).values_list("pk", flat=True))
-        names = Department.objects.filter(congress=by.congress_id).values_list("name", flat=True)
-        self.units = {squeezed(name): name for name in names}
+        self.units = UnitNames(reading, by.congress_id)
         same = Suggestion.objects.filter(congress=by.congress_id, kind=Kind.SUGGESTION, series=intake.series)
         self.taken = {(term, number): title for term, number, title in same.values_list("term", "number", "title")}
         self.listed: list[ListedSuggestion] = []
@@ -96,7 +92,7 @@ class ListCheck:
             else:
                 self._error(record, "name", _("This session already has a suggestion with this number."))
             return None
-        units = self._units(record)
+        units = self.units.of(record)
         own_day = cast("date | None", values["handed_over_on"])
         handed_over_on = (own_day or self.intake.handed_over_on) if units else None
         if not units and (own_day or self.intake.handed_over_on):
@@ -146,28 +142,6 @@ class ListCheck:
         if about["names"]:
             return _("%(name)s is not on the roster. Did you mean %(names)s?") % about
         return _("%(name)s is not on the roster. Correct the name, or add the deputy first.") % about
-
-    def _units(self, record: Record) -> list[str]:
-        """A unit that is not on the list yet is pointed out once."""
-        units: list[str] = []
-        for key in ("unit", "supporting") if record.values["unit"] else ():
-            text = str(record.values[key] or "")
-            written = [text] if squeezed(text) in self.units else re.split(r"[\s、,，;；/]+", _UNIT_ROLE.sub(" ", text))
-            for name in filter(None, written):
-                if len(name) > LONGEST_UNIT:
-                    self.reading.findings.error(
-                        "too_long", record.row, self.reading.word(key), longest=LONGEST_UNIT, field=key
-                    )
-                elif squeezed(name) not in self.units:
-                    self._warn(record, key, self._new_unit(name))
-                units.append(self.units.setdefault(squeezed(name), name))
-        return list(dict.fromkeys(units))
-
-    def _new_unit(self, name: str) -> str:
-        about = {"name": name, "names": "、".join(get_close_matches(name, self.units.values(), cutoff=0.7))}
-        if about["names"]:
-            return _("%(name)s will be added as a new handling unit. Is it the same as %(names)s?") % about
-        return _("%(name)s will be added as a new handling unit.") % about
 
     def _files(self) -> dict[int, list[int]] | None:
         """Number → its files; None if the list came alone."""

@@ -11,7 +11,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from documents.forms import posted
 from evaluation.cases.photos import send_photo
 from evaluation.core.recording_forms import offer_recording
-from evaluation.core.tables import render_list
+from evaluation.core.tables import render_list, wants_excel
 from evaluation.core.views import answer, check_form
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
@@ -41,15 +41,23 @@ def suggestions(request: MemberRequest) -> HttpResponse:
     which = own(by) if show == "own" else TABS.get(show, Q(state__in=UNDER_WAY))
     found = listed(visible_to(by).select_related(None).filter(which if "q" not in request.GET else Q()))
     order = ("-pk",) if "q" in request.GET else ("-term_id", "-pk")  # matches the index used
-    table = SuggestionsTable(found.order_by(*order), RuleBook(by.congress_id))
+    particulars = by.role == Role.ORGANISER and wants_excel(request)
+    table = SuggestionsTable(found.order_by(*order), RuleBook(by.congress_id), particulars=particulars)
     facts = {
         "show": show,
         "writes": writes and mandates_of(by).exists(),
         "has_own": writes,
+        "as_deputy": None if writes else _seated_as_deputy(request),
         "hands_over": HAND_OVER.role_may(by),
     }
     facts |= {"answers": ANSWER.role_may(by), "reports": by.role in READERS, "records": by.role == Role.ORGANISER}
     return render_list(request, table, "suggestion/suggestions.html", facts)
+
+
+def _seated_as_deputy(request: MemberRequest) -> Membership | None:
+    """The reader's own role as a deputy, for somebody who works as a group leader or in the presidium."""
+    here = (role for role in request.memberships if role.congress_id == request.membership.congress_id)
+    return next((role for role in here if role.role == Role.DEPUTY and mandates_of(role).exists()), None)
 
 
 @require_http_methods(["GET", "POST"])

@@ -5,6 +5,7 @@ from typing import Any
 
 from django.utils import timezone
 
+from evaluation.core.list_columns import Offer
 from evaluation.roster.actions import make_personal_link
 from evaluation.roster.models import RosterImport, TableImport, UploadedTable
 from evaluation.roster.saving.undoing import TABLES
@@ -62,6 +63,7 @@ edit_listed_person GET    200     404    404    404    404   404     404    404 
 edit_listed_person POST   422     404    404    404    404   404     404    404    422   | 404    404   404    | in
 set_listed_person  POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
 discard_table      POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
+save_list_columns  POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 table_import       GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 table_import       POST   200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 undo_table_import  POST   409     404    404    404    404   404     404    404    404   | 404    404   404    | in
@@ -154,6 +156,10 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
 def posted(people: People) -> dict[str, dict[str, Any]]:
     return {
         "sign_in": {"username": "nobody-at-all", "password": PASSWORD},
+        "save_list_columns": {
+            "offer": Offer("list", "表", {"name": "姓名"}, ["name"], "/").signed(),
+            "take-name": "on",
+        },
         "open_term": {"number": "16", "started_on": "2026-12-02"},
         "correct_term": {"started_on": "2021-10-01"},
         "close_term": {"ended_on": "2026-12-01"},

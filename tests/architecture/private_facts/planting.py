@@ -67,7 +67,7 @@ MARKERS = {
     "The final version of a feedback letter": (FINAL,),
     "A supplement to the archive": (SUPPLEMENT,),
     "A deputy's telephone number": (DEPUTY_PHONE,),
-    "A deputy's party and reason for leave": (PARTY,),
+    "A deputy's party, ethnic group, education and reason for leave": (PARTY,),
     "Points before publication": (POINTS,),
     "An appraisal that is not final": (BAND, TOTAL),
     "A confidential suggestion": (CONFIDENTIAL,),
@@ -111,7 +111,9 @@ class MarkedYear:
         self.plan, self.congress, self.office = world.plan, world.congress, world.organiser
         self.subject, self.untold, self.peer = self.plan.assessments.order_by("pk")
         self.leader, self.deputy = self.subject.reviewer, world.as_deputy(self.subject)
-        Deputy.objects.filter(pk=self.deputy.deputy_id).update(phone=DEPUTY_PHONE, party=text(PARTY))
+        Deputy.objects.filter(pk=self.deputy.deputy_id).update(
+            phone=DEPUTY_PHONE, party=text(PARTY), ethnicity=text(PARTY), education=text(PARTY)
+        )
         User.objects.filter(pk=self.deputy.user_id).update(phone=DEPUTY_PHONE)
         self.readers = {reader.name: reader for reader in self._readers()}
 

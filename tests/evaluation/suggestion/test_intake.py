@@ -19,6 +19,7 @@ from evaluation.core.recording import recording, recordings_of
 from evaluation.duty.models import Record
 from evaluation.roster.models import Department, TableImport
 from evaluation.suggestion import actions
+from evaluation.suggestion.importers import SuggestionsImporter
 from evaluation.suggestion.intake.columns import read_raisers, read_suggestion_number
 from evaluation.suggestion.intake.files import READ_FILES
 from evaluation.suggestion.intake.texts import number_of_file, parts_of
@@ -26,6 +27,7 @@ from evaluation.suggestion.models import Intake, Rating, Reply, Signer, Suggesti
 from tests.factories import make_department, make_suggestion
 from tests.people import sign_in
 from tests.tables import workbook
+from workflows.jobs.run import run
 from workflows.jobs.runners.suggestions import read
 from workflows.jobs.work import Work
 
@@ -261,3 +263,36 @@ def test_rules_entered_in_december_can_have_been_in_force_since_january(people, 
     clerk.post(reverse("change_handling_rules"), own)
     assert Todo.objects.get(kind="suggestion.answer").due_on == date(2026, 4, 2)
     assert clerk.get(reverse("handling_rules")).context["rules"].name == "本地办法"
+
+
+def test_a_misspelt_unit_is_asked_about_once_and_remembered(people, clerk):
+    make_department(people.insider)
+    rows = [(n, n, f"第{n}件建议", "", "唐小溪", "2026.1.13", "交通运书局", "教育局、交通运书局") for n in (1, 2, 3)]
+    preview = upload(clerk, *rows, handed_over_on="2026-02-01")
+    misspelt, new = preview.context["page"].value_questions
+    assert (misspelt.choices[0][0], "教育局" in new.label) == ("交通运输局", True)
+    preview = clerk.post(preview.request["PATH_INFO"], {misspelt.key: "交通运输局"}, follow=True)
+    assert [question.key for question in preview.context["page"].value_questions] == [new.key]
+    confirm(clerk, preview)
+    assert sorted(Department.objects.values_list("name", flat=True)) == ["交通运输局", "教育局"]
+    assert Suggestion.objects.filter(handlings__leads=True, handlings__department__name="交通运输局").count() == 3
+    assert not upload(clerk, (4, 4, *rows[0][2:])).context["page"].value_questions
+
+
+def test_a_long_list_is_saved_by_a_worker_unless_it_no_longer_fits(people, clerk, monkeypatch):
+    monkeypatch.setattr(SuggestionsImporter, "at_once", 1)
+    waiting = confirm(clerk, upload(clerk, LAMPS, BUS))
+    address, jobs = waiting.request["PATH_INFO"], Job.objects.filter(kind="tables.save").order_by("pk")
+    assert "正在保存表格" in waiting.text
+    clerk.post(address, {"confirm": "twice"})
+    make_department(people.insider)  # the preview said that this unit was new
+    run(jobs.get().pk)
+    preview = clerk.get(address)
+    assert ("上次导入没有保存任何内容" in preview.text, Suggestion.objects.count()) == (True, 0)
+    confirm(clerk, preview)
+    assert "hx-get" in clerk.get(address, headers={"HX-Request": "true"}).text
+    run(jobs.last().pk)
+    assert clerk.get(address, headers={"HX-Request": "true"})["HX-Refresh"] == "true"
+    assert ("撤销导入" in clerk.get(address).text, Suggestion.objects.count()) == (True, 2)
+    confirm(clerk, upload(clerk, (3, 14, *BUS[2:])))
+    assert (jobs.count(), Suggestion.objects.count()) == (2, 3)

@@ -1,0 +1,30 @@
+"""A worker saves a long table that was confirmed in its preview."""
+
+from django.utils import translation
+
+from evaluation.roster.actions.table_imports import SAVE_TABLE, save_upload
+from evaluation.roster.errors import PreviewChanged
+from evaluation.roster.importing import importer_of
+from evaluation.roster.models import TableImport
+from evaluation.roster.presenters.table_import import ImportPage
+from workflows.jobs.registry import Ending, Style, runner
+from workflows.jobs.work import Work
+
+
+@runner(SAVE_TABLE, style=Style.LONG, attempts=2)
+def save_table(work: Work) -> Ending | None:
+    """Check the table again, then save it in the transaction that ends the job."""
+    table = TableImport.objects.select_related("by__congress").filter(pk=work.facts["table"], saved_at=None).first()
+    if table is None:  # saved already, or replaced by another upload
+        return None
+    with translation.override(work.facts["language"]):
+        importer = importer_of(table, table.by)
+        reading = importer.read(bytes(table.data), table.answers)
+        if reading.errors or ImportPage(reading, {}, {}).digest != work.facts["digest"]:
+            raise PreviewChanged
+
+    def save() -> None:
+        with translation.override(work.facts["language"]):
+            save_upload(importer, table, reading)
+
+    return save

@@ -17,6 +17,7 @@ from evaluation.core.wording import labelled
 from evaluation.duty.models import DutyYear
 from evaluation.duty.queries import SUMS_OF_YEARS
 from evaluation.duty.states import ActivityState
+from evaluation.figures.totals import totals_of
 from evaluation.roster.models import Congress
 from evaluation.roster.presenters.composition import Line, Part, parts_of, per_cent
 from evaluation.roster.queries.composition import composition_of
@@ -149,6 +150,7 @@ CHAPTERS = (
     Chapter("suggestions", gettext_lazy("Suggestions"), _suggestions),
     Chapter("stations", gettext_lazy("Liaison stations"), _stations),
     Chapter("years", gettext_lazy("Year by year"), _years),
+    Chapter("totals", gettext_lazy("Totals with lower congresses"), totals_of),
 )
 
 

@@ -31,6 +31,7 @@ def figures(request: MemberRequest) -> HttpResponse:
         later = leave_to_worker(request, title, Figures(by.congress, year).total)
         return later or statistics_as_excel(title, all_parts(by.congress, year))
     asked = request.GET.get("about")
-    chapter = next((one for one in CHAPTERS if one.key == asked), CHAPTERS[0])
-    facts = {"chapter": chapter, "chapters": CHAPTERS, "parts": list(chapter.count(by.congress, year))}
+    chapters = [chapter for chapter in CHAPTERS if chapter.key != "totals" or by.congress.subordinates.exists()]
+    chapter = next((one for one in chapters if one.key == asked), CHAPTERS[0])
+    facts = {"chapter": chapter, "chapters": chapters, "parts": list(chapter.count(by.congress, year))}
     return render(request, "figures/figures.html", {"year": year, "years": years, **facts})

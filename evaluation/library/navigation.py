@@ -4,7 +4,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.search import TextSearch
 from evaluation.core.site_map import (
-    BESIDE_NAME,
+    DUTIES,
     Chapter,
     Hit,
     add_guide,
@@ -29,6 +29,6 @@ def hit(text: Text) -> Hit:
     return Hit(text.title, reverse("text", args=[text.code]))
 
 
-add_menu_entry(BESIDE_NAME, "library", _("Library"), EVERYBODY, order=10)
+add_menu_entry(DUTIES, "library", _("Library"), EVERYBODY, order=90)
 add_search(_("Library"), "library", search, hit, order=70, texts=texts)
 add_guide(Chapter.ALL_YEAR, "use-the-library", order=55, paths=["library"])

@@ -1,17 +1,19 @@
 """Actions that control what the office and deputies publish."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import date
-from typing import TYPE_CHECKING, TypedDict, Unpack
+from functools import partial
+from typing import TYPE_CHECKING, NotRequired, TypedDict, Unpack
 
+from django.db import transaction
 from django.utils import timezone
 
 from documents.errors import Refusal
-from evaluation.core.photos import small_photo
+from evaluation.core.photos import shrunk, small_photo
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action, allowed
 from evaluation.public.errors import NoPhotograph, PreviewOutdated
-from evaluation.public.models import Approval, Article, Profile, Site
+from evaluation.public.models import Approval, Article, Picture, Profile, Site
 from evaluation.public.preview import version_of
 from evaluation.public.states import Part
 from evaluation.public.transitions import AGREE, APPROVE, EDIT, SWITCH, WITHHOLD, WRITE
@@ -45,18 +47,39 @@ class Content(TypedDict):
     in_force: bool
     fulfils: str
     is_public: bool
+    column: NotRequired[str]
 
 
 @action(WRITE)
-def write_article(*, congress: Congress, by: Membership, **content: Unpack[Content]) -> Logged[Article]:
+def write_article(
+    *, congress: Congress, by: Membership, photos: "Sequence[File[bytes]]" = (), **content: Unpack[Content]
+) -> Logged[Article]:
     article = _save(Article(congress=congress), content)
+    _add_pictures(article, photos)
     return Logged(article, {"public": content["is_public"]}, article)
 
 
 @action(EDIT)
-def edit_article(*, article: Article, by: Membership, **content: Unpack[Content]) -> Logged[Article]:
-    """Edit or unpublish an article. Only the office can see drafts."""
+def edit_article(
+    *,
+    article: Article,
+    by: Membership,
+    photos: "Sequence[File[bytes]]" = (),
+    removed: Collection[int] = (),
+    **content: Unpack[Content],
+) -> Logged[Article]:
+    """Edit or unpublish an article. Only the office can see drafts. `removed` are numbers of its pictures."""
+    _add_pictures(article, photos)  # first, so that a new one does not get the caption of one that goes
+    for picture in article.pictures.filter(number__in=removed):
+        transaction.on_commit(partial(picture.image.storage.delete, picture.image.name or ""))
+        picture.delete()
     return Logged(_save(article, content), {"public": content["is_public"]})
+
+
+def _add_pictures(article: Article, photos: "Sequence[File[bytes]]") -> None:
+    last = max(article.pictures.values_list("number", flat=True), default=0)
+    for number, (image, _taken_on) in enumerate(list(shrunk(photos)), last + 1):
+        Picture(article=article, number=number).image.save("picture.jpg", image)
 
 
 def _save(article: Article, content: Content) -> Article:
@@ -70,11 +93,12 @@ def _save(article: Article, content: Content) -> Article:
 
 @action(AGREE)
 def save_profile(
-    *, deputy: Deputy, by: Membership, words: str, shows_post: bool, photo: "File[bytes] | None" = None
+    *, deputy: Deputy, by: Membership, words: str, shows_post: bool, photo: "File[bytes] | None" = None, phone: str = ""
 ) -> Logged[Profile]:
     """Save the profile details that the deputy consents to publish. Raises NoPhotograph."""
     profile = Profile.objects.filter(deputy=deputy).first() or Profile(deputy=deputy)
     profile.words, profile.shows_post = clean_text(words, 300), shows_post
+    profile.phone = clean_text(phone, 30)
     profile.agreed_on, profile.agreed_by = timezone.localdate(), by
     if photo:
         try:

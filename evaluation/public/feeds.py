@@ -16,6 +16,7 @@ from django.views.decorators.http import require_safe
 
 from documents.characters import one_line, printable
 from evaluation.core.calendar import SHANGHAI
+from evaluation.public.articles import without_marks
 from evaluation.public.models import Article, Site
 from evaluation.public.queries import articles_of, receptions_of, replies_of, site_of
 from evaluation.public.states import Part
@@ -71,7 +72,7 @@ class NewsFeed(PublicFeed):
         return item.title
 
     def item_description(self, item: Article) -> str:
-        return item.text[:300]
+        return without_marks(item.text)[:300]
 
     def item_link(self, item: Article) -> str:
         return reverse("public_article", args=[item.congress.code, item.code])

@@ -3,11 +3,12 @@
 from typing import Any
 
 from django import forms
+from django.core.validators import RegexValidator
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from evaluation.core.photos import PhotoField
+from evaluation.core.photos import PhotoField, PhotosField
 from evaluation.core.wording import join_words, labelled
 from evaluation.public.models import Article, Profile
 from evaluation.public.obligations import REPORTS
@@ -26,7 +27,18 @@ class PartsForm(forms.Form):
 class ArticleForm(forms.Form):
     kind = forms.ChoiceField(label=_("Kind"), choices=Kind.choices, widget=forms.RadioSelect, initial=Kind.NEWS)
     title = forms.CharField(label=_("Title"), max_length=120)
-    text = forms.CharField(label=_("Text"), widget=forms.Textarea(attrs={"rows": 12}), max_length=50_000)
+    column = forms.CharField(
+        label=_("News column"), max_length=20, required=False, widget=forms.TextInput(attrs={"list": "columns"}),
+        help_text=_("Choose one that you have used or enter a new one, for example “代表风采”."),
+    )  # fmt: skip
+    text = forms.CharField(
+        label=_("Text"), widget=forms.Textarea(attrs={"rows": 12}), max_length=50_000,
+        help_text=_("Write [图1] or [图1 caption] where the first photo belongs. Otherwise photos follow the text."),
+    )  # fmt: skip
+    photos = PhotosField(most=9)
+    removed = forms.TypedMultipleChoiceField(
+        label=_("Remove these photos"), coerce=int, required=False, widget=forms.CheckboxSelectMultiple
+    )
     issuer = forms.CharField(label=_("Issued by"), max_length=80, required=False)
     document_number = forms.CharField(label=_("Document number"), max_length=40, required=False)
     index_number = forms.CharField(label=_("Index number"), max_length=40, required=False)
@@ -41,9 +53,14 @@ class ArticleForm(forms.Form):
     def __init__(self, *args: Any, congress: Congress, article: Article | None = None, **options: Any) -> None:
         usual: dict[str, Any] = {"issuer": signature_of(congress), "dated_on": timezone.localdate()}
         if article:
-            fields = [name for name in self.base_fields if name != "is_public"]
+            fields = [name for name in self.base_fields if name not in {"is_public", "photos", "removed"}]
             usual = {name: getattr(article, name) for name in fields} | {"is_public": article.published_at}
         super().__init__(*args, **(options | {"initial": usual}))
+        self.pictures = list(article.pictures.all()) if article else []
+        removed: Any = self.fields["removed"]
+        removed.choices = [(picture.number, str(picture)) for picture in self.pictures]
+        if not self.pictures:
+            del self.fields["removed"]
 
 
 class ProfileForm(forms.Form):
@@ -55,9 +72,15 @@ class ProfileForm(forms.Form):
         label=_("About me"), max_length=300, required=False, widget=forms.Textarea(attrs={"rows": 3})
     )
     shows_post = forms.BooleanField(label=_("Show my employer and job title"), required=False)
+    phone = forms.CharField(
+        label=_("Phone number for voters"), max_length=30, required=False,
+        widget=forms.TextInput(attrs={"type": "tel"}),
+        validators=[RegexValidator(r"^[+(（]?\d[\d ()（）转-]{4,}$", _("Enter one number, for example 0710-5550101."))],
+        help_text=_("Anybody may read it, on your contact card and the public pages. Leave it empty to show none."),
+    )  # fmt: skip
 
     def __init__(self, *args: Any, profile: Profile | None, **options: Any) -> None:
-        initial = {"words": profile.words, "shows_post": profile.shows_post} if profile else {}
+        initial = {name: getattr(profile, name) for name in ("words", "shows_post", "phone")} if profile else {}
         super().__init__(*args, **(options | {"initial": initial}))
 
 

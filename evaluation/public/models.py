@@ -31,6 +31,8 @@ class Profile(models.Model):
     photo = models.FileField(_("Photo"), upload_to="public/%Y", blank=True)
     words = models.CharField(_("About me"), max_length=300, blank=True)
     shows_post = models.BooleanField(_("Show my employer and job title"), default=False)
+    # given for this purpose; the number on the roster is never shown
+    phone = models.CharField(_("Phone number for voters"), max_length=30, blank=True, default="", db_default="")
     agreed_on = models.DateField()
     agreed_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")  # the deputy, or the office for them
 
@@ -48,6 +50,7 @@ class Article(models.Model):
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="articles")
     kind = models.CharField(_("Kind"), max_length=8, choices=Kind, default=Kind.NEWS)
     title = models.CharField(_("Title"), max_length=120)
+    column = models.CharField(max_length=20, blank=True, default="", db_default="")  # 栏目, named by the office
     index_number = models.CharField(_("Index number"), max_length=40, blank=True)  # 索引号
     issuer = models.CharField(_("Issued by"), max_length=80, blank=True)  # 发文单位
     document_number = models.CharField(_("Document number"), max_length=40, blank=True)  # 发文字号
@@ -63,6 +66,21 @@ class Article(models.Model):
 
     def __str__(self) -> str:
         return self.title
+
+
+class Picture(models.Model):
+    """A photo in an article. The text places it by its number (`articles`)."""
+
+    article = models.ForeignKey(Article, models.CASCADE, related_name="pictures", db_index=False)
+    number = models.PositiveSmallIntegerField()
+    image = models.FileField(upload_to="news/%Y")
+
+    class Meta:
+        ordering = ["number"]
+        constraints = [models.UniqueConstraint(fields=["article", "number"], name="picture_once")]
+
+    def __str__(self) -> str:
+        return f"[图{self.number}]"
 
 
 class Approval(models.Model):

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.http import Http404
 from django.utils import timezone
 
@@ -13,7 +13,7 @@ from evaluation.duty.kinds import Kind
 from evaluation.duty.queries import verified
 from evaluation.duty.states import ActivityState
 from evaluation.plan.states import SubjectKind
-from evaluation.public.models import Article, Site
+from evaluation.public.models import Article, Picture, Site
 from evaluation.result.models import Result
 from evaluation.result.publicity import public_results
 from evaluation.roster.models import Congress, Mandate, Term
@@ -36,6 +36,16 @@ def site_of(code: str, *parts: str) -> Site:
 
 def articles_of(congress: Congress) -> QuerySet[Article]:
     return Article.objects.filter(congress=congress, published_at__lte=timezone.now())
+
+
+def news_of(congress: Congress) -> QuerySet[Article]:
+    """For lists: without the text, and with `cover`, the number of the first picture."""
+    first = Picture.objects.filter(article=OuterRef("pk")).values("number")[:1]
+    return articles_of(congress).defer("text").annotate(cover=Subquery(first))
+
+
+def columns_in(articles: QuerySet[Article]) -> list[str]:
+    return list(articles.exclude(column="").order_by("column").values_list("column", flat=True).distinct())
 
 
 def deputies_of(congress: Congress) -> QuerySet[Mandate]:

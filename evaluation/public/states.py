@@ -9,6 +9,7 @@ class Part(TextChoices):
     DEPUTIES = "deputies", _("Deputies: name, level, group and constituency")
     POSTS = "posts", _("Employer and job title (with the deputy's consent)")
     PHOTOGRAPHS = "photographs", _("Photo and profile (with the deputy's consent)")
+    PHONES = "phones", _("A phone number for voters (with the deputy's consent)")
     DUTY = "duty", _("Each deputy's work during the year")
     ATTENDED = "attended", _("Each deputy's term: activities by year")
     PROPOSED = "proposed", _("Each deputy's term: suggestions and motions by year")

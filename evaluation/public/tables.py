@@ -116,6 +116,7 @@ class ResultsTable(Table):
 
 
 SHOWN_AS = {  # the navigation menu: section → (URL name, label)
+    Part.NEWS: ("public_news", _("News and notices")),
     Part.DEPUTIES: ("public_deputies", _("Deputies")),
     Part.PLAN: ("public_plan", _("Annual work plan")),
     Part.SUGGESTIONS: ("public_suggestions", _("Suggestions")),

@@ -1,16 +1,21 @@
 from django.urls import path
 
 from evaluation.public import feeds
-from evaluation.public.views import approvals, office, readers
+from evaluation.public.views import approvals, cards, office, readers, screen
 
 urlpatterns = [
     path("public-site/", office.public_site, name="public_site"),
     path("public-site/write/", office.write_article, name="write_article"),
     path("public-site/articles/<slug:code>/", office.edit_article, name="edit_article"),
+    path("public-site/articles/<slug:code>/html/", office.export_article, name="export_article"),
+    path("public-site/articles/<slug:code>/<int:number>/", office.article_picture, name="article_picture"),
     path("public-site/suggestions/", approvals.list_approvals, name="list_approvals"),
     path("public-site/suggestions/<slug:code>/", approvals.approve_suggestion, name="approve_suggestion"),
     path("public-site/deputies/<int:number>/", office.my_public_page, name="public_page_of"),
     path("my-public-page/", office.my_public_page, name="my_public_page"),
+    path("contact-cards/", cards.contact_cards, name="contact_cards"),
+    path("contact-cards/<int:number>/photo/", cards.card_photo, name="card_photo"),
+    path("meet/<slug:code>/screen/", screen.station_screen, name="station_screen"),
     path("open/<slug:congress>/", readers.home, name="public_home"),
     path("open/<slug:congress>/deputies/", readers.deputies, name="public_deputies"),
     path("open/<slug:congress>/deputies/<int:number>/", readers.deputy, name="public_deputy"),
@@ -26,4 +31,6 @@ urlpatterns = [
     path("open/<slug:congress>/stations.atom", feeds.feed, {"kind": feeds.ReceptionsFeed}, name="receptions_feed"),
     path("open/<slug:congress>/news.atom", feeds.feed, {"kind": feeds.NewsFeed}, name="news_feed"),
     path("open/<slug:congress>/news/<slug:code>/", readers.article, name="public_article"),
+    path("open/<slug:congress>/news/<slug:code>/<int:number>/", readers.news_picture, name="news_picture"),
+    path("open/<slug:congress>/news/", readers.news, name="public_news"),
 ]

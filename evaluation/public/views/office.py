@@ -3,19 +3,21 @@
 from functools import partial
 
 from django.contrib import messages
-from django.http import HttpResponse
+from django.http import FileResponse, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils import timezone
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
+from django.views.decorators.http import require_http_methods, require_safe
 
+from documents.downloads import download
 from documents.forms import posted
 from evaluation.core.views import answer, check_form
 from evaluation.public import actions
+from evaluation.public.articles import as_inline_html
 from evaluation.public.forms import ArticleForm, PartsForm, ProfileForm
-from evaluation.public.models import Article, Profile, Site
+from evaluation.public.models import Article, Picture, Profile, Site
 from evaluation.public.obligations import obligations_of
-from evaluation.public.queries import awaiting_approval
+from evaluation.public.queries import awaiting_approval, columns_in
 from evaluation.public.transitions import AGREE, EDIT, SWITCH, WRITE
 from evaluation.roster.models import Deputy
 from evaluation.roster.requests import MemberRequest
@@ -51,8 +53,9 @@ def write_article(request: MemberRequest) -> HttpResponse:
     return answer(
         request,
         partial(actions.write_article, congress=by.congress),
-        ArticleForm(posted(request), congress=by.congress),
+        ArticleForm(posted(request), request.FILES or None, congress=by.congress),
         template="public/write_article.html",
+        facts=lambda: {"columns": columns_in(by.congress.articles.all())},
         then=redirect("public_site"),
     )
 
@@ -65,11 +68,30 @@ def edit_article(request: MemberRequest, code: str) -> HttpResponse:
     return answer(
         request,
         partial(actions.edit_article, article=found),
-        ArticleForm(posted(request), congress=by.congress, article=found),
+        ArticleForm(posted(request), request.FILES or None, congress=by.congress, article=found),
         template="public/write_article.html",
-        facts={"article": found},
+        facts=lambda: {"article": found, "columns": columns_in(by.congress.articles.all())},
         then=redirect("public_site"),
     )
+
+
+def _own_article(request: MemberRequest, code: str) -> Article:
+    article = get_object_or_404(Article, congress=request.membership.congress_id, code=code)
+    EDIT.permit(request.membership, article)
+    return article
+
+
+@require_safe
+def article_picture(request: MemberRequest, code: str, number: int) -> FileResponse:
+    """A picture for the office, also of a draft."""
+    picture = get_object_or_404(Picture, article=_own_article(request, code), number=number)
+    return FileResponse(picture.image.open("rb"), content_type="image/jpeg")
+
+
+@require_safe
+def export_article(request: MemberRequest, code: str) -> HttpResponse:
+    article = _own_article(request, code)
+    return download(as_inline_html(article).encode(), f"{article.title}.html", "text/html; charset=utf-8")
 
 
 @require_http_methods(["GET", "POST"])

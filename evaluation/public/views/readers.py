@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from django.contrib.auth.decorators import login_not_required
+from django.core.paginator import Paginator
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, render
@@ -18,15 +19,17 @@ from evaluation.core.tables import Table, render_list
 from evaluation.duty.models import WorkPlan
 from evaluation.duty.queries import planned_in
 from evaluation.public import queries
-from evaluation.public.models import Profile, Site
+from evaluation.public.articles import blocks_of
+from evaluation.public.contacts import Contact, contact_of
+from evaluation.public.models import Picture, Profile, Site
 from evaluation.public.obligations import obligations_of
 from evaluation.public.states import OF_TERM, Part
 from evaluation.public.tables import DeputiesTable, PromisesTable, ResultsTable, SuggestionsTable
-from evaluation.roster.models import Mandate
 from evaluation.roster.requests import name_office
 from evaluation.suggestion.privacy import SIGNED_IN_CONFIDENCE
 
 FIVE_MINUTES = 300
+NEWS_A_PAGE = 20
 Page = Callable[..., HttpResponseBase]
 
 
@@ -55,7 +58,7 @@ def _list(request: HttpRequest, site: Site, table: Table, **facts: object) -> Ht
 def home(request: HttpRequest, site: Site) -> HttpResponse:
     congress = site.congress
     facts = {
-        "news": queries.articles_of(congress)[:10] if site.shows(Part.NEWS) else [],
+        "news": queries.news_of(congress)[:10] if site.shows(Part.NEWS) else [],
         "receptions": queries.receptions_of(congress)[:5] if site.shows(Part.STATIONS) else [],
     }
     return render(request, "public/home.html", {"site": site, **facts})
@@ -70,10 +73,11 @@ def deputies(request: HttpRequest, site: Site) -> HttpResponse:
 def deputy(request: HttpRequest, site: Site, number: int) -> HttpResponse:
     mandate = get_object_or_404(queries.deputies_of(site.congress), pk=number)
     year = timezone.localdate().year
+    contact = contact_of(mandate, site.parts)
     facts = {
         "mandate": mandate,
-        "profile": getattr(mandate.deputy, "profile", None),
-        "facts": list(_facts_of(mandate, site)),
+        "contact": contact,
+        "facts": list(_facts_of(contact)),
         "stations": mandate.stations.all() if site.shows(Part.STATIONS) else [],
         "deeds": queries.deeds_of(mandate, site.congress, year) if site.shows(Part.DUTY) else {},
         "year": year,
@@ -91,11 +95,11 @@ def term(request: HttpRequest, site: Site, number: int) -> HttpResponse:
     return render(request, "public/term.html", {"site": site, "mandate": mandate, "years": public_years(mandate)})
 
 
-def _facts_of(mandate: Mandate, site: Site) -> Iterator[tuple[str, object]]:
+def _facts_of(contact: Contact) -> Iterator[tuple[str, object]]:
+    mandate = contact.mandate
     yield _("Level"), mandate.get_level_display()
-    profile = getattr(mandate.deputy, "profile", None)
-    if profile and profile.shows_post and site.shows(Part.POSTS) and mandate.deputy.employer_title:
-        yield _("Employer and job title"), mandate.deputy.employer_title
+    if contact.post:
+        yield _("Employer and job title"), contact.post
     if mandate.constituency:
         yield _("Constituency"), mandate.constituency
     if mandate.group:
@@ -154,7 +158,24 @@ def results(request: HttpRequest, site: Site) -> HttpResponse:
 @public(Part.NEWS)
 def article(request: HttpRequest, site: Site, code: str) -> HttpResponse:
     found = get_object_or_404(queries.articles_of(site.congress), code=code)
-    return render(request, "public/article.html", {"site": site, "article": found})
+    blocks = blocks_of(found.text, found.pictures.all())
+    return render(request, "public/article.html", {"site": site, "article": found, "blocks": blocks})
+
+
+@public(Part.NEWS)
+def news(request: HttpRequest, site: Site) -> HttpResponse:
+    """All articles, or those of `?column=`."""
+    columns, listed = queries.columns_in(queries.articles_of(site.congress)), queries.news_of(site.congress)
+    column = request.GET.get("column") if request.GET.get("column") in columns else ""
+    page = Paginator(listed.filter(column=column) if column else listed, NEWS_A_PAGE).get_page(request.GET.get("page"))
+    return render(request, "public/news.html", {"site": site, "news": page, "columns": columns, "column": column})
+
+
+@public(Part.NEWS)
+def news_picture(_request: HttpRequest, site: Site, code: str, number: int) -> FileResponse:
+    published = queries.articles_of(site.congress).filter(code=code).values("pk")
+    picture = get_object_or_404(Picture, article__in=published, number=number)
+    return FileResponse(picture.image.open("rb"), content_type="image/jpeg")
 
 
 @public()

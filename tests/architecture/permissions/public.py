@@ -11,7 +11,7 @@ from evaluation.public.actions import approve_suggestion, save_profile, switch_p
 from evaluation.public.states import Part
 from evaluation.suggestion.actions import submit
 from tests.documents.test_photographs import photograph
-from tests.factories import hand_over, make_department, make_suggestion
+from tests.factories import hand_over, make_department, make_station, make_suggestion
 from tests.people import People
 
 # everything is switched on; `deputy` has agreed to a photograph
@@ -30,6 +30,13 @@ public_page_of     GET    200     403    403    200    403   403     403    403 
 public_page_of     POST   set     403    403    set    403   403     403    403    403   | 404    404   404    | in
 my_public_page     GET    404     404    404    200    200   404     404    404    404   | 404    200   404    | in
 my_public_page     POST   404     404    404    set    set   404     404    404    404   | 404    set   404    | in
+export_article     GET    200     403    403    403    403   403     403    403    403   | 404    404   404    | in
+article_picture    GET    200     403    403    403    403   403     403    403    403   | 404    404   404    | in
+contact_cards      GET    200     404    404    200    200   404     404    404    404   | 200    200   200    | in
+card_photo         GET    200     404    404    200    404   404     404    404    404   | 404    404   404    | in
+station_screen     GET    200
+public_news        GET    200
+news_picture       GET    200
 public_home        GET    200
 public_deputies    GET    200
 public_deputy      GET    200
@@ -56,13 +63,14 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     hand_over(suggestion, by, make_department(by))
     approve_suggestion(suggestion=suggestion, by=by)
     blank: dict[str, Any] = {"issuer": "", "index_number": "", "document_number": "", "dated_on": None, "fulfils": ""}
-    article = write_article(congress=people.town, by=by, **ARTICLE, **blank)
+    picture = SimpleUploadedFile("news.jpg", photograph((300, 200)))
+    article = write_article(congress=people.town, by=by, photos=[picture], **ARTICLE, **blank)
     photo = SimpleUploadedFile("me.jpg", photograph((300, 200)))
     deputy = people.deputy_mandate
     save_profile(deputy=deputy.deputy, by=people.deputy, words="", shows_post=False, photo=photo)
     names = (
         "public_home", "public_deputies", "public_plan", "public_suggestions", "public_promises", "public_results",
-        "must_be_public", "news_feed", "suggestions_feed", "receptions_feed",
+        "must_be_public", "news_feed", "suggestions_feed", "receptions_feed", "public_news",
     )  # fmt: skip
     return dict.fromkeys(names, here) | {
         "public_deputy": here | {"number": deputy.pk},
@@ -70,6 +78,11 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         "portrait": here | {"number": deputy.pk},
         "public_suggestion": here | {"code": suggestion.code},
         "public_article": here | {"code": article.code},
+        "news_picture": here | {"code": article.code, "number": 1},
+        "article_picture": {"code": article.code, "number": 1},
+        "export_article": {"code": article.code},
+        "card_photo": {"number": deputy.pk},
+        "station_screen": {"code": make_station(by, deputy, name="大厅联络站").code},
         "approve_suggestion": {"code": suggestion.code},
         "edit_article": {"code": article.code},
         "public_page_of": {"number": deputy.deputy_id},

@@ -44,7 +44,7 @@ PAGES = {
     "public_plan": (Part.PLAN,), "public_suggestions": (Part.SUGGESTIONS,), "public_suggestion": (Part.SUGGESTIONS,),
     "public_promises": (Part.SUGGESTIONS, Part.PROMISES), "public_results": (Part.RESULTS,), "must_be_public": (),
     "public_article": (Part.NEWS,), "news_feed": (Part.NEWS,), "suggestions_feed": (Part.SUGGESTIONS,),
-    "receptions_feed": (Part.STATIONS,),
+    "receptions_feed": (Part.STATIONS,), "public_news": (Part.NEWS,),
 }  # fmt: skip
 
 

@@ -56,7 +56,7 @@ def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
     for plan, subjects in _subjects(action, targets).items():
         if plan.state != PlanState.DRAFT:
             _follow(plan, subjects, by, action, targets[0])
-            if plan.is_single_meeting and plan.copied_from_id and action in OF_A_FURTHER_RATING:
+            if plan.rates_again and action in OF_A_FURTHER_RATING:
                 _follow_review(plan, by, action)
 
 

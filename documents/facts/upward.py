@@ -138,6 +138,7 @@ class PresidiumReport(OfYear):
     told: Annotated[int, P("已告知人数", "deputies who were told their result")] = 0
     objections: Annotated[tuple[ObjectionRow, ...], P("异议", "objections and their answers")] = ()
     talks: Annotated[int, P("谈话人数", "deputies with whom a talk was held")] = 0
+    rated_again: Annotated[str, P("再次测评情况", "results of further ratings, in words; may be empty")] = ""
     on_paper: Annotated[str, P("纸质办理环节", "stages done on paper; may be empty")] = ""
     none_raised: Annotated[bool, P("未提出问题", "the record shows that no problem was raised")] = False
     carried: Annotated[int, P("转入下年数", "problems carried over to a later year")] = 0

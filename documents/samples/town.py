@@ -15,6 +15,7 @@ from documents.facts import (
     OutcomeRow,
     Paper,
     ReportedRow,
+    RoundsRow,
     ScheduleRow,
     StepRow,
     TallyRow,
@@ -109,6 +110,10 @@ _YEAR: dict[str, Any] = {
     "oral": 3,
 }
 _CHANGES: dict[str, dict[str, Any]] = {
+    "rating_rounds": {
+        "round": replace(ROUND, subjects="department"),
+        "rows": (RoundsRow(name="水利站", cells=("不称职\n2026年6月25日", "称职\n2026年10月9日"), standing="通过"),),
+    },
     "mobilisation_notice": {
         "made_on": date(2026, 11, 3),
         "addressee": "各代表小组",

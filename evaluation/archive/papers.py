@@ -18,12 +18,12 @@ from evaluation.meeting.states import RemarkKind
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.states import Channel, OpinionState
 from evaluation.plan.addressee import upward_addressee
-from evaluation.plan.days import day_of
+from evaluation.plan.days import chinese_day, day_of
 from evaluation.plan.models import Plan
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.papers import CHANNEL_WORDS
 from evaluation.plan.queries import rules_of, taking_part
-from evaluation.plan.states import Participation, Stage
+from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import open_items
 from evaluation.rectification.states import ItemState
@@ -32,7 +32,7 @@ from evaluation.result.follow_up.queries import publications_of
 from evaluation.result.models import Objection, Result, Talk
 from evaluation.result.poor import is_poor_result
 from evaluation.result.publicity import public_results
-from evaluation.result.queries import problems_raised
+from evaluation.result.queries import meeting_of, problems_raised
 from evaluation.roster.office import signature_of, staff_office_of
 from evaluation.roster.seats import not_ended
 from evaluation.roster.states import Level
@@ -86,9 +86,23 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         objections=_objections(results),
         talks=Talk.objects.filter(result__in=results, held=True).values("result").distinct().count(),
         on_paper=on_paper,
+        rated_again=_rated_again(plan) if plan.is_review else "",
         next_steps=_reporting_again(plan, results),
         archived=sealed is not None and not (sent and _was_sent_before(sent, sealed)),
     )
+
+
+def _rated_again(plan: Plan) -> str:
+    """The further ratings of a review, in their order."""
+    further = Result.objects.filter(assessment__repeats__plan=plan).exclude(assessment__plan__state=PlanState.CANCELLED)
+    sentences = []
+    for result in further.select_related("assessment__plan").prefetch_related("grades").order_by("pk"):
+        meeting, name = meeting_of(result.assessment), result.assessment.subject.name
+        day = f"{chinese_day(timezone.localdate(meeting.starts_at))}，" if meeting else ""
+        grade = f"测评结果为“{result.grade}”，" if result.grade else ""
+        standing = "未通过" if is_poor_result(result, rules_of(result.assessment.plan)) else "已通过"
+        sentences.append(f"{day}对{name}再次进行测评，{grade}{standing}。")
+    return "".join(sentences)
 
 
 def _reporting_again(plan: Plan, results: QuerySet[Result]) -> tuple[str, ...]:

@@ -7,6 +7,7 @@ from django.db.models import Count, Q, QuerySet
 from django.utils import timezone
 
 from documents.facts import DeferredRow, GradeCell, ReportedRow
+from documents.vocabulary import reword
 from evaluation.archive.queries import off_the_ballot
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.proceedings import proceedings
@@ -35,6 +36,7 @@ def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
     days = [timezone.localdate(meeting.starts_at) for meeting in meetings]
     graded = Counter(result.grade for result in rated)
     groups = {meeting.group_id for meeting in meetings}  # of a recorded tally, only inferred from its deputies
+    so_many = reword("的{count}人", plan.subjects).format
     return {
         "round": round_of(plan),
         "meetings": len(meetings),
@@ -44,7 +46,9 @@ def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
         **_ballots(rated),
         **_deliveries(plan, meetings, rated),
         "results": _rows(plan, rated),
-        "grade_summary": "，".join(f"“{grade}”的{graded[grade]}人" for grade in rules_of(plan).scale if graded[grade]),
+        "grade_summary": "，".join(
+            f"“{grade}”{so_many(count=graded[grade])}" for grade in rules_of(plan).scale if graded[grade]
+        ),
         "counted_by_hand": len({result.tally_id for result in rated} - {None}),
         "correction": deputy_note(*(result.assessment for result in rated)),
     }

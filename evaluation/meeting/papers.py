@@ -102,7 +102,8 @@ def deputies_note(meeting: Meeting) -> str:
 def _agenda(meeting: Meeting) -> tuple[str, ...]:
     rules = rules_of(meeting)
     outcome = "宣布测评结果" if rules.announce == "on_the_spot" else "说明测评结果会后反馈"
-    items = [reword(SEQUENCE_WORDS[part], meeting.plan.subjects) for part in rules.sequence]
+    words = SEQUENCE_WORDS | ({"report": "听取整改情况报告"} if meeting.plan.rates_again else {})
+    items = [reword(words[part], meeting.plan.subjects) for part in rules.sequence]
     at = items.index(SEQUENCE_WORDS["vote"]) + 1 if SEQUENCE_WORDS["vote"] in items else len(items)
     return ("清点到会人数，通过监票人、计票人", *items[:at], outcome, *items[at:])
 

@@ -68,6 +68,11 @@ class Plan(models.Model):
         return self.process == Process.REVIEW
 
     @property
+    def rates_again(self) -> bool:
+        """Whether it is a further rating of the review that it was `copied_from`."""
+        return self.is_single_meeting and self.copied_from_id is not None
+
+    @property
     def is_year(self) -> bool:
         """Whether it is one of `years()`."""
         return not self.is_single_meeting and not self.is_review

@@ -172,6 +172,8 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         rule = (rule_words(rules.grading) if rules.grading else "") + warnings_words(rules.warnings)
         own_line = own_line_words(rules) if rules.own_line != "filled" else ""
     drafting = dates.get(Stage.DRAFTING)
+    if plan.is_review:  # its opinions come before its reports
+        dates = dict(sorted(dates.items(), key=lambda entry: entry[1][0]))
     shared = round_of(plan)
     return ImplementationPlan(
         round=shared,

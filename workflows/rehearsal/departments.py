@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 
 from evaluation.archive.actions import issue_letter
 from evaluation.archive.letters import proposed_number
+from evaluation.core.calendar import working_days_from
 from evaluation.meeting.actions import make_ready
 from evaluation.opinion.actions import add_opinion
 from evaluation.plan.actions import publish_plan, record_approval
@@ -81,10 +82,10 @@ def investigate(world: World, todo: OpenTodo) -> None:
         "建议该局在工作报告中作出回应，并提出改进措施。"
     )
     _record(world, todo, Step.INVESTIGATION, people="祝溪、何清", text=text)
+    _pass_on(world, todo)
 
 
-@plays("review.pass_on")
-def pass_on(world: World, todo: OpenTodo) -> None:
+def _pass_on(world: World, todo: OpenTodo) -> None:
     about, today = todo.of_one, world.clock.today
     for channel, text, is_problem in (("visit", UNITS[about.name][1], True), ("forum", "窗口服务有改进", False)):
         add_opinion(
@@ -160,7 +161,7 @@ def carry_out(world: World, todo: OpenTodo) -> None:
 @plays("review.rate_again")
 def rate_once_more(world: World, todo: OpenTodo) -> None:
     """The further meeting is held at once: its to-dos belong to a plan of its own."""
-    day = world.clock.today + timedelta(days=12)
+    day = working_days_from(world.clock.today, 10)
     meeting: Meeting = rate_again(
         plan=todo.plan,
         subjects=with_poor_result([todo.of_one]),

@@ -11,7 +11,7 @@ UNITS = (TypedName("镇水利站", "江晚舟"), TypedName("镇卫生院"))
 
 def running_review(by, scheme="department", names=UNITS, days=0):
     plan = start_review(congress=by.congress, scheme=scheme, names=names, meeting_on=days_ago(days), by=by)
-    record_approval(plan=plan, body="主席团会议", decided_on=days_ago(days), by=by)
+    record_approval(plan=plan, body="主席团会议", decided_on=days_ago(max(days, 0)), by=by)
     return publish_plan(plan=plan, by=by)
 
 

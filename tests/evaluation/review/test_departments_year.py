@@ -12,6 +12,7 @@ from django.urls import resolve, reverse
 
 from documents.papers import render
 from evaluation.archive.catalogue import entries
+from evaluation.archive.papers import presidium_report
 from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import PlanState
@@ -26,7 +27,7 @@ from workflows.rehearsal.play import play
 from workflows.rehearsal.world import OFFICES
 from workflows.rehearsal.year import begin
 
-STOPS = ("review.pass_on", "report.review", "review.count", "rectification.sign_off", "")
+STOPS = ("report.draft", "report.review", "review.count", "rectification.sign_off", "")
 
 
 def pages_of(member, first):
@@ -83,4 +84,5 @@ def test_a_department_fails_rectifies_and_passes_and_is_never_called_a_deputy(tm
     subjects = ratings_of(list(plan.assessments.all()))
     assert [len(ratings.each) for ratings in subjects] == [1, 2, 1, 1]
     assert [about.result.grade for about in subjects[1].each] == ["不满意", "满意"]
+    assert "对县水利局再次进行测评，测评结果为“满意”，已通过。" in presidium_report(plan).rated_again
     assert plan.papers.filter(kind="result_sheet").values("file_name").distinct().count() == 2

@@ -75,6 +75,11 @@ class Round(Office):
     has_plan: Annotated[bool, P("有实施方案", "there is a plan for the year; otherwise it is a single meeting")] = True
     channels: Annotated[str, P("征求意见方式", "how opinions are collected (走访、座谈)")] = "走访、座谈"
     subjects: str = DEPUTY  # chooses the vocabulary
+    other_ballot: Annotated[bool, P("其他票种", "the ballot has criteria, scores, ranks, seats or several halls")] = (
+        False
+    )
+    marking: Annotated[str, P("填写办法", "how such a ballot is marked; otherwise empty")] = ""
+    is_part: Annotated[bool, P("合并计票", "this meeting's votes are counted with those of another")] = False
     in_groups: bool = True  # those who report belong to deputies' groups
 
     @property

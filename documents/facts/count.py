@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Annotated, Any
 
 from documents.facts.base import DeputyRow, P
+from documents.facts.grid import NO_GRID, Grid
 from documents.facts.meeting import OfMeeting
 from documents.facts.recorded import Announcement, Recorded
 
@@ -55,6 +56,7 @@ class Signed(OfMeeting):
     """A paper that the officers of the vote sign, each in a place of their own."""
 
     signers: Annotated[tuple[str, ...], P("签字人员", "role for each signature line (计票人, 监票人, 总监票人)")]
+    grid: Grid = NO_GRID
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

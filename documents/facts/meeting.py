@@ -5,6 +5,7 @@ from datetime import date
 from typing import Annotated
 
 from documents.facts.base import DeputyRow, OfRound, P, ReportingDeputies
+from documents.facts.grid import NO_GRID, Grid
 
 HIGH_ROWS = 14  # that fit on a ballot
 
@@ -144,6 +145,7 @@ class Ballot(OfMeeting):
     """民主测评票: the paper ballot. It carries neither name nor number of the voter."""
 
     reporting: Annotated[tuple[DeputyRow, ...], P("述职代表", "deputies in ballot order")]
+    grid: Grid = NO_GRID
     remarks: Annotated[bool, P("意见栏", "the ballot has a comments column")] = True
     own_line: Annotated[
         str, P("本人一栏", "how reporting deputies who also vote fill in their own row; may be empty")

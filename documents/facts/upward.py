@@ -6,6 +6,7 @@ from typing import Annotated
 
 from documents.facts.base import OfRound, P
 from documents.facts.count import GradeCell, grade_column
+from documents.facts.grid import NO_GRID, Grid
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -69,6 +70,7 @@ class OfYear(OfRound):
     returned: Annotated[int, P("收回票数", "ballots returned across all meetings")]
     valid: Annotated[int, P("有效票数", "valid ballots across all meetings")]
     results: Annotated[tuple[ReportedRow, ...], P("测评情况", "deputies in order")]
+    grid: Grid = NO_GRID
     grade_summary: Annotated[str, P("等次汇总", "how many in each grade, in words; may be empty")] = ""
     by_groups: Annotated[bool, P("分组召开", "the deputy groups held the meetings")] = False
     oral: Annotated[int, P("口头述职人数", "deputies known to have spoken at a meeting")] = 0

@@ -3,7 +3,8 @@
 A chart is a mapping: `title` (what it says, as a sentence), `rows` of (label, number) or, with `series`, of
 (label, [a number for each]); perhaps `patterns` (of the series: grades have their own, see
 evaluation/core/patterns.py), `whole` (the number beside a bar is “9/12”), `note`, `head` (what the rows are, over the
-first column of the table) and `column` (what the numbers beside the bars are). Series differ by pattern and not only
+first column of the table) and `column` (what the numbers beside the bars are). Scores have `values`, which are
+printed in place of the numbers, and `longest`, the number of a full bar. Series differ by pattern and not only
 by colour: paper is often black and white.
 """
 
@@ -29,7 +30,7 @@ class Row:
     label: str
     parts: Sequence[Part]
     value: str
-    numbers: Sequence[int]
+    numbers: Sequence[int | str]
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +44,7 @@ def bars_of(chart: Mapping[str, Any]) -> Bars:
     rows = [(str(label), [numbers] if isinstance(numbers, int) else numbers) for label, numbers in chart["rows"]]
     patterns = chart.get("patterns", PATTERNS)
     series = [str(name) for name in chart.get("series", ())]
-    longest = max((sum(numbers) for _label, numbers in rows), default=0)
+    longest = chart.get("longest") or max((sum(numbers) for _label, numbers in rows), default=0)
     return Bars(
         name=f"chart-{crc32(repr((chart['title'], chart['rows'])).encode()):08x}",
         keys=list(zip(patterns, series, strict=False)),
@@ -51,10 +52,10 @@ def bars_of(chart: Mapping[str, Any]) -> Bars:
             Row(
                 label=label,
                 parts=_parts(numbers, patterns, sum(numbers) if series else longest),
-                value=f"{numbers[0]}/{sum(numbers)}" if chart.get("whole") else str(numbers[0]),
-                numbers=numbers,
+                value=value or (f"{numbers[0]}/{sum(numbers)}" if chart.get("whole") else str(numbers[0])),
+                numbers=[value] if value else numbers,
             )
-            for label, numbers in rows
+            for (label, numbers), value in zip(rows, chart.get("values") or [""] * len(rows), strict=True)
         ],
     )
 

@@ -16,6 +16,7 @@ from evaluation.appraisal.rules import NOT_APPRAISED, RECORDS, RESULT, VETOED, S
 from evaluation.appraisal.states import AppraisalState
 from evaluation.core import todos
 from evaluation.duty.mandates import days_served
+from evaluation.meeting.standings import NO_FIGURE
 from evaluation.points.models import YearScore
 from evaluation.points.queries import counted_mandates, table_of
 from evaluation.points.rules import band_of, ranks_of
@@ -133,10 +134,13 @@ def _scores(appraisal: Appraisal, mandates: QuerySet[Mandate]) -> defaultdict[in
         assessment__plan__year=appraisal.year, assessment__mandate__in=mandates, notified_at__isnull=False
     ).annotate(mandate=F("assessment__mandate"))
     for result in notified.prefetch_related("grades") if RESULT in sources else ():
-        if (worth := worth_of([grade.count for grade in result.grades.all()])) is not None:
+        if (standing := result.standing) and standing.score:
+            results[result.mandate] += [] if standing.score == NO_FIGURE else [standing.per_cent]
+        elif (worth := worth_of([grade.count for grade in result.grades.all()])) is not None:
             results[result.mandate].append(worth)
     for mandate, worths in results.items():
-        scores[mandate][RESULT] = sum(worths, Decimal(0)) / len(worths)
+        if worths:
+            scores[mandate][RESULT] = sum(worths, Decimal(0)) / len(worths)
     for rating in appraisal.ratings.filter(mandate__in=mandates, source__in=sources):
         scores[rating.mandate_id][rating.source] = rating.points
     return scores

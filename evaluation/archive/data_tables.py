@@ -6,6 +6,7 @@ from django.utils.translation import override
 
 from documents.bundle import table
 from evaluation.meeting.models import Attendee, Meeting
+from evaluation.meeting.papers import standing_votes
 from evaluation.meeting.recorded import WAYS, tally_of
 from evaluation.meeting.states import MeetingState, Presence
 from evaluation.plan.models import Plan
@@ -56,6 +57,7 @@ def results_table(plan: Plan) -> Iterator[bytes]:
     grades = [grade.grade for grade in results[0].grades.all()] if results else []
     ballots = ("应到人数", "实到人数", "发出票数", "收回票数", "有效票数", "无效票数")
     headings = ("姓名", *grades, "弃权", "无效", *ballots, "等次", "票册摘要")
+    headings += ("测评情况",) if results and results[0].standing_json else ()
     rows = (
         (
             result.assessment.subject.name,
@@ -70,6 +72,7 @@ def results_table(plan: Plan) -> Iterator[bytes]:
             result.invalid,
             result.grade,
             WAYS[result.tally.times_typed] if result.tally else result.book_digest,
+            *([standing_votes(result.standing)] if result.standing else []),
         )
         for result in results
     )

@@ -5,10 +5,10 @@ from dataclasses import asdict
 from datetime import datetime
 from functools import lru_cache
 
-from documents.facts import Paper, kind_of
+from documents.facts import Paper, Round, kind_of
 from documents.finals.changes import plain
 from documents.papers import NAMES, render
-from documents.templates import InvalidTemplate, Template
+from documents.templates import InvalidTemplate, Template, default_template
 from documents.templates.finished import Doubt, doubt_of, has_few_placeholders
 from documents.templates.required import find_missing
 from documents.templates.sandboxed import open_template
@@ -21,6 +21,7 @@ from evaluation.plan.subjects import subject_value
 from evaluation.roster.models import Congress
 
 NAMED = 6
+OTHER_BALLOT = "其他票种"
 
 
 def own_template(congress: Congress, kind: str) -> OwnTemplate | None:
@@ -44,8 +45,16 @@ def render_own(congress: Congress, paper: Paper) -> bytes:
     if last is None or paper.subjects != DEPUTY:  # an office words its templates for deputies
         return render(paper)
     template, text = _compiled(*last)
+    if _is_for_one_grade(paper, template):
+        return render(paper)
     doubt = _doubt(congress, template, text) if has_few_placeholders(template) else None
     return render(paper, None if doubt and doubt.is_finished else template)
+
+
+def _is_for_one_grade(paper: Paper, template: Template) -> bool:
+    """A template that knows only one grade a name would print a wrong ballot, or an empty result."""
+    is_other = isinstance(paper.round, Round) and paper.round.other_ballot
+    return is_other and OTHER_BALLOT in default_template(template.kind).used - template.used
 
 
 def checked_template(congress: Congress, kind: str, data: bytes) -> Template:

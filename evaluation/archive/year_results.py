@@ -9,6 +9,7 @@ from django.utils import timezone
 from documents.facts import DeferredRow, GradeCell, ReportedRow
 from documents.vocabulary import reword
 from evaluation.archive.queries import off_the_ballot
+from evaluation.meeting.ballot_papers import results_grid
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.proceedings import proceedings
 from evaluation.meeting.recorded import AS_RECORDED
@@ -21,6 +22,7 @@ from evaluation.plan.states import Delivery
 from evaluation.rectification.models import Item
 from evaluation.rectification.states import ItemState
 from evaluation.result.models import Result
+from evaluation.result.presenters.standings import named_standings
 
 NAMED = 20  # more speakers than these are counted and not named
 
@@ -49,6 +51,7 @@ def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
         "grade_summary": "，".join(
             f"“{grade}”{so_many(count=graded[grade])}" for grade in rules_of(plan).scale if graded[grade]
         ),
+        "grid": results_grid(named_standings(rated), in_order=True),
         "counted_by_hand": len({result.tally_id for result in rated} - {None}),
         "correction": deputy_note(*(result.assessment for result in rated)),
     }
@@ -59,7 +62,7 @@ def _meetings(plan: Plan, results: QuerySet[Result]) -> list[Meeting]:
     held = Q(poll_code__in=results.exclude(poll_code="").values("poll_code")) | Q(
         state__in=(MeetingState.UNDER_WAY, MeetingState.CLOSED), deputies__assessment__in=results.values("assessment")
     )
-    return list(plan.meetings.filter(held).distinct().order_by("starts_at", "pk"))
+    return list(plan.meetings.filter(held, adds_to=None).distinct().order_by("starts_at", "pk"))
 
 
 def _ballots(rated: list[Result]) -> dict[str, int]:

@@ -15,7 +15,7 @@ from evaluation.meeting.papers import (
     sign_in_sheet,
     zero_report,
 )
-from evaluation.meeting.queries import poll_of, rated_on
+from evaluation.meeting.queries import poll_of, rated_on, rules_of
 from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.paper_registry import Offer, meeting_papers
@@ -25,6 +25,10 @@ ON_HALF_A_SHEET = 4  # deputies whose ballot fits on A5
 
 @meeting_papers.register(order=10)
 def preparation(meeting: Meeting) -> Iterator[Offer]:
+    if meeting.adds_to_id:  # nobody reports there; its chair's words are on the run sheet
+        if not tally_of(meeting):
+            yield Offer("sign_in_sheet", partial(sign_in_sheet, meeting))
+        return
     if tally_of(meeting):  # what was sent out and read aloud is not known; a list that was drawn up here is
         if meeting.attendees.exists():
             yield Offer("meeting_notice", partial(meeting_notice, meeting))
@@ -46,7 +50,7 @@ def ballots(meeting: Meeting) -> Iterator[Offer]:
     if tally_of(meeting):
         return
     yield Offer("ballot", partial(ballot, meeting))
-    if rated_on(meeting).count() <= ON_HALF_A_SHEET:
+    if rated_on(meeting).count() * len(rules_of(meeting).ballot.marked_names) <= ON_HALF_A_SHEET:
         yield Offer("half_ballot", partial(ballot, meeting, HalfBallot))
     poll = poll_of(meeting)
     if poll and poll.events.filter(action="open_poll").exists():
@@ -55,6 +59,6 @@ def ballots(meeting: Meeting) -> Iterator[Offer]:
 
 @meeting_papers.register(order=40)
 def minutes(meeting: Meeting) -> Iterator[Offer]:
-    if meeting.state == MeetingState.CLOSED:
+    if meeting.state == MeetingState.CLOSED and not meeting.adds_to_id:
         yield Offer("meeting_record", partial(meeting_record, meeting))
         yield Offer("meeting_summary", partial(meeting_summary, meeting))

@@ -27,6 +27,34 @@ class WrongAgenda(Refusal):
     now = _("Choose only deputies who are still reporting under this plan and have no other meeting.")
 
 
+class BallotDoesNotFit(Refusal):
+    code = "meeting.ballot_does_not_fit"
+    status = 422
+    what = _("The agenda was not saved.")
+    why = "%(error)s"
+
+
+class NothingToAdd(Refusal):
+    code = "meeting.nothing_to_add"
+    what = _("No further vote was added.")
+    why = _("It has been added already, or there is nothing for it to decide yet.")
+    now = _("Open the meeting again to see where it stands.")
+
+
+class VotesAdded(Refusal):
+    code = "meeting.votes_added"
+    what = _("The meeting was not changed.")
+    why = _("It is counted together with other halls or groups, which must have the same names and ballot.")
+    now = _("Cancel the others first, and add them again afterwards.")
+
+
+class OthersNotCounted(Refusal):
+    code = "meeting.others_not_counted"
+    what = _("There is no result yet.")
+    why = _("The signed count of %(names)s is missing, or lacks some of the names.")
+    now = _("Finish or record it from this meeting's page, then try again.")
+
+
 class InTheMinutes(Refusal):
     code = "meeting.in_the_minutes"
     what = _("The agenda was not saved.")

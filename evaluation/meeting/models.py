@@ -60,6 +60,10 @@ class Meeting(models.Model):
     voting_by = models.CharField(max_length=5, choices=VotingBy, blank=True, default="", db_default="")  # "": not said
     # how many vote, where the office gave a number and no names; a vote by phone goes by its list
     voters_expected = models.PositiveIntegerField(default=0, db_default=0)
+    # a further hall or group of voters, or a run-off: its votes go into the results of that meeting
+    adds_to = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="additions", db_index=False)
+    voter_group = models.CharField(max_length=20, blank=True, default="", db_default="")  # its name in the plan
+    run_off_seats = models.PositiveSmallIntegerField(default=0, db_default=0)
 
     objects = RealMeetings()
     with_practice: models.Manager["Meeting"] = models.Manager()

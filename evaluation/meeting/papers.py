@@ -1,6 +1,7 @@
 """From a meeting to the papers for the hall, and from its vote to the papers of the count."""
 
 from collections import Counter
+from dataclasses import replace
 
 from django.utils import timezone
 from django.utils.translation import override
@@ -24,6 +25,7 @@ from documents.facts import (
     ZeroReport,
 )
 from documents.vocabulary import reword
+from evaluation.meeting.ballot_papers import ballot_grid, blank_results_grid, counting_grid
 from evaluation.meeting.models import Meeting, line_of, on_agenda
 from evaluation.meeting.presenters.officers import SCRUTINY, officers_of, signers
 from evaluation.meeting.presenters.outcome import outcomes_of
@@ -40,9 +42,11 @@ from evaluation.meeting.queries import (
 )
 from evaluation.meeting.recorded import hour_is_known
 from evaluation.meeting.spelling import correction_note, officer_names
+from evaluation.meeting.standing_words import spoken
+from evaluation.meeting.standings import Standing
 from evaluation.meeting.states import MeetingState, Presence, VotingBy
-from evaluation.plan.papers import deputy_row, post_words, round_of, votes_words
-from evaluation.plan.wording import rule_words
+from evaluation.plan.papers import ballot_facts, deputy_row, post_words, round_of, votes_words
+from evaluation.plan.wording import how_decided
 from voting.models import Poll
 from voting.queries.figures import Printing, issued_by_channel, printings
 from voting.queries.results import certified_tally
@@ -72,8 +76,12 @@ def clock_words(meeting: Meeting) -> str:
 def where(meeting: Meeting) -> dict[str, object]:
     """The fields that every paper of a meeting begins with."""
     on = timezone.localtime(meeting.starts_at).date()
+    shared = round_of(meeting.plan, [item.assessment for item in agenda_of(meeting)])
+    if meeting.adds_to_id:
+        rules, is_group = rules_of(meeting), bool(meeting.voter_group)
+        shared = replace(shared, **ballot_facts(rules), announced=rules.announce == "on_the_spot", is_part=is_group)
     return {
-        "round": round_of(meeting.plan, [item.assessment for item in agenda_of(meeting)]),
+        "round": shared,
         "made_on": on,
         "title": meeting.title,
         "on": on,
@@ -158,7 +166,7 @@ def host_script(meeting: Meeting) -> HostScript:
     rules, figures, poll = rules_of(meeting), attendance_of(meeting), poll_of(meeting)
     officers = officers_of(poll)
     with override("zh-hans"):
-        rule = rule_words(rules.grading) if rules.grading else ""
+        rule = how_decided(rules)
         own = own_line(meeting)
     issued, returned, valid, invalid = read_out(poll)
     return HostScript(
@@ -191,14 +199,23 @@ def host_script(meeting: Meeting) -> HostScript:
 
 def outcome_rows(meeting: Meeting) -> tuple[OutcomeRow, ...]:
     """What is announced about each deputy; nothing before it is, and nothing where it is told in private."""
+    joint = "合并计票，" if rules_of(meeting).voter_groups else ""  # the ballots named beside it are this hall's
     return tuple(
         OutcomeRow(
             name=outcome.name,
-            counts=votes_words(outcome.counts, outcome.abstained, outcome.invalid),
+            counts=joint + standing_votes(outcome.standing)
+            if outcome.standing
+            else votes_words(outcome.counts, outcome.abstained, outcome.invalid),
             grade=outcome.grade,
         )
         for outcome in outcomes_of(meeting)
     )
+
+
+def standing_votes(standing: Standing) -> str:
+    """`votes_words` for any other ballot."""
+    with override("zh-hans"):
+        return spoken(standing)
 
 
 def _leader(meeting: Meeting) -> str:
@@ -285,6 +302,7 @@ def ballot(meeting: Meeting, kind: type[Ballot] = Ballot) -> Ballot:
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
         correction=correction_note(meeting, [row.name for row in rated]) if used else "",
         reporting=rated,
+        grid=ballot_grid(rules_of(meeting), [row.name for row in rated]),
         remarks=rules_of(meeting).ballot_remarks,
         own_line=own,
     )
@@ -301,6 +319,7 @@ def blank_tally_sheet(meeting: Meeting) -> TallySheet:
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
         totals=NOT_COUNTED,
         rows=rows,
+        grid=counting_grid(rules_of(meeting), [row.name for row in rows]),
         counted=False,
         signers=signers(poll_of(meeting)),
         beside_phones=meeting.voting_by == VotingBy.BOTH,
@@ -309,12 +328,13 @@ def blank_tally_sheet(meeting: Meeting) -> TallySheet:
 
 def blank_result_sheet(meeting: Meeting) -> BlankResultSheet:
     """测评结果报告单 with empty cells, to be signed and read out in the hall."""
-    grading = rules_of(meeting).grading
+    rules, rated = rules_of(meeting), on_ballot(meeting)
     with override("zh-hans"):
-        rule = rule_words(grading) if grading else ""
+        rule = how_decided(rules)
     return BlankResultSheet(
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
-        rated=on_ballot(meeting),
+        rated=rated,
+        grid=blank_results_grid(rules, [row.name for row in rated]),
         rule=rule,
         counting=COUNTING_WORDS.get(meeting.voting_by, ""),
         signers=signers(poll_of(meeting)),
@@ -348,7 +368,7 @@ def zero_report(meeting: Meeting, poll: Poll) -> ZeroReport:
     return ZeroReport(
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
         time=f"{at.hour}时{at.minute:02d}分",
-        questions=tuple(poll.questions.order_by("number").values_list("title", flat=True)),
+        questions=tuple(subject.title for subject in poll.subjects()),
         trial_ballots=_trial_ballots(poll),
         slips=poll.printed_figures.printed,
         printing=printing_words(poll),

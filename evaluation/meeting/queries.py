@@ -12,6 +12,7 @@ from evaluation.core.per_page import once_per_page
 from evaluation.meeting.attendance import Attendance, Person, count_people
 from evaluation.meeting.errors import NamesakesOpen
 from evaluation.meeting.models import AgendaItem, Attendee, HostWords, Meeting, Remark, StepDone, line_of
+from evaluation.meeting.own_rules import rules_at
 from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.states import ClockState, MeetingState, Presence, VotingBy
 from evaluation.meeting.steps import Step, shortened, steps_of
@@ -90,15 +91,18 @@ def deputies_without_meeting(meeting: Meeting, day: date | None = None) -> Query
     fitting = fitting.filter(not_ended(day or seat_day(meeting), "mandate"))
     if meeting.group_id is not None:
         fitting = fitting.filter(group_id=meeting.group_id)
+    if meeting.adds_to_id:  # a further group rates those of the first meeting, a run-off those who were tied
+        listed = AgendaItem.objects.filter(meeting=meeting.pk if meeting.run_off_seats else meeting.adds_to_id)
+        return fitting.filter(pk__in=listed.values("assessment_id")).select_related("mandate__deputy")
     void = Poll.objects.filter(state=State.VOID).values("code")
     in_vain = Q(meeting__state=MeetingState.CLOSED, meeting__poll_code__in=void)
     elsewhere = AgendaItem.objects.filter(meeting__plan=meeting.plan_id, meeting__practice_of=None)
-    elsewhere = elsewhere.exclude(meeting=meeting).exclude(in_vain)
+    elsewhere = elsewhere.filter(meeting__adds_to=None).exclude(meeting=meeting).exclude(in_vain)
     return fitting.exclude(pk__in=elsewhere.values("assessment_id")).select_related("mandate__deputy")
 
 
 def rules_of(meeting: Meeting) -> Rules:
-    return Rules.of(meeting.plan.parameters)
+    return rules_at(meeting)
 
 
 @once_per_page

@@ -1,17 +1,24 @@
 """Reading a meeting's recorded tally, and its signed count whichever way it was made."""
 
+from collections.abc import Iterator
+from dataclasses import asdict
+from typing import Any
+
 from django.utils import timezone
 
 from evaluation.meeting.models import Meeting
+from evaluation.meeting.own_rules import rules_at
 from evaluation.meeting.states import MeetingState
 from evaluation.meeting.tally_models import RecordedRow, RecordedTally
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import Rules
 from evaluation.roster.models import DeputyGroup
+from voting.kinds import BallotSpec
 from voting.models import Poll
-from voting.specs import CertifiedTally, QuestionTally
+from voting.outcomes import ScoreCount
+from voting.specs import CertifiedTally, QuestionTally, SubjectTally
 from voting.states import BEFORE_OPENING, State
-from voting.totals import SheetTotals, TotalsRow, TotalsRules, grade_totals
+from voting.totals import SheetTotals, TotalsRow, TotalsRules, decide_totals, grade_totals
 
 NAMES = "、"
 AS_RECORDED = "会后补录"  # the reason that is kept where the entry changes how a deputy reported
@@ -46,7 +53,8 @@ def hour_is_known(meeting: Meeting) -> bool:
 def totals_rules(rules: Rules, electorate: int = 0) -> TotalsRules:
     """The plan's rules as a sheet of totals is checked and graded by them."""
     return TotalsRules(
-        grades=rules.scale,
+        grades=rules.marks,
+        ballot=rules.ballot,
         grading=rules.grading,
         quorum=rules.quorum,
         fewest_present=rules.fewest_voters(electorate),
@@ -68,11 +76,37 @@ def sheet_totals(tally: RecordedTally, rows: list[RecordedRow]) -> SheetTotals:
         issued=tally.issued,
         returned=tally.returned,
         invalid=tally.invalid,
-        rows=tuple(
-            TotalsRow(tuple(row.counts), row.abstained, row.invalid, int(row.recused), int(row.recused_absent))
-            for row in rows
-        ),
+        rows=tuple(line for row in rows for line in _lines(row)),
+        scores=tuple(_scores(row.figures) for row in rows if row.figures and "sums" in row.figures),
     )
+
+
+def _lines(row: RecordedRow) -> list[TotalsRow]:
+    lines = row.figures.get("lines", ()) if row.figures else [(row.counts, row.abstained, row.invalid)]
+    recused = int(row.recused), int(row.recused_absent)
+    return [TotalsRow(tuple(counts), blank, invalid, *recused) for counts, blank, invalid in lines]
+
+
+def _scores(figures: dict[str, Any]) -> ScoreCount:
+    return ScoreCount(**{**figures, **{name: tuple(figures[name]) for name in ("sums", "highest", "lowest")}})
+
+
+def row_columns(totals: SheetTotals, spec: BallotSpec) -> Iterator[dict[str, Any]]:
+    """What a `RecordedRow` keeps of each subject; the reverse of `sheet_totals`."""
+    for scores in totals.scores:
+        yield {"counts": [], "abstained": scores.abstain, "invalid": scores.invalid, "figures": asdict(scores)}
+    size = len(spec.line_names)
+    for start in range(0, len(totals.rows), size):
+        lines = totals.rows[start : start + size]
+        last, listed = lines[-1], [[list(line.grades), line.blank, line.invalid] for line in lines]
+        yield {
+            "counts": [] if size > 1 else list(last.grades),
+            "figures": {"lines": listed} if size > 1 else None,
+            "abstained": last.blank,
+            "invalid": last.invalid,
+            "recused": bool(last.recused),
+            "recused_absent": bool(last.recused_absent),
+        }
 
 
 def signers_of(tally: RecordedTally) -> list[tuple[str, str]]:
@@ -83,8 +117,10 @@ def signers_of(tally: RecordedTally) -> list[tuple[str, str]]:
 
 def graded(tally: RecordedTally) -> CertifiedTally:
     """The entry with its grades, in the shape of a poll's count. It has no code, no channels and no ballot book."""
-    rules, rows = Rules.of(tally.meeting.plan.parameters), rows_of(tally)
+    rules, rows = rules_at(tally.meeting), rows_of(tally)
     totals = sheet_totals(tally, rows)
+    by_line = [] if totals.scores else [row for row in rows for _name in rules.ballot.line_names]
+    outcomes = zip(rows, decide_totals(totals, totals_rules(rules)), strict=True)
     questions = (
         QuestionTally(
             number=row.order,
@@ -93,13 +129,18 @@ def graded(tally: RecordedTally) -> CertifiedTally:
             grades=tuple(verdict["grades"]),
             **{name: verdict[name] for name in ("abstain", "invalid", "bases", "base", "grade")},
         )
-        for row, verdict in zip(rows, grade_totals(totals, totals_rules(rules)), strict=True)
+        for row, verdict in zip(by_line, grade_totals(totals, totals_rules(rules)), strict=True)
     )
     return CertifiedTally(
         code="",
         title=tally.meeting.title,
         round=1,
-        scale=rules.scale,
+        scale=rules.marks,
+        ballot=rules.ballot,
+        subjects=tuple(
+            SubjectTally(row.order, row.assessment.subject.name, row.assessment.code, outcome)
+            for row, outcome in outcomes
+        ),
         questions=tuple(questions),
         due=tally.due,
         present=tally.present,

@@ -1,6 +1,17 @@
 from django.urls import path
 
-from evaluation.meeting.views import changing, desk, hall, people, preparing, running, short_sheet, speaking, wall
+from evaluation.meeting.views import (
+    adding,
+    changing,
+    desk,
+    hall,
+    people,
+    preparing,
+    running,
+    short_sheet,
+    speaking,
+    wall,
+)
 
 urlpatterns = [
     path("meetings/", preparing.meetings, name="meetings"),
@@ -19,6 +30,7 @@ urlpatterns = [
     path("meetings/<slug:code>/change/", changing.change_meeting, name="change_meeting"),
     path("meetings/<slug:code>/change/done/", changing.settle_changes, name="settle_changes"),
     path("meetings/<slug:code>/split/", changing.split_meeting, name="split_meeting"),
+    path("meetings/<slug:code>/add-vote/", adding.add_vote, name="add_vote"),
     path("meetings/<slug:code>/deliveries/", changing.set_deliveries, name="set_deliveries"),
     path("meetings/<slug:code>/deliveries/<int:order>/", changing.set_delivery_at_turn, name="set_delivery_at_turn"),
     path("meetings/<slug:code>/names/", changing.correct_name, name="correct_name"),

@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 
 from evaluation.core.patterns import ABSTAINED, INVALID, patterns_of
+from evaluation.plan.share_words import share_words
 from evaluation.plan.simulation import Trial
-from evaluation.plan.wording import share_words
 
 NEAR = 35  # labels of marks closer than this would overlap
 

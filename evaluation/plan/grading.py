@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
+from evaluation.plan.ballot_words import how_to_mark
 from evaluation.plan.drawing import VotesBar
 from evaluation.plan.forms.parameter_fields import listed
 from evaluation.plan.forms.rules import Line, RulesForm
@@ -13,10 +14,11 @@ from evaluation.plan.forms.simulation import SimulationForm
 from evaluation.plan.kinds import BASES, Section
 from evaluation.plan.known_rules import CARDS
 from evaluation.plan.models import Plan
-from evaluation.plan.parameters import PARAMETERS, Rules
+from evaluation.plan.parameters import EDITED, PARAMETERS, Rules
 from evaluation.plan.validation import rule_errors
 from evaluation.plan.wording import (
     change_words,
+    how_decided,
     quorum_words,
     steps_words,
     verdict_words,
@@ -29,7 +31,7 @@ if TYPE_CHECKING:
     from evaluation.plan.simulation import Trial
 
 MARKS = ["blank_is", "void_scope"]
-KEYS = tuple(key for key, parameter in PARAMETERS.items() if parameter.section == Section.GRADES)
+KEYS = tuple(key for key in EDITED if PARAMETERS[key].section == Section.GRADES)
 
 
 class Simulation:
@@ -90,6 +92,14 @@ class GradingPage:
         self.simulation = Simulation(SimulationForm(typed, scale=scale), self.rules)
 
     @property
+    def ballot(self) -> str:
+        return words_for("ballot", self.form.parameters["ballot"]["value"])
+
+    @property
+    def has_grades(self) -> bool:
+        return Rules.of(self.form.parameters).has_grades
+
+    @property
     def cards(self) -> list[dict[str, Any]]:
         chosen = self.form["grading__known"].value()
         return [
@@ -107,6 +117,8 @@ class GradingPage:
         """As the plan will say it; empty while the rule is incomplete."""
         if self.rules is None:
             return ""
+        if not self.rules.is_plain_vote:
+            return how_to_mark(self.rules) + how_decided(self.rules) + warnings_words(self.rules.warnings)
         return words_for("grading", self.form.value("grading")) + warnings_words(self.rules.warnings)
 
     @property

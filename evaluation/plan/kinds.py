@@ -10,6 +10,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from voting.kinds import PLAIN_BALLOT, BallotSpec
 from voting.rules import Base, GradingRule, Threshold
 
 
@@ -29,6 +30,8 @@ class Kind(Enum):
     COVERAGE = auto()
     RETENTION = auto()
     WORKING_DAYS = auto()
+    BALLOT = auto()
+    VOTER_GROUPS = auto()
 
 
 class Section(StrEnum):
@@ -77,6 +80,14 @@ class ResultWarning:
 
     def applies(self, counts: Mapping[str, int], bases: Mapping[Base, int]) -> bool:
         return self.threshold.met(sum(counts[name] for name in self.counts), bases[self.threshold.base])
+
+
+@dataclass(frozen=True, slots=True)
+class VoterGroup:
+    """Voters with a vote of their own. Without weights they are halls, whose ballots are simply counted together."""
+
+    name: str
+    weight: Fraction = Fraction(0)
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,6 +143,8 @@ READ: dict[Kind, Callable[[Any], Any]] = {
     Kind.WARNINGS: lambda rows: tuple(ResultWarning.of(each) for each in rows),
     Kind.COVERAGE: Coverage.of,
     Kind.RETENTION: dict,
+    Kind.BALLOT: lambda stored: BallotSpec.of(stored) if stored else PLAIN_BALLOT,
+    Kind.VOTER_GROUPS: lambda rows: tuple(VoterGroup(row["name"], Fraction(row["weight"])) for row in rows),
     Kind.WORKING_DAYS: lambda days: tuple(map(int, days)),
 }
 

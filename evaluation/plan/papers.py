@@ -24,6 +24,7 @@ from documents.facts import (
 )
 from documents.vocabulary import DEPUTY, reword, speaking_of, word_for
 from evaluation.plan import rule_sentences
+from evaluation.plan.ballot_words import how_to_mark
 from evaluation.plan.days import chinese_day, day_of, span_words
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
@@ -33,7 +34,7 @@ from evaluation.plan.reviewing import Reviewing
 from evaluation.plan.scheme_of_record import own_scheme
 from evaluation.plan.states import Delivery, Participation, PlanState, Stage
 from evaluation.plan.steps import listed_stages
-from evaluation.plan.wording import default_title, own_line_words, rule_words, warnings_words
+from evaluation.plan.wording import default_title, how_decided, own_line_words, warnings_words
 from evaluation.roster.office import facts_of_office, organiser_of, staff_office_of
 from evaluation.roster.states import Level, Role
 
@@ -79,7 +80,7 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None) -> Round:
         in_groups=plan.assessments.exclude(group=None).exists(),
         announced=rules.announce == "on_the_spot",
         notified_by=reviewer_words(plan, rules, about),
-        grades=rules.scale,
+        **ballot_facts(rules),
         word_limit=rules.word_limit,
         minutes=rules.minutes_limit,
         collects=Stage.OPINIONS in stages,
@@ -102,6 +103,13 @@ def _subjects_word(plan: Plan, levels: list[str]) -> str:
     if not plan.is_about_deputies:
         return word_for("subject", plan.subjects)
     return ("" if plan.is_single_meeting else "、".join(levels)) + "人大代表"  # nobody has said of which level
+
+
+def ballot_facts(rules: Rules) -> dict[str, Any]:
+    """The fields of a `Round` that describe the ballot."""
+    with override("zh-hans"):
+        marking = "" if rules.is_plain_vote else how_to_mark(rules)
+    return {"grades": rules.scale, "other_ballot": not rules.is_plain_vote, "marking": marking}
 
 
 def level_word(level: str, plan: Plan) -> str:
@@ -169,7 +177,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
     of_plan = _of_plan(plan, rules, listed)
     dates = schedule_of(plan)
     with override("zh-hans"), speaking_of(plan.subjects):
-        rule = (rule_words(rules.grading) if rules.grading else "") + warnings_words(rules.warnings)
+        rule = how_decided(rules) + warnings_words(rules.warnings)
         own_line = own_line_words(rules) if rules.own_line != "filled" else ""
     drafting = dates.get(Stage.DRAFTING)
     if plan.is_review:  # its opinions come before its reports

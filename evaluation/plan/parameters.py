@@ -12,9 +12,10 @@ from typing import Any, Literal
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from evaluation.plan.kinds import RETENTION_YEARS, Coverage, Kind, Parameter, ResultWarning, Section, rule
+from evaluation.plan.kinds import RETENTION_YEARS, Coverage, Kind, Parameter, ResultWarning, Section, VoterGroup, rule
 from evaluation.plan.states import OPTIONAL, Source, Stage
 from evaluation.roster.states import Level
+from voting.kinds import BallotSpec
 from voting.rules import GradingRule, Threshold
 
 
@@ -149,6 +150,16 @@ class Rules:
         frozen=True,
     )
     leadership_remarks: bool = rule(Kind.SWITCH, Section.MEETING, _("Leaders' remarks"), default=False)
+    ballot: BallotSpec = rule(Kind.BALLOT, Section.GRADES, _("Kind of ballot"), default={}, frozen=True, edited=False)
+    voter_groups: tuple[VoterGroup, ...] = rule(
+        Kind.VOTER_GROUPS,
+        Section.GRADES,
+        _("Several halls, or weighted groups of voters"),
+        _("One a line, the main meeting first. For groups add the weight, such as 人大代表 70."),
+        default=[],
+        frozen=True,
+        edited=False,
+    )
     scale: tuple[str, ...] = rule(
         Kind.GRADES, Section.GRADES, _("Grades, best first"), _("One grade per line."), frozen=True
     )
@@ -364,6 +375,21 @@ class Rules:
         _("In years, starting the following year. 0 means permanently."),
         default=RETENTION_YEARS,
     )
+
+    @property
+    def is_plain_vote(self) -> bool:
+        """One grade a subject, in one hall, without ranks."""
+        return self.ballot.is_plain and not self.voter_groups
+
+    @property
+    def has_grades(self) -> bool:
+        """Whether voters give grades, so that a grading rule can apply."""
+        return not (self.ballot.is_scored or self.ballot.is_election)
+
+    @property
+    def marks(self) -> tuple[str, ...]:
+        """The grades that voters choose from. On a ballot of scores the scale only names the bands."""
+        return () if self.ballot.is_scored else self.scale
 
     def fewest_voters(self, electorate: int = 0) -> int:
         """How many voters must attend besides the quorum. `electorate`: the constituency's voters; 0 if unknown."""

@@ -8,7 +8,8 @@ from voting.rules import QuestionCount, bases_of
 
 def poor_grades(rules: Rules) -> tuple[str, ...]:
     """The grades at the bottom of the scale that count as poor; never the best one."""
-    return rules.scale[1:][-2 if rules.poor_grades == "two_lowest" else -1 :]
+    grades = tuple(dict.fromkeys(band.grade for band in rules.ballot.bands)) or rules.scale
+    return grades[1:][-2 if rules.poor_grades == "two_lowest" else -1 :]
 
 
 def is_poor(
@@ -20,14 +21,20 @@ def is_poor(
     invalid: int = 0,
     due: int = 0,
     present: int = 0,
+    last: bool = False,
 ) -> bool:
     """The grade decides. Where the plan gives none, the votes for the poor grades do.
 
     `counts`: one deputy's votes by grade; `abstained`, `invalid`: the other rows; `due`, `present`: people.
+    `last`: among the last places that the plan names, which is poor whatever the grade.
     """
     poor = poor_grades(rules)
+    if last:
+        return True
     if grade:
         return grade in poor
+    if rules.ballot.kind in ("score", "choose"):
+        return False
     counted = QuestionCount(tuple(counts.values()), abstained, invalid)
     bases = bases_of(counted, due=due or counted.total, present=present or counted.total)
     return rules.poor_votes.met(sum(counts.get(name, 0) for name in poor), bases[rules.poor_votes.base])

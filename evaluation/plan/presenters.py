@@ -15,6 +15,7 @@ from django.utils.translation import gettext_lazy, ngettext, pgettext
 
 from evaluation.core.transitions import allowed_among
 from evaluation.core.wording import join_clauses, join_words, labelled
+from evaluation.plan.ballot_words import how_to_mark
 from evaluation.plan.choosing import LeftOffList
 from evaluation.plan.from_text import read
 from evaluation.plan.kinds import SECTIONS
@@ -25,15 +26,18 @@ from evaluation.plan.proposal import left_off
 from evaluation.plan.queries import approval_of, assessments_opened_by, rules_of, schedule_of, taking_part
 from evaluation.plan.reviewing import Reviewing
 from evaluation.plan.scheme_of_record import own_scheme
+from evaluation.plan.share_words import share_words
 from evaluation.plan.sources import Item, StageDays, days_with_source, items_with_source
 from evaluation.plan.states import Delivery, PlanState, Source, Stage
 from evaluation.plan.subjects import applying, subject_columns
 from evaluation.plan.transitions import AMEND, CANCEL, CHOOSE, COPY, EDIT, RECORD_PAPER_STAGES, TIE_NAMES
 from evaluation.plan.validation import undated
-from evaluation.plan.wording import share_words, warnings_words, words_for
+from evaluation.plan.wording import how_decided, warnings_words, words_for
 from evaluation.roster.audiences import MAKE_PAPERS
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
+
+OF_GRADES = ("scale", "grading", "warnings")  # rules that other kinds of ballot do not have
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,6 +112,7 @@ class PlanPage:
             )
             for key, parameter in PARAMETERS.items()
             if (entry := parameters.get(key)) is not None and applying([key], self.plan.subjects)
+            if self.rules.has_grades or key not in OF_GRADES
         ]
 
     @cached_property
@@ -182,8 +187,12 @@ class PlanPage:
         ]
 
     @property
+    def marking_words(self) -> str:
+        return join_words(self.rules.scale) if self.rules.is_plain_vote else how_to_mark(self.rules)
+
+    @property
     def grading_words(self) -> str:
-        return words_for("grading", self.plan.parameters["grading"]["value"])
+        return how_decided(self.rules) or words_for("grading", self.plan.parameters["grading"]["value"])
 
     @property
     def warnings_words(self) -> str:
@@ -218,7 +227,7 @@ class PlanPage:
         chosen, year = self.reporting.paginator.count, self.plan.year
         unchanged = _("As read from your document") if hasattr(self.plan, "scheme_text") else _("As in the scheme")
         lines = {
-            "edit_grading": f"{words_for('scale', self.plan.parameters['scale']['value'])}\n{self.grading_words}",
+            "edit_grading": f"{self.marking_words}\n{self.grading_words}",
             "edit_plan": "\n".join(labelled(line.label, line.words) for line in local) or unchanged,
             "edit_schedule": "\n".join(labelled(days.stage.label, _days_words(days, year)) for days in self.schedule),
             "choose_deputies": ngettext("%(count)s reporting deputy", "%(count)s reporting deputies", chosen)

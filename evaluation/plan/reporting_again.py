@@ -1,5 +1,7 @@
 """Who reports again because last year's result was poor and last year's plan says so."""
 
+from typing import Any
+
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.poor_results import is_poor
 from evaluation.plan.queries import rules_of
@@ -20,7 +22,11 @@ def reporting_again(plan: Plan) -> set[int]:
         for about in rated.select_related("mandate", "result").prefetch_related("result__grades"):
             result = about.result
             counts = {row.grade: row.count for row in result.grades.all()}
-            others = {"abstained": result.abstained, "invalid": result.invalid_rows}
+            others: dict[str, Any] = {
+                "abstained": result.abstained,
+                "invalid": result.invalid_rows,
+                "last": result.is_last,
+            }
             if is_poor(rules, result.grade, counts, due=result.due, present=result.present, **others):
                 deputies.add(about.subject.deputy_id or 0)
     return deputies

@@ -6,7 +6,8 @@ from django.utils.translation import override
 
 from evaluation.plan.parameters import Rules
 from evaluation.plan.poor_results import poor_grades
-from evaluation.plan.wording import share_words, threshold_words, votes_for
+from evaluation.plan.share_words import share_words, threshold_words
+from evaluation.plan.wording import votes_for
 
 PARTS = {"report": "听取代表述职", "questions": "进行评议和提问", "vote": "组织民主测评"}
 AFTER_POOR = {"talk": "予以约谈", "report_again": "次年再次述职"}
@@ -62,7 +63,14 @@ def after_poor(rules: Rules) -> str:
     if not rules.after_poor:
         return ""
     follows = "，".join(words for key, words in AFTER_POOR.items() if key in rules.after_poor)
-    if rules.grading:
+    last = f"排在后{rules.ballot.last}名的代表，{follows}。" if rules.ballot.last else ""
+    if rules.ballot.kind in ("score", "choose") and not rules.ballot.bands:
+        return last
+    return last + _after_grade(rules, follows)
+
+
+def _after_grade(rules: Rules, follows: str) -> str:
+    if rules.grading or rules.ballot.bands:
         return f"测评等次为{'或'.join(f'“{grade}”' for grade in poor_grades(rules))}的代表，{follows}。"
     with override("zh-hans"):
         return f"{votes_for(poor_grades(rules))}{threshold_words(rules.poor_votes)}的代表，{follows}。"

@@ -2,6 +2,7 @@ from django.urls import path
 
 from evaluation.plan.views import (
     approving,
+    ballot,
     delivery,
     deputies,
     editing,
@@ -22,6 +23,7 @@ urlpatterns = [
     path("plans/<slug:code>/rules.xlsx", reading.export_rules, name="export_rules"),
     path("plans/<slug:code>/coverage.xlsx", reading.export_coverage, name="export_coverage"),
     path("plans/<slug:code>/grading/", editing.edit_grading, name="edit_grading"),
+    path("plans/<slug:code>/ballot/", ballot.edit_ballot, name="edit_ballot"),
     path("plans/<slug:code>/rules/", editing.edit_plan, name="edit_plan"),
     path("plans/<slug:code>/schedule/", editing.edit_schedule, name="edit_schedule"),
     path("plans/<slug:code>/deputies/", editing.choose_deputies, name="choose_deputies"),

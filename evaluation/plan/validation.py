@@ -8,12 +8,15 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from evaluation.plan.contradictions import contradiction
-from evaluation.plan.kinds import ResultWarning
+from evaluation.plan.kinds import ResultWarning, VoterGroup
 from evaluation.plan.parameters import Rules
 from evaluation.plan.processes import defined_steps
 from evaluation.plan.states import Process, Stage
 from evaluation.plan.wording import contradiction_words
+from voting.kinds import BallotSpec
 from voting.rules import GradingRule, Threshold
+from voting.scoring import BallotRuleError
+from voting.spec_errors import in_words
 
 Schedule = Mapping[str, tuple[date, date]]
 
@@ -31,6 +34,7 @@ DATED = (Stage.DRAFTING, Stage.OPINIONS, Stage.MEETING, Stage.RECTIFICATION)
 # characters; what the columns of results and of content items hold
 LONGEST_GRADE = 20
 LONGEST_ITEM = 200
+MOST_GROUPS, LONGEST_GROUP = 20, 20
 
 
 def stages_of(rules: Rules, process: str = Process.CYCLE) -> list[Stage]:
@@ -91,12 +95,38 @@ def rule_errors(rules: Rules) -> list[str]:
                 "whole ballot."
             )
         )
-    errors += _threshold(_("Meeting quorum"), rules.quorum)
+    errors += [*_ballot_errors(rules), *_threshold(_("Meeting quorum"), rules.quorum)]
     if rules.grading:
         errors += _grading(rules.grading, rules.scale)
     for warning in rules.warnings:
         errors += _warning(warning, rules.scale)
     return errors
+
+
+def _ballot_errors(rules: Rules) -> list[str]:
+    spec, errors = rules.ballot, group_errors(rules.ballot, rules.voter_groups)
+    try:
+        spec.check(len(rules.marks))
+    except BallotRuleError as error:
+        errors.append(in_words(error))
+    if not rules.has_grades and (rules.grading or rules.warnings):
+        errors.append(_("This kind of ballot has no grading rule or warnings. Remove them, or choose another ballot."))
+    if rules.grading and (spec.bands or any(group.weight for group in rules.voter_groups)):
+        errors.append(_("With weights or grades by score, a grading rule does not apply. Choose to have none."))
+    if long := [band.grade for band in spec.bands if len(band.grade) > LONGEST_GRADE]:
+        facts = {"grade": long[0][:LONGEST_GRADE], "most": LONGEST_GRADE}
+        errors.append(_("The grade “%(grade)s…” must be %(most)s characters or fewer.") % facts)
+    return errors
+
+
+def group_errors(spec: BallotSpec, groups: Sequence[VoterGroup]) -> list[str]:
+    names, weights = {group.name for group in groups}, [group.weight for group in groups]
+    if groups and not (1 < len(names) == len(groups) <= MOST_GROUPS and max(map(len, names)) <= LONGEST_GROUP):
+        words = _("Name 2 to %(most)s halls or groups, all different and each of at most %(length)s characters.")
+        return [words % {"most": MOST_GROUPS, "length": LONGEST_GROUP}]
+    if any(weights) and min(weights) <= 0:
+        return [in_words(BallotRuleError("weight"))]
+    return [in_words(BallotRuleError("no_score"))] if any(weights) and not spec.has_score else []
 
 
 def _other_errors(rules: Rules) -> list[str]:

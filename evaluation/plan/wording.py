@@ -14,13 +14,13 @@ from django.utils.translation import ngettext, override, pgettext
 from documents.bundle.retention import RETAINED
 from documents.vocabulary import DEPUTY, word_for
 from evaluation.core.wording import join_clauses, join_words, labelled
+from evaluation.plan.ballot_words import ballot_words, groups_words, how_counted
 from evaluation.plan.contradictions import Contradiction
-from evaluation.plan.kinds import BASES, Coverage, Kind, ResultWarning
+from evaluation.plan.kinds import READ, Coverage, Kind, ResultWarning
 from evaluation.plan.parameters import PARAMETERS, Rules
+from evaluation.plan.share_words import share_words, threshold_words
 from evaluation.plan.simulation import Change
-from voting.rules import Asked, Base, GradingRule, Threshold, Verdict
-
-DECIMALS = 4  # of a percentage; a share that needs more is written as a fraction
+from voting.rules import Asked, GradingRule, Threshold, Verdict
 
 
 def default_title(year: int, subjects: str = DEPUTY) -> str:
@@ -29,30 +29,6 @@ def default_title(year: int, subjects: str = DEPUTY) -> str:
         return f"{year}年{word_for('scope', subjects)}实施方案"
     with override("zh-hans"):
         return _("Duty report and evaluation plan for %(year)s") % {"year": year}
-
-
-def base_words(base: Base) -> str:
-    """The label for a share's base (denominator)."""
-    return str(BASES[base])
-
-
-def share_words(share: Fraction) -> str:
-    """A share exactly, as an office says it: one half, two thirds, 80%, 2/7."""
-    named = {Fraction(1, 2): _("half"), Fraction(2, 3): _("two thirds"), Fraction(1, 3): _("one third")}
-    if share in named:
-        return named[share]
-    for digits in range(DECIMALS + 1):
-        if (share * 100 * 10**digits).denominator == 1:
-            return f"{float(share * 100):.{digits}f}%"
-    return _("%(part)s/%(whole)s") % {"part": share.numerator, "whole": share.denominator}
-
-
-def threshold_words(threshold: Threshold) -> str:
-    """E.g. “more than one half of the ballots returned”; says whether exactly the share is enough."""
-    facts = {"share": share_words(threshold.share), "base": base_words(threshold.base)}
-    if threshold.op == ">":
-        return _("more than %(share)s of %(base)s") % facts
-    return _("at least %(share)s of %(base)s") % facts
 
 
 def own_line_words(rules: Rules) -> str:
@@ -67,6 +43,11 @@ def own_line_words(rules: Rules) -> str:
             "totals."
         ),
     }[rules.own_line]
+
+
+def how_decided(rules: Rules) -> str:
+    """All that turns marks into a result; empty where only the votes are reported."""
+    return (rule_words(rules.grading) if rules.grading else "") + how_counted(rules)
 
 
 def rule_words(rule: GradingRule) -> str:
@@ -190,6 +171,9 @@ def _counts(counts: Mapping[str, int]) -> str:
 def words_for(key: str, value: Any) -> str:
     """Format a stored parameter value for display."""
     parameter = PARAMETERS[key]
+    if parameter.kind in (Kind.BALLOT, Kind.VOTER_GROUPS):
+        words = ballot_words if parameter.kind == Kind.BALLOT else groups_words
+        return words(READ[parameter.kind](value))
     if parameter.kind in _WORDS_BY_KIND:
         return _WORDS_BY_KIND[parameter.kind](value)
     if parameter.kind in (Kind.ONE_OF, Kind.SOME_OF):

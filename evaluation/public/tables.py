@@ -103,7 +103,7 @@ class ResultsTable(Table):
     notified_at = Column(_("Announced"), empty_values=())
 
     def render_grade(self, record: Result) -> str:
-        words = record.grade or votes_sentence([record])  # some plans have no grading rule
+        words = record.summary or votes_sentence([record])  # some plans have no grading rule
         if record.tally_id is None:
             return words
         notes = [_("Counted by hand"), *([_("Tally corrected")] if corrections_for(record) else [])]

@@ -10,9 +10,12 @@ from django.utils.translation import gettext as _
 
 from evaluation.core.recording import check_not_before, entry_of, happened_at, happened_on
 from evaluation.core.transitions import Logged, action
+from evaluation.core.wording import join_words
 from evaluation.meeting import steps
 from evaluation.meeting.actions import do_step
 from evaluation.meeting.actions.roll import organiser
+from evaluation.meeting.errors import OthersNotCounted
+from evaluation.meeting.joint_count import added_to, group_counts
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import agenda_of, open_step, poll_of, rules_of
 from evaluation.meeting.recorded import tally_of
@@ -27,9 +30,10 @@ from evaluation.result.errors import (
     OnTheSpot,
     PracticeHasNoResult,
 )
+from evaluation.result.joint_results import from_joint_count
 from evaluation.result.making import from_poll, from_tally
 from evaluation.result.models import Objection, RemarkState, Result, VoterRemark
-from evaluation.result.queries import last_day_to_object, meeting_of
+from evaluation.result.queries import last_day_to_object, meeting_of, results_of
 from evaluation.result.states import ResultState
 from evaluation.result.transitions import (
     ACKNOWLEDGE,
@@ -101,6 +105,8 @@ def make_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
     """
     if meeting.practice:
         raise PracticeHasNoResult
+    if not rules_of(meeting).is_plain_vote:
+        return _joint_results(meeting, by)
     if recorded := tally_of(meeting):
         made = from_tally(recorded, rules_of(meeting), by)
         facts = {"results": len(made), "tally": recorded.pk} if any(fresh for _result, fresh in made) else None
@@ -119,6 +125,37 @@ def make_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
     return Logged(results, {"results": len(made), "poll": tally.code, "round": tally.round})
 
 
+def _joint_results(meeting: Meeting, by: Membership) -> Logged[list[Result]]:
+    """Those of the meeting that it adds to, if it does; none while a group is not counted."""
+    first, poll = meeting.adds_to or meeting, poll_of(meeting)
+    if tally_of(meeting) is None and (poll is None or poll.state not in SIGNED):
+        raise NotCertified
+    for voted in filter(None, map(poll_of, [first, *added_to(first)])):
+        if voted.state in SIGNED:
+            check_result(voted)
+    had_results = results_of(first).exists()
+    made = from_joint_count(meeting, by)
+    results = [result for result, _fresh in made]
+    if results and not had_results and (own := poll_of(first)):
+        places = {result.assessment.code: result.assessment for result in results}
+        numbered = enumerate((subject.ref for subject in own.subjects()), start=1)
+        take_over_remarks(first, own, {number: places[ref] for number, ref in numbered if ref in places})
+    return Logged(results, {"results": len(made)} if any(fresh for _result, fresh in made) else None)
+
+
+def _results_to_tell(meeting: Meeting, by: Membership) -> list[Result]:
+    """A meeting that adds to another tells none. Raises NoResultYet, OthersNotCounted."""
+    results = make_results(meeting=meeting, by=by)
+    if meeting.adds_to_id:
+        return []
+    if not results and rules_of(meeting).voter_groups:
+        waiting = (count.group.name for count in group_counts(meeting) if not count.is_whole)
+        raise OthersNotCounted(names=join_words(waiting))
+    if not results:
+        raise NoResultYet
+    return results
+
+
 @action(ANNOUNCE)
 def announce_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
     """Announce the certified results in the hall and on the wall. Raises NotOnTheSpot, NoResultYet.
@@ -127,9 +164,7 @@ def announce_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]
     """
     if rules_of(meeting).announce != "on_the_spot":
         raise NotOnTheSpot
-    results = make_results(meeting=meeting, by=by)
-    if not results:
-        raise NoResultYet
+    results = _results_to_tell(meeting, by)
     fresh = [result for result in results if result.state == ResultState.GRADED]
     for result in fresh:
         result.state, result.notified_at, result.notified_by = ResultState.ANNOUNCED, timezone.now(), by
@@ -150,9 +185,7 @@ def keep_results_private(*, meeting: Meeting, by: Membership) -> Logged[list[Res
     """
     if rules_of(meeting).announce == "on_the_spot":
         raise OnTheSpot
-    results = make_results(meeting=meeting, by=by)
-    if not results:
-        raise NoResultYet
+    results = _results_to_tell(meeting, by)
     poll = poll_of(meeting)
     fresh = poll is not None and poll.state == State.CERTIFIED
     if poll is not None and fresh:

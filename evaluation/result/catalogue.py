@@ -3,9 +3,10 @@
 from collections.abc import Iterator
 from functools import partial
 
+from evaluation.meeting.joint_count import signed_count
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers import blank_result_sheet, blank_tally_sheet
-from evaluation.meeting.queries import remarks_at
+from evaluation.meeting.queries import remarks_at, rules_of
 from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment
@@ -18,18 +19,21 @@ from evaluation.result.queries import results_of
 
 @meeting_papers.register(order=30)
 def sheets(meeting: Meeting) -> Iterator[Offer]:
-    if results_of(meeting).exists():
-        yield Offer("tally_sheet", partial(tally_sheet, meeting))
+    has_results = results_of(meeting).exists()
+    is_part = bool(meeting.adds_to_id or rules_of(meeting).voter_groups)
+    is_counted = has_results or (is_part and signed_count(meeting) is not None)
+    yield Offer("tally_sheet", partial(tally_sheet if is_counted else blank_tally_sheet, meeting))
+    if has_results or (is_counted and meeting.adds_to_id):
         yield Offer("result_sheet", partial(result_sheet, meeting))
     else:
-        yield Offer("tally_sheet", partial(blank_tally_sheet, meeting))
         yield Offer("blank_result_sheet", partial(blank_result_sheet, meeting))
 
 
 @meeting_papers.register(order=50)
 def comments(meeting: Meeting) -> Iterator[Offer]:
     # of a meeting that was counted by hand, no comment on record does not mean that none was made
-    if meeting.state == MeetingState.CLOSED and (tally_of(meeting) is None or remarks_at(meeting).exists()):
+    is_over = meeting.state == MeetingState.CLOSED and not meeting.adds_to_id
+    if is_over and (tally_of(meeting) is None or remarks_at(meeting).exists()):
         yield Offer("comment_summary", partial(comment_summary, meeting))
 
 

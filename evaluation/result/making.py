@@ -2,6 +2,7 @@
 
 from datetime import datetime, time
 from itertools import pairwise
+from typing import Any
 
 from django.urls import reverse
 from django.utils import timezone
@@ -48,17 +49,22 @@ def from_tally(tally: RecordedTally, rules: Rules, by: Membership) -> list[tuple
         if known is not None and notified and known.tally_id is None:
             raise AlreadyNotified
         result = _store(row.assessment, count, asked, rules, tally)
-        if tally.notified_on and (not notified or _was_notified_with_all(result, tally)):
-            _mark_notified(result, tally, rules, by)
+        follow_tally(result, tally, rules, by, notified=notified)
         if notified and tally.corrects and figures_in(tally.corrects, asked.ref) != figures_in(tally, asked.ref):
-            _notify_again(result, tally, rules, by)
+            notify_again(result, tally, rules, by)
         made.append((result, True))
     return made
 
 
+def follow_tally(result: Result, tally: RecordedTally, rules: Rules, by: Membership, *, notified: bool) -> None:
+    """The day on which all were told stands on the entry."""
+    if tally.notified_on and (not notified or _was_notified_with_all(result, tally)):
+        _mark_notified(result, tally, rules, by)
+
+
 def figures_in(tally: RecordedTally, code: str) -> tuple[object, ...] | None:
     """All that an entry says about one deputy's votes; None if it has no such row."""
-    columns = "counts", "abstained", "invalid", "recused", "recused_absent"
+    columns = "counts", "figures", "abstained", "invalid", "recused", "recused_absent"
     row = tally.rows.filter(assessment__code=code).values_list(*columns)
     totals = tally.due, tally.present, tally.issued, tally.returned, tally.invalid
     return next(((*totals, *cells) for cells in row), None)
@@ -103,7 +109,7 @@ def _mark_notified(result: Result, tally: RecordedTally, rules: Rules, by: Membe
     result.save(update_fields=["state", "notified_at", "notified_entered_at", "notified_by"])
 
 
-def _notify_again(result: Result, tally: RecordedTally, rules: Rules, by: Membership) -> None:
+def notify_again(result: Result, tally: RecordedTally, rules: Rules, by: Membership) -> None:
     """The correction answers an open objection, so that the deputy can object to the new figures."""
     now = timezone.now()
     answer = f"测评结果已更正。更正原因：{tally.reason}"
@@ -122,12 +128,16 @@ def _store(
     result, _made = Result.objects.update_or_create(
         assessment=assessment, defaults={**_figures(count, asked), **_words(counts, asked, rules), "tally": tally}
     )
+    store_counts(result, counts)
+    return _as_signed(assessment, count, asked)
+
+
+def store_counts(result: Result, counts: dict[str, int]) -> None:
     result.grades.all().delete()
     GradeCount.objects.bulk_create(
         GradeCount(result=result, order=order, grade=name, count=votes)
         for order, (name, votes) in enumerate(counts.items(), start=1)
     )
-    return _as_signed(assessment, count, asked)
 
 
 def _as_signed(assessment: Assessment, count: CertifiedTally, asked: QuestionTally) -> Result:
@@ -141,6 +151,12 @@ def _as_signed(assessment: Assessment, count: CertifiedTally, asked: QuestionTal
 
 
 def _figures(count: CertifiedTally, asked: QuestionTally) -> dict[str, str | int]:
+    own = {"base": asked.base, "grade": asked.grade, "abstained": asked.abstain, "invalid_rows": asked.invalid}
+    return ballot_figures(count) | own
+
+
+def ballot_figures(count: CertifiedTally) -> dict[str, Any]:
+    """The fields that all results of one count share."""
     returned = {channel.name: channel.returned for channel in count.channels}
     return {
         "poll_code": count.code,
@@ -154,10 +170,6 @@ def _figures(count: CertifiedTally, asked: QuestionTally) -> dict[str, str | int
         "invalid": count.total.invalid,
         "by_paper": returned.get(Channel.PAPER, 0) if count.code else count.total.returned,
         "by_phone": returned.get(Channel.SLIP, 0),
-        "base": asked.base,
-        "grade": asked.grade,
-        "abstained": asked.abstain,
-        "invalid_rows": asked.invalid,
         "signed_by": "、".join(count.signed_by),
     }
 

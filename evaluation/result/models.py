@@ -2,6 +2,8 @@ from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.models import Recording
+from evaluation.meeting.standing_words import headline
+from evaluation.meeting.standings import Standing
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.plan.models import Assessment, Plan
 from evaluation.result.states import ResultState
@@ -74,6 +76,8 @@ class Result(models.Model):
     grade = models.CharField(max_length=20, blank=True)  # empty when the plan has no grading rule
     rule_text = models.TextField(blank=True)  # the rule and its base in words, as applied
     warnings = models.TextField(blank=True)  # what the plan says beside such votes; nothing follows by itself
+    standing_json = models.JSONField(null=True, blank=True)  # see `standing`
+    counts_used = models.TextField(blank=True, default="", db_default="")  # with a standing: `JointCount.sources`
     made_at = models.DateTimeField(auto_now_add=True)
     notified_at = models.DateTimeField(null=True, blank=True)  # announced or fed back
     # when that was entered, if later; or when the deputy was told of a correction. The time to object runs from it
@@ -88,6 +92,20 @@ class Result(models.Model):
 
     def __str__(self) -> str:
         return f"{self.assessment} {self.grade}"
+
+    @property
+    def standing(self) -> Standing | None:
+        """Criteria, score, rank and seat; None for one plain grade. `grades` are then the votes that decide, if any."""
+        return Standing.of(self.standing_json) if self.standing_json else None
+
+    @property
+    def summary(self) -> str:
+        """The result in a few words; empty where only the votes for plain grades are reported."""
+        return headline(standing) if (standing := self.standing) else self.grade
+
+    @property
+    def is_last(self) -> bool:
+        return bool(self.standing_json and self.standing_json["last"])
 
 
 class GradeCount(models.Model):

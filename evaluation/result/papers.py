@@ -21,24 +21,29 @@ from documents.facts import (
 )
 from documents.vocabulary import reword
 from evaluation.core.recording import recordings_of
+from evaluation.meeting.ballot_papers import counts_grid, results_grid
+from evaluation.meeting.joint_count import group_counts
 from evaluation.meeting.models import Meeting
-from evaluation.meeting.papers import deputies_note, leftover_words, printing_words, where
+from evaluation.meeting.papers import deputies_note, leftover_words, printing_words, standing_votes, where
 from evaluation.meeting.presenters.officers import signers
 from evaluation.meeting.presenters.outcome import share
 from evaluation.meeting.queries import agenda_of, poll_of, remarks_about, rules_of
 from evaluation.meeting.recorded import WAYS, graded, signers_of, tally_of
 from evaluation.meeting.recorded_words import announcement_words, recorded_words, signers_words
 from evaluation.meeting.spelling import correction_note, deputy_note, respelling
+from evaluation.meeting.standings import standing_of
 from evaluation.meeting.states import RemarkKind
 from evaluation.plan.days import day_of
 from evaluation.plan.models import Assessment
 from evaluation.plan.papers import about, round_of, votes_words
 from evaluation.plan.parameters import Rules
 from evaluation.plan.states import Delivery
+from evaluation.result.joint_results import own_figures
 from evaluation.result.making import corrections_for, figures_in
 from evaluation.result.models import Objection, RemarkState, Result
 from evaluation.result.poor import is_poor_result
 from evaluation.result.presenters.result import base_of
+from evaluation.result.presenters.standings import named_standings
 from evaluation.result.queries import (
     last_day_to_object,
     measures_due,
@@ -77,6 +82,7 @@ def _rows(results: list[Result], rules: Rules) -> tuple[TallyRow, ...]:
             grade=result.grade,
         )
         for result in results
+        if not result.standing_json
     )
 
 
@@ -125,11 +131,12 @@ def _signed(meeting: Meeting) -> dict[str, Any]:
 
 def tally_sheet(meeting: Meeting) -> TallySheet:
     """计票统计表 with its figures, once there are results."""
-    results = list(results_of(meeting))
+    results = list(results_of(meeting)) if rules_of(meeting).is_plain_vote else own_figures(meeting)
     return TallySheet(
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
         totals=_totals(results[0]),
         rows=_rows(results, rules_of(meeting)),
+        grid=counts_grid(named_standings(results)),
         channels=_channels(meeting),
         **_signed(meeting),
     )
@@ -137,17 +144,20 @@ def tally_sheet(meeting: Meeting) -> TallySheet:
 
 def result_sheet(meeting: Meeting) -> ResultSheet:
     """测评结果报告单: the sheet that is signed, once there are results."""
-    results = list(results_of(meeting))
+    results = own_figures(meeting) if meeting.adds_to_id else list(results_of(meeting))
     first, rules = results[0], rules_of(meeting)
     with override("zh-hans"):
         base = base_of(results)
-    at, poll = timezone.localtime(first.tally.recorded_at if first.tally else first.made_at), poll_of(meeting)
+    poll = poll_of(meeting)
+    counted_at = poll.events.latest("pk").at if poll and meeting.adds_to_id else first.made_at
+    at = timezone.localtime(first.tally.recorded_at if first.tally else counted_at)
     return ResultSheet(
         **(where(meeting) | {"made_on": at.date()}),  # type: ignore[arg-type]  # as above
         totals=_totals(first),
         rows=_rows(results, rules),
         time="" if first.tally else f"{at.hour}时{at.minute:02d}分",
-        rule=first.rule_text,
+        grid=results_grid(named_standings(results)),
+        rule=first.rule_text + _groups_counted(meeting),
         base=base,
         digest=f"无（{WAYS[first.tally.times_typed]}）"
         if first.tally
@@ -160,6 +170,15 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
         leftover=leftover_words(poll) if poll else "",
         **_signed(meeting),
     )
+
+
+def _groups_counted(meeting: Meeting) -> str:
+    """The sheet's totals are those of all groups, so it says whose they are."""
+    if meeting.adds_to_id or not rules_of(meeting).voter_groups:
+        return ""
+    counts = ((part.group.name, part.count) for part in group_counts(meeting))
+    returned = "、".join(f"{name}{count.total.returned}张" for name, count in counts if count)
+    return f"收回票数为合计数，其中{returned}，各有签字的计票单。"
 
 
 def comment_summary(meeting: Meeting) -> CommentSummary:
@@ -181,6 +200,8 @@ def _comments(assessment: Assessment) -> list[CommentRow]:
 
 
 def _counts(result: Result) -> str:
+    if standing := result.standing:
+        return standing_votes(standing)
     return votes_words({cell.grade: cell.count for cell in result.grades.all()}, result.abstained, result.invalid_rows)
 
 
@@ -211,7 +232,14 @@ def _when_answered(objection: Objection) -> dict[str, Any]:
     named = [entry for entry in earlier if timezone.localdate(entry.recorded_at) <= answered_on]
     replaced = (entry.corrects for entry in corrections if entry not in earlier)
     tally = next((entry for entry in replaced if entry and figures_in(entry, code)), result.tally)
+    if result.standing_json and tally == result.tally:
+        return {"counts": _counts(result), "grade": result.grade, "recorded": recorded_words(tally, named)}
     count = graded(tally)
+    if result.standing_json:
+        rules = rules_of(tally.meeting)
+        then = standing_of(next(each.outcome for each in count.subjects if each.ref == code), rules)
+        then = then.unplaced() if rules.voter_groups else then
+        return {"counts": standing_votes(then), "grade": then.grade, "recorded": recorded_words(tally, named)}
     row = next(row for row in count.questions if row.ref == code)
     counts = votes_words(dict(zip(count.scale, row.grades, strict=True)), row.abstain, row.invalid)
     return {"counts": counts, "grade": row.grade, "recorded": recorded_words(tally, named)}

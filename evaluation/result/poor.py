@@ -17,7 +17,7 @@ def is_poor_result(result: Result, rules: Rules) -> bool:
     counts = {} if result.grade else {row.grade: row.count for row in result.grades.all()}
     return is_poor(
         rules, result.grade, counts, abstained=result.abstained, invalid=result.invalid_rows, due=result.due,
-        present=result.present,
+        present=result.present, last=result.is_last,
     )  # fmt: skip
 
 

@@ -175,7 +175,7 @@ def measures_due(plan: Plan, notified: date | None) -> date | None:
 
 def meeting_of(assessment: Assessment) -> Meeting | None:
     """The meeting at which the deputy reported; the last one, should the vote of an earlier one have been void."""
-    meetings = Meeting.objects.filter(deputies__assessment=assessment).select_related("plan__congress")
+    meetings = Meeting.objects.filter(deputies__assessment=assessment, adds_to=None).select_related("plan__congress")
     tally = getattr(assessment, "result", None) and assessment.result.tally_id
     return (meetings.filter(tallies=tally) if tally else meetings).last()
 

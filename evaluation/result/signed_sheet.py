@@ -11,7 +11,9 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.core.scans import ScannedFile
 from evaluation.meeting.recorded import totals_rules
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import rules_of
+from evaluation.result.tally_cells import Cells
 from voting import counting, totals
 from voting.totals import SheetTotals, check_totals
 
@@ -28,7 +30,7 @@ class RatedDeputy:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SignedSheet:
-    """`deputies` are in the order of `totals.rows`. `notified_on`: None until all deputies have been told."""
+    """`deputies` are in the order of `totals`. `notified_on`: None until all deputies have been told."""
 
     title: str
     held_on: date
@@ -117,12 +119,30 @@ CELL_AND_REASON = {
             "If the sheet says so too, the tellers must count again by that rule."
         ),
     ),
+    totals.WRONG_SHAPE: ("", _("These figures do not fit the ballot: there are %(left)s instead of %(right)s.")),
+    counting.TOO_MANY_CHOICES: (
+        "returned",
+        _(
+            "The votes in favour add up to %(left)s, but the valid ballots can hold only %(right)s. A ballot with too "
+            "many is invalid: the tellers must count again."
+        ),
+    ),
+    totals.POINTS_OVER_MAXIMUM: (
+        FIRST_CELL,
+        _("This row has %(left)s points where at most %(right)s are possible. Check it on the sheet."),
+    ),
+    totals.DROPPED_MISCOUNTED: ("highest", _("Enter %(right)s highest and %(right)s lowest totals, not %(left)s.")),
+    totals.DROPPED_IMPOSSIBLE: (
+        "highest",
+        _("These highest and lowest totals do not fit the row's %(left)s points. Check them on the sheet."),
+    ),
 }
 
 
-def mistakes_in(sheet: SignedSheet, plan: Plan) -> list[Mistake]:
-    """All that keeps this sheet from being recorded, whoever enters it."""
-    return [*_in_days(sheet, plan), *_in_names(sheet), *_in_figures(sheet, plan)]
+def mistakes_in(sheet: SignedSheet, plan: Plan, rules: Rules | None = None) -> list[Mistake]:
+    """All that keeps this sheet from being recorded, whoever enters it. `rules`: the meeting's, if not the plan's."""
+    rules = rules or rules_of(plan)
+    return [*_in_days(sheet, plan), *_in_names(sheet, rules), *_in_figures(sheet, rules)]
 
 
 def _in_days(sheet: SignedSheet, plan: Plan) -> Iterator[Mistake]:
@@ -142,24 +162,28 @@ def _in_days(sheet: SignedSheet, plan: Plan) -> Iterator[Mistake]:
         yield Mistake("notified_on", gettext("This day is before the meeting."))
 
 
-def _in_names(sheet: SignedSheet) -> Iterator[Mistake]:
+def _in_names(sheet: SignedSheet, rules: Rules) -> Iterator[Mistake]:
     if not sheet.scrutineers:
         yield Mistake("scrutineers", gettext("Enter who signed the sheet as scrutineer."))
-    if len({deputy.assessment.pk for deputy in sheet.deputies}) != len(sheet.totals.rows) or not sheet.deputies:
+    lines = len({deputy.assessment.pk for deputy in sheet.deputies}) * len(Cells(rules).line_names)
+    if lines != len(sheet.totals.scores or sheet.totals.rows) or not sheet.deputies:
         yield Mistake("", gettext("Enter one row of votes for each deputy who was rated."))
 
 
-def _in_figures(sheet: SignedSheet, plan: Plan) -> Iterator[Mistake]:
-    rules, figures = totals_rules(rules_of(plan), sheet.electorate), sheet.totals
-    if rules_of(plan).voters_share and not sheet.electorate:
+def _in_figures(sheet: SignedSheet, of_meeting: Rules) -> Iterator[Mistake]:
+    rules, figures = totals_rules(of_meeting, sheet.electorate), sheet.totals
+    if of_meeting.voters_share and not sheet.electorate:
         yield Mistake("electorate", gettext("The plan asks for a share of the registered voters. Enter their number."))
     cells = [number for row in figures.rows for number in (*row.grades, row.blank, row.invalid)]
+    cells += [number for row in figures.scores for number in (*row.sums, *row.lowest, row.abstain, row.invalid)]
     if min([figures.invalid, *cells]) < 0 or any(len(row.grades) != len(rules.grades) for row in figures.rows):
         yield Mistake("", gettext("Enter a number of 0 or more for each of the plan's grades."))
         return
-    deputies = dict(enumerate((deputy.assessment for deputy in sheet.deputies), start=1))
+    lines = [(deputy.assessment, key) for deputy in sheet.deputies for key in Cells(of_meeting).keys("")]
     for broken in check_totals(figures, rules):
-        yield Mistake(*cell_and_message(broken), deputies.get(broken.question))
+        cell, message = cell_and_message(broken)
+        deputy, key = dict(enumerate(lines, start=1)).get(broken.question, (None, ""))
+        yield Mistake(f"{key}-{cell}".removeprefix("-"), message, deputy)
 
 
 def cell_and_message(broken: counting.Discrepancy) -> tuple[str, str]:

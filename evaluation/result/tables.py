@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from django.utils.html import format_html
@@ -11,9 +12,11 @@ from django_tables2 import A
 
 from evaluation.core.cells import percent_of
 from evaluation.core.tables import Column, NumberColumn, StateColumn, Table
+from evaluation.meeting.standing_words import StandingsTable, by_rank, counts_table, results_table
 from evaluation.plan.subject_column import SubjectColumn
 from evaluation.plan.subjects import subject_columns
 from evaluation.result.presenters.result import Row, rule_of, totals_of
+from evaluation.result.presenters.standings import named_standings
 from evaluation.result.queries import notified_on, way_of_counting
 
 if TYPE_CHECKING:
@@ -29,6 +32,7 @@ class ResultsTable(Table):
     sorts_by_index = False
     reads = (
         "grade",
+        "standing_json",
         "state",
         "notified_at",
         "tally__times_typed",
@@ -42,7 +46,7 @@ class ResultsTable(Table):
         linkify=("result", [A("assessment__code")]),
     )
     year = Column(_("Year"), accessor="assessment__plan__year", order_by="assessment__plan__year")
-    grade = Column(_("Grade"))
+    grade = Column(_("Grade"), accessor="summary")
     state = StateColumn(_("Status"), order_by="state", marks={})
     notified_at = Column(_("Date notified"), visible=False)
     counted = Column(_("Way of counting"), accessor="tally_id", visible=False, empty_values=())
@@ -56,6 +60,11 @@ class ResultsTable(Table):
 
 def figures_of(result: Result) -> list[list[Value]]:
     """A line for each grade, then what was not given to one, then the ballots of the meeting."""
+    if named := named_standings([result]):
+        table = counts_table(named)
+        cells = (pair for row in table.rows for pair in zip(table.columns, row.cells, strict=True))
+        listed = [*cells, (gettext("Vote result"), result.summary), *totals_of(result)]
+        return [[label, as_number(figure), None] for label, figure in listed]
     lines: list[list[Value]] = [[grade, count, percent_of(share)] for grade, count, share in Row(result).cells]
     others = [(gettext("abstentions"), result.abstained), (gettext("invalid rows"), result.invalid_rows)]
     lines += [[label, figure, None] for label, figure in [*others, *totals_of(result)]]
@@ -70,14 +79,43 @@ class ResultSheetTable(Table):
     name = Column(_("Deputy"), linkify=("result", [A("code")]))
 
     def __init__(self, results: Sequence[Result]) -> None:
+        if named := named_standings(results):
+            self._of_standings(results, results_table(named, in_order=True))
+            return
         lines = [_line(number, result) for number, result in enumerate(results, 1)]
         super().__init__(lines, extra_columns=list(_columns_after_name(results[0])) if results else [])
+
+    def _of_standings(self, results: Sequence[Result], table: StandingsTable) -> None:
+        """The best first."""
+        lines = [
+            _line(number, result) | {f"figure{index}": cell for index, cell in enumerate(row.cells)}
+            for number, (result, row) in enumerate(zip(results, table.rows, strict=True), 1)
+        ]
+        places = [by_rank(standing) for _name, standing in named_standings(results)]
+        columns: list[tuple[str, Column]] = [
+            (f"figure{index}", FigureColumn(heading)) for index, heading in enumerate(table.columns)
+        ]
+        columns += [pair for pair in _columns_after_name(results[0]) if pair[0].startswith(("total", "state", "count"))]
+        ranked = [lines[index] for index in sorted(range(len(lines)), key=places.__getitem__)]
+        super().__init__(ranked, extra_columns=columns)
 
     def render_grade(self, value: str) -> str:
         return format_html("<strong>{}</strong>", value)
 
     def value_grade(self, value: str) -> str:
         return value
+
+
+def as_number(figure: str | int) -> Value:
+    """A printed figure for Excel."""
+    if isinstance(figure, int) or not figure.replace(".", "", 1).isdecimal():
+        return figure
+    return Decimal(figure) if "." in figure else int(figure)
+
+
+class FigureColumn(NumberColumn):
+    def value(self, value: str) -> Value:
+        return as_number(value)
 
 
 class VotesColumn(NumberColumn):

@@ -16,6 +16,7 @@ from evaluation.core.wording import labelled
 from evaluation.meeting.actions import create_meeting
 from evaluation.meeting.actions.follow import take_back_vote
 from evaluation.meeting.models import AgendaItem, Meeting
+from evaluation.meeting.own_rules import rules_at
 from evaluation.meeting.queries import agenda_of, deputies_without_meeting, poll_of
 from evaluation.meeting.recorded import (
     AS_RECORDED,
@@ -24,6 +25,7 @@ from evaluation.meeting.recorded import (
     gives_way,
     hour_is_known,
     proposed_title,
+    row_columns,
     rows_of,
     sheet_totals,
     tally_of,
@@ -197,13 +199,11 @@ def _enter(meeting: Meeting, sheet: SignedSheet, by: Membership, **facts: object
         recorded_by=by,
         **facts,
     )
+    rows = zip(sheet.deputies, row_columns(sheet.totals, rules_at(meeting).ballot), strict=True)
     RecordedRow.objects.bulk_create(
-        RecordedRow(
-            tally=tally, assessment=deputy.assessment, order=order, counts=list(row.grades), abstained=row.blank,
-            invalid=row.invalid, recused=bool(row.recused), recused_absent=bool(row.recused_absent),
-        )
-        for order, (deputy, row) in enumerate(zip(sheet.deputies, sheet.totals.rows, strict=True), start=1)
-    )  # fmt: skip
+        RecordedRow(tally=tally, assessment=deputy.assessment, order=order, **columns)
+        for order, (deputy, columns) in enumerate(rows, start=1)
+    )
     make_results(meeting=meeting, by=by)
     _attach(meeting, sheet, by)
     return tally
@@ -217,7 +217,7 @@ def _check(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
     for assessment in rated:
         if assessment.pk not in fitting:
             raise RatedElsewhere(name=assessment.subject.name)
-    if mistakes := mistakes_in(sheet, meeting.plan):
+    if mistakes := mistakes_in(sheet, meeting.plan, rules_at(meeting)):
         sentences = (
             labelled(mistake.deputy.subject.name, mistake.message) if mistake.deputy else mistake.message
             for mistake in mistakes

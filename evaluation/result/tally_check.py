@@ -6,9 +6,10 @@ from django.utils.translation import gettext as _
 
 from evaluation.meeting.recorded import totals_rules
 from evaluation.result.signed_sheet import cell_and_message
+from evaluation.result.tally_cells import sheet_of_lines
 from evaluation.result.tally_form import BALLOTS, TOTALS, TallyForm
 from voting import counting, totals
-from voting.totals import SheetTotals, TotalsRow, check_totals
+from voting.totals import TotalsRow, check_totals
 
 _COMPARES = {
     counting.PRESENT_OVER_DUE: ("due", "present"),
@@ -28,15 +29,16 @@ def check_so_far(form: TallyForm) -> dict[str, Any]:
     }
     figures = {name: form.figures.get(name) for name in TOTALS}
     known: dict[str, Any] = {name: figure or 0 for name, figure in figures.items()}
-    sheet = SheetTotals(**known, rows=tuple(form.rated.values()))
-    codes = [about.code for about in form.rated]
+    sheet = sheet_of_lines(known, [line for lines in form.rated.values() for line in lines])
+    codes = [key for about in form.rated for key in form.cells.keys(about.code)]
     for broken in check_totals(sheet, totals_rules(form.rules, form.figures.get("electorate") or 0)):
         if broken.rule == counting.TOO_FEW and form.summed:
             continue  # the first ballots of a pile
         if all(figures[name] is not None for name in _COMPARES.get(broken.rule, ("returned",))):
             cell, message = cell_and_message(broken)
             wrong.setdefault(f"{codes[broken.question - 1]}-{cell}" if broken.question else cell, message)
-    sums = {code: _sum(row, figures["returned"]) for code, row in zip(codes, sheet.rows, strict=True)}
+    sums = {code: _sum(row, figures["returned"]) for code, row in zip(codes, sheet.rows, strict=False)}
+    sums |= {code: (str(sum(row.sums)), "later") for code, row in zip(codes, sheet.scores, strict=False)}
     return {"wrong": wrong, "sums": sums, "summed": form.summed}
 
 

@@ -9,34 +9,32 @@ from django import forms
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
-from documents.limits import LongTextField
+from documents.limits import LongTextField, UploadField
 from evaluation.core.doubts import question
 from evaluation.core.scans import ScansField
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.own_rules import rules_at
 from evaluation.meeting.recorded import NAMES
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Delivery
 from evaluation.result.doubts import doubts_in
 from evaluation.result.queries import IN_PUBLIC
+from evaluation.result.score_upload import ballots_in
 from evaluation.result.signed_sheet import RatedDeputy, SignedSheet, mistakes_in
+from evaluation.result.tally_cells import Cells, Counted, figure_field, sheet_of_lines
 from evaluation.result.typed_ballots import check_same, read_ballots, sums_of
 from voting.paper_marks import mark_keys
-from voting.totals import SheetTotals, TotalsRow
+from voting.totals import SheetTotals
 
-MOST = 9999  # people or ballots
 MOST_REGISTERED = 9_999_999
 TOTALS = ("due", "present", "issued", "returned", "invalid")
-BALLOTS = ("ballots", "ballots_again")
+BALLOTS = ("ballots", "ballots_again", "score_table")
 LONGEST_BALLOTS = 100_000  # characters
 AT_MEETING, LATER, NOT_YET = "at_meeting", "later", "not_yet"
 NOT_RATED = "not_rated"
 NO_VOTER, CAME, AWAY = "no", "came", "away"
-
-
-def _figure(label: Any, **options: Any) -> forms.IntegerField:
-    """A text box: the mouse wheel and the arrow keys change a number box unnoticed, and it drops full-width digits."""
-    box = forms.TextInput(attrs={"inputmode": "numeric", "size": 4})
-    return forms.IntegerField(label=label, min_value=0, max_value=MOST, widget=box, **options)
 
 
 def _day(label: Any, **options: Any) -> forms.DateField:
@@ -56,12 +54,14 @@ def names_in(text: str) -> tuple[str, ...]:
 
 @dataclass(frozen=True, slots=True)
 class FormRow:
-    """The fields of one deputy."""
+    """The fields of one deputy, or of one criterion; `delivery` and `voter` stand in the first of those rows."""
 
     assessment: Assessment
-    delivery: forms.BoundField
+    delivery: forms.BoundField | None
     cells: list[tuple[str, forms.BoundField]]  # with the heading of the column
     voter: forms.BoundField | None
+    key: str
+    criterion: str
 
     @property
     def wrong(self) -> list[forms.BoundField]:
@@ -79,11 +79,11 @@ class TallyForm(forms.Form):
     )
     place = forms.CharField(label=_("Place"), max_length=120)
     host_name = forms.CharField(label=_("Chair"), max_length=60, required=False)
-    due = _figure(_("People expected"))
-    present = _figure(_("People present"))
-    issued = _figure(pgettext_lazy("result sheet", "Ballots issued"))
-    returned = _figure(_("Ballots returned"))
-    invalid = _figure(_("Wholly invalid ballots"), required=False)
+    due = figure_field(_("People expected"))
+    present = figure_field(_("People present"))
+    issued = figure_field(pgettext_lazy("result sheet", "Ballots issued"))
+    returned = figure_field(_("Ballots returned"))
+    invalid = figure_field(_("Wholly invalid ballots"), required=False)
     scrutineers = forms.CharField(label=_("Scrutineers who signed"), max_length=80)
     tellers = forms.CharField(label=_("Tellers who signed"), max_length=80, required=False)
     chief = forms.CharField(label=_("Chief scrutineer"), max_length=30, required=False)
@@ -101,6 +101,7 @@ class TallyForm(forms.Form):
         expected: Collection[int] = (),
         voters: Mapping[int, str] | None = None,
         before: SignedSheet | None = None,
+        meeting: Meeting | None = None,
         **kwargs: Any,
     ) -> None:
         """`voters`: by deputy, CAME or AWAY for those who are known to vote as well.
@@ -108,20 +109,32 @@ class TallyForm(forms.Form):
         `before`: the sheet that is being corrected. What was unlikely in it is not questioned again.
         """
         super().__init__(*args, **kwargs)
-        self.before, self.keys = before, mark_keys(rules_of(plan).scale)
+        self.rules = rules = rules_at(meeting) if meeting else rules_of(plan)
+        self.before, self.keys, self.cells = before, mark_keys(rules.scale, rules.ballot), Cells(rules)
+        self.is_part = bool(meeting and meeting.voter_group)
+        self.group = (meeting and meeting.voter_group) or next((group.name for group in rules.voter_groups), "")
         # what `clean` has read, even of a sheet that is not finished: all fields, the rows, the sums of typed ballots
         self.figures: dict[str, Any] = {}
-        self.rated: dict[Assessment, TotalsRow] = {}
-        self.summed: dict[str, int] = {}
-        self.plan, self.rules, self.deputies, self.expected = plan, rules_of(plan), deputies, expected
-        self.columns = [*self.rules.scale, gettext("abstentions"), gettext("Invalid")]
-        self.recuses = self.rules.own_line == "recused"
+        self.rated: dict[Assessment, list[Counted]] = {}
+        self.summed: dict[str, Any] = {}
+        self.plan, self.deputies, self.expected = plan, deputies, expected
+        self.columns = list(self.cells.columns.values())
+        self.recuses = self.rules.own_line == "recused" and not rules.ballot.is_scored
         self.width = len(self.columns) + 3 + self.recuses
         if self.rules.voters_share:
             self.fields["electorate"] = forms.IntegerField(
                 label=_("Registered voters in the constituency"), min_value=1, max_value=MOST_REGISTERED
             )
-        if self.is_bound and self.data.get("ballots", "").strip():
+        if rules.ballot.is_scored:
+            self.fields["ballots"].disabled = self.fields["ballots_again"].disabled = True
+            self.fields["score_table"] = UploadField(
+                label=_("Or upload the score sheets as a spreadsheet"),
+                help_text=_(
+                    "A row for each ballot and name: 票号, 对象, then the criteria. Leave the cells below empty."
+                ),
+                required=False,
+            )
+        if self.is_bound and (self.data.get("ballots", "").strip() or self.files.get("score_table")):
             self.fields["returned"].required = False
         self._ask_notified()
         for assessment in deputies:
@@ -129,6 +142,10 @@ class TallyForm(forms.Form):
 
     def _ask_notified(self) -> None:
         field: Any = self.fields["notified"]
+        if self.is_part:  # its votes are not told by themselves
+            field.choices, field.initial, field.widget = [(NOT_YET, "")], NOT_YET, forms.HiddenInput()
+            field.disabled = self.fields["notified_on"].disabled = True
+            return
         public = self.rules.announce == IN_PUBLIC
         field.label = _("Were the results announced?") if public else _("Have all deputies been given their results?")
         choices = {AT_MEETING: _("Announced at the meeting")}
@@ -147,29 +164,28 @@ class TallyForm(forms.Form):
         self.fields[f"{code}-row"] = forms.ChoiceField(
             label=name, choices=deliveries, initial=assessment.delivery, required=False
         )
-        for cell, column in zip(self.cells_of(code), self.columns, strict=True):
-            self.fields[cell] = _figure(f"{name} · {column}", required=False)
+        self.fields.update(self.cells.fields(code, name))
         if self.recuses:
             choices = {NO_VOTER: _("Not a voter"), CAME: _("Voter, present"), AWAY: _("Voter, absent")}
             label = f"{name} · {gettext('Also a voter?')}"
             self.fields[f"{code}-voter"] = forms.ChoiceField(label=label, choices=list(choices.items()), initial=voter)
 
     def cells_of(self, code: str) -> list[str]:
-        return [*(f"{code}-{index}" for index in range(len(self.rules.scale))), f"{code}-blank", f"{code}-invalid"]
+        return self.cells.of_subject(code)
 
     @property
     def rows(self) -> list[FormRow]:
         return [
             FormRow(
-                assessment,
-                self[f"{assessment.code}-row"],
-                [
-                    (column, self[cell])
-                    for column, cell in zip(self.columns, self.cells_of(assessment.code), strict=True)
-                ],
-                self[f"{assessment.code}-voter"] if self.recuses else None,
+                about,
+                None if at else self[f"{about.code}-row"],
+                list(zip(self.columns, map(self.__getitem__, self.cells.of_line(key)), strict=True)),
+                self[f"{about.code}-voter"] if self.recuses and not at else None,
+                key,
+                self.cells.line_names[at],
             )
-            for assessment in self.deputies
+            for about in self.deputies
+            for at, key in enumerate(self.cells.keys(about.code))
         ]
 
     @property
@@ -181,7 +197,7 @@ class TallyForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         """Returns the action's argument `sheet`. What does not add up is said in its own cell."""
         data = self.cleaned_data
-        if data.get("ballots") or data.get("ballots_again"):
+        if any(data.get(name) for name in BALLOTS):
             self._sum_ballots()
         if any(name in self.errors for name in BALLOTS):  # empty rows are no second mistake
             return data
@@ -194,7 +210,7 @@ class TallyForm(forms.Form):
         if self.errors:
             return data
         sheet = self._sheet(rated)
-        for mistake in mistakes_in(sheet, self.plan):
+        for mistake in mistakes_in(sheet, self.plan, self.rules):
             field = f"{mistake.deputy.code}-{mistake.field}" if mistake.deputy else mistake.field
             self.add_error(field or None, mistake.message)
         if not self.errors:
@@ -204,54 +220,56 @@ class TallyForm(forms.Form):
 
     def _sum_ballots(self) -> None:
         """The sums of typed ballots fill the cells that are empty, and must agree with the others."""
-        data, name = self.cleaned_data, "ballots"
-        codes = [about.code for about in self.deputies if self._is_named(about) and not self._is_unrated(about)]
+        data, name = self.cleaned_data, "score_table" if self.cleaned_data.get("score_table") else "ballots"
+        rated = [about for about in self.deputies if self._is_named(about) and not self._is_unrated(about)]
+        lines = len(rated) * len(self.cells.line_names)
         try:
-            ballots = read_ballots(data.get(name, ""), len(codes), self.rules)
+            if name == "score_table":
+                ballots = ballots_in(data[name].read(), [about.subject.name for about in rated], self.rules, self.group)
+            else:
+                ballots = read_ballots(data.get(name, ""), lines, self.rules)
             if data.get(name := "ballots_again"):
-                check_same(ballots, read_ballots(data[name], len(codes), self.rules))
+                check_same(ballots, read_ballots(data[name], lines, self.rules))
         except forms.ValidationError as error:
             self.add_error(name, error)
             return
         sums = sums_of(ballots, self.rules)
-        self.summed = {"returned": sums.returned, "invalid": sums.invalid}
-        for code, row in zip(codes, sums.rows, strict=False):
-            self.summed |= dict(zip(self.cells_of(code), row, strict=True))
+        cells = self.cells.typed([about.code for about in rated], sums.rows)
+        self.summed = {"returned": sums.returned, "invalid": sums.invalid, **cells}
+        replaces = self.before is not None and bool(data.get("score_table"))  # the cells hold the former entry
         for cell, count in self.summed.items():
-            if data.get(cell) not in {None, count}:
-                words = _("The typed ballots give %d here. Check the ballots and the sheet with the scrutineers.")
-                self.add_error(cell, words % count)
+            if data.get(cell) not in {None, count} and not replaces:
+                words = _("The typed ballots give %s here. Check the ballots and the sheet with the scrutineers.")
+                self.add_error(cell, words % str(self.fields[cell].prepare_value(count)))
             elif cell not in self.errors:
                 data[cell] = count
 
     def _times_typed(self, totals: SheetTotals) -> int:
         """A correction that leaves the votes alone keeps what was said of them."""
         if self.summed:
-            return sum(bool(self.cleaned_data[name]) for name in BALLOTS)
-        return self.before.times_typed if self.before and self.before.totals.rows == totals.rows else 0
+            return sum(bool(self.cleaned_data.get(name)) for name in BALLOTS)
+        before = self.before
+        is_same = before and (before.totals.rows, before.totals.scores) == (totals.rows, totals.scores)
+        return before.times_typed if before and is_same else 0
 
-    def _row(self, assessment: Assessment) -> TotalsRow | None:
+    def _row(self, assessment: Assessment) -> list[Counted]:
+        """The lines of one subject; none if it has no votes."""
         data, code = self.cleaned_data, assessment.code
         if any(cell in self.errors for cell in self.cells_of(code)):
-            return None
-        *grades, blank, invalid = numbers = [data[cell] for cell in self.cells_of(code)]
-        empty = all(number is None for number in numbers)
+            return []
+        numbers = [data[cell] for cell in self.cells_of(code)]
         if data.get(f"{code}-row") == NOT_RATED:
             if any(numbers):
                 self.add_error(f"{code}-row", _("This row has votes. Clear them, or say how the deputy reported."))
-            return None
-        if empty:
+            return []
+        if all(number is None for number in numbers):
             if self._is_named(assessment) and not self._is_unrated(assessment):
-                self.add_error(f"{code}-0", _("Enter this deputy's votes, or choose “Not rated here”."))
-            return None
+                self.add_error(self.cells_of(code)[0], _("Enter this deputy's votes, or choose “Not rated here”."))
+            return []
         voter = data.get(f"{code}-voter", NO_VOTER)
-        return TotalsRow(
-            tuple(number or 0 for number in grades),
-            blank or 0,
-            (data.get("invalid") or 0) if invalid is None else invalid,
-            recused=int(voter != NO_VOTER),
-            recused_absent=int(voter == AWAY),
-        )
+        return [
+            self.cells.read(key, data, recused=voter != NO_VOTER, away=voter == AWAY) for key in self.cells.keys(code)
+        ]
 
     def _is_named(self, assessment: Assessment) -> bool:
         """Whether the deputy belongs to this meeting even with an empty row: by its agenda, or by a choice."""
@@ -262,11 +280,11 @@ class TallyForm(forms.Form):
         chosen = self.cleaned_data.get(f"{assessment.code}-row") or assessment.delivery
         return chosen == Delivery.WRITTEN and not self.rules.written_on_ballot
 
-    def _sheet(self, rated: Mapping[Assessment, TotalsRow]) -> SignedSheet:
+    def _sheet(self, rated: Mapping[Assessment, list[Counted]]) -> SignedSheet:
         data = self.cleaned_data
         at_meeting = data["notified"] == AT_MEETING
         figures: dict[str, Any] = {name: data[name] or 0 for name in TOTALS}
-        totals = SheetTotals(**figures, rows=tuple(rated.values()))
+        totals = sheet_of_lines(figures, [line for lines in rated.values() for line in lines])
         return SignedSheet(
             **{name: data[name] for name in ("title", "held_on", "held_at", "place", "host_name", "chief")},
             deputies=tuple(
@@ -300,7 +318,7 @@ class CorrectionForm(TallyForm):
         return super().clean() | more
 
 
-def as_typed(sheet: SignedSheet) -> dict[str, object]:
+def as_typed(sheet: SignedSheet, rules: Rules | None = None) -> dict[str, object]:
     """The initial values of a form that shows this sheet."""
     notified = AT_MEETING if sheet.announced_at_meeting else LATER if sheet.notified_on else NOT_YET
     initial: dict[str, object] = {
@@ -312,8 +330,10 @@ def as_typed(sheet: SignedSheet) -> dict[str, object]:
         "notified": notified,
         "notified_on": sheet.notified_on if notified == LATER else None,
     }
-    for deputy, row in zip(sheet.deputies, sheet.totals.rows, strict=True):
-        voter = AWAY if row.recused_absent else CAME if row.recused else NO_VOTER
-        cells = [*enumerate(row.grades), ("blank", row.blank), ("invalid", row.invalid), ("voter", voter)]
-        initial |= {f"{deputy.assessment.code}-{cell}": value for cell, value in cells}
-    return initial
+    cells, codes = (
+        Cells(rules or rules_of(sheet.deputies[0].assessment.plan)),
+        [each.assessment.code for each in sheet.deputies],
+    )
+    for code, row in zip(codes, sheet.totals.rows[:: len(cells.line_names)], strict=False):
+        initial[f"{code}-voter"] = AWAY if row.recused_absent else CAME if row.recused else NO_VOTER
+    return initial | cells.typed(codes, [*sheet.totals.rows, *sheet.totals.scores])

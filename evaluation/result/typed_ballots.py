@@ -2,6 +2,7 @@
 
 import re
 import unicodedata
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import zip_longest
@@ -13,24 +14,26 @@ from evaluation.core.wording import join_words
 from evaluation.plan.parameters import Rules
 from voting.counting import judge
 from voting.envelope import SPOILT
+from voting.outcomes import ScoreCount, subject_counts
 from voting.paper_marks import WHOLE_BALLOT_KEY, mark_keys
-from voting.rules import ABSTAIN, INVALID
+from voting.rules import ABSTAIN, INVALID, QuestionCount
+from voting.totals import TotalsRow
 
 MOST_NAMED = 10  # ballots in one message
 
 
 @dataclass(frozen=True, slots=True)
 class Sums:
-    """`rows`: for each name the votes for each grade, then abstentions and invalid marks."""
+    """`rows`: each line's votes, or each subject's scores."""
 
     returned: int
     invalid: int
-    rows: tuple[tuple[int, ...], ...]
+    rows: tuple[TotalsRow | ScoreCount, ...]
 
 
 def read_ballots(text: str, rows: int, rules: Rules) -> list[str]:
     """The marks of each ballot. Raises ValidationError that names the ballots which cannot be read."""
-    marks = {key.key: key.mark for key in mark_keys(rules.scale)}
+    marks = {key.key: key.mark for key in mark_keys(rules.scale, rules.ballot)}
     lines = (re.sub(r"[\s,、]", "", unicodedata.normalize("NFKC", line)) for line in text.splitlines())
     ballots, unread = [], []
     for number, keys in enumerate(filter(None, lines), start=1):
@@ -58,10 +61,18 @@ def check_same(first: Sequence[str], second: Sequence[str]) -> None:
 
 
 def sums_of(ballots: Sequence[str], rules: Rules) -> Sums:
-    judged = [judge(marks, blank_is=rules.blank_is, void_scope=rules.void_scope) for marks in ballots]
-    codes = (*range(len(rules.scale)), ABSTAIN, INVALID)
-    by_name = zip(*(ballot.codes for ballot in judged), strict=True)
-    rows = tuple(tuple(marks.count(code) for code in codes) for marks in by_name)
+    judged = [
+        judge(marks, blank_is=rules.blank_is, void_scope=rules.void_scope, ballot=rules.ballot) for marks in ballots
+    ]
+    lines = []
+    for index, codes in enumerate(map(Counter, zip(*(ballot.codes for ballot in judged), strict=True))):
+        given = tuple(codes[code] for code in range(rules.ballot.codes_on_line(index, len(rules.marks))))
+        lines.append(QuestionCount(given, codes[ABSTAIN], codes[INVALID]))
+    rows: tuple[TotalsRow | ScoreCount, ...] = tuple(
+        TotalsRow(line.grades, line.abstain, line.invalid) for line in lines
+    )
+    if rules.ballot.is_scored:
+        rows = tuple(subject.scores for subject in subject_counts(rules.ballot, lines, []) if subject.scores)
     return Sums(len(judged), sum(not ballot.valid for ballot in judged), rows)
 
 

@@ -4,6 +4,7 @@ from datetime import date
 
 from documents.facts import InvestigationReport, RatingRounds, RoundsRow
 from documents.templates.nodes import chinese_number
+from evaluation.meeting.papers import standing_votes
 from evaluation.plan.days import chinese_day
 from evaluation.plan.models import Plan
 from evaluation.plan.papers import about, round_of, votes_words
@@ -55,4 +56,6 @@ def _cell(result: Result | None, day: date | None) -> str:
 
 
 def figures_of(result: Result) -> str:
+    if standing := result.standing:
+        return standing_votes(standing)
     return votes_words({row.grade: row.count for row in result.grades.all()}, result.abstained, result.invalid_rows)

@@ -9,10 +9,12 @@ from django.utils import timezone
 
 from evaluation.core.actions import atomic_action
 from evaluation.meeting import actions as meeting_actions
+from evaluation.meeting.errors import VotesAdded
 from evaluation.meeting.invitees import Invitee, reporting
+from evaluation.meeting.joint_count import added_to
 from evaluation.meeting.models import NUMBERED, Attendee, Meeting, on_agenda
 from evaluation.meeting.queries import agenda_of, poll_of, vote_prepared
-from evaluation.meeting.states import MeetingState, VotingBy
+from evaluation.meeting.states import NOT_OVER, MeetingState, VotingBy
 from evaluation.meeting.transitions import SET_AGENDA
 from evaluation.plan import actions as plan_actions
 from evaluation.plan.actions.bare_names import TypedName, add_name, rename
@@ -51,6 +53,8 @@ def revise_meeting(*, meeting: Meeting, outline: Outline, by: Membership, from_r
     """
     Plan.objects.select_for_update(no_key=True).get(pk=meeting.plan_id)
     meeting, _same = SET_AGENDA.lock(by, meeting)
+    if meeting.adds_to_id or added_to(meeting):
+        raise VotesAdded
     before, day = outline_of(meeting), timezone.localdate(outline.starts_at)
     if vote_prepared(meeting) and not outline.has_vote_of(before):
         meeting = meeting_actions.withdraw_vote(meeting=meeting, reason=CHANGED, by=by)
@@ -81,9 +85,13 @@ def prepare_phones(*, meeting: Meeting, by: Membership) -> Poll:
 
 @atomic_action
 def call_off(*, meeting: Meeting, reason: str, by: Membership) -> None:
-    """Cancel the meeting and its plan. Raises what both do."""
+    """Cancel the meeting and its plan, unless it only adds to another. Raises what both do."""
     meeting_actions.cancel_meeting(meeting=meeting, reason=reason, by=by)
-    plan_actions.cancel_plan(plan=meeting.plan, reason=reason, by=by)
+    if not meeting.adds_to_id:
+        for added in added_to(meeting):
+            if added.state in NOT_OVER:
+                meeting_actions.cancel_meeting(meeting=added, reason=reason, by=by)
+        plan_actions.cancel_plan(plan=meeting.plan, reason=reason, by=by)
 
 
 def _details(outline: Outline) -> dict[str, Any]:

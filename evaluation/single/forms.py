@@ -16,6 +16,7 @@ from documents.vocabulary import reword
 from evaluation.core.doubts import question
 from evaluation.meeting.states import VotingBy
 from evaluation.plan.actions.bare_names import TypedName, name_errors
+from evaluation.plan.forms.ballot import USUAL_SCALE, BallotFields
 from evaluation.plan.forms.subjects import HELP, checked_subjects
 from evaluation.plan.known_rules import CARDS, KNOWN, VOTES_ONLY
 from evaluation.plan.parameters import PARAMETERS
@@ -45,7 +46,7 @@ def _as_in_plan(name: str, widget: type[forms.Widget] = forms.Select) -> forms.C
     return forms.ChoiceField(label=_label(name), choices=list(PARAMETERS[name].choices.items()), widget=widget)
 
 
-class OutlineForm(forms.Form):
+class OutlineForm(BallotFields):
     """Its cleaned data are `outline` and `from_roster`."""
 
     title = forms.CharField(label=_("Meeting name"), max_length=120)
@@ -127,7 +128,10 @@ class OutlineForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         data, scale = self.cleaned_data, self._scale()
-        rule = KNOWN.get(data.get("rule", ""))
+        ballot = self.chosen_ballot(scale or USUAL_SCALE, len(data.get("reporting", ())) or None)
+        scale = ballot.scale(scale)
+        data["rule"] = VOTES_ONLY if ballot.has_own_grades else data.get("rule", "")
+        rule = KNOWN.get(data["rule"])
         if rule and not all(step["share"] for step in rule.facts(scale)["steps"]):
             self.add_error("rule", _("This rule does not cover so many grades. Choose another rule, or none."))
         if self.errors:
@@ -143,6 +147,7 @@ class OutlineForm(forms.Form):
             voters=() if isinstance(voters, int) else voters,
             voter_count=voters if isinstance(voters, int) else 0,
             scale=scale,
+            ballot=ballot,
         )
         known = set(_doubts(self.before)) if self.before else set()
         doubts = [doubt for doubt in _doubts(outline) if doubt not in known]
@@ -197,6 +202,7 @@ def usual_answers(congress: Congress) -> dict[str, Any]:
         **{name: PARAMETERS[name].default for name in ("blank_is", "void_scope", "ballot_remarks")},
         "title": _usual_title(),
         "hour": time(9),
+        "ballot_kind": "grade",
         "scale": "、".join(usual["scale"]["value"]),
         "evaluators": usual["evaluators"]["value"],
         "rule": VOTES_ONLY,
@@ -208,8 +214,9 @@ def usual_answers(congress: Congress) -> dict[str, Any]:
 
 def answers_of(outline: Outline) -> dict[str, Any]:
     """The initial values that show this meeting."""
-    scale = "、".join(outline.scale)
+    scale = "、".join(USUAL_SCALE if outline.ballot.has_own_grades else outline.scale)
     return {
+        **outline.ballot.typed,
         **{name: getattr(outline, name) for name in ("title", "place", "host_name", "voting_by", "rule")},
         **{name: getattr(outline, name) for name in AS_IN_THE_PLAN},
         "minutes_limit": outline.minutes_limit or None,

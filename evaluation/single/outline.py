@@ -1,6 +1,6 @@
 """All that the one page asks about a meeting, and reading it back from the rows."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any
 
@@ -10,6 +10,7 @@ from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import agenda_of, attendance_of, rules_of
 from evaluation.meeting.states import VotingBy
 from evaluation.plan.actions.bare_names import TypedName
+from evaluation.plan.forms.ballot import ChosenBallot
 from evaluation.plan.known_rules import KNOWN, VOTES_ONLY, card_of
 from evaluation.plan.parameters import PARAMETERS
 from evaluation.plan.states import SubjectKind
@@ -35,6 +36,7 @@ class Outline:
     voting_by: str = VotingBy.PAPER
     scale: tuple[str, ...]
     rule: str = VOTES_ONLY
+    ballot: ChosenBallot = field(default_factory=ChosenBallot)
     announce: str = "on_the_spot"
     evaluators: str = "voters"
     minutes_limit: int = 0
@@ -48,6 +50,7 @@ class Outline:
         """As a plan stores them. Only a standing committee has a quorum that nobody needs to ask for."""
         return {
             **{name: getattr(self, name) for name in AS_IN_THE_PLAN},
+            **self.ballot.stored,
             "scale": list(self.scale),
             "grading": KNOWN[self.rule].facts(self.scale) if self.rule in KNOWN else {},
             "quorum": PARAMETERS["quorum"].default if self.evaluators == "committee" else NO_QUORUM,
@@ -65,7 +68,7 @@ class Outline:
 
 
 def outline_of(meeting: Meeting) -> Outline:
-    rules = rules_of(meeting)
+    rules = rules_of(meeting.adds_to or meeting)
     voters = list(meeting.attendees.filter(votes=True))
     return Outline(
         title=meeting.title,
@@ -78,6 +81,7 @@ def outline_of(meeting: Meeting) -> Outline:
         voter_count=meeting.voters_expected and attendance_of(meeting).due,
         voting_by=meeting.voting_by or VotingBy.PAPER,
         scale=rules.scale,
+        ballot=ChosenBallot(rules.ballot, rules.voter_groups),
         rule=card_of(meeting.plan.parameters["grading"]["value"], rules.scale),
         **{name: getattr(rules, name) for name in AS_IN_THE_PLAN},
     )

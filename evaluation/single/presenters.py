@@ -14,19 +14,21 @@ from django.utils.translation import gettext as _
 from documents.libreoffice import can_make_pdf
 from evaluation.core.transitions import allowed
 from evaluation.core.wording import join_words
+from evaluation.meeting.joint_count import added_to, signed_count
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.announcement import A_TABLE
 from evaluation.meeting.queries import agenda_of, attendance_of, poll_of, rules_of, slips_printed
 from evaluation.meeting.recorded import gives_way, hour_is_known, tally_of
 from evaluation.meeting.states import BEFORE, NOT_OVER, MeetingState, VotingBy
 from evaluation.meeting.transitions import CHANGE, SET_AGENDA
+from evaluation.plan.ballot_words import KIND_NAMES
 from evaluation.plan.known_rules import CARDS, card_of
 from evaluation.plan.matching import bare_names, free_mandates
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import PARAMETERS
 from evaluation.plan.states import PlanState
 from evaluation.plan.transitions import CREATE
-from evaluation.plan.wording import rule_words
+from evaluation.plan.wording import how_decided
 from evaluation.result.models import Result
 from evaluation.result.presenters.result import chart_of, totals_of
 from evaluation.result.presenters.tally import TallyNote, note_for
@@ -108,7 +110,12 @@ class MeetingPage:
 
     @cached_property
     def afterwards(self) -> list[PackPaper]:
-        return papers_of(self.meeting, AFTERWARDS if self.results else AFTERWARDS[1:3])
+        return papers_of(self.meeting, AFTERWARDS if self.results or self.is_counted else AFTERWARDS[1:3])
+
+    @cached_property
+    def is_counted(self) -> bool:
+        """Also without results: it adds to another meeting, or waits for the other groups."""
+        return not self.rules.is_plain_vote and signed_count(self.meeting) is not None
 
     @cached_property
     def has_pdf(self) -> bool:
@@ -150,7 +157,8 @@ class MeetingPage:
 
     @property
     def may_change(self) -> bool:
-        return self.meeting.state in BEFORE and allowed(self.by, SET_AGENDA, self.meeting)
+        is_alone = self.rules.is_plain_vote or not (self.meeting.adds_to_id or added_to(self.meeting))
+        return is_alone and self.meeting.state in BEFORE and allowed(self.by, SET_AGENDA, self.meeting)
 
     @property
     def may_record(self) -> bool:
@@ -177,7 +185,7 @@ class MeetingPage:
 
     @property
     def rule(self) -> str:
-        return rule_words(self.rules.grading) if self.rules.grading else ""
+        return how_decided(self.rules)
 
     @property
     def agenda(self) -> QuerySet[Any]:
@@ -186,13 +194,16 @@ class MeetingPage:
     @property
     def details(self) -> list[tuple[object, object]]:
         meeting, rules = self.meeting, self.rules
+        grading, has_grades = meeting.plan.parameters["grading"]["value"], rules.has_grades
         pairs = [
             (_("Chair"), meeting.host_name),
             (_("People expected"), attendance_of(meeting).due),
             (_("Way of voting"), meeting.get_voting_by_display()),
-            (_("Grades on the ballot"), join_words(rules.scale)),
-            (_("Grading rule"), CARDS[card_of(meeting.plan.parameters["grading"]["value"], rules.scale)][0]),
-            (_("Results"), PARAMETERS["announce"].choices[rules.announce]),
+            (_("Kind of ballot"), "" if rules.ballot.is_plain else KIND_NAMES[rules.ballot.kind]),
+            (_("Criteria"), join_words(criterion.name for criterion in rules.ballot.criteria)),
+            (_("Grades on the ballot"), join_words(rules.scale) if has_grades else ""),
+            (_("Grading rule"), CARDS[card_of(grading, rules.scale)][0] if has_grades else ""),
+            (_("Results"), "" if meeting.voter_group else PARAMETERS["announce"].choices[rules.announce]),
         ]
         return [pair for pair in pairs if pair[1]]
 
@@ -213,5 +224,7 @@ def home_card(by: Membership) -> HomeCard | None:
     begun = (meeting for meeting in meetings if meeting.state in BEFORE and meeting.starts_at <= timezone.now())
     return HomeCard(
         [meeting for meeting in begun if meeting.voting_by == VotingBy.PAPER],
-        next((meeting for meeting in meetings if meeting.state == MeetingState.CLOSED), None),
+        next(
+            (meeting for meeting in meetings if meeting.state == MeetingState.CLOSED and not meeting.adds_to_id), None
+        ),
     )

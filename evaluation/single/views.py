@@ -48,7 +48,7 @@ def hold_meeting(request: MemberRequest) -> HttpResponse:
     by = request.membership
     like = _meeting(request, request.GET["like"]) if request.GET.get("like") else None
     form = OutlineForm(posted(request), initial=answers_like(outline_of(like)) if like else usual_answers(by.congress))
-    last = single_meetings(by).exclude(state=MeetingState.CANCELLED).first()
+    last = single_meetings(by).filter(adds_to=None).exclude(state=MeetingState.CANCELLED).first()
 
     def made(meeting: Meeting) -> HttpResponse:
         request.session[FRESH] = meeting.code

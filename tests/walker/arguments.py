@@ -142,6 +142,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         duty.sign_in_at_desk: {"mandate": people.deputy_mandate.pk},
         library.add_text: {"shelf": "law", "text": "办法\n第一条 内容"},
         meeting.add_remark: {"kind": "question"},
+        meeting.add_vote: {"group": "分会场", "voters": 5},
         meeting.agree_scrutineers: {
             "people": lambda row: [
                 meeting.AgreedOfficer(one, Role.CHIEF, "271828", no_relative=True) for one in row.attendees.all()[:1]

@@ -237,6 +237,10 @@ class Cycle:
         return meeting.reopen_meeting(meeting=hall.meeting, by=self.by)
 
     @cached_property
+    def meeting_of_two_halls(self) -> Meeting:
+        return self._make_hall(voter_groups=[{"name": name, "weight": "0"} for name in ("主会场", "分会场")]).meeting
+
+    @cached_property
     def practice(self) -> Meeting:
         hall = self._make_hall()
         copy = meeting.start_practice(meeting=hall.meeting, by=self.by)

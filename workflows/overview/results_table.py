@@ -43,7 +43,7 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
         _("Group"),
         _("Participation"),
         _("Report word count"),
-        *rules.scale,
+        *rules.marks,
         _("Abstentions"),
         _("Ballots returned"),
         _("Grade"),
@@ -55,10 +55,14 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
     by_hand: list[str | None] = []
     for pk, name, group, part, words, reads_items, *items in listed:
         *outcome, tally = results.get(pk, [None] * len(figures))
-        votes = [counts.get((pk, grade)) for grade in rules.scale]
+        votes = [counts.get((pk, grade)) for grade in rules.marks]
         problems = items if reads_items else [None, None]
         rows.append([name, group, labels[part], words, *votes, *outcome, *problems])
         by_hand.append(_("Counted by hand") if tally else None)
+    if not rules.is_plain_vote:
+        summaries = {result.assessment_id: result.summary for result in readable}
+        heading.append(_("Vote result"))
+        rows = [[*row, summaries.get(line[0])] for row, line in zip(rows, listed, strict=True)]
     if not any(by_hand):
         return heading, rows
     return [*heading, _("Way of counting")], [[*row, way] for row, way in zip(rows, by_hand, strict=True)]

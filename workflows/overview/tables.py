@@ -59,10 +59,10 @@ def result(assessment: Any, year: Year) -> tuple[object, str]:
     if not assessment.reads_result:
         return gettext("counted"), "done"
     by_hand = gettext("Counted by hand") if found.tally_id else ""
-    words = " · ".join(filter(None, [found.grade, str(ResultState(found.state).label), by_hand]))
+    words = " · ".join(filter(None, [found.summary, str(ResultState(found.state).label), by_hand]))
     if found.state == ResultState.DISPUTED:
         return words, "late"
-    return words, "wait" if found.grade in poor_grades(year.rules) else "done"
+    return words, "wait" if found.is_last or found.grade in poor_grades(year.rules) else "done"
 
 
 def items(assessment: Any, _year: Year) -> tuple[object, str]:
@@ -107,6 +107,7 @@ class YearTable(Table):
         "report__due_on",
         "result__state",
         "result__grade",
+        "result__standing_json",
         "result__tally",
         *subject_columns(),
     )

@@ -1,5 +1,6 @@
 """Every action of a meeting, by its one name."""
 
+from evaluation.meeting.actions.add_vote import add_vote
 from evaluation.meeting.actions.attendees import (
     drop_attendee,
     fill_attendees,
@@ -47,6 +48,7 @@ __all__ = [
     "PaperCount",
     "SheetRow",
     "add_remark",
+    "add_vote",
     "agree_scrutineers",
     "call_vote",
     "cancel_meeting",

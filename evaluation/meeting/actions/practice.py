@@ -50,20 +50,20 @@ def end_practice(*, meeting: Meeting, by: Membership) -> Logged[Meeting]:
 
 def _copy(meeting: Meeting, by: Membership) -> Meeting:
     fields = ("plan_id", "group_id", "title", "place", "starts_at", "host_name", "hall_address", "electorate")
-    facts = {name: getattr(meeting, name) for name in fields}
+    facts = {name: getattr(meeting, name) for name in (*fields, "voter_group", "run_off_seats")}
     copy = Meeting.with_practice.create(**facts, practice_of=meeting, state=MeetingState.READY)
     placed = list(meeting.deputies.values_list("assessment", flat=True))
     agenda = placed or deputies_without_meeting(meeting).values_list("pk", flat=True)
     AgendaItem.objects.bulk_create(
         AgendaItem(meeting=copy, assessment_id=pk, order=order) for order, pk in enumerate(agenda, start=1)
     )
-    Attendee.objects.bulk_create(_expected(person, copy) for person in meeting.attendees.all())
+    Attendee.objects.bulk_create(expected_again(person, copy) for person in meeting.attendees.all())
     if copy.attendees.filter(votes=True).count() < rules_of(meeting).smallest_group:
         fill_attendees(meeting=copy, by=by)
     return copy
 
 
-def _expected(person: Attendee, copy: Meeting) -> Attendee:
+def expected_again(person: Attendee, copy: Meeting) -> Attendee:
     """The same person on the list of the copy, not here yet."""
     fields = ("name", "title", "votes", "staff", "order", "initials", "pinyin", *(f"{name}_id" for name in LINKS))
     facts = {name: getattr(person, name) for name in fields}

@@ -13,7 +13,15 @@ from evaluation.meeting.actions.attendees import follow_agenda
 from evaluation.meeting.actions.changes import keeping_changes
 from evaluation.meeting.actions.roll import organiser
 from evaluation.meeting.constituencies import other_constituency
-from evaluation.meeting.errors import BallotsInBox, HasMinutes, InTheMinutes, NotReady, VoteCalled, WrongAgenda
+from evaluation.meeting.errors import (
+    BallotDoesNotFit,
+    BallotsInBox,
+    HasMinutes,
+    InTheMinutes,
+    NotReady,
+    VoteCalled,
+    WrongAgenda,
+)
 from evaluation.meeting.models import AgendaItem, Meeting, MeetingChange, Remark
 from evaluation.meeting.queries import (
     agenda_size,
@@ -34,10 +42,13 @@ from evaluation.meeting.transitions import (
     SET_HALL_ADDRESS,
 )
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.states import Delivery
 from evaluation.roster.models import DeputyGroup, Membership
 from evaluation.roster.states import Role
 from voting.actions.set_hall_address import origin_of
 from voting.actions.set_hall_address import set_hall_address as set_address_of_vote
+from voting.scoring import BallotRuleError
+from voting.spec_errors import in_words
 from voting.states import BEFORE_OPENING, SIGNED, WITH_BALLOTS
 
 
@@ -80,6 +91,7 @@ def set_agenda(*, meeting: Meeting, assessments: Iterable[Assessment], by: Membe
     for assessment in chosen:
         if assessment.pk not in fitting:
             raise WrongAgenda(name=assessment.subject.name)
+    _check_ballot(meeting, chosen)
     with keeping_changes(meeting, by, wanted=meeting.state == MeetingState.READY):
         listed = AgendaItem.with_left.filter(Q(left_at=None) | Q(assessment__in=chosen), meeting=meeting)
         minuted = listed.filter(remarks__isnull=False)  # the meeting had begun, and that step was taken back
@@ -97,6 +109,15 @@ def set_agenda(*, meeting: Meeting, assessments: Iterable[Assessment], by: Membe
     if meeting.attendees.exists():
         follow_agenda(meeting, by=by)
     return Logged(list(meeting.deputies.all()), {"deputies": len(chosen)})
+
+
+def _check_ballot(meeting: Meeting, chosen: list[Assessment]) -> None:
+    rules = rules_of(meeting)
+    rated = sum(rules.written_on_ballot or about.delivery != Delivery.WRITTEN for about in chosen)
+    try:
+        rules.ballot.check(len(rules.marks), rated or None)
+    except BallotRuleError as error:
+        raise BallotDoesNotFit(error=in_words(error)) from None
 
 
 @action(SET_HALL_ADDRESS)

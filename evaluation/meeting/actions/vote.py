@@ -164,7 +164,8 @@ def _poll_facts(meeting: Meeting) -> dict[str, Any]:
 def vote_rules(rules: Rules) -> VoteRules:
     """The plan's rules as the vote understands them."""
     return VoteRules(
-        grades=rules.scale,
+        grades=rules.marks,
+        ballot=rules.ballot,
         blank_is=rules.blank_is,
         void_scope=rules.void_scope,
         k=rules.smallest_group,

@@ -7,11 +7,16 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from evaluation.core.patterns import ABSTAINED, INVALID
+from evaluation.meeting import steps
+from evaluation.meeting.joint_count import joint_count
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.outcome import Outcome, to_announce
-from evaluation.meeting.queries import attendance_of, poll_of
+from evaluation.meeting.presenters.placed import PlacedRow
+from evaluation.meeting.queries import attendance_of, poll_of, rules_of
+from evaluation.meeting.standing_words import by_rank, spoken
 from voting.queries.results import certified_tally
 
+PEOPLE = ("due", "present")
 A_TABLE = 12  # deputies that a hall can read in one table
 
 
@@ -45,6 +50,15 @@ class ResultPage:
     def rows(self) -> list[tuple[Outcome, list[int]]]:
         figures = len(self.columns)
         return [(row, [*row.counts.values(), row.abstained, row.invalid][:figures]) for row in self.outcomes]
+
+    @property
+    def placed(self) -> list[PlacedRow]:
+        """Empty for one plain grade."""
+        return [PlacedRow(outcome, outcome.standing) for outcome in self.outcomes if outcome.standing]
+
+    @property
+    def has_verdicts(self) -> bool:
+        return any(row.verdict for row in self.placed)
 
     @property
     def graded(self) -> bool:
@@ -82,8 +96,10 @@ def announcement_of(meeting: Meeting) -> Announcement | None:
         "Expected %(due)s, present %(present)s. Ballots issued %(issued)s, returned %(returned)s: valid %(valid)s, "
         "invalid %(invalid)s."
     )
+    joint = joint_count(meeting) if rules_of(meeting).voter_groups and not meeting.practice else None
+    attending = {name: sum(getattr(each, name) for each in (joint.counts if joint else [people])) for name in PEOPLE}
     return Announcement(
-        ballots=words % {"due": people.due, "present": people.present, **ballots._asdict()},
+        ballots=words % {**attending, **ballots._asdict()},
         lines=[(outcome.name, _votes(outcome)) for outcome in outcomes],
         pages=pages,
         shown=min(meeting.wall_page, len(pages)),
@@ -91,11 +107,12 @@ def announcement_of(meeting: Meeting) -> Announcement | None:
 
 
 def pages_of(outcomes: list[Outcome]) -> list[ResultPage]:
-    """Deputy by deputy in the order of the agenda, then all together."""
+    """Deputy by deputy in the order of the agenda, then all together, best first if there are ranks."""
     count = len(outcomes)
     each = [ResultPage(one.name, number, count, [one], one=True) for number, one in enumerate(outcomes, start=1)]
+    ranked = sorted(outcomes, key=lambda outcome: by_rank(outcome.standing) if outcome.standing else ())
     tables = [
-        ResultPage(_("All results"), start + 1, count, outcomes[start : start + A_TABLE], one=False)
+        ResultPage(_("All results"), start + 1, count, ranked[start : start + A_TABLE], one=False)
         for start in range(0, count, A_TABLE)
     ]
     return [*each, *tables]
@@ -105,15 +122,28 @@ def ballots_of(meeting: Meeting, outcomes: list[Outcome]) -> Ballots:
     """As the scrutineers have signed them; in practice as many as were cast on trial."""
     poll = poll_of(meeting)
     if poll is None or meeting.practice:
-        cast = sum(part.count for part in outcomes[0].bar)
+        done = meeting.steps_done.filter(step=steps.CLOSE_VOTE, undone_at=None).last()
+        tried = int(done.facts.get("trial_cast", 0)) if done else 0
+        cast = tried if outcomes[0].standing else sum(part.count for part in outcomes[0].bar)
         return Ballots(cast, cast, cast, 0)
+    if joint := joint_ballots(meeting):
+        return joint
     total = certified_tally(poll).total
     return Ballots(total.issued, total.returned, total.valid, total.invalid)
+
+
+def joint_ballots(meeting: Meeting) -> Ballots | None:
+    """Of all halls or groups together; None if there is only one."""
+    joint = joint_count(meeting) if rules_of(meeting).voter_groups and not meeting.adds_to_id else None
+    totals = [count.total for count in joint.counts] if joint else []
+    return Ballots(*(sum(getattr(total, name) for total in totals) for name in Ballots._fields)) if totals else None
 
 
 def _votes(outcome: Outcome) -> str:
     given = [part for part in outcome.bar if part.count]
     votes = [_("%(grade)s %(count)s") % {"grade": part.grade, "count": part.count} for part in given]
+    if outcome.standing:
+        votes = [spoken(outcome.standing)]
     if outcome.grade:
         votes.append(_("result: %(grade)s") % {"grade": outcome.grade})
     return pgettext("between clauses", ", ").join(votes)

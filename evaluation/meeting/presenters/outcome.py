@@ -1,16 +1,19 @@
 """The figures of one deputy as the wall and the sheets draw them: a calm bar, in the order of the agenda."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 
 from evaluation.core.patterns import ABSTAINED, INVALID, patterns_of
+from evaluation.meeting.joint_count import standings_at
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import agenda_of, poll_of, rated_on, rules_of
 from evaluation.meeting.recorded import graded, tally_of
+from evaluation.meeting.standings import Standing, standing_of
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.plan.parameters import Rules
 from voting.models import Poll
+from voting.outcomes import ScoreCount, SubjectCount, decide, subject_counts
 from voting.queries.results import certified_tally
 from voting.rules import QuestionCount, bases_of, edges_of, grade, percent
 from voting.states import State
@@ -42,6 +45,7 @@ class Outcome:
     abstained: int
     invalid: int
     title: str = ""
+    standing: Standing | None = None  # None for one plain grade
 
     @property
     def counts(self) -> dict[str, int]:
@@ -75,6 +79,24 @@ def outcome(
     return Outcome(name, grade_given, parts[: len(counts)], parts[len(counts) :], abstained, invalid, title)
 
 
+def placed_outcome(name: str, standing: Standing, title: str = "") -> Outcome:
+    """The bar shows the score where there is one, else the votes that decide."""
+    line = standing.deciding
+    drawn = outcome(name, standing.counts, standing.grade, line.abstained, line.invalid, title) if line.counts else None
+    if drawn and not standing.score:
+        return replace(drawn, standing=standing)
+    parts = [Part(standing.score, standing.per_mille, 0, standing.per_mille / 10, patterns_of(2)[0])]
+    return Outcome(name, standing.grade, parts, [], line.abstained, line.invalid, title, standing)
+
+
+def _placed(meeting: Meeting) -> list[Outcome]:
+    subjects = {item.assessment.code: item.subject for item in agenda_of(meeting)}
+    return [
+        placed_outcome(subjects[code].name, standing, subjects[code].post_beside_name)
+        for code, standing in standings_at(meeting).items()
+    ]
+
+
 def outcomes_of(meeting: Meeting) -> list[Outcome]:
     """From the certified tally, and only once it is announced; otherwise nothing."""
     if tally := tally_of(meeting):
@@ -95,6 +117,8 @@ def to_announce(meeting: Meeting) -> list[Outcome]:
 
 def _signed(meeting: Meeting, poll: Poll) -> list[Outcome]:
     """Under today's spelling, and without a deputy who left after the ballots were printed."""
+    if not rules_of(meeting).is_plain_vote:
+        return _placed(meeting)
     names = {item.assessment.code: item.subject.name for item in agenda_of(meeting)}
     tally, titles = certified_tally(poll), dict(poll.questions.values_list("number", "subtitle"))
     return [
@@ -115,6 +139,8 @@ def recorded_outcomes(tally: RecordedTally) -> list[Outcome]:
     """The same from a recorded tally, once it is announced."""
     if tally.notified_on is None or rules_of(tally.meeting).announce != "on_the_spot":
         return []
+    if not rules_of(tally.meeting).is_plain_vote:
+        return _placed(tally.meeting)
     count = graded(tally)
     return [
         outcome(row.title, dict(zip(count.scale, row.grades, strict=True)), row.grade, row.abstain, row.invalid)
@@ -127,6 +153,8 @@ def trial_outcomes_of(meeting: Meeting) -> list[Outcome]:
     done = meeting.steps_done.filter(step="close_vote", undone_at=None).last()
     rows = [[int(n) for n in row.split(",")] for row in str(done.facts.get("trial_counts", "")).split()] if done else []
     rules = rules_of(meeting)
+    if not rules.is_plain_vote:
+        return _placed_on_trial(meeting, rules, rows)
     drawn = []
     for agenda_item, row in zip(rated_on(meeting), rows, strict=False):
         counts = dict(zip(rules.scale, row[: len(rules.scale)], strict=True))
@@ -136,6 +164,28 @@ def trial_outcomes_of(meeting: Meeting) -> list[Outcome]:
         subject = agenda_item.subject
         drawn.append(outcome(subject.name, counts, grade_given, row[-2], row[-1], subject.post_beside_name))
     return drawn
+
+
+def _placed_on_trial(meeting: Meeting, rules: Rules, rows: list[list[int]]) -> list[Outcome]:
+    lines = [QuestionCount(tuple(row[:-2]), row[-2], row[-1]) for row in rows]
+    bases = [bases_of(line, due=line.total, present=line.total) for line in lines]
+    counts = _scored_on_trial(rules, rows) if rules.ballot.is_scored else subject_counts(rules.ballot, lines, bases)
+    grading = rules.grading if lines and lines[0].total else None
+    decided = decide(replace(rules.ballot, trim=0), counts, scale=rules.marks, grading=grading)
+    return [
+        placed_outcome(item.subject.name, standing_of(each, rules), item.subject.post_beside_name)
+        for item, each in zip(rated_on(meeting), decided, strict=False)
+    ]
+
+
+def _scored_on_trial(rules: Rules, rows: list[list[int]]) -> list[SubjectCount]:
+    """A line has its ballots, points, abstentions and invalid marks. Of a few trial ballots none is dropped."""
+    size, counts = len(rules.ballot.line_names), []
+    for start in range(0, len(rows), size):
+        valid, _points, abstained, invalid = rows[start]
+        sums = tuple(row[1] for row in rows[start : start + len(rules.ballot.criteria)])
+        counts.append(SubjectCount(scores=ScoreCount(valid, sums, abstained, invalid)))
+    return counts
 
 
 def share(count: int, of: int, rules: Rules) -> str:

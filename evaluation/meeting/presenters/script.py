@@ -26,6 +26,7 @@ from evaluation.meeting.queries import (
 from evaluation.meeting.spelling import officer_names
 from evaluation.meeting.steps import Step
 from evaluation.meeting.wording import WORDING, fill
+from evaluation.plan.ballot_words import how_to_mark
 from evaluation.roster.states import Role
 from voting.states import Role as Office
 from voting.states import State
@@ -46,7 +47,7 @@ def sentence(meeting: Meeting, step: Step) -> str:
         return text % facts
     if void := void_words(meeting, step):
         return void
-    if special := _special_words(meeting, step):
+    if special := _ballot_words(meeting, step) or _special_words(meeting, step):
         return special
     own = host_words(meeting.plan.congress_id).get(step.kind, "")
     words = (own and fill(own, facts)) or _default(meeting, step, facts) % facts
@@ -57,6 +58,16 @@ def _extra_rows(meeting: Meeting) -> str:
     """Said where the ballots in the hall carry a deputy who is no longer rated."""
     extra = misprint_of(meeting, poll_of(meeting)).extra
     return _(" The rows for %s give no result.") % join_words(extra) if extra else ""
+
+
+def _ballot_words(meeting: Meeting, step: Step) -> str:
+    """Where the usual sentence is true only of one grade a name, in one hall; else empty."""
+    if step.kind == steps.SLIPS and not rules_of(meeting).ballot.is_plain:
+        words = _("We now move to the secret vote. Sign and take one slip or ballot each. %s")
+        return words % how_to_mark(rules_of(meeting)) + own_line(meeting) + _extra_rows(meeting)
+    if step.kind == steps.PRIVATE and meeting.voter_group:
+        return _("The vote is valid. These ballots will be counted with the others, and are not announced here.")
+    return ""
 
 
 def _special_words(meeting: Meeting, step: Step) -> str:
@@ -70,7 +81,7 @@ def _special_words(meeting: Meeting, step: Step) -> str:
         poll = poll_of(meeting)
         if poll is None or poll.state == State.VOID:
             return _("There is no result of a vote today. The meeting is closed.")
-        if rated_on(meeting).count() != meeting.deputies.count():
+        if meeting.adds_to_id or rated_on(meeting).count() != meeting.deputies.count():
             return _("That concludes the agenda. The meeting is closed.")
     return ""
 

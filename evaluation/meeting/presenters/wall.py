@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.meeting import steps
 from evaluation.meeting.models import Meeting
-from evaluation.meeting.presenters.announcement import Ballots, ResultPage, ballots_of, pages_of
+from evaluation.meeting.presenters.announcement import Ballots, ResultPage, ballots_of, joint_ballots, pages_of
 from evaluation.meeting.presenters.clock import Clock
 from evaluation.meeting.presenters.outcome import recorded_outcomes, to_announce
 from evaluation.meeting.presenters.script import sentence, void_words
@@ -53,6 +53,7 @@ class Turnout:
     cast: int
     issued: int
     paper: bool
+    by_grade: bool = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,7 +89,7 @@ def scene_of(meeting: Meeting, table: int = 0, *, signed_in: bool = False) -> Sc
     if tally and (signed_in or in_hall) and (outcomes := recorded_outcomes(tally)):
         tables = [page for page in pages_of(outcomes) if not page.one]
         words = tally.way + (f" · {_('Tally corrected')}" if tally.corrects_id else "")
-        ballots = Ballots(tally.issued, tally.returned, tally.valid, tally.invalid)
+        ballots = joint_ballots(meeting) or Ballots(tally.issued, tally.returned, tally.valid, tally.invalid)
         return Scene("table", words, result=tables[table % len(tables)], ballots=ballots)
     if meeting.state == MeetingState.CLOSED:
         return Scene("words", _("The meeting is closed. Thank you."))
@@ -136,7 +137,8 @@ def _speech(meeting: Meeting, step: Step) -> Scene:
 def _vote(meeting: Meeting, _step: Step) -> Scene:
     poll = poll_of(meeting)
     cast, issued = cast_and_issued(poll)
-    turnout = Turnout(cast, issued, paper=poll is not None and bool(poll.printed_paper) and not meeting.practice)
+    paper = poll is not None and bool(poll.printed_paper) and not meeting.practice
+    turnout = Turnout(cast, issued, paper, by_grade=rules_of(meeting).ballot.kind == "grade")
     return Scene("vote", turnout=turnout, vote_address=meeting.hall_address)
 
 

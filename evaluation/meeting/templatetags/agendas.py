@@ -1,11 +1,15 @@
-"""For pages of the roster and the plan, which know no meetings."""
+"""Parts of meetings for the pages of several modules."""
 
 from typing import Any
 
 from django import template
 
+from evaluation.core.transitions import allowed
 from evaluation.meeting.departures import meetings_to_come, misprint_of
-from evaluation.meeting.queries import poll_of, visible_to
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.presenters.further_votes import FurtherVotes
+from evaluation.meeting.queries import poll_of, rules_of, visible_to
+from evaluation.meeting.transitions import ADD_VOTE
 from evaluation.plan.states import Participation, PlanState
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.seats import end_of
@@ -23,3 +27,17 @@ def agendas_left(mandate: Mandate, member: Membership) -> dict[str, Any]:
         "meetings": [(meeting, bool(misprint_of(meeting, poll_of(meeting)))) for meeting in meetings],
         "stays_out": end_of(mandate) is None and out.filter(plan__congress=member.congress_id).exists(),
     }
+
+
+@register.inclusion_tag("meeting/parts/further_votes.html", takes_context=True)
+def further_votes(context: template.Context, meeting: Meeting) -> dict[str, Any]:
+    """The other halls or groups, and a tie with its run-off."""
+    is_plain = rules_of(meeting).is_plain_vote and not meeting.adds_to_id
+    member = context["request"].membership
+    leads = not is_plain and allowed(member, ADD_VOTE, meeting)
+    return {"votes": FurtherVotes(meeting) if leads else None, "csrf_token": context.get("csrf_token")}
+
+
+@register.simple_tag
+def most_subjects(meeting: Meeting) -> int:
+    return rules_of(meeting).ballot.most_subjects

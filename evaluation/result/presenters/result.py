@@ -15,12 +15,15 @@ from evaluation.core.recording import recordings_of
 from evaluation.core.transitions import allowed, may_record
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.outcome import share
+from evaluation.meeting.standing_words import StandingsTable, by_rank, counts_table, headline
 from evaluation.plan.parameters import Rules
 from evaluation.plan.relations import oneself, stands_to
-from evaluation.plan.wording import base_words, rule_words
+from evaluation.plan.share_words import base_words
+from evaluation.plan.wording import how_decided
 from evaluation.result.follow_up.presenters import FollowUp, follow_up_of
 from evaluation.result.models import Objection, RemarkState, Result, VoterRemark
 from evaluation.result.poor import is_poor_result
+from evaluation.result.presenters.standings import named_standings, scores_chart
 from evaluation.result.presenters.tally import TallyNote, note_for
 from evaluation.result.queries import last_day_to_object, remarks_visible_to, way_of_counting, with_readable_words
 from evaluation.result.transitions import (
@@ -56,6 +59,8 @@ def totals_of(result: Result) -> list[tuple[str, int]]:
 
 def votes_sentence(results: list[Result]) -> str:
     """What the votes say, and no more: a plan without a grading rule has no threshold either."""
+    if named := named_standings(results):
+        return headline(named[0][1]) if len(named) == 1 else _("Evaluation vote results")
     given = [grades[0] for result in results if (grades := list(result.grades.all()))]
     best, of = sum(count.count for count in given), sum(result.returned for result in results)
     if len(results) == 1:
@@ -65,9 +70,12 @@ def votes_sentence(results: list[Result]) -> str:
 
 
 def chart_of(results: list[Result]) -> dict[str, Any] | None:
-    """One bar a deputy in the order of the agenda, never a ranking."""
+    """One bar a deputy in the order of the agenda; a ranking only where the ballot has ranks."""
     if not results:
         return None
+    if (named := named_standings(results)) and named[0][1].score:
+        return scores_chart(named)
+    results = sorted(results, key=lambda result: by_rank(result.standing) if result.standing else ())
     series = [count.grade for count in results[0].grades.all()]
     rows = [(_name(result), [count.count for count in result.grades.all()]) for result in results]
     patterns, all_by_hand = patterns_of(len(series)), all(result.tally_id for result in results)
@@ -92,6 +100,8 @@ def chart_of(results: list[Result]) -> dict[str, Any] | None:
 
 def base_of(results: list[Result]) -> str:
     """What the shares are shares of, and why it differs from deputy to deputy."""
+    if results[0].standing_json:
+        return ""  # its tables have no shares
     grading = Rules.of(results[0].assessment.plan.parameters).grading
     kind = grading.base if grading else "returned"
     alike = len({result.base for result in results}) == 1
@@ -105,8 +115,7 @@ def base_of(results: list[Result]) -> str:
 
 def rule_of(result: Result) -> str:
     """The grading rule in the reader's language; publishing froze it, and the result keeps it as the paper says it."""
-    grading = Rules.of(result.assessment.plan.parameters).grading
-    return rule_words(grading) if grading else ""
+    return how_decided(Rules.of(result.assessment.plan.parameters))
 
 
 def _name(result: Result) -> str:
@@ -161,6 +170,10 @@ class ResultPage:
     @cached_property
     def chart(self) -> dict[str, Any] | None:
         return chart_of([self.result])
+
+    @property
+    def counted(self) -> StandingsTable | None:
+        return counts_table(named) if (named := named_standings([self.result])) else None
 
     @cached_property
     def tally_note(self) -> TallyNote | None:

@@ -10,7 +10,10 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from evaluation.meeting.own_rules import rules_at
 from evaluation.meeting.recorded import graded
+from evaluation.meeting.standing_words import StandingsTable, counts_table
+from evaluation.meeting.standings import standing_of
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.plan.parameters import Rules
 from evaluation.result.making import corrections_for
@@ -26,6 +29,7 @@ class Correction:
     entry: RecordedTally
     before: CertifiedTally
     rows: list[QuestionTally]
+    counted: StandingsTable | None = None  # instead, of any other ballot than one plain grade
 
 
 @dataclass(frozen=True)
@@ -52,7 +56,12 @@ class TallyNote:
             if self.whole or entry in shown:
                 before = graded(former)
                 rows = [row for row in before.questions if self.whole or row.ref in codes]
-                corrections.append(Correction(entry, before, rows))
+                rules = rules_at(entry.meeting)
+                seen = [each for each in before.subjects if self.whole or each.ref in codes]
+                named = [(each.title, standing_of(each.outcome, rules)) for each in seen]
+                corrections.append(
+                    Correction(entry, before, rows, None if rules.is_plain_vote else counts_table(named))
+                )
         return corrections
 
     def history(self, result: Result) -> list[dict[str, Any]]:

@@ -15,6 +15,7 @@ from documents.forms import posted
 from evaluation.core.views import answer, check_form
 from evaluation.core.wording import join_words
 from evaluation.meeting.models import Meeting, line_of
+from evaluation.meeting.own_rules import rules_at
 from evaluation.meeting.queries import agenda_of, attendance_of
 from evaluation.meeting.recorded import proposed_title, tally_of
 from evaluation.meeting.states import NOT_OVER, Presence
@@ -30,6 +31,7 @@ from evaluation.result import tally_actions
 from evaluation.result.doubts import left_standing, rated_poorly
 from evaluation.result.signed_sheet import SignedSheet
 from evaluation.result.tally_actions import check_recordable, may_be_rated, sheet_of
+from evaluation.result.tally_cells import Cells
 from evaluation.result.tally_check import check_so_far
 from evaluation.result.tally_form import AWAY, CAME, CorrectionForm, TallyForm, as_typed
 from evaluation.result.tally_transitions import CORRECT_TALLY, RECORD_TALLY
@@ -40,7 +42,7 @@ from evaluation.roster.states import Role
 PAGE = "result/record_tally.html"
 CHECK_ONLY = "check_only"  # the page's script adds it to what is typed so far: nothing is saved
 UNCHOSEN = 40  # rows that are shown without asking who was rated
-OTHER_FIELDS, BESIDE_GRADES = 30, 4
+OTHER_FIELDS, BESIDE_CELLS = 30, 2
 
 
 @require_http_methods(["GET", "POST"])
@@ -101,7 +103,7 @@ def record_tally(request: MemberRequest, code: str) -> HttpResponse:
         initial |= {"held_on": begins.date(), "held_at": begins.time()}
     form = TallyForm(
         posted(request), request.FILES or None, initial=initial, plan=meeting.plan, deputies=deputies,
-        expected={assessment.pk for assessment in expected}, voters=_voters(meeting),
+        expected={assessment.pk for assessment in expected}, voters=_voters(meeting), meeting=meeting,
     )  # fmt: skip
     if CHECK_ONLY in request.POST:
         return JsonResponse(check_so_far(form))
@@ -119,9 +121,10 @@ def correct_tally(request: MemberRequest, code: str) -> HttpResponse:
     sheet, began, poor = sheet_of(tally), timezone.now(), rated_poorly(tally)
     expected = [*(deputy.assessment for deputy in sheet.deputies), *sheet.unrated]
     form = CorrectionForm(
-        posted(request), request.FILES or None, initial={**as_typed(sheet), "corrects": tally.pk}, plan=meeting.plan,
+        posted(request), request.FILES or None, initial={**as_typed(sheet, rules_at(meeting)), "corrects": tally.pk},
+        plan=meeting.plan,
         deputies=_rows(request, meeting.plan, expected, list(may_be_rated(meeting).order_by("order", "pk"))) or [],
-        expected={assessment.pk for assessment in expected}, voters=_voters(meeting), before=sheet,
+        expected={assessment.pk for assessment in expected}, voters=_voters(meeting), before=sheet, meeting=meeting,
     )  # fmt: skip
     if CHECK_ONLY in request.POST:
         return JsonResponse(check_so_far(form))
@@ -146,12 +149,14 @@ def _recorded(request: MemberRequest, tally: RecordedTally) -> HttpResponse:
 
 
 def _results(meeting: Meeting) -> HttpResponse:
+    meeting = meeting.adds_to or meeting
     return redirect("meeting" if meeting.plan.is_single_meeting else "results", meeting.code)
 
 
 def _most_rows(plan: Plan) -> int:
     """As many as one request can carry."""
-    return (settings.DATA_UPLOAD_MAX_NUMBER_FIELDS - OTHER_FIELDS) // (len(rules_of(plan).scale) + BESIDE_GRADES)
+    cells = len(Cells(rules_of(plan)).of_subject(""))
+    return (settings.DATA_UPLOAD_MAX_NUMBER_FIELDS - OTHER_FIELDS) // (cells + BESIDE_CELLS)
 
 
 def _rows(

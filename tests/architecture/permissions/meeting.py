@@ -22,7 +22,9 @@ make_ready         POST   409     409     404    403    404    404    403    403
 reopen_meeting     POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
 cancel_meeting     POST   422     422     404    403    404    404    403    403    403    | 404    404    404    | in
 change_meeting     GET    200     200     404    403    404    404    403    403    403    | 404    404    404    | in
+add_vote           GET    200     200     404    403    404    404    403    403    403    | 404    404    404    | in
 change_meeting     POST   422     422     404    403    404    404    403    403    403    | 404    404    404    | in
+add_vote           POST   422     422     404    403    404    404    403    403    403    | 404    404    404    | in
 settle_changes     POST   set     set     404    403    404    404    403    403    403    | 404    404    404    | in
 withdraw_vote      POST   422     422     404    403    404    404    403    403    403    | 404    404    404    | in
 split_meeting      POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
@@ -89,6 +91,7 @@ NAMES = [
     "cancel_meeting",
     "call_vote",
     "change_meeting",
+    "add_vote",
     "settle_changes",
     "withdraw_vote",
     "split_meeting",

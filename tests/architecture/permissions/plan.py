@@ -26,8 +26,10 @@ plan               GET    200     200    200    200    200   404     404    200 
 export_rules       GET    200     200    200    200    200   404     404    200    200   | 404    404   200    | in
 simulate           GET    200     200    200    200    200   404     404    200    200   | 404    404   200    | in
 edit_grading       GET    200     403    403    404    404   404     404    403    403   | 404    404   404    | in
+edit_ballot        GET    200     403    403    404    404   404     404    403    403   | 404    404   404    | in
 edit_plan          GET    200     403    403    404    404   404     404    403    403   | 404    404   404    | in
 edit_grading       POST   422     403    403    404    404   404     404    403    403   | 404    404   404    | in
+edit_ballot        POST   422     403    403    404    404   404     404    403    403   | 404    404   404    | in
 edit_plan          POST   422     403    403    404    404   404     404    403    403   | 404    404   404    | in
 edit_schedule      GET    200     403    403    404    404   404     404    403    403   | 404    404   404    | in
 edit_schedule      POST   422     403    403    404    404   404     404    403    403   | 404    404   404    | in
@@ -65,6 +67,7 @@ TEXT = "述职报告不超过2000字，述职不超过10分钟。测评分满意
 DRAWN_UP = (
     "write_plan",
     "edit_grading",
+    "edit_ballot",
     "edit_plan",
     "edit_schedule",
     "choose_deputies",

@@ -8,7 +8,8 @@ from django.utils.translation import override
 from evaluation.plan.known_rules import KNOWN
 from evaluation.plan.parameters import Rules
 from evaluation.plan.schemes import presets
-from evaluation.plan.wording import rule_words, share_words, threshold_words
+from evaluation.plan.share_words import share_words, threshold_words
+from evaluation.plan.wording import rule_words
 from voting.rules import GradingRule
 
 SCALE = ("满意", "基本满意", "不满意")

@@ -1,0 +1,173 @@
+"""The count of a meeting together with those that add to it: further halls or groups of voters, and run-offs.
+
+The first meeting is that of the plan's first group. It alone has results; the others have only their signed counts.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.own_rules import rules_at
+from evaluation.meeting.queries import poll_of
+from evaluation.meeting.recorded import graded, tally_of
+from evaluation.meeting.standings import Standing, standing_of
+from evaluation.meeting.states import MeetingState
+from evaluation.plan.kinds import VoterGroup
+from voting.outcomes import SubjectCount, decide, together, weigh
+from voting.queries.results import certified_tally
+from voting.specs import CertifiedTally
+from voting.states import SIGNED
+
+Standings = dict[str, Standing]  # by the code of the assessment, in the order of the ballot
+
+
+@dataclass(frozen=True, slots=True)
+class GroupCount:
+    """`meeting`: None until it is added. `count`: None until it is signed. `is_whole`: it has every subject."""
+
+    group: VoterGroup
+    meeting: Meeting | None
+    count: CertifiedTally | None
+    is_whole: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Tie:
+    """`seats`: how many of the tied come out ahead. `for_last`: the others are then among the last."""
+
+    codes: list[str]
+    seats: int
+    for_last: bool
+
+
+@dataclass(frozen=True, slots=True)
+class JointCount:
+    """`counts`: of each group. `sources`: names every signed count that went in, run-offs too."""
+
+    standings: Standings
+    counts: list[CertifiedTally]
+    sources: str
+
+
+def signed_count(meeting: Meeting) -> CertifiedTally | None:
+    if tally := tally_of(meeting):
+        return graded(tally)
+    poll = poll_of(meeting)
+    return certified_tally(poll) if poll is not None and poll.state in SIGNED else None
+
+
+def added_to(first: Meeting) -> list[Meeting]:
+    return list(first.additions.exclude(state=MeetingState.CANCELLED).select_related("plan").order_by("pk"))
+
+
+def group_counts(first: Meeting) -> list[GroupCount]:
+    """Of each group of the plan; of one without a name if it has none."""
+    own, *others = rules_at(first).voter_groups or (VoterGroup(""),)
+    count = signed_count(first)
+    counts = [GroupCount(own, first, count, is_whole=count is not None)]
+    meetings = {meeting.voter_group: meeting for meeting in added_to(first)} if others else {}
+    codes = _codes(first, count) if count else []
+    for group in others:
+        meeting = meetings.get(group.name)
+        signed = signed_count(meeting) if meeting else None
+        is_whole = signed is not None and {subject.ref for subject in signed.subjects} >= set(codes)
+        counts.append(GroupCount(group, meeting, signed, is_whole))
+    return counts
+
+
+def joint_count(first: Meeting) -> JointCount | None:
+    """None until every group is counted."""
+    rules, groups = rules_at(first), group_counts(first)
+    counts = [group.count for group in groups if group.count and group.is_whole]
+    if len(counts) < len(groups):
+        return None
+    codes = _codes(first, counts[0])
+    by_group = {group.group.name: _of(count, codes) for group, count in zip(groups, counts, strict=True)}
+    if groups[0].group.weight:
+        weights = {group.name: group.weight for group in rules.voter_groups}
+        outcomes = weigh(rules.ballot, by_group, weights, k=rules.smallest_group)
+    else:
+        joined = together(rules.ballot, list(by_group.values()))
+        outcomes = decide(rules.ballot, joined, scale=rules.marks, grading=rules.grading)
+    standings = {code: standing_of(outcome, rules) for code, outcome in zip(codes, outcomes, strict=True)}
+    used = [group.meeting for group in groups if group.meeting]
+    for meeting in added_to(first) if any(ties_in(standings)) else ():
+        tie = tie_of(meeting, standings)
+        if tie and (chosen := own_standings(meeting)) and chosen.keys() == set(tie.codes):
+            standings |= {code: _after(standings[code], chosen[code], tie) for code in tie.codes}
+            used.append(meeting)
+    return JointCount(standings, counts, " ".join(map(_source, used)))
+
+
+def own_standings(meeting: Meeting) -> Standings:
+    """By this meeting's votes alone; empty until they are signed."""
+    rules, count = rules_at(meeting), signed_count(meeting)
+    if count is None:
+        return {}
+    codes = _codes(meeting, count)
+    outcomes = decide(rules.ballot, _of(count, codes), scale=rules.marks, grading=rules.grading)
+    standings = [standing_of(outcome, rules) for outcome in outcomes]
+    return {code: each.unplaced() if rules.voter_groups else each for code, each in zip(codes, standings, strict=True)}
+
+
+def standings_at(meeting: Meeting) -> Standings:
+    """What this meeting has to show: the joint result at the first one, elsewhere its own."""
+    if meeting.adds_to_id:
+        return own_standings(meeting)
+    joint = joint_count(meeting)
+    return joint.standings if joint else {}
+
+
+def ties_in(standings: Standings) -> Iterator[Tie]:
+    """That for the last seats, then that for the last places."""
+    every = standings.values()
+    if tied := [code for code, standing in standings.items() if standing.chosen is None]:
+        yield Tie(tied, standings[tied[0]].seats - sum(bool(each.chosen) for each in every), for_last=False)
+    if tied := [code for code, standing in standings.items() if standing.last is None]:
+        left = standings[tied[0]].last_places - sum(bool(each.last) for each in every)
+        yield Tie(tied, len(tied) - left, for_last=True)
+
+
+def open_ties(first: Meeting) -> list[Tie]:
+    """Those for which no run-off is under way."""
+    spec = rules_at(first).ballot
+    standings = standings_at(first) if spec.seats or spec.last else {}
+    ties = list(ties_in(standings))
+    waiting = [meeting for meeting in added_to(first) if meeting.state != MeetingState.CLOSED] if ties else []
+    return [] if any(tie_of(meeting, standings) for meeting in waiting) else ties
+
+
+def tie_of(run_off: Meeting, standings: Standings) -> Tie | None:
+    """The open tie that this meeting votes on. A corrected tally may have done away with it."""
+    if not run_off.run_off_seats:
+        return None
+    codes = set(run_off.deputies.values_list("assessment__code", flat=True))
+    return next(
+        (tie for tie in ties_in(standings) if (set(tie.codes), tie.seats) == (codes, run_off.run_off_seats)), None
+    )
+
+
+def _after(tied: Standing, run_off: Standing, tie: Tie) -> Standing:
+    """Whoever wins a seat is not among the last, and whoever is among the last wins no seat."""
+    voted = replace(tied, run_offs=[*tied.run_offs, run_off.deciding.counts[0]])
+    if run_off.chosen is None:
+        return voted
+    if tie.for_last:
+        return replace(voted, last=not run_off.chosen, chosen=tied.chosen if run_off.chosen else False)
+    return replace(voted, chosen=run_off.chosen, last=False if run_off.chosen else tied.last)
+
+
+def _codes(meeting: Meeting, count: CertifiedTally) -> list[str]:
+    """Without a subject who left after the ballots were printed, and so takes nobody's rank."""
+    on_agenda = set(meeting.deputies.values_list("assessment__code", flat=True))
+    return [subject.ref for subject in count.subjects if subject.ref in on_agenda]
+
+
+def _of(count: CertifiedTally, codes: Sequence[str]) -> list[SubjectCount]:
+    counted = {subject.ref: subject.outcome.count for subject in count.subjects}
+    return [counted[code] for code in codes]
+
+
+def _source(meeting: Meeting) -> str:
+    tally = tally_of(meeting)
+    return f"tally:{tally.pk}" if tally else f"poll:{meeting.poll_code}"

@@ -1,0 +1,39 @@
+"""One subject with its score, rank or seat, as the wall shows it."""
+
+from dataclasses import dataclass
+
+from evaluation.meeting import standing_words as words
+from evaluation.meeting.presenters.outcome import Outcome
+from evaluation.meeting.standings import Standing
+
+BESIDE_A_BAR = 4  # columns of figures that a hall can read
+
+
+@dataclass(frozen=True, slots=True)
+class PlacedRow:
+    outcome: Outcome
+    standing: Standing
+
+    @property
+    def rank(self) -> str:
+        return words.rank_words(self.standing)
+
+    @property
+    def verdict(self) -> str:
+        return words.verdict(self.standing)
+
+    @property
+    def parts(self) -> list[tuple[str, str]]:
+        """All figures but the score."""
+        figures = words.figures(self.standing)
+        return figures[:-1] if self.standing.score else figures
+
+    @property
+    def figures(self) -> list[tuple[str, str]]:
+        """For a row of the table. The score, or the votes that decide; the rest is on the subject's own page."""
+        standing, figures = self.standing, words.figures(self.standing)
+        if standing.score:
+            return figures if standing.groups and len(figures) <= BESIDE_A_BAR else figures[-1:]
+        if standing.is_election:
+            return figures[: 1 if standing.kind == "choose" else len(standing.scale) + 1]
+        return [(grade, str(count)) for grade, count in standing.counts.items()]

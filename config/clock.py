@@ -10,7 +10,7 @@ class SteadyScheduler(Scheduler):
 
     def tick(self, *args: Any, **kwargs: Any) -> Any:
         for entry in self.schedule.values():
-            if entry.last_run_at > (now := entry.default_now()):
+            if entry.last_run_at and entry.last_run_at > (now := entry.default_now()):
                 entry.last_run_at = now
                 self.populate_heap()
         return super().tick(*args, **kwargs)

@@ -53,7 +53,7 @@ def prepare_restore(file: Path, key: str) -> None:
 def _check_version(database: Path) -> None:
     loader = MigrationLoader(None)
     with closing(sqlite3.connect(database)) as saved:
-        loader.applied_migrations = dict.fromkeys(saved.execute("SELECT app, name FROM django_migrations"))  # type: ignore[arg-type]  # only the keys are read
+        loader.applied_migrations = dict.fromkeys(saved.execute("SELECT app, name FROM django_migrations"))  # type: ignore[assignment]  # only the keys are read
     try:
         refuse_unknown_data(loader)
     except CommandError as error:

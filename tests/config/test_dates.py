@@ -6,6 +6,7 @@ import time_machine
 from django.utils import translation
 
 from config.ui.dates import due, exact, friendly
+from evaluation.core.wording import stored_day
 
 SHANGHAI = ZoneInfo("Asia/Shanghai")
 NOON = datetime(2026, 11, 18, 12, 0, tzinfo=SHANGHAI)
@@ -73,3 +74,8 @@ def test_the_exact_date_stands_behind_it() -> None:
 
 def test_no_date_is_a_dash() -> None:
     assert friendly(None) == due(None) == "—"
+
+
+def test_a_day_that_is_stored_as_text_is_chinese_whoever_writes_it() -> None:
+    with translation.override("en"):
+        assert stored_day(date(2026, 12, 29)) == "2026年12月29日"

@@ -107,3 +107,8 @@ def test_an_office_can_demand_it(people: People, signed_in: SignedIn, settings: 
     stop(people.insider.user)
     assert signed_in(people.insider).get("/").headers["Location"] == "/account/second-factor/"
     assert signed_in(people.deputy).get("/").status_code == 200
+
+
+def test_a_refused_code_comes_with_the_time_on_this_computer(people: People, recovery: list[str]) -> None:
+    refused = entered(people).post("/sign-in/code/", {"code": code_of(TOTPDevice.objects.get().key, steps=6)})
+    assert re.search(r"系统当前时间为\d{4}-\d\d-\d\d \d\d:\d\d:\d\d", refused.text)

@@ -77,7 +77,7 @@ def send_mail(work: Work) -> Ending:
         if is_last and notice.user_id not in _office(notice.congress_id):
             _list_for_a_call(notice, deputy)
         raise
-    return lambda: is_sent or _list_for_a_call(notice, deputy)
+    return lambda: None if is_sent else _list_for_a_call(notice, deputy)
 
 
 @runner("notices.to_groups")

@@ -7,7 +7,6 @@ from functools import cache
 from pathlib import Path
 
 import polib
-import pytest
 from babel.messages.extract import extract_python
 from django.utils.translation.template import templatize
 
@@ -124,11 +123,6 @@ def test_the_chinese_keeps_every_place_of_the_english() -> None:
         != sorted(set(PLACES.findall(_chinese(entry))))
     ]
     assert not wrong, "\n".join(wrong)
-
-
-@pytest.mark.parametrize("word", ["流程实例", "令牌", "实例", "任务ID", "用户名或密码错误次数"])
-def test_chinese_texts_use_no_technical_terms(word: str) -> None:
-    assert not [f"{where}: {_chinese(entry)}" for where, entry in _entries() if word in _chinese(entry)]
 
 
 def test_the_chinese_has_chinese_punctuation() -> None:

@@ -1,6 +1,7 @@
 """Every upload and text has a limit, the manual states it, and a refusal names it."""
 
 import re
+from contextlib import nullcontext
 from urllib.parse import urlencode
 
 import pytest
@@ -144,3 +145,10 @@ def test_a_request_past_a_limit_is_told_which(people, signed_in, settings):
     )
     settings.DATA_UPLOAD_MAX_MEMORY_SIZE = MB
     assert "不能超过1 MB" in client.post(page, {"text": "a" * (MB + 1)}).text
+
+
+@pytest.mark.parametrize("more", [-1, 0, 1])
+def test_a_file_may_be_as_large_as_its_limit(more):
+    file = SimpleUploadedFile("报告.txt", b"x" * (1024 + more))
+    with pytest.raises(forms.ValidationError) if more > 0 else nullcontext():
+        assert limits.check_upload(file, 1024) is None

@@ -23,7 +23,9 @@ def test_weak_passwords_are_refused(password: str) -> None:
 
 
 def test_a_password_of_three_kinds_that_says_nothing_of_its_owner_is_taken() -> None:
-    validate_password("Qinghe-2026-rain", User(username="miao", name="苗青"))
+    assert validate_password("Qinghe-2026-rain", User(username="miao", name="苗青")) is None
+    with pytest.raises(ValidationError):
+        validate_password("Qinghe-2026-rain", User(username="qinghe-2026-rain", name="苗青"))
 
 
 def test_a_pin_costs_what_owasp_asks_and_no_more() -> None:

@@ -186,6 +186,12 @@ class Visitor:
         return self
 
     @property
+    def answer(self) -> tuple[int, str]:
+        """The status and language of the open page. An error page passes the checks of every page, too."""
+        status = self.page.evaluate("performance.getEntriesByType('navigation')[0].responseStatus")
+        return status, str(self.page.locator("html").get_attribute("lang")).lower()
+
+    @property
     def text(self) -> str:
         return self.page.locator("body").inner_text()
 

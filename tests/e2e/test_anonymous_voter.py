@@ -50,7 +50,9 @@ def test_a_voter_says_something_and_looks_it_up(form: str, phone: Opens, scripte
 @pytest.mark.parametrize("language", ["zh-hans", "en"])
 def test_the_pages_of_a_voter_in_both_languages(form: str, phone: Opens, desk: Opens, language: str) -> None:
     for opens in (phone, desk):
-        opens(language=language).opens(form).opens("/look-up/").opens("/say/NOSUCH/")
+        voter = opens(language=language)
+        for path, status in ((form, 200), ("/look-up/", 200), ("/say/NOSUCH/", 410)):
+            assert voter.opens(path).answer == (status, language)
 
 
 def test_a_wrong_code_shows_an_explanation(db: None, phone: Opens) -> None:

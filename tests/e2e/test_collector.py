@@ -14,7 +14,7 @@ def test_the_pages_of_a_collector(people: People, desk: Opens, phone: Opens, lan
     for opens in (desk, phone):
         visitor = opens(people.collector, language=language)
         for path in ("/opinions/", "/opinions/add/", "/opinions/import/"):
-            visitor.opens(path)
+            assert visitor.opens(path).answer == (200, language)
 
 
 def test_a_collector_writes_opinions_down(people: People, phone: Opens) -> None:

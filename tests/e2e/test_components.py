@@ -13,7 +13,7 @@ from tests.people import People
 
 @pytest.mark.parametrize("language", ["zh-hans", "en"])
 def test_the_face_at_a_desk(desk: Opens, language: str) -> None:
-    desk(language=language).opens("/components/")
+    assert desk(language=language).opens("/components/").answer == (200, language)
 
 
 @pytest.mark.parametrize("language", ["zh-hans", "en"])
@@ -21,12 +21,12 @@ def test_nine_stages_far_into_next_year_stand_side_by_side(people: People, desk:
     plan = make_plan(people.town)
     last = (Stage.RECTIFICATION, Stage.ARCHIVE, Stage.REPORTING)
     assert plan.schedule.filter(stage__in=last).update(due_on=date(timezone.localdate().year + 1, 12, 15)) == len(last)
-    desk(people.insider, language=language).opens(f"/year/{plan.code}/")
+    assert desk(people.insider, language=language).opens(f"/year/{plan.code}/").answer == (200, language)
 
 
 @pytest.mark.parametrize("language", ["zh-hans", "en"])
 def test_the_face_on_a_phone(phone: Opens, language: str) -> None:
-    phone(language=language).opens("/components/")
+    assert phone(language=language).opens("/components/").answer == (200, language)
 
 
 def test_a_page_without_ways_stands_in_the_middle_of_a_desk(desk: Opens) -> None:

@@ -20,7 +20,7 @@ def test_the_pages_of_writing_in_both_languages(people: People, phone: Opens, la
     code = report_being_written(people).code
     visitor = phone(people.deputy, language=language)
     for path in ("", "write/", "hand-in/"):
-        visitor.opens(f"/reports/{code}/{path}")
+        assert visitor.opens(f"/reports/{code}/{path}").answer == (200, language)
 
 
 def test_a_deputy_writes_and_hands_in(people: People, phone: Opens) -> None:

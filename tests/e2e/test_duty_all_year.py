@@ -97,8 +97,8 @@ def test_pages_in_both_languages(people: People, desk: Opens, phone: Opens, lang
     coming, over = make_activity(people.insider, days=2), make_activity(people.insider, hours=-3)
     clerk, deputy = desk(people.insider, language=language), phone(people.deputy, language=language)
     for path in ("plan/", f"{coming.code}/", f"{coming.code}/sign-in-code/", f"{over.code}/attendance/list/"):
-        clerk.opens(f"/activities/{path}")
+        assert clerk.opens(f"/activities/{path}").answer == (200, language)
     for path in (f"/activities/{coming.code}/", f"/here/{over.code}/", "/records/add/", "/records/add/?is=duty"):
-        deputy.opens(path)
+        assert deputy.opens(path).answer == (200, language)
     deputy.opens("/calendar/").page.get_by_role("button").last.click()
     deputy.looks()

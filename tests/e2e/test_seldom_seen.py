@@ -53,7 +53,7 @@ def test_the_paper_sheet_presumes_nobody(people: People, phone: Opens, language:
 
 @LANGUAGES
 def test_the_longest_choice_of_a_table_is_no_wider_than_a_phone(people: People, phone: Opens, language: str) -> None:
-    phone(people.insider, language=language).opens("/tables/")
+    assert phone(people.insider, language=language).opens("/tables/").answer == (200, language)
 
 
 def test_a_field_under_a_sticky_bar_comes_out_with_the_focus(people: People, phone: Opens) -> None:

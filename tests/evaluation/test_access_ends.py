@@ -131,6 +131,10 @@ def test_a_teller_reads_the_results_of_their_own_vote_until_the_meeting_is_over(
     StepDone.objects.create(meeting=meeting, step="close", by=people.insider)
     figures = reverse("reconciliation", args=[poll.code])
     assert (list(visible_to(teller)), sign_in(teller).get(figures).status_code) == ([result], 200)
+    ended = StepDone.objects.get().at
+    for seconds, reads in ((-1, True), (0, False), (1, False)):
+        with time_machine.travel(ended + timedelta(hours=12, seconds=seconds), tick=False):
+            assert visible_to(teller).exists() is reads
     with in_days(1):
         assert (list(visible_to(teller)), sign_in(teller).get(figures).status_code) == ([], 404)
 

@@ -1,5 +1,6 @@
 """Whatever bytes arrive, the confined reader answers with text or with a fault of the closed list."""
 
+import json
 from typing import Any
 
 from hypothesis import example, given, settings
@@ -30,9 +31,14 @@ def answers(data: bytes) -> dict[str, Any] | None:
     return None
 
 
+def is_read_or_refused(data: bytes) -> bool:
+    answer = answers(data)
+    return answer is None or bool(json.loads(json.dumps(answer))["kind"])  # as the sandbox hands it over
+
+
 @given(st.binary(max_size=600), st.sampled_from([b"", b"PK\x03\x04", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"]))
 def test_any_bytes(noise: bytes, signature: bytes) -> None:
-    answers(signature + noise)
+    assert is_read_or_refused(signature + noise)
 
 
 @given(st.sampled_from(SEEDS), st.lists(st.tuples(st.floats(0, 0.999), st.integers(0, 255)), min_size=1, max_size=8))
@@ -40,19 +46,19 @@ def test_a_file_with_some_bytes_changed(seed: bytes, changes: list[tuple[float, 
     data = bytearray(seed)
     for place, value in changes:
         data[int(place * len(data))] = value
-    answers(bytes(data))
+    assert is_read_or_refused(bytes(data))
 
 
 @example(SEEDS[1], 0.03125, 0.0)  # a table of tables that begins behind the end of the file
 @given(st.sampled_from(SEEDS), st.floats(0, 1), st.floats(0, 1))
 def test_a_file_with_a_piece_missing(seed: bytes, start: float, end: float) -> None:
-    answers(seed[: int(start * len(seed))] + seed[int(end * len(seed)) :])
+    assert is_read_or_refused(seed[: int(start * len(seed))] + seed[int(end * len(seed)) :])
 
 
 @given(st.sampled_from(sorted(parts_of(paragraph("x")))), st.one_of(st.binary(max_size=200), st.text(max_size=200)))
 def test_a_part_of_any_content(name: str, content: bytes | str) -> None:
     encoded = content if isinstance(content, bytes) else content.encode("utf-8", "replace")
-    answers(zipped({**parts_of(paragraph("x")), name: encoded}))
+    assert is_read_or_refused(zipped({**parts_of(paragraph("x")), name: encoded}))
 
 
 trees = st.recursive(

@@ -8,6 +8,7 @@ from voting.counting import (
     ISSUED_OVER_PRESENT,
     PRESENT_OVER_DUE,
     RETURNED_OVER_ISSUED,
+    TOO_FEW,
     ChannelFigures,
     Discrepancy,
     judge,
@@ -150,3 +151,24 @@ def test_what_opening_would_find_is_known_before_from_counts_of_people_and_paper
         (ISSUED_OVER_PRESENT, 10, 9, ""),
         (PRESENT_OVER_DUE, 9, 8, ""),
     ]
+
+
+@pytest.mark.parametrize(
+    ("due", "present", "issued", "returned", "broken"),
+    [
+        (9, 8, 7, 6, []),
+        (5, 5, 5, 5, []),
+        (9, 8, 7, 4, [TOO_FEW]),
+        (5, 5, 5, 6, [RETURNED_OVER_ISSUED]),
+        (5, 5, 6, 5, [ISSUED_OVER_PRESENT]),
+        (5, 6, 5, 5, [PRESENT_OVER_DUE]),
+    ],
+)
+def test_each_figure_may_reach_its_bound_but_not_pass_it(due, present, issued, returned, broken):
+    paper = ChannelFigures("paper", issued, returned, returned, 0)
+    assert [wrong.rule for wrong in reconcile(due=due, present=present, channels=[paper], questions={}, k=5)] == broken
+
+
+@pytest.mark.parametrize(("people", "shown"), [(4, {"": 13}), (5, {"东": 5, "西": 9}), (6, {"东": 6, "西": 9})])
+def test_a_group_of_k_people_is_shown_by_itself(people, shown):
+    assert merge_small_groups({"东": (people,), "西": (9,)}, 5) == {name: (size,) for name, size in shown.items()}

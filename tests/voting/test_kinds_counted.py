@@ -1,5 +1,6 @@
 """The pure rules of all kinds of ballot: against a second count, at their edges, and as totals of a recorded tally."""
 
+from contextlib import nullcontext
 from dataclasses import replace
 from fractions import Fraction
 from random import Random
@@ -12,8 +13,8 @@ from tests.voting.kinds import BANDS, PARTS, RULES
 from tests.voting.recount_kinds import recount
 from voting import totals as checks
 from voting.errors import InvalidRules
-from voting.kinds import CHOSEN_OR_NOT, FOR_AGAINST, KINDS, BallotSpec, Criterion
-from voting.marks import score_marks
+from voting.kinds import CHOSEN_OR_NOT, FOR_AGAINST, KINDS, BallotRuleError, BallotSpec, Criterion
+from voting.marks import mistakes_in, score_marks
 from voting.outcomes import ScoreCount, decide, subject_counts, together, weigh
 from voting.rules import ABSTAIN, INVALID, bases_of, count
 from voting.scoring import Band, decimal_text, fill_last, fill_seats, score_texts
@@ -216,3 +217,43 @@ def test_recorded_choices_and_criteria_must_be_possible():
     assert choices(11, 0, 0) == ["grades+abstain+invalid=returned"]
     sizes = [broken(RULES["criteria"]["ballot"], GRADES, rows=(TotalsRow((8, 2, 0)),) * n) for n in (5, 6)]
     assert sizes == [[checks.WRONG_SHAPE], []]
+
+
+@pytest.mark.parametrize(
+    ("score", "is_held"), [("79.99", False), ("80", True), ("80.01", True), ("89.99", True), ("90", False)]
+)
+def test_a_band_has_its_start_but_its_end_only_at_the_top(score, is_held):
+    assert Band("良", 80, 90).holds(Fraction(score), 100) is is_held
+    assert Band("良", 80, 90).holds(Fraction(score), 90) is (score != "79.99")
+
+
+def scored(*criteria):
+    return VoteRules(grades=(), ballot=BallotSpec(kind="score", criteria=criteria))
+
+
+@pytest.mark.parametrize("past", [-1, 0, 1])
+@pytest.mark.parametrize(
+    "check",
+    [
+        pytest.param(lambda past: VoteRules(grades=tuple("优良中"[: 2 - past])).check(), id="fewest grades"),
+        pytest.param(lambda past: VoteRules(grades=tuple("ABCDEFGHIJK"[: 10 + past])).check(), id="most grades"),
+        pytest.param(lambda past: VoteRules(grades=("好", "差"), k=2 - past).check(), id="smallest group"),
+        pytest.param(lambda past: VoteRules(grades=("好", "差"), remark_chars=300 + past).check(), id="comment"),
+        pytest.param(lambda past: VoteRules(grades=("好", "差")).check(99 + past), id="subjects"),
+        pytest.param(lambda past: scored(Criterion("德", 999 + past)).check(), id="maximum"),
+        pytest.param(lambda past: scored(Criterion("德" * (40 + past), 10)).check(), id="name"),
+        pytest.param(lambda past: scored(*(Criterion(str(n), 10) for n in range(10 + past))).check(), id="criteria"),
+    ],
+)
+def test_a_rule_may_reach_its_limit(check, past):
+    with pytest.raises(InvalidRules) if past > 0 else nullcontext():
+        assert check(past) is None
+
+
+@pytest.mark.parametrize("past", [-1, 0, 1])
+def test_a_score_may_be_the_maximum_and_a_group_the_minimum(past):
+    spec = BallotSpec(kind="score", criteria=(Criterion("得分", 100),))
+    assert len(mistakes_in(spec, score_marks([100 + past]))) == (past > 0)
+    group = counted(VoteRules(grades=(), ballot=spec), [score_marks([90, 80])] * (5 - past))
+    with pytest.raises(BallotRuleError) if past > 0 else nullcontext():
+        assert weigh(spec, {"代表": group}, {"代表": 1}, k=5)[0].score == 90

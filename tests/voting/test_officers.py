@@ -1,6 +1,7 @@
 """Two people for the three actions that matter, found in the hall, with a PIN for one meeting."""
 
 from collections.abc import Callable
+from contextlib import nullcontext
 from dataclasses import replace
 
 import pytest
@@ -8,7 +9,7 @@ import pytest
 from tests.voting.hall import ORGANISER, PIN, Hall
 from voting.actions.certify_poll import certify_poll
 from voting.actions.close_poll import close_poll
-from voting.actions.enrol_officer import enrol_officer, identify_officer, renew_pin
+from voting.actions.enrol_officer import _check_pin, enrol_officer, identify_officer, renew_pin
 from voting.actions.open_poll import open_poll
 from voting.errors import AlreadyEnrolled, BadPin, PinLocked, SecondPersonNeeded, WrongPin, WrongRole
 from voting.models import Officer, PollEvent
@@ -124,3 +125,12 @@ def test_an_officer_of_another_vote_has_no_say(hall: Callable[..., Hall]) -> Non
         open_poll(poll=room.poll, by=other.host, second=room.second())
     with pytest.raises(SecondPersonNeeded):
         open_poll(poll=room.poll, by=room.host, second=other.second())
+
+
+@pytest.mark.parametrize(
+    ("digits", "is_taken"), [(5, False), (6, True), (7, True), (11, True), (12, True), (13, False)]
+)
+def test_a_pin_has_six_to_twelve_digits(digits, is_taken):
+    pin = "4829173650482"[:digits]
+    with nullcontext() if is_taken else pytest.raises(BadPin):
+        assert _check_pin(pin) == pin

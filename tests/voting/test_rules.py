@@ -156,3 +156,9 @@ def test_a_rule_is_read_back_as_it_was_written() -> None:
     for part, odd in (("base", "whatever"), ("steps", [{**rule.as_facts()["steps"][0], "op": "<"}])):
         with pytest.raises(ValueError, match="no such"):
             GradingRule.of({**rule.as_facts(), part: odd})
+
+
+@pytest.mark.parametrize(("absent", "present", "returned"), [(0, 23, 18), (1, 24, 19), (2, 25, 20)])
+def test_who_is_recused_and_absent_is_not_taken_from_those_who_came(absent, present, returned):
+    bases = bases_of(QuestionCount((10, 5), 3, 2), due=31, present=25, recused=2, recused_absent=absent)
+    assert (bases["due"], bases["present"], bases["returned"]) == (29, present, returned)

@@ -63,3 +63,8 @@ def test_each_broken_rule_is_named(totals, rules, broken):
 def test_a_recused_voter_leaves_the_base_as_in_a_poll(row, rules, base, grade):
     [verdict] = grade_totals(sheet(*row), replace(RULES, **rules))
     assert (verdict["base"], verdict["grade"]) == (base, grade)
+
+
+@pytest.mark.parametrize(("fewest", "broken"), [(9, []), (10, []), (11, ["present>=quorum"])])
+def test_exactly_the_minimum_of_people_present_is_enough(fewest, broken):
+    assert [wrong.rule for wrong in check_totals(sheet(), replace(RULES, fewest_present=fewest))] == broken

@@ -49,7 +49,7 @@ def test_an_item_is_escalated_beside_one_whose_plan_is_broken(people: People, ca
     assert f"Plan {plans[0].pk} failed" in caplog.text
 
 
-@pytest.mark.parametrize(("days_late", "escalated"), [(6, 0), (7, 1)])
+@pytest.mark.parametrize(("days_late", "escalated"), [(6, 0), (7, 1), (8, 1)])
 def test_items_are_not_read_during_their_days_of_grace(people: People, days_late: int, escalated: int) -> None:
     about = make_assessment(make_plan(people.town, escalate_after_days=7), people.deputy_mandate)
     for days in (1, days_late):

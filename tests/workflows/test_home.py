@@ -1,7 +1,7 @@
 """Everybody's first page and the year at a glance."""
 
 from collections.abc import Callable, Iterator
-from datetime import timedelta
+from datetime import date, timedelta
 from http import HTTPStatus
 
 import pytest
@@ -248,3 +248,13 @@ def test_the_same_thing_about_several_people_is_one_line(people: People, town_pl
     (line,) = home.later
     assert [name for name, _url in line.links] == ["乙", "丙", "丁"]
     assert not home.folded
+
+
+@pytest.mark.parametrize(
+    ("left", "late", "soon"),
+    [(-1, True, True), (0, False, True), (1, False, True), (6, False, True), (7, False, True), (8, False, False)],
+)
+def test_a_todo_is_near_for_a_week_and_late_after_its_day(left, late, soon):
+    today = date(2026, 11, 20)
+    line = Line(Todo(due_on=today + timedelta(left)), "", "", today)
+    assert (line.late, line.soon) == (late, soon)

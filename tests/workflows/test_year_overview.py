@@ -130,3 +130,11 @@ def test_a_superior_sees_progress_and_what_was_published(
     assert "/subordinates/" not in signed_in(people.insider).get("/").content.decode()
     create_plan(congress=people.neighbour, scheme="town", year=2026, title="未发布的方案", by=people.stranger)
     assert "未发布的方案" not in signed_in(people.superior).get("/subordinates/").content.decode()
+
+
+def test_nobody_is_late_on_the_last_day(town_plan, ours, people, signed_in):
+    for day, late in ((19, 0), (20, 0), (21, 2)):
+        with time_machine.travel(f"2026-11-{day} 09:00+08:00", tick=False):
+            answer = signed_in(people.insider).get(f"/year/{town_plan.code}/")
+        assert answer.context["year"].counts["late"] == late
+        assert ("state late" in answer.text) is bool(late)

@@ -1,5 +1,6 @@
 """An appraisal follows the office's rules, is fair, belongs to a term, and is fixed on fresh points."""
 
+from contextlib import nullcontext
 from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
@@ -18,9 +19,10 @@ from evaluation.appraisal.actions import (
     set_exemption,
     take_ratings,
 )
-from evaluation.appraisal.errors import AppraisalExists, BuiltOn, DeputiesChecking, ObjectionsOpen
+from evaluation.appraisal.errors import AppraisalExists, BuiltOn, CheckTooShort, DeputiesChecking, ObjectionsOpen
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, YearOutcome
 from evaluation.appraisal.queries import deputy_appraisals
+from evaluation.appraisal.rules import is_reason_to_talk
 from evaluation.appraisal.scheme_form import SchemeForm
 from evaluation.appraisal.schemes import presets, raw_presets
 from evaluation.core.errors import ReasonMissing
@@ -231,3 +233,17 @@ def test_reopening_needs_a_reason_and_keeps_what_had_been_final(office):
 def test_an_open_appraisal_of_an_earlier_release_gets_its_term(office):
     stored = Appraisal.objects.create(congress=office.town, year=2025, data=raw_presets()["rongchang"])
     assert finalise(office, stored).term == office.term
+
+
+@pytest.mark.parametrize("later", [-1, 0, 1])
+def test_the_last_day_to_check_is_never_brought_forward(office, later):
+    until = timezone.localdate() + timedelta(days=3)
+    appraisal = ask_to_check(appraisal=begin(office), check_until=until, by=office.insider)
+    until += timedelta(later)
+    with pytest.raises(CheckTooShort) if later < 0 else nullcontext():
+        assert ask_to_check(appraisal=appraisal, check_until=until, by=office.insider).check_until == until
+
+
+def test_two_poor_years_in_a_row_call_for_a_talk():
+    terms = [True], [True, True], [True, True, True], [True, False, True], [False, True, True]
+    assert [is_reason_to_talk(poor, 2) for poor in terms] == [False, True, True, False, True]

@@ -22,6 +22,7 @@ from evaluation.archive.errors import (
     WitnessNeeded,
 )
 from evaluation.archive.models import Destruction, Paper
+from evaluation.archive.retention import RetainedMaterial
 from evaluation.core.errors import ReasonMissing
 from evaluation.plan.models import Assessment
 from evaluation.roster.models import Membership
@@ -110,3 +111,10 @@ def test_what_may_be_destroyed_when(finished: Assessment, people: People, signed
     assert str(gone[6]).startswith("2037-01-01")
     assert gone[9] == "期满"
     assert lines()[RETAINED["plan"]][5] is None
+
+
+@pytest.mark.parametrize(
+    ("today", "is_due"), [(date(2036, 12, 31), False), (date(2037, 1, 1), True), (date(2038, 1, 1), True)]
+)
+def test_destruction_is_offered_from_the_first_day_of_its_year(today, is_due):
+    assert RetainedMaterial(None, None, files=1, first=2037, destroyed=None, today=today).due is is_due

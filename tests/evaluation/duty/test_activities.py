@@ -197,3 +197,9 @@ def test_a_month_shows_its_activities_and_days_off(people: People) -> None:
     for odd in ("2027-13", "0001-01", "9999-12", "x"):
         assert MonthPage(Activity.objects.all(), odd).first == timezone.localdate().replace(day=1)
     assert MonthPage(Activity.objects.all(), "nonsense").first.day == 1
+
+
+@pytest.mark.parametrize(("minutes", "morning", "afternoon"), [(-1, 1, 2), (0, 1, 1), (1, 2, 1)])
+def test_noon_ends_the_morning_and_begins_the_afternoon(minutes, morning, afternoon):
+    noon, hours = datetime(2026, 3, 27, 4, tzinfo=UTC) + timedelta(minutes=minutes), timedelta(hours=3)
+    assert (half_days(noon - hours, noon), half_days(noon, noon + hours)) == (morning, afternoon)

@@ -1,12 +1,19 @@
 """Who came to an activity: from a line of text, a table or the entrance, and after an objection."""
 
+from contextlib import nullcontext
+from datetime import timedelta
+
 import pytest
+import time_machine
+from django.utils import timezone
 
 from documents.tables import Sheet, to_xlsx
 from evaluation.core.asks import asked_of
 from evaluation.core.models import Notice
+from evaluation.core.recording import recording
 from evaluation.core.transitions import who_may
 from evaluation.duty.actions import (
+    answer_invitation,
     import_attendance,
     object_to_attendance,
     record_attendance,
@@ -15,7 +22,7 @@ from evaluation.duty.actions import (
     sign_in,
 )
 from evaluation.duty.attendance_text import Mark
-from evaluation.duty.errors import NotStarted, NotUnderstood
+from evaluation.duty.errors import NotStarted, NotUnderstood, RepliedTooLate
 from evaluation.duty.states import ActivityState, Answer, Presence
 from evaluation.duty.transitions import SIGN_IN
 from evaluation.roster.models import Mandate
@@ -126,3 +133,21 @@ def test_a_deputy_of_another_congress_cannot_be_put_on_the_list(people: People) 
     activity, other = make_activity(people.insider, days=-1), Mandate.objects.get(deputy__congress=people.neighbour)
     record_attendance(activity=activity, marks={other.pk: Mark(Presence.PRESENT)}, rest="", by=people.insider)
     assert not other.attendances.exists()
+
+
+@pytest.mark.parametrize("after", [-1, 0, 1])
+def test_attendance_is_entered_from_the_day_of_the_activity(people, after):
+    activity = make_activity(people.insider, days=2)
+    day = timezone.localdate(activity.begins_at) + timedelta(after)
+    with time_machine.travel(f"{day} 00:01+08:00"), pytest.raises(NotStarted) if after < 0 else nullcontext():
+        record_sentence(activity=activity, line="全部到会", by=people.insider)
+    assert of(activity, "唐小溪").presence == (Presence.UNKNOWN if after < 0 else Presence.PRESENT)
+
+
+@pytest.mark.parametrize("after", [-1, 0, 1])
+def test_leave_is_asked_for_by_the_day_of_the_activity(people, after):
+    activity = make_activity(people.insider, days=-5)
+    clerk = recording(people.insider, on=timezone.localdate(activity.begins_at) + timedelta(after))
+    with pytest.raises(RepliedTooLate) if after > 0 else nullcontext():
+        answer_invitation(attendance=of(activity, "唐小溪"), comes=False, reason="出差", by=clerk)
+    assert of(activity, "唐小溪").leave_reason == ("" if after > 0 else "出差")

@@ -1,7 +1,9 @@
 """Marks that say nothing, late claims, and entries that turn out to be wrong."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
+import pytest
+import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
@@ -10,6 +12,7 @@ from evaluation.core.models import Notice, Todo
 from evaluation.duty.actions import add_record, record_attendance, refuse_record
 from evaluation.duty.attendance_text import ABSENT, Mark
 from evaluation.duty.models import Record
+from evaluation.duty.queries import verified
 from tests.factories import make_activity
 from tests.people import sign_in
 
@@ -47,3 +50,15 @@ def test_the_office_strikes_its_mistake_and_a_leader_cannot(people):
 def test_a_number_of_opinions_is_not_taken_for_a_number_of_receptions(people):
     typed = {"name": "唐小溪", "kind": "station_duty", "title": "接待", "day": timezone.localdate(), "quantity": 5}
     assert list(sign_in(people.insider).post(reverse("add_record"), typed).context["form"].errors) == ["quantity"]
+
+
+@pytest.mark.parametrize(("day", "due"), [(7, date(2026, 4, 8)), (8, date(2026, 4, 8)), (9, date(2026, 4, 16))])
+def test_a_claim_is_late_only_after_the_day_for_checking_its_month(people, day, due):
+    with time_machine.travel(f"2026-04-{day:02} 09:00+08:00"):
+        add(people, people.deputy, days_ago=20)
+    assert Todo.objects.get(kind="duty.check_records").due_on == due
+
+
+def test_a_period_has_its_first_and_last_day(people):
+    days = [add(people, people.insider, days_ago=ago).day for ago in (4, 3, 2, 1, 0)]
+    assert sorted(fact.day for fact in verified(people.town, days[1], days[3])) == days[1:4]

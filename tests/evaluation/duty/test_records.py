@@ -119,6 +119,8 @@ def test_a_thumb_that_presses_twice_makes_one_entry(people: People) -> None:
 def test_what_is_still_to_come_is_not_on_record(people: People) -> None:
     with pytest.raises(DayAhead):
         claim(people, day=timezone.localdate() + timedelta(days=1))
+    for day in (timezone.localdate(), timezone.localdate() - timedelta(days=1)):
+        assert claim(people, day=day).day == day
 
 
 def test_a_photograph_is_kept_small_and_a_false_one_refuses_the_whole_entry(people: People) -> None:

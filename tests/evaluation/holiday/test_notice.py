@@ -1,5 +1,6 @@
 """Reading notices. Those of past years are held against chinesecalendar."""
 
+from contextlib import nullcontext
 from datetime import date, timedelta
 
 import pytest
@@ -76,3 +77,17 @@ def test_what_was_not_understood_is_named_and_not_used() -> None:
 def test_a_text_that_contradicts_the_calendar_is_refused(text, refusal) -> None:
     with pytest.raises(refusal):
         read_notice(text, 2026)
+
+
+@pytest.mark.parametrize("days", [19, 20, 21])
+def test_one_holiday_has_at_most_twenty_days(days):
+    with pytest.raises(errors.NoSuchDay) if days > 20 else nullcontext():
+        assert len(read_notice(f"春节：2月1日至{days}日放假。", 2027).arrangement.days_off) == days
+
+
+@pytest.mark.parametrize("first", [23, 24, 25])
+def test_new_year_reaches_back_to_24_december(first):
+    with pytest.raises(errors.NoSuchDay) if first < 24 else nullcontext():
+        assert min(read_notice(f"元旦：12月{first}日至1月1日放假。", 2027).arrangement.days_off) == date(
+            2026, 12, first
+        )

@@ -3,11 +3,13 @@
 from collections.abc import Callable
 from datetime import timedelta
 
+import pytest
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.meeting.actions import call_vote, set_hall_address, turn_wall
+from evaluation.meeting.actions.prepare import missing_for
 from evaluation.meeting.presenters.checklist import HALL, PAPERS, PEOPLE, REPORTS, SLIPS, checklist_of
 from evaluation.report.models import DutyReport
 from evaluation.report.states import ReportState
@@ -62,3 +64,11 @@ def test_the_host_sees_whose_result_stands_on_the_wall(hall: Make, people: Peopl
     page = signed_in(people.insider).get(reverse("run_sheet", args=[here.meeting.code])).content.decode()
     assert f'<div class="now"><dt>{here.place(2).deputy.distinct_name}</dt>' in page
     assert page.count('<div class="now">') == 1
+
+
+@pytest.mark.parametrize("voters", [4, 5, 6])
+def test_a_secret_vote_needs_five_voters(hall, voters):
+    here = hall().prepare()
+    kept = here.meeting.attendees.filter(votes=True).values_list("pk", flat=True)[:voters]
+    here.meeting.attendees.exclude(pk__in=list(kept)).update(votes=False)
+    assert len(missing_for(here.fresh())) == (voters < 5)

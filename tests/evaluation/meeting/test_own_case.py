@@ -128,10 +128,12 @@ def test_an_only_organiser_on_the_agenda_learns_who_can_go_on(hall: Make, signed
     assert "请先给一位同事开设经办人身份" in page
 
 
-def test_a_telephone_number_tells_namesakes_apart(hall: Make) -> None:
+def test_a_telephone_number_tells_namesakes_apart(hall: Make, signed_in: SignedIn) -> None:
     here = hall("county")
     user = here.people.insider.user
     user.name, user.phone = "苏映荷", "13700000000"  # the deputy's is another
     user.save()
     set_agenda(meeting=here.meeting, assessments=here.assessments, by=here.people.insider)
-    set_agenda(meeting=here.meeting, assessments=here.assessments[:1], by=here.people.insider)
+    assert "您是本次会议的测评对象" not in signed_in(here.people.insider).get(address("meeting", here)).text
+    agenda = set_agenda(meeting=here.meeting, assessments=here.assessments[:1], by=here.people.insider)
+    assert [item.assessment for item in agenda] == [here.assessments[0]]

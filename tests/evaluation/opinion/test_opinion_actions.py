@@ -1,3 +1,4 @@
+from contextlib import nullcontext
 from datetime import date, timedelta
 
 import pytest
@@ -17,6 +18,7 @@ from evaluation.opinion.actions import (
     post_opinion,
     set_aside_opinion,
 )
+from evaluation.opinion.checks import clean_text
 from evaluation.opinion.errors import (
     ChannelNotInPlan,
     EmptyText,
@@ -229,3 +231,17 @@ def test_who_sees_opinions(assessment: Assessment, people: People) -> None:
     }
     assert collectable(people.collector).get() == assessment
     assert not collectable(people.other_leader).exists()
+
+
+@pytest.mark.parametrize("days", [364, 365, 366])
+def test_a_private_code_works_on_its_last_day(poster, assessment, system, days):
+    posted = post_opinion(poster=poster, assessment=assessment, text="希望多到村里来", by=system)
+    Opinion.objects.update(made_on=timezone.localdate() - timedelta(days))
+    with pytest.raises(UnknownCode) if days > 365 else nullcontext():
+        assert look_up(posted.private_code) == posted.opinion
+
+
+@pytest.mark.parametrize("length", [1999, 2000, 2001])
+def test_an_opinion_may_have_2000_characters(length):
+    with pytest.raises(TooLong) if length > 2000 else nullcontext():
+        assert len(clean_text("字" * length)) == length

@@ -44,6 +44,8 @@ def test_an_office_that_needs_no_approval_says_so(draft: Plan, people: People) -
 def test_an_approval_of_tomorrow_is_refused(draft: Plan, people: People) -> None:
     with pytest.raises(NotDecidedYet):
         record_approval(plan=draft, body=BODY, decided_on=timezone.localdate() + timedelta(1), by=people.insider)
+    for day in (timezone.localdate() - timedelta(1), timezone.localdate()):
+        assert record_approval(plan=draft, body=BODY, decided_on=day, by=people.insider).decided_on == day
 
 
 def test_the_papers_say_how_the_plan_stands(draft: Plan, people: People) -> None:

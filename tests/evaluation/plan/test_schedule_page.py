@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from datetime import date, timedelta
 
+import pytest
 from django.test import Client
 from django.utils import timezone
 from hypothesis import given
@@ -78,3 +79,8 @@ def test_who_is_proposed_is_ticked_with_the_reason(people: People, signed_in: Si
     page = signed_in(people.insider).get(f"/plans/{draft.code}/deputies/").content.decode()
     assert "已按方案的覆盖要求勾选今年应当述职的代表" in page
     assert "本届未述职" in page
+
+
+@pytest.mark.parametrize("left", [-1, 0, 1])
+def test_a_stage_is_not_over_on_its_last_day(left):
+    assert bool(reschedule({"drafting": (TODAY - timedelta(9), TODAY + timedelta(left))}, TODAY)) is (left < 0)

@@ -95,3 +95,16 @@ def test_whatever_was_done_the_limits_hold_and_every_point_has_its_entry(data: s
         assert heading.cap is None or reached <= heading.cap
         assert heading.floor is None or reached >= heading.floor
     assert all(award.limited_by or award.points == award.claimed for award in score.awards)
+
+
+@pytest.mark.parametrize(("done", "per_missing", "points"), [(3, 0, 0), (3, 4, 6), (4, 0, 10), (5, 0, 12)])
+def test_a_target_is_met_by_exactly_its_number(done, per_missing, points):
+    line = Line("visit", "走访", Decimal(10), expected=4, per_extra=Decimal(2), per_missing=Decimal(per_missing))
+    assert line.value(Decimal(done)) == points
+
+
+@pytest.mark.parametrize(("done", "is_asked"), [(1, True), (2, False), (3, False)])
+def test_a_talk_is_asked_for_below_the_least_number(done, is_asked):
+    line = Line("visit", "走访", Decimal(1), least=2)
+    entries = [Entry("visit", NEW_YEAR + timedelta(days)) for days in range(done)]
+    assert bool(count(table(line), entries).talk) is is_asked

@@ -1,9 +1,11 @@
 """Every deputy checks the own line before a quarter is published; the sheet then stays as it is."""
 
+from contextlib import nullcontext
 from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
+import time_machine
 from django.utils import timezone
 
 from evaluation.core.models import Job, Notice, Todo
@@ -17,10 +19,11 @@ from evaluation.points.actions import (
 )
 from evaluation.points.errors import NoTable, QuarterNotOver, QuarterPublished, QuarterShown, StillChecking
 from evaluation.points.ledger import count_year
-from evaluation.points.models import Entry, PointsTable, Quarter
+from evaluation.points.models import Entry, PointsTable, Quarter, YearScore
 from evaluation.points.papers import points_sheet
 from evaluation.points.queries import lines_of, quarters_visible_to
 from evaluation.points.schemes import presets
+from evaluation.roster.models import Mandate
 from tests.people import People
 
 YEAR = 2025  # is over on every day of a test
@@ -97,3 +100,25 @@ def test_an_office_may_choose_ranks_and_who_has_the_same_shares_one(quarter: Qua
     assert [line.rank for line in lines] == [1, 2, 2, 2]
     assert lines[0].mandate == people.deputy_mandate
     assert points_sheet(lines[0].quarter).rows[0].band == "第1名"
+
+
+@pytest.mark.parametrize(("day", "is_over"), [("06-29", False), ("06-30", False), ("07-01", True)])
+def test_a_quarter_is_over_after_its_last_day(quarter, people, day, is_over):
+    with time_machine.travel(f"{YEAR}-{day} 09:00+08:00"), nullcontext() if is_over else pytest.raises(QuarterNotOver):
+        assert show(people, 2).number == 2
+
+
+@pytest.mark.parametrize("after", [-1, 0, 1])
+def test_deputies_have_all_of_the_last_day_to_check(quarter, people, after):
+    day = quarter.check_until + timedelta(after)
+    with time_machine.travel(f"{day} 09:00+08:00"), nullcontext() if after > 0 else pytest.raises(StillChecking):
+        assert ask_to_publish(quarter=quarter, by=people.insider).kind == "points.publish"
+
+
+@pytest.mark.parametrize(("began", "has_band"), [((6, 30), True), ((7, 1), True), ((7, 2), False)])
+def test_a_band_needs_six_months_of_service(quarter, people, began, has_band):
+    Mandate.objects.filter(pk=people.deputy_mandate.pk).update(started_on=date(YEAR, *began))
+    count_year(people.town, YEAR)
+    last = publish_quarter(quarter=show(people, 4), by=people.insider)
+    assert bool(YearScore.objects.get(mandate=people.deputy_mandate, year=YEAR).band) is has_band
+    assert bool(last.lines.get(mandate=people.deputy_mandate).band) is has_band

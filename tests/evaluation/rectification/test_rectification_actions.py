@@ -1,4 +1,4 @@
-from datetime import date
+from datetime import date, timedelta
 from io import BytesIO
 from typing import Any
 
@@ -22,6 +22,7 @@ from evaluation.rectification.actions import (
     return_item,
     sign_off_item,
 )
+from evaluation.rectification.days import early_deadline
 from evaluation.rectification.errors import BadEvidence, DayPassed, NotNow, NotRectified, WordsNeeded
 from evaluation.rectification.models import Item
 from evaluation.rectification.presenters import ItemPage, history_of
@@ -34,7 +35,7 @@ from evaluation.rectification.states import ItemState
 from evaluation.roster.errors import NotAllowed, NotYourself
 from evaluation.roster.queries import system_membership
 from tests.factories import make_assessment, make_plan
-from tests.people import People
+from tests.people import People, sign_in
 from workflows.jobs.runners.expiry import escalate_overdue
 
 DUE = date(2026, 12, 10)
@@ -262,3 +263,17 @@ def test_a_photo_of_evidence_loses_its_position_even_if_it_was_stored_with_one(i
     stored.file.save("older.jpg", ContentFile(taken.getvalue()))
     download = signed_in(people.deputy).get(reverse("evidence", args=[item.code, stored.pk]))
     assert not Image.open(BytesIO(download.getvalue())).getexif()
+
+
+@pytest.mark.parametrize("after", [-1, 0, 1])
+def test_only_a_deadline_before_its_measure_is_questioned(after):
+    assert len(list(early_deadline(DUE + timedelta(after), DUE))) == (after < 0)
+
+
+def test_page_and_list_call_an_item_overdue_after_its_day(item, people, settings):
+    settings.PASSWORD_MAX_AGE_DAYS = 0
+    item = planned(item, people)
+    for after in (-1, 0, 1):
+        with time_machine.travel(f"{DUE + timedelta(after)} 09:00+08:00"):
+            listed = sign_in(people.insider).get("/rectification/?show=overdue").context["table"].data
+            assert (ItemPage(item, people.insider).late, len(listed)) == (after > 0, after > 0)

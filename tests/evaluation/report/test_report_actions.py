@@ -92,7 +92,8 @@ def test_the_lower_reading_decides(report: DutyReport, people: People) -> None:
 def test_no_limit_in_the_plan_means_no_limit(people: People) -> None:
     plan = make_plan(people.town)
     report = open_report(assessment=make_assessment(plan, people.deputy_mandate), by=people.insider)
-    submit_report(report=written(report, people, "字" * 5000), by=people.deputy)
+    report = submit_report(report=written(report, people, "字" * 5000), by=people.deputy)
+    assert (report.state, ReportVersion.objects.get().text) == (ReportState.SUBMITTED, "字" * 5000)
 
 
 def test_an_empty_report_is_not_handed_in(report: DutyReport, people: People) -> None:
@@ -151,11 +152,13 @@ def test_an_accepted_report_can_be_returned_on_the_record(report: DutyReport, pe
 
 def test_an_extension_is_later_and_has_a_reason(report: DutyReport, people: People) -> None:
     with pytest.raises(NotAnExtension):
+        extend_report(report=report, due_on=date(2026, 11, 19), reason="住院", by=people.colleague)
+    with pytest.raises(NotAnExtension):
         extend_report(report=report, due_on=date(2026, 11, 20), reason="住院", by=people.colleague)
     with pytest.raises(NotAnExtension):
         extend_report(report=report, due_on=date(2026, 11, 25), reason=" ", by=people.colleague)
-    report = extend_report(report=report, due_on=date(2026, 11, 25), reason="住院", by=people.colleague)
-    assert report.due_on == date(2026, 11, 25)
+    report = extend_report(report=report, due_on=date(2026, 11, 21), reason="住院", by=people.colleague)
+    assert report.due_on == date(2026, 11, 21)
     report = accept_report(report=submit_report(report=written(report, people), by=people.deputy), by=people.insider)
     with pytest.raises(NotNow):
         extend_report(report=report, due_on=date(2026, 12, 1), reason="x", by=people.colleague)

@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+import time_machine
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
@@ -17,6 +18,7 @@ from evaluation.result.errors import LateObjection, WrongState
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.papers import feedback_letter, objection_answer
 from evaluation.result.queries import last_day_to_object, objection_due
+from evaluation.result.todos import is_final
 from tests.factories import make_assessment, make_plan, make_result
 
 
@@ -130,3 +132,10 @@ def test_entries_for_the_wrong_deputy_are_taken_back_step_by_step(result, people
     assert not Recording.objects.filter(withdrawn_at=None).exists()
     raise_objection(result=told(result, people, 0), text="本人提出", by=people.deputy)
     assert clerk.post(url("take_back_objection", result)).status_code == 409
+
+
+@pytest.mark.parametrize("after", [-1, 0, 1])
+def test_silence_makes_a_result_final_after_the_last_day(result, people, after):
+    result = told(result, people, 40)
+    with time_machine.travel(f"{last_day_to_object(result) + timedelta(after)} 09:00+08:00"):
+        assert is_final(result, result.assessment) is (after > 0)

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from datetime import timedelta
+from types import SimpleNamespace
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -23,6 +24,7 @@ from evaluation.result.actions import acknowledge_result, announce_results, rais
 from evaluation.result.models import Result
 from evaluation.result.papers import result_sheet, tally_sheet
 from evaluation.result.queries import last_day_to_object, meeting_of, results_of
+from evaluation.result.signed_sheet import _in_days
 from evaluation.result.tally_actions import correct_tally, record_held_meeting, record_tally, sheet_of
 from evaluation.result.tally_errors import AlreadyRecorded, CannotLeaveOut, RatedElsewhere, SheetRefused, VoteWasOpened
 from evaluation.roster.actions import end_mandate
@@ -268,3 +270,21 @@ def test_a_resignation_entered_first_does_not_keep_an_earlier_meeting_from_being
     record_held_meeting(plan=plan, sheet=signed_sheet(trio, held_on=days_ago(4)), by=people.insider)
     follow_seats()
     assert Result.objects.get(assessment__mandate=mandate).assessment.participation == "active"
+
+
+@pytest.mark.parametrize(
+    ("held", "told", "wrong"),
+    [
+        (-1, -1, []),
+        (0, 0, []),
+        (-1, 0, []),
+        (1, None, ["held_on"]),
+        (-1, 1, ["notified_on"]),
+        (-1, -2, ["notified_on"]),
+    ],
+)
+def test_deputies_are_told_between_the_meeting_and_today(people, held, told, wrong):
+    today = timezone.localdate()
+    notified_on = None if told is None else today + timedelta(told)
+    days = SimpleNamespace(held_on=today + timedelta(held), notified_on=notified_on, announced_at_meeting=False)
+    assert [mistake.field for mistake in _in_days(days, make_plan(people.town, year=2025))] == wrong

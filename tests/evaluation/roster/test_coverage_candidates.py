@@ -2,6 +2,8 @@
 
 from datetime import date
 
+import pytest
+
 from evaluation.roster.actions import grant_leave, import_roster
 from evaluation.roster.coverage import propose
 from evaluation.roster.models import Term
@@ -70,3 +72,11 @@ def test_who_was_elected_later_begins_later(people: People) -> None:
 def test_a_term_begun_in_winter_reports_from_the_next_year(people: People) -> None:
     assert report_years(Term(started_on=date(2016, 12, 1))) == (2017, 2021)
     assert report_years(Term(started_on=date(2017, 1, 10))) == (2017, 2021)
+
+
+@pytest.mark.parametrize(("elected", "first"), [((5, 31), 2026), ((6, 30), 2026), ((7, 1), 2027)])
+def test_who_is_elected_after_june_first_reports_next_year(people, elected, first):
+    people.deputy_mandate.started_on = date(2026, *elected)
+    people.deputy_mandate.save()
+    years = {each.key: each.first_year for each in coverage_candidates(people.term, on=date(2026, 11, 25))}
+    assert years[people.deputy_mandate.pk] == first

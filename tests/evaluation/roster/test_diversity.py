@@ -1,5 +1,6 @@
 """Voter representatives chosen broadly."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -45,3 +46,11 @@ def test_so_many_are_chosen_and_nobody_twice(voters: list[Voter], count: int) ->
     villages = {voter.village for voter in voters}
     if len(chosen) >= 2 * len(villages):
         assert {voter.village for voter in voters if voter.key in chosen} == villages
+
+
+@pytest.mark.parametrize(
+    ("age", "younger", "older"),
+    [(35, "under_35", "35_to_44"), (45, "35_to_44", "45_to_59"), (60, "45_to_59", "60_and_over")],
+)
+def test_a_band_begins_in_the_year_of_the_birthday(age, younger, older):
+    assert [age_band("1980-06", 1980 + age + years) for years in (-1, 0, 1)] == [younger, older, older]

@@ -6,9 +6,10 @@ from itertools import pairwise
 
 import pytest
 import time_machine
-from django.test import Client
+from django.test import Client, RequestFactory
 from django.utils import timezone
 
+from evaluation.roster.middleware import must_change_password
 from evaluation.roster.models import Membership
 from tests.people import PASSWORD, People
 
@@ -138,3 +139,21 @@ def test_the_last_five_passwords_are_refused(people: People, signed_in: SignedIn
         assert change(old, new) == 302
     assert change(passwords[-1], passwords[1]) == 422, "five changes ago"
     assert change(passwords[-1], passwords[0]) == 302, "six changes ago"
+
+
+@pytest.mark.parametrize("seconds", [-1, 0, 1])
+def test_a_password_lasts_90_whole_days(people, seconds):
+    user, request = people.insider.user, RequestFactory().get("/")
+    request.session, user.password_changed_at = {}, timezone.now().replace(microsecond=0)
+    with time_machine.travel(user.password_changed_at + timedelta(90, seconds), tick=False):
+        assert must_change_password(request, user) is (seconds > 0)
+
+
+@pytest.mark.parametrize("seconds", [-1, 0, 1])
+def test_a_session_outlasts_30_whole_minutes(people, signed_in, seconds):
+    start = timezone.now().replace(microsecond=0)
+    with time_machine.travel(start, tick=False) as clock:
+        client = signed_in(people.insider)
+        client.get("/password/")
+        clock.shift(timedelta(minutes=30, seconds=seconds))
+        assert client.get("/password/").status_code == (302 if seconds > 0 else 200)

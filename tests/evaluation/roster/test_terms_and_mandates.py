@@ -1,6 +1,7 @@
 """Terms, mandates and the facts of a person."""
 
-from datetime import date
+from contextlib import nullcontext
+from datetime import date, timedelta
 
 import pytest
 
@@ -192,3 +193,14 @@ def test_a_mandate_ended_by_mistake_runs_again(people: People) -> None:
     close_term(term=people.term, ended_on=date(2026, 12, 1), by=people.insider)
     with pytest.raises(TermClosed):
         resume_mandate(mandate=mandate, by=people.insider)
+
+
+@pytest.mark.parametrize("after", [-1, 0, 1])
+def test_a_mandate_may_end_on_its_first_day_and_a_term_on_its_second(people, after):
+    mandate = people.deputy_mandate
+    day = (mandate.started_on or people.term.started_on) + timedelta(after)
+    with pytest.raises(TermBackwards) if after < 0 else nullcontext():
+        assert end_mandate(mandate=mandate, ended_on=day, reason="辞职", by=people.insider).ended_on == day
+    day = people.term.started_on + timedelta(after)
+    with pytest.raises(TermBackwards) if after < 1 else nullcontext():
+        assert close_term(term=people.term, ended_on=day, by=people.insider).ended_on == day

@@ -202,3 +202,14 @@ def test_a_paper_in_the_offices_own_template_is_printed_from_its_own_file(clerk,
     meeting = hold(clerk)
     assert page_of(clerk, meeting).apart == "会议议程"
     assert "述职顺序" not in pack(clerk, meeting)
+
+
+@pytest.mark.parametrize(("voters", "is_refused"), [(4, True), (5, False), (1000, False), (1001, True)])
+def test_five_to_a_thousand_may_vote(clerk, voters, is_refused):
+    page = clerk.post(reverse("hold_meeting"), answers(voters=voters, title=""))
+    assert ("voters" in page.context["form"].errors) is is_refused
+
+
+@pytest.mark.parametrize(("ahead", "status"), [(-1, 422), (0, 302), (366, 302), (367, 422)])
+def test_a_day_that_is_past_or_over_a_year_away_is_questioned(clerk, ahead, status):
+    assert clerk.post(reverse("hold_meeting"), answers(day=day(ahead))).status_code == status

@@ -1,6 +1,7 @@
 """What a voter says at a station, until the voter says that it is solved."""
 
 from collections.abc import Callable
+from contextlib import nullcontext
 from pathlib import Path
 from typing import Any
 
@@ -184,3 +185,13 @@ def test_a_concern_is_found_by_its_words_and_its_number(
     heard(station, people.insider)
     table = signed_in(people.insider).get(reverse("concerns"), {"q": typed}).context["table"]
     assert len(table.rows) == found
+
+
+@pytest.mark.parametrize("earlier", [LOOK_TWICE - 1, LOOK_TWICE, LOOK_TWICE + 1, TOO_MANY - 1, TOO_MANY, TOO_MANY + 1])
+def test_a_flood_begins_exactly_at_its_limits(people, station, earlier):
+    first = heard(station, people.insider, sender="a" * 16).concern
+    for number in range(50, 49 + earlier):
+        Concern(**_copy(first, number)).save()
+    with pytest.raises(TooMany) if earlier >= TOO_MANY else nullcontext():
+        doubt = heard(station, people.insider, "又一件事", sender="a" * 16).concern.doubt
+        assert doubt == ("flood" if earlier >= LOOK_TWICE else "")

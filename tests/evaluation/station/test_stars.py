@@ -30,7 +30,8 @@ def test_the_scheme_has_a_hundred_points() -> None:
     everything = {line.code: Share(2, 1) for line in lines}
     assert total_of(everything, [line.code for line in lines]) == 100
     assert total_of({}, []) == 0
-    assert [stars_of(total) for total in (69.9, 70, 89.9, 90)] == [0, 3, 4, 5]
+    assert [stars_of(total) for total in (69.9, 70, 70.1, 79.9, 80, 80.1)] == [0, 3, 3, 3, 4, 4]
+    assert [stars_of(total) for total in (89.9, 90, 90.1)] == [4, 5, 5]
 
 
 @pytest.fixture

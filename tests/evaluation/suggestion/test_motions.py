@@ -50,6 +50,11 @@ def test_a_motion_needs_the_signatures_that_the_law_asks(people: People) -> None
         actions.submit(suggestion=signed_motion(people, 4), by=people.deputy)
 
 
+@pytest.mark.parametrize("signers", [5, 6])
+def test_a_motion_with_the_legal_minimum_is_taken(people, signers):
+    assert actions.submit(suggestion=signed_motion(people, signers), by=people.deputy).state == "submitted"
+
+
 def test_a_delegation_raises_one_where_the_rules_of_the_place_allow_it(people: People) -> None:
     motion = make_suggestion(people.deputy, kind=Kind.MOTION, delegation=people.first_group)
     assert Todo.objects.get(subject_id=motion.pk).group_id == people.first_group.pk

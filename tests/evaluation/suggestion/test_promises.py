@@ -1,6 +1,7 @@
 """Promises are history, deadlines have one rule, and no linked case is stranded."""
 
 from collections import Counter
+from contextlib import nullcontext
 from datetime import date, timedelta
 from importlib import import_module
 from itertools import product
@@ -22,20 +23,22 @@ from evaluation.core.recording import recording
 from evaluation.station import actions as station
 from evaluation.station import queries as station_queries
 from evaluation.station.models import StationYear
+from evaluation.station.presenters import ConcernPage
 from evaluation.station.rated import shares_of
 from evaluation.station.rules import Rules as StationRules
 from evaluation.suggestion import actions
+from evaluation.suggestion.actions.days import check_ahead
 from evaluation.suggestion.deadlines import due_on
-from evaluation.suggestion.errors import NotLater, PromiseNotDue
+from evaluation.suggestion.errors import DayPast, NotLater, PromiseNotDue, TooLateToReturn
 from evaluation.suggestion.figures import Figures
 from evaluation.suggestion.models import Reply, Signer, Suggestion
-from evaluation.suggestion.papers import handling_report, suggestion_reply
-from evaluation.suggestion.presenters import public_history
+from evaluation.suggestion.papers import handling_report, suggestion_reminder, suggestion_reply
+from evaluation.suggestion.presenters import SuggestionPage, public_history
 from evaluation.suggestion.queries import rules_of
 from evaluation.suggestion.rules import AnswerClass
 from evaluation.suggestion.schemes import presets
 from evaluation.suggestion.unit_figures import unit_figures
-from tests.factories import hand_over, make_department, make_station, make_suggestion
+from tests.factories import department_of, hand_over, make_department, make_station, make_suggestion
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in
 
@@ -353,3 +356,37 @@ def test_the_upgrade_restores_what_earlier_releases_did_not_keep(people, roads):
     concern.refresh_from_db()
     assert (concern.state, concern.clock_from) == ("heard", timezone.localdate())
     assert StationYear.objects.values_list("handled", "in_time", "taken_up").get() == (0, 0, 0)
+
+
+@pytest.mark.parametrize("day", [10, 11, 12])
+def test_a_unit_returns_a_suggestion_until_the_last_day(people, roads, day):
+    actions.set_rules(congress=people.town, by=people.insider, rules=presets()["shanghai"])
+    suggestion = actions.accept(suggestion=submitted(people.deputy), series="闭会期间", number=1, by=people.insider)
+    actions.hand_over(suggestion=suggestion, lead=department_of(roads), by=people.insider)
+    with on(date(2026, 3, day)), pytest.raises(TooLateToReturn) if day > 11 else nullcontext():
+        assert actions.give_back(suggestion=suggestion, by=roads, reason="不属本局职责").state == "numbered"
+
+
+def test_letter_page_and_list_call_a_reply_late_after_its_last_day(people, roads, settings):
+    settings.PASSWORD_MAX_AGE_DAYS = 0
+    suggestion = handled(people, roads)
+    for after in (-1, 0, 1):
+        with on(deadline(suggestion) + after * DAY):
+            assert suggestion_reminder(suggestion).is_late is (after > 0)
+            assert SuggestionPage(suggestion, people.insider).is_late is (after > 0)
+            assert ('class="state late"' in sign_in(people.insider).get("/suggestions/?show=open").text) is (after > 0)
+
+
+def test_a_day_that_is_named_may_be_today_but_not_yesterday(people):
+    assert [check_ahead(day, people.insider) for day in (START, START + DAY)] == [None, None]
+    with pytest.raises(DayPast):
+        check_ahead(START - DAY, people.insider)
+
+
+def test_page_and_list_call_a_concern_late_after_its_last_day(people, settings):
+    settings.PASSWORD_MAX_AGE_DAYS = 0
+    concern = station.hear(station=make_station(people.insider), by=people.insider, text="路灯不亮").concern
+    for after in (-1, 0, 1):
+        with on(date(2026, 3, 5) + after * DAY):
+            assert (ConcernPage(concern, people.insider).mark == "late") is (after > 0)
+            assert ('class="state late"' in sign_in(people.insider).get("/concerns/").text) is (after > 0)

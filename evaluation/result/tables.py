@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from django.utils.html import format_html
@@ -63,7 +62,7 @@ def figures_of(result: Result) -> list[list[Value]]:
     if named := named_standings([result]):
         table = counts_table(named)
         cells = (pair for row in table.rows for pair in zip(table.columns, row.cells, strict=True))
-        listed = [*cells, (gettext("Vote result"), result.summary), *totals_of(result)]
+        listed: list[tuple[str, str | int]] = [*cells, (gettext("Vote result"), result.summary), *totals_of(result)]
         return [[label, as_number(figure), None] for label, figure in listed]
     lines: list[list[Value]] = [[grade, count, percent_of(share)] for grade, count, share in Row(result).cells]
     others = [(gettext("abstentions"), result.abstained), (gettext("invalid rows"), result.invalid_rows)]
@@ -110,7 +109,7 @@ def as_number(figure: str | int) -> Value:
     """A printed figure for Excel."""
     if isinstance(figure, int) or not figure.replace(".", "", 1).isdecimal():
         return figure
-    return Decimal(figure) if "." in figure else int(figure)
+    return float(figure) if "." in figure else int(figure)
 
 
 class FigureColumn(NumberColumn):

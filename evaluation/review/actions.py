@@ -1,7 +1,9 @@
 """Starting a review, recording its steps, and setting up a further rating."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date, datetime
+from typing import Any
 
 from django.utils import timezone
 
@@ -20,7 +22,7 @@ from evaluation.plan.actions.bare_names import TypedName
 from evaluation.plan.actions.choose_subjects import list_subjects
 from evaluation.plan.errors import UnknownScheme
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import assessments
+from evaluation.plan.queries import assessments, rules_of
 from evaluation.plan.schemes import review_presets
 from evaluation.result.poor import told_result
 from evaluation.result.queries import meeting_of
@@ -114,6 +116,7 @@ def rate_again(
         congress=plan.congress, title=title, day=day, subjects=plan.subjects, by=by
     )
     again.parameters, again.copied_from = plan.parameters | {"approved_by": again.parameters["approved_by"]}, plan
+    again.parameters |= _without_places(plan, len(chosen))
     again.save(update_fields=["parameters", "copied_from"])
     listed = list_subjects(again, [TypedName(about.name, about.post) for about in chosen])
     for about, first in zip(listed, chosen, strict=True):
@@ -126,6 +129,15 @@ def rate_again(
     meeting_actions.set_agenda(meeting=meeting, assessments=listed, by=by)
     _invite(meeting, failed[0].last, by)
     return meeting
+
+
+def _without_places(plan: Plan, subjects: int) -> dict[str, Any]:
+    """First and last places compare all subjects, so they say nothing among the few who are rated again."""
+    spec = rules_of(plan).ballot
+    if spec.is_plain or spec.kind == "choose":
+        return {}
+    spec = replace(spec, seats=0, last=0, choices=0, void_all_same=spec.void_all_same and subjects > 1)
+    return {"ballot": plan.parameters["ballot"] | {"value": spec.as_json()}}
 
 
 def _title(plan: Plan, failed: Sequence[Ratings]) -> str:

@@ -1,11 +1,16 @@
 """Published schemes from the meeting's page to its papers, counted by hand. Unpublished figures are made up."""
 
+from dataclasses import replace
+
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
+from django.utils import timezone
 
+from documents.layout.word_file import build_word_file
 from documents.papers import render
 from evaluation.archive.data_tables import results_table
+from evaluation.archive.models import OwnTemplate
 from evaluation.archive.papers import presidium_report
 from evaluation.meeting.recorded import tally_of
 from evaluation.plan.actions import revise_meeting_plan
@@ -14,9 +19,14 @@ from evaluation.result.models import Result
 from evaluation.result.papers import feedback_letter
 from evaluation.result.poor import is_poor_result
 from evaluation.result.queries import results_of
+from evaluation.result.tally_actions import record_held_meeting
+from evaluation.review.actions import rate_again
 from tests.evaluation.ballots.counted import add_vote, codes, hold_with, names, page_text, record, refused, standings
+from tests.evaluation.review.reviews import announced, running_review
 from tests.evaluation.single.typed import confirming, day, pack, paper
 from tests.golden.reading_back import lines_of
+from voting.kinds import BallotSpec, Criterion
+from voting.outcomes import ScoreCount
 
 
 def correct(clerk, meeting, **changed):
@@ -170,3 +180,30 @@ def test_criteria_are_typed_line_by_line_or_ballot_by_ballot(clerk, overall):
     assert placed.grade == ("基本满意" if overall else "")
     assert "测评项目" in paper(clerk, meeting, "tally_sheet")
     assert "能：满意0票、基本满意1票、不满意3票、无效1票" in paper(clerk, meeting, "meeting_record")
+
+
+def test_a_unit_in_the_last_place_is_rated_again_without_places(clerk, people):
+    plan = running_review(people.insider, days=3)
+    spec = BallotSpec(kind="score", criteria=(Criterion("履职", 10),), last=1, void_all_same=True)
+    for key, value in (("ballot", spec.as_json()), ("grading", {}), ("warnings", [])):
+        plan.parameters[key] = {"value": value, "source": "local", "basis": ""}
+    plan.save()
+    sheet = announced(plan.assessments.all(), 17, days=3)
+    cast = sheet.totals.returned - sheet.totals.invalid
+    scores = tuple(ScoreCount(cast, (cast * mean,), invalid=sheet.totals.invalid) for mean in (9, 5))
+    record_held_meeting(
+        plan=plan, sheet=replace(sheet, totals=replace(sheet.totals, rows=(), scores=scores)), by=people.insider
+    )
+    assert "得分5.00分" in page_text(clerk, "review", plan.code)
+    last = plan.assessments.order_by("order").last()
+    again = rate_again(plan=plan, subjects=[last], starts_at=timezone.now(), place="会议室", by=people.insider)
+    assert rules_of(again.plan).ballot == replace(spec, last=0, void_all_same=False)
+
+
+def test_an_own_template_for_one_grade_is_passed_over(clerk, people):
+    wording = "@ballot\n# 本镇测评票\n{{#述职代表}}{{姓名}}{{等次列举}}{{/述职代表}}\n"
+    OwnTemplate.objects.create(
+        congress=people.town, kind="ballot", file=build_word_file(wording), uploaded_by=people.insider
+    )
+    assert "本镇测评票" in paper(clerk, hold_with(clerk, "", 2), "ballot")
+    assert "□基本满意" in paper(clerk, hold_with(clerk, "five_criteria", 2), "ballot")

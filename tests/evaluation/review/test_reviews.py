@@ -217,3 +217,11 @@ def test_a_single_meeting_speaks_of_its_own_subjects(insider, signed_in, subject
     texts += [line for entry in entries(plan) for line in lines_of(render(entry.facts()))]
     assert about_deputies("\n".join(texts), never) == []
     assert any(said in text for text in texts)
+
+
+def test_a_letter_is_not_dated_before_its_meeting(insider):
+    _plan, about = failed_review(insider)
+    with pytest.raises(BeforeTheResult):
+        record_step(assessment=about, step="letter", day=days_ago(10), by=insider)
+    for day in (days_ago(9), days_ago(8)):
+        assert record_step(assessment=about, step="letter", day=day, by=insider).day == day

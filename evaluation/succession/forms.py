@@ -6,6 +6,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 from django.utils.functional import Promise
+from django.utils.html import format_html
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
@@ -31,6 +32,11 @@ LABELS: dict[str, dict[str, Promise]] = {
 }
 
 
+def _in_chinese(words: str) -> str:
+    """Grounds are printed on papers, so they are Chinese on English pages too."""
+    return format_html('<span lang="zh-Hans">{}</span>', words)
+
+
 class GroundsForm(forms.Form):
     used = forms.MultipleChoiceField(label=_("Grounds in use"), widget=forms.CheckboxSelectMultiple, required=False)
     poor_years = forms.IntegerField(label=_("Poor years in a row that raise a flag"), min_value=1, max_value=5)
@@ -42,7 +48,7 @@ class GroundsForm(forms.Form):
     def __init__(self, *args: Any, grounds: Grounds) -> None:
         super().__init__(*args)
         self.initial = {"used": list(grounds.used), "poor_years": grounds.poor_years}
-        choices = [(ground.key, f"{ground.text}。依据：{ground.source}") for ground in grounds.all]
+        choices = [(ground.key, _in_chinese(f"{ground.text}。依据：{ground.source}")) for ground in grounds.all]
         self.fields["used"].choices = choices  # type: ignore[attr-defined]
 
     def clean(self) -> dict[str, Any]:
@@ -60,7 +66,7 @@ class OpenCaseForm(forms.Form):
 
     def __init__(self, *args: Any, listed: Grounds, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.fields["grounds"].choices = [(key, ground.text) for key, ground in listed.used.items()]  # type: ignore[attr-defined]
+        self.fields["grounds"].choices = [(key, _in_chinese(ground.text)) for key, ground in listed.used.items()]  # type: ignore[attr-defined]
 
 
 class StepForm(forms.Form):

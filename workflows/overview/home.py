@@ -217,7 +217,7 @@ class HomePage:
         days += [todo.due_on for todo in self.unlisted if todo.due_on]
         every = ngettext("%d thing to do", "%d things to do", count) % count
         if today := sum(day <= self.today for day in days):
-            return every + _(", %d due today") % today
+            return every + _(", %d due by today") % today
         if soon := sum(day <= self.today + SOON for day in days):
             return every + _(", %d due this week") % soon
         return every

@@ -24,8 +24,8 @@ from evaluation.single.presenters import home_card
 from workflows.definitions import flow_of
 from workflows.deployment import unfinished_deployment
 from workflows.health import further_signs, health_checks, overdue_backup
-from workflows.health_of_documents import document_signs
 from workflows.overview.chart import draw
+from workflows.overview.health_of_documents import document_signs
 from workflows.overview.home import HomePage
 from workflows.overview.inbox import done_by
 from workflows.overview.newcomer import newcomer

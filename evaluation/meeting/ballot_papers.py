@@ -33,7 +33,7 @@ def ballot_grid(rules: Rules, names: Sequence[str]) -> Grid:
     if spec.is_scored:
         return _empty(names, (f"{each.name}\n{each.maximum}分" for each in spec.criteria))
     if 0 < len(criteria := _criteria(rules)) <= SIDE_BY_SIDE and max(map(len, rules.scale)) <= IN_A_BOX:
-        boxes = "\n".join(f"□{grade}".ljust(1 + max(map(len, rules.scale)), "\u3000") for grade in rules.scale)
+        boxes = "\n".join(f"□{grade}" for grade in rules.scale)
         grid = _empty(names, criteria)
         return replace(grid, rows=tuple(replace(row, cells=(boxes,) * len(criteria)) for row in grid.rows))
     return _empty(names, rules.scale[:1] if spec.kind == "choose" else rules.scale, _criteria(rules))

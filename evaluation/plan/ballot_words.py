@@ -56,7 +56,13 @@ def how_to_mark(rules: Rules) -> str:
     sentences = [first]
     if spec.most_choices:
         sentences.append(_("A ballot with more than %s votes in favour is invalid") % spec.most_choices)
-    if spec.kind != "choose":
+    if spec.kind == "criteria":
+        spoilt = _("the whole ballot") if rules.void_scope == "ballot" else _("that criterion")
+        sentences.append(
+            _("An unmarked criterion is an abstention") if blank_abstains else _("An unmarked criterion is invalid")
+        )
+        sentences.append(_("Several marks for one criterion make %s invalid") % spoilt)
+    elif spec.kind != "choose":
         sentences.append(_("A blank row is an abstention") if blank_abstains else _("A blank row is invalid"))
         wrong = _("A row with a missing or too high score") if spec.is_scored else _("A row with several marks")
         whole = rules.void_scope == "ballot"

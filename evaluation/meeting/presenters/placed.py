@@ -1,6 +1,6 @@
 """One subject with its score, rank or seat, as the wall shows it."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from evaluation.meeting import standing_words as words
 from evaluation.meeting.presenters.outcome import Outcome
@@ -20,7 +20,8 @@ class PlacedRow:
 
     @property
     def verdict(self) -> str:
-        return words.verdict(self.standing)
+        """Without the words about a run-off, for which a row has no room."""
+        return words.verdict(replace(self.standing, run_offs=[]))
 
     @property
     def parts(self) -> list[tuple[str, str]]:

@@ -5,21 +5,14 @@ Only fixed text is reworded, before anything is filled in: what people typed nev
 
 import re
 import tomllib
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
-from contextvars import ContextVar
 from functools import cache, lru_cache
 from importlib.resources import files
 from typing import Any, Final
-
-from django.conf import settings
-from django.utils.translation import trans_real
 
 DEPUTY: Final = "deputy"
 NAME_OF_PAPER: Final = "names"  # in place of a kind of paper, for what papers are called
 _PLACEHOLDER = r"\{\{[^{}]*\}\}|%\(\w+\)[sd]|\{\w+\}"
 _SLOT = re.compile(r"<(\w+)>")
-_spoken_of: ContextVar[str | None] = ContextVar("spoken_of", default=None)
 
 
 @cache
@@ -54,41 +47,3 @@ def reword(text: str, subjects: str, paper: str = "") -> str:
         return text
     pattern, phrases = _phrases(subjects, paper)
     return pattern.sub(lambda match: phrases.get(match[0], match[0]), text)
-
-
-@contextmanager
-def speaking_of(subjects: str) -> Iterator[None]:
-    """Inside, every translated message is reworded for these subjects."""
-    token = _spoken_of.set(DEPUTY)
-    try:
-        speak_of(subjects)
-        yield
-    finally:
-        _spoken_of.reset(token)
-
-
-def speak_of(subjects: str) -> None:
-    """From here to the end of the surrounding `speaking_of`, which every request has."""
-    if _spoken_of.get() is None:
-        return
-    if subjects != DEPUTY:
-        _reword_messages()
-    _spoken_of.set(str(subjects))
-
-
-@cache
-def _reword_messages() -> None:
-    """Django has no hook between looking a message up and filling it in, so each language's look-ups are wrapped."""
-    for language, _name in settings.LANGUAGES:
-        catalogue: Any = trans_real.translation(language)
-        catalogue.gettext, catalogue.ngettext = _reworded(catalogue.gettext), _reworded(catalogue.ngettext)
-
-
-def _reworded(look_up: Callable[..., str]) -> Callable[..., str]:
-    def message(*args: object) -> str:
-        text, subjects = look_up(*args), _spoken_of.get() or DEPUTY
-        if subjects == DEPUTY:
-            return text
-        return reword(text.rpartition(trans_real.CONTEXT_SEPARATOR)[2], subjects)
-
-    return message

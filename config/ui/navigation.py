@@ -12,7 +12,8 @@ from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 from django.utils.translation import get_language, pgettext_lazy
 
-from documents.vocabulary import DEPUTY, speaking_of
+from documents.speaking import speaking_of
+from documents.vocabulary import DEPUTY
 from evaluation.core.site_map import BESIDE_NAME, EVALUATION, MenuArea, menu_entries
 from evaluation.plan.queries import A_YEAR, stages_never_used
 from evaluation.roster.audiences import EVERYBODY, LEADERS, OFFICE  # noqa: F401 - an earlier release had them here

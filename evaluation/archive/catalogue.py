@@ -7,7 +7,7 @@ from functools import partial
 from django.db.models import QuerySet
 
 from documents.facts import IssuingNotice, Paper
-from documents.vocabulary import speaking_of
+from documents.speaking import speaking_of
 from evaluation.archive.papers import presidium_report, published_results, result_bulletin
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState

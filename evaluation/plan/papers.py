@@ -22,7 +22,8 @@ from documents.facts import (
     Round,
     ScheduleRow,
 )
-from documents.vocabulary import DEPUTY, reword, speaking_of, word_for
+from documents.speaking import speaking_of
+from documents.vocabulary import DEPUTY, reword, word_for
 from evaluation.plan import rule_sentences
 from evaluation.plan.ballot_words import how_to_mark
 from evaluation.plan.days import chinese_day, day_of, span_words

@@ -24,6 +24,8 @@ from evaluation.plan.errors import UnknownScheme
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import assessments, rules_of
 from evaluation.plan.schemes import review_presets
+from evaluation.plan.states import PlanState, Process
+from evaluation.plan.wording import default_title
 from evaluation.result.poor import told_result
 from evaluation.result.queries import meeting_of
 from evaluation.review.errors import BeforeTheResult, NotAfterLastRating, NothingToRateAgain, NotRecorded, TextMissing
@@ -46,6 +48,7 @@ def start_review(
     preset = review_presets().get(scheme)
     if preset is None:
         raise UnknownScheme(scheme=scheme)
+    title = title.strip() or _usual_title(congress, meeting_on.year, preset.subjects)
     plan = plan_actions.create_plan(congress=congress, scheme=scheme, year=meeting_on.year, title=title, by=by)
     today = timezone.localdate()
     spans = {stage: offsets.around(meeting_on) for stage, offsets in preset.around_meeting.items()}
@@ -56,6 +59,13 @@ def start_review(
     plan_actions.choose_subjects(plan=plan, names=names, by=by)
     plan.refresh_from_db()
     return plan
+
+
+def _usual_title(congress: Congress, year: int, subjects: str) -> str:
+    """The second of a kind in a year is 第二批."""
+    alike = Plan.objects.filter(congress=congress, year=year, subjects=subjects, process=Process.REVIEW)
+    before = alike.exclude(state=PlanState.CANCELLED).count()
+    return default_title(year, subjects).replace("年", f"年第{chinese_number(before + 1)}批" if before else "年", 1)
 
 
 @action(RECORD_STEP)

@@ -69,8 +69,8 @@ class StepForm(forms.Form):
     text = LongTextField(label=_("Reason"), longest=LONGEST_TEXT, widget=forms.Textarea(attrs={"rows": 3}))
     for_all = forms.BooleanField(required=False)
 
-    def __init__(self, *args: Any, step: Step, others: int = 0, **kwargs: Any) -> None:
-        super().__init__(*args, prefix=step.value, **kwargs)
+    def __init__(self, data: Any = None, *, step: Step, others: int = 0, initial: Any = None) -> None:
+        super().__init__(data, prefix=step.value, initial=initial)
         self.fields["for_all"].label = gettext("Record the same for the others that wait (%d)") % others
         if step == Step.INVESTIGATION:
             self.fields["text"].label = _("Text of the report")

@@ -6,7 +6,8 @@ from typing import Any
 from django.db.models import Exists, OuterRef, Q
 from django.http import HttpRequest, HttpResponse
 
-from documents.vocabulary import DEPUTY, speak_of, speaking_of
+from documents.speaking import speak_of, speaking_of
+from documents.vocabulary import DEPUTY
 from evaluation.meeting.models import Meeting
 from evaluation.opinion.models import OpinionPoster
 from evaluation.plan.models import Assessment, Plan

@@ -27,13 +27,14 @@ from evaluation.review.papers import figures_of
 from evaluation.review.queries import meeting_days, subjects_visible_to, visible_to
 from evaluation.review.ratings import Ratings, ratings_of
 from evaluation.review.states import Step
+from evaluation.review.todos import RATE_AGAIN
 from evaluation.review.transitions import RECORD_STEP
 from evaluation.roster.models import Membership
 
 HANDED_OVER = {
     Stage.DRAFTING: gettext_lazy("Draft handed in"),
     Stage.REVIEW: gettext_lazy("Final text handed in"),
-    Stage.CIRCULATION: Step.CIRCULATION.label,
+    Stage.CIRCULATION: gettext_lazy("To the members"),
 }
 
 
@@ -59,7 +60,7 @@ class SubjectRow:
 
     @property
     def next_steps(self) -> list[tuple[str, date | None]]:
-        return [(title_of(todo.kind), todo.due_on) for todo in self.waits_for]
+        return [(title_of(todo.kind), todo.due_on) for todo in self.waits_for[:1]]
 
 
 def _standing(ratings: Ratings) -> tuple[str, str]:
@@ -114,6 +115,10 @@ class ReviewPage:
         """Those for whom the reader may set up another rating."""
         may = set(RECORD_STEP.open_to(self.reader).filter(plan=self.plan).values_list("pk", flat=True))
         return [ratings.first for ratings in self.ratings if ratings.may_repeat and ratings.first.pk in may]
+
+    @property
+    def asks_for_another(self) -> bool:
+        return any(todo.kind == RATE_AGAIN.name for row in self.rows for todo in row.waits_for)
 
     @property
     def has_units(self) -> bool:

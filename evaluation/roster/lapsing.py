@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import datetime
 
-from django.db.models import Exists, Expression, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from evaluation.core.audit import log_event
@@ -35,7 +35,7 @@ def in_force() -> QuerySet[Membership]:
     return Membership.objects.filter(~lapsed(), ended_at=None)
 
 
-READ_WITH_ROLES: dict[str, Expression] = {}  # what later modules need on every page, without a query of their own
+READ_WITH_ROLES: dict[str, Exists] = {}  # what later modules need on every page, without a query of their own
 
 
 def roles_in_force(user_id: int) -> list[Membership]:

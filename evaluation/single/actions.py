@@ -58,7 +58,7 @@ def revise_meeting(*, meeting: Meeting, outline: Outline, by: Membership, from_r
     before, day = outline_of(meeting), timezone.localdate(outline.starts_at)
     if vote_prepared(meeting) and not outline.has_vote_of(before):
         meeting = meeting_actions.withdraw_vote(meeting=meeting, reason=CHANGED, by=by)
-    rules = {} if outline.rules == before.rules else outline.rules
+    rules = {key: value for key, value in outline.rules.items() if value != before.rules.get(key)}
     plan = plan_actions.revise_meeting_plan(plan=meeting.plan, title=outline.title, day=day, rules=rules, by=by)
     meeting = meeting_actions.change_meeting(meeting=meeting, **_details(outline), by=by)
     if outline.reporting != before.reporting:

@@ -18,7 +18,7 @@ from evaluation.meeting.states import VotingBy
 from evaluation.plan.actions.bare_names import TypedName, name_errors
 from evaluation.plan.forms.ballot import USUAL_SCALE, BallotFields
 from evaluation.plan.forms.subjects import HELP, checked_subjects
-from evaluation.plan.known_rules import CARDS, KNOWN, VOTES_ONLY
+from evaluation.plan.known_rules import CARDS, KNOWN, OWN, VOTES_ONLY
 from evaluation.plan.parameters import PARAMETERS
 from evaluation.plan.schemes import usual_preset
 from evaluation.plan.states import SUBJECTS, SubjectKind
@@ -57,7 +57,7 @@ class OutlineForm(BallotFields):
     subjects = forms.ChoiceField(label=_("Kind of subject"), choices=list(SUBJECTS.items()), required=False)
     reporting = LongTextField(
         label=_("Who reports"),
-        help_text=_("Type or paste names in speaking order. A post may follow a name."),
+        help_text=_("Type or paste names in speaking order. A post may follow a name. Units and projects: one a line."),
         longest=LONGEST_LIST,
         widget=forms.Textarea(attrs={"rows": 6}),
     )
@@ -96,6 +96,8 @@ class OutlineForm(BallotFields):
         rule: Any = self.fields["rule"]
         known = [(key, gettext("%(what)s: %(message)s") % _named(key)) for key in KNOWN]
         rule.choices = [(VOTES_ONLY, _("No rule: only the votes are reported")), *known]
+        if before and before.rule == OWN:  # a further rating has the rule of its review
+            rule.choices = [(OWN, _("The rule of the review")), *rule.choices]
 
     @property
     def folded(self) -> list[forms.BoundField]:

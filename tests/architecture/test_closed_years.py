@@ -127,7 +127,7 @@ def given(people: People) -> dict[str, Any]:
         "file_name": "x.docx", "key": "mobilisation",
         "on_paper": {"drafting": day}, "delivery": "written", "was": "卢采风", "now": "卢采枫",
         "content_items": ["x"], "schedule": {}, "body": "x", "decided_on": day, "mine": "x", "chosen": "x",
-        "quote": "x", "files": [("x.docx", b"x")],
+        "names": [("县水利局", "")], "quote": "x", "files": [("x.docx", b"x")],
         "batch": ReportBatch.objects.create(plan=plan, by=people.insider), "hand_in": False, "opened": True, "page": 1,
         "place": "x", "words": {}, "paper": None, "passed_on": [], "problems": [],
     }  # fmt: skip

@@ -4,7 +4,8 @@ import pytest
 from django.utils.translation import gettext, override
 
 from documents.facts import PAPERS, OfRound
-from documents.vocabulary import _tables, reword, speaking_of
+from documents.speaking import speaking_of
+from documents.vocabulary import _tables, reword
 from documents.wording import wording
 from tests.evaluation.review.words import about_deputies
 

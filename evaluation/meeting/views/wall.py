@@ -15,7 +15,7 @@ from django.utils.translation import get_language
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from documents.vocabulary import speak_of
+from documents.speaking import speak_of
 from evaluation.core.qr import qr
 from evaluation.meeting.live import timed, version_of, version_shown
 from evaluation.meeting.models import Meeting

@@ -9,7 +9,8 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms import answer_form, posted
 from documents.pictures.poster import Poster, draw_poster
-from documents.vocabulary import reword, speak_of
+from documents.speaking import speak_of
+from documents.vocabulary import reword
 from evaluation.core.pictures import as_picture
 from evaluation.opinion import actions
 from evaluation.opinion.forms import PostForm

@@ -14,7 +14,7 @@ review             GET    200     404    404    404    404   404     404    200 
 rate_again         GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 rate_again         POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 review_subject     GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
-record_review_step POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
+record_review_step POST   set     404    404    404    404   404     404    403    404   | 404    404   404    | in
 """
 
 

@@ -26,13 +26,14 @@ from evaluation.review.actions import rate_again, record_step
 from evaluation.review.errors import BeforeTheResult, NotAfterLastRating, NothingToRateAgain, NotRecorded, TextMissing
 from evaluation.review.lead_times import lead_times
 from evaluation.review.transitions import RECORD_STEP
+from evaluation.roster.actions import end_role
 from evaluation.roster.states import Role
 from evaluation.single.actions import call_off
 from tests.architecture.private_facts.crawling import ROUTES
 from tests.evaluation.result.sheets import days_ago
 from tests.evaluation.review.reviews import UNITS, announced, rate, running_review
 from tests.evaluation.review.words import about_deputies, main_of
-from tests.evaluation.single.typed import hold
+from tests.evaluation.single.typed import confirming, hold
 from tests.factories import make_department
 from tests.golden.reading_back import lines_of
 from tests.people import join, make_user
@@ -96,6 +97,27 @@ def test_one_page_starts_a_review_and_several_run_beside_the_year(insider, signe
     first, second = running_review(insider), running_review(insider)
     assert asked(first) == asked(second) == {"review.investigate", "review.pass_on", "report.draft"}
     assert running_plan(insider) is None
+    assert second.title == first.title.replace("年", "年第二批")
+
+
+def test_the_office_is_asked_for_a_unit_while_it_has_no_account(people):
+    running_review(people.insider, names=UNITS[:1])
+    drafts = Todo.objects.filter(kind="report.draft")
+    assert drafts.get().role == Role.ORGANISER
+    contact = make_department(people.insider, UNITS[0].name)
+    assert (drafts.get().role, drafts.get().department_id) == (Role.DEPARTMENT, contact.department_id)
+    end_role(membership=contact, by=people.administrator)
+    assert drafts.get().role == Role.ORGANISER
+
+
+def test_changing_a_further_meeting_keeps_the_rule_of_its_review(insider, signed_in):
+    plan, _about = failed_review(insider)
+    meeting = again(plan, insider, -3)
+    client, address = signed_in(insider), reverse("revise_meeting", args=[meeting.code])
+    shown = {name: value for name, value in client.get(address).context["form"].initial.items() if value}
+    confirming(client, address, shown | {"minutes_limit": 8})
+    rules = Plan.objects.get(pk=meeting.plan_id).parameters
+    assert (rules["minutes_limit"]["value"], rules["grading"]) == (8, plan.parameters["grading"])
 
 
 def test_a_step_is_recorded_once_it_has_happened_and_for_all_at_once(insider, signed_in):

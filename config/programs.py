@@ -12,7 +12,9 @@ from django.core.management import CommandError
 from config.background import QUEUES
 from documents.portable import UNIX, locked
 
-CELERY = (sys.executable, "-m", "celery", "--quiet", "-A")
+# not only PYTHONUTF8: in the portable folder granian's worker ignores the environment, and would read files as GBK
+PYTHON = (sys.executable, "-X", "utf8")
+CELERY = (*PYTHON, "-m", "celery", "--quiet", "-A")
 THREADS = 16  # of all processes of the web server together
 
 
@@ -42,7 +44,7 @@ class Web:
         # any ballots wait to go into the box together
         workers = 1 if one_worker or not UNIX else min(os.cpu_count() or 1, 4)
         threads = THREADS // workers
-        line = [sys.executable, "-m", "granian", "--interface", "wsgi", "--host", self.host, "--port", str(self.port)]
+        line = [*PYTHON, "-m", "granian", "--interface", "wsgi", "--host", self.host, "--port", str(self.port)]
         line += ["--workers", str(workers), "--blocking-threads", str(threads), "--respawn-failed-workers"]
         # after a vote the workers are replaced: each may take 10 seconds to start on a busy laptop, and half a request
         # that somebody keeps open must not keep alive what the old one knows

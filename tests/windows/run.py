@@ -34,7 +34,7 @@ except MemoryError:
 
 
 def done(step):
-    sys.stdout.write(f"ok  {step}\n")
+    sys.stdout.write(f"{time.strftime('%X')} ok  {step}\n")
     sys.stdout.flush()
 
 
@@ -103,6 +103,7 @@ def use(laptop):
     assert worker in laptop.pythons()
     done("a vote of six is counted and its ballot book is valid, without a pause")
     laptop.wait_for_new_programs({worker})
+    assert any("不是故障" in line for line in laptop.window), "the worker speaks UTF-8"
     done("the worker that saw the ballots is replaced once nobody works")
 
     for opened in ("yes", "no"):
@@ -113,6 +114,7 @@ def use(laptop):
     done("phone access is switched on and off, and no former program is left")
 
     key, backup = clerk.back_up(office)
+    (laptop.folder / "stick").mkdir()
     laptop.python("app\\manage.py", "back_up", "stick")
     (saved,) = (laptop.folder / "stick").iterdir()
     assert saved.stat().st_size > len(backup) / 2

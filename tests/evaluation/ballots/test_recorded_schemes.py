@@ -9,11 +9,12 @@ from django.utils import timezone
 
 from documents.layout.word_file import build_word_file
 from documents.papers import render
+from evaluation.archive.actions import report_upward, seal_bundle
 from evaluation.archive.data_tables import results_table
 from evaluation.archive.models import OwnTemplate
 from evaluation.archive.papers import presidium_report
 from evaluation.meeting.recorded import tally_of
-from evaluation.plan.actions import revise_meeting_plan
+from evaluation.plan.actions import add_step, revise_meeting_plan
 from evaluation.plan.queries import rules_of
 from evaluation.result.models import Result
 from evaluation.result.papers import feedback_letter
@@ -162,11 +163,16 @@ def test_h_chooses_eight_of_ten_and_a_tie_waits_for_its_run_offs(clerk):
     assert "52" in paper(clerk, run_off, "result_sheet")
 
 
-def test_a_run_off_for_the_last_place_names_its_loser(clerk):
+def test_a_run_off_for_the_last_place_names_its_loser_and_is_archived(clerk, people):
     first = hold_with(clerk, "", 3, ballot_kind="score", criteria="履职 10", last=1)
     assert [each.last for each in record(clerk, first, 5, (50,), (30,), (30,))] == [False, None, None]
     record(clerk, add_vote(clerk, first, run_off="yes"), 5, (2,), (3,))
     assert [each.last for each in standings(first)] == [False, True, False]
+    for step in ("archive", "report_upward"):
+        add_step(plan=first.plan, name=step, by=people.insider)
+    assert seal_bundle(plan=first.plan, by=people.insider).sha256
+    assert "经再次投票后1名" in "".join(lines_of(render(presidium_report(first.plan))))
+    report_upward(plan=first.plan, by=people.insider)
 
 
 @pytest.mark.parametrize("overall", [True, False])

@@ -24,7 +24,7 @@ NEWER = (
 )
 TRIAL = (
     "The data in {folder} is of a trial version that was never released. It was left as it is. Start with another "
-    "folder: make run DATA_DIR=folder\n"
+    "folder: DATA_DIR=folder\n"
     "这些数据出自未正式发布的试用版，无法升级，未作任何改动。请换一个数据文件夹启动。"
 )
 NO_COPY = (

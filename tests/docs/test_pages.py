@@ -84,7 +84,7 @@ def test_commands_exist(page: Path) -> None:
     for code in snippets(page):
         assert {*re.findall(r"(?:^|[\s(])make ([a-z][\w-]*)", code)} <= {*targets, "python3-venv"}, code
         assert all(find_spec(module) for module in re.findall(r"python3? -m ([\w.]+)", code)), code
-        for name, rest in re.findall(r"manage\.py ([a-z_]+)(.*)", code):
+        for name, rest in re.findall(r"(?:manage\.py|duty-evaluation) ([a-z_]+)(.*)", code):
             assert name in get_commands(), name
             assert set(re.findall(r"--[a-z-]+", rest)) <= options_of(name), code
 

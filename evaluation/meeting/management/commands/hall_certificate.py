@@ -2,6 +2,7 @@
 
 import ipaddress
 import os
+import sys
 from argparse import ArgumentParser
 from datetime import timedelta
 from pathlib import Path
@@ -37,7 +38,10 @@ class Command(BaseCommand):
         self.stdout.write(
             _("Certificate created for %(names)s, valid for %(days)s days. Start the site with it:") % facts
         )
-        self.stdout.write(f"make run HOST=0.0.0.0 CERTIFICATE={certificate} CERTIFICATE_KEY={secret}")
+        if (settings.BASE_DIR / "Makefile").exists():
+            self.stdout.write(f"make run HOST=0.0.0.0 CERTIFICATE={certificate} CERTIFICATE_KEY={secret}")
+        else:
+            self.stdout.write(f'{sys.argv[0]} serve --host 0.0.0.0 --certificate "{certificate}" --key "{secret}"')
 
 
 def _key_bytes(key: ec.EllipticCurvePrivateKey) -> bytes:

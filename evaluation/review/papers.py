@@ -52,7 +52,9 @@ def _row(ratings: Ratings, days: dict[int, date], most: int) -> RoundsRow:
 def _cell(result: Result | None, day: date | None) -> str:
     if result is None:
         return "—"
-    return "\n".join(filter(None, [result.grade, figures_of(result), chinese_day(day) if day else ""]))
+    return "\n".join(
+        filter(None, [result.grade, figures_of(result).replace("、", "\n"), chinese_day(day) if day else ""])
+    )
 
 
 def figures_of(result: Result) -> str:

@@ -39,3 +39,10 @@ def test_messages_are_reworded_in_both_languages_and_only_inside():
         with override("en"):
             assert gettext("Duty report") == "Work report"
     assert gettext("Duty report") == "述职报告"
+
+
+def test_every_table_that_is_widened_for_long_names_is_still_there():
+    papers = "".join(map(wording, OF_A_PLAN))
+    widths = [phrase for only in _tables()["only"].values() for phrase in only if phrase.startswith("[table")]
+    assert widths
+    assert [phrase for phrase in widths if phrase not in papers] == []

@@ -5,7 +5,7 @@ from datetime import date
 from typing import Annotated
 
 from documents.facts.base import ByDeputy, OfDeputy, OfRound, P
-from documents.facts.recorded import Announcement, Recorded
+from documents.facts.recorded import Announcement, Recorded, Way
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -23,6 +23,8 @@ class FeedbackLetter(OfDeputy):
     plan_due: Annotated[date | None, P("整改方案期限", "when the rectification plan is due; may be empty")] = None
     objection_due: Annotated[date | None, P("异议期限", "objection deadline; may be empty")] = None
     written: Annotated[bool, P("书面述职", "the deputy reported in writing")] = False
+    silent: Annotated[bool, P("未述职", "the deputy was rated without having reported")] = False
+    way: Way = ""
     recorded: Recorded = ""
     announcement: Announcement = ""
     correction: Annotated[str, P("更正说明", "note on names that were corrected; may be empty")] = ""

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 from documents.facts.base import DeputyRow, P
 from documents.facts.grid import NO_GRID, Grid
 from documents.facts.meeting import OfMeeting
-from documents.facts.recorded import Announcement, Recorded
+from documents.facts.recorded import Announcement, Recorded, Way
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -132,6 +132,8 @@ class ResultSheet(OfCount):
     by_phone: Annotated[int, P("手机票数", "phone ballots returned")] = 0
     printing: Annotated[str, P("印制情况", "each print run in words; reprints include scrutineer and reason")] = ""
     leftover: Annotated[str, P("余票情况", "what happened to unissued ballots, in words")] = ""
+    way: Way = ""
+    read_out: Annotated[bool, P("已宣布", "the chair has announced the results")] = False
 
     @property
     def grade_heading(self) -> Annotated[tuple[str, ...], P("等次栏", "grade column heading, if any")]:

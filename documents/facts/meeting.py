@@ -7,7 +7,7 @@ from typing import Annotated
 from documents.facts.base import DeputyRow, OfRound, P, ReportingDeputies
 from documents.facts.grid import NO_GRID, Grid
 
-HIGH_ROWS = 14  # that fit on a ballot
+HIGH_ROWS, ROOMY_ROWS = 14, 8  # that fit on a ballot
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -101,9 +101,15 @@ class HostScript(OfMeeting, OralAndWritten):
         False
     )
 
+    silent: Annotated[tuple[DeputyRow, ...], P("未述职代表", "deputies on the agenda who did not report")] = ()
+
+    @property
+    def speaking(self) -> Annotated[tuple[DeputyRow, ...], P("口头述职代表", "deputies who speak, in order")]:
+        return tuple(row for row in self.reporting if row not in (*self.written, *self.silent))
+
     @property
     def rated(self) -> Annotated[tuple[DeputyRow, ...], P("测评代表", "deputies on the ballot")]:
-        return self.speaking if self.written_unrated else self.reporting
+        return tuple(row for row in self.reporting if not (self.written_unrated and row in self.written))
 
     @property
     def rated_count(self) -> Annotated[int, P("测评人数", "number of deputies on the ballot")]:
@@ -154,6 +160,10 @@ class Ballot(OfMeeting):
     @property
     def is_long(self) -> Annotated[bool, P("人数较多", "so many names that only lower rows keep them on one sheet")]:
         return len(self.reporting) > HIGH_ROWS
+
+    @property
+    def is_roomy(self) -> Annotated[bool, P("人数较少", "so few names that each row has room for a comment")]:
+        return len(self.reporting) <= ROOMY_ROWS and not isinstance(self, HalfBallot)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -5,7 +5,7 @@ from typing import Annotated
 
 from documents.facts.base import DeputyRow, P, ReportingDeputies
 from documents.facts.meeting import OfMeeting, OutcomeRow
-from documents.facts.recorded import Announcement, Recorded
+from documents.facts.recorded import Announcement, Recorded, Way
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -55,6 +55,8 @@ class OfMinutes(OfMeeting, ReportingDeputies):
     opened: Annotated[bool, P("已宣布开会", "the chair reported the attendance and opened the meeting")] = True
     closed: Annotated[bool, P("已宣布散会", "the chair closed the meeting")] = True
     present_on_sheet: Annotated[int, P("计票单实到人数", "voters present by a count by hand; otherwise 0")] = 0
+    left_out: Annotated[tuple[ReasonRow, ...], P("未参加代表", "who was to report and was left out of the vote")] = ()
+    way: Way = ""
     recorded: Recorded = ""
     announcement: Announcement = ""
 

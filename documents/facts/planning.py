@@ -122,6 +122,7 @@ class MeetingNotice(OfMeeting, OralAndWritten):
     written: Written = ()
     has_groups: Annotated[bool, P("设代表小组", "the congress has deputy groups")] = True
     by_phone: Annotated[bool, P("手机投票", "voters are asked to bring their phones")] = False
+    paper_too: Annotated[bool, P("另有纸质票", "voters can take a paper ballot instead")] = False
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

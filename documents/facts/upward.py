@@ -7,6 +7,7 @@ from typing import Annotated
 from documents.facts.base import OfRound, P
 from documents.facts.count import GradeCell, grade_column
 from documents.facts.grid import NO_GRID, Grid
+from documents.facts.recorded import Way
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -79,6 +80,8 @@ class OfYear(OfRound):
     unrated: Annotated[int, P("未参加测评人数", "deputies who reported in writing and were not on the ballot")] = 0
     silent: Annotated[tuple[DeferredRow, ...], P("未述职代表", "who was rated without having spoken, and why")] = ()
     counted_by_hand: Annotated[int, P("人工计票场数", "meetings whose count was entered from a signed tally sheet")] = 0
+    way: Way = ""
+    title: Annotated[str, P("会议名称", "name of a single meeting; empty for a year's plan")] = ""
     correction: Annotated[str, P("更正说明", "note on corrected names; may be empty")] = ""
 
     @property
@@ -91,7 +94,7 @@ class OfYear(OfRound):
 
     @property
     def all_spoke(self) -> Annotated[bool, P("均口头述职", "everybody who reported spoke at a meeting")]:
-        return self.oral == self.deputy_count > 0
+        return self.oral == self.deputy_count > 0 and not self.silent
 
     @property
     def all_by_hand(self) -> Annotated[bool, P("均人工计票", "every count was entered from a signed tally sheet")]:
@@ -163,6 +166,10 @@ class PresidiumReport(OfYear):
     @property
     def all_told(self) -> Annotated[bool, P("全部告知", "every deputy was told the result")]:
         return self.told == len(self.results) > 0
+
+    @property
+    def has_parts(self) -> Annotated[bool, P("分节", "the report has more than one section")]:
+        return self.has_problems_part or bool(self.next_steps)
 
     @property
     def has_problems_part(self) -> Annotated[bool, P("写明问题", "there is something to say about problems")]:

@@ -19,7 +19,7 @@ def width_of(words: str) -> float:
 
 
 def wrapped(words: str, width: float) -> list[str]:
-    """Lines of at most `width` em. No line begins with a mark that closes something; Latin words stay whole."""
+    """Lines of at most `width` em. Marks that open or close stay with their word; Latin words stay whole."""
     lines, line = [], ""
     for part in _parts(words):
         if line and width_of((line + part).rstrip()) > width and part not in "，。、；：！？）”》%":
@@ -33,7 +33,7 @@ def _parts(words: str) -> list[str]:
     parts: list[str] = []
     for sign in words:
         joins = sign.isascii() and not sign.isspace() and parts and parts[-1].isascii() and not parts[-1].isspace()
-        if joins:
+        if joins or (parts and parts[-1][-1] in "“（《"):
             parts[-1] += sign
         else:
             parts.append(sign)

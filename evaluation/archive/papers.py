@@ -14,6 +14,7 @@ from evaluation.archive.models import Bundle, UpwardReport
 from evaluation.archive.queries import without_result
 from evaluation.archive.year_results import year_results
 from evaluation.meeting.models import Remark
+from evaluation.meeting.recorded import AS_RECORDED
 from evaluation.meeting.states import RemarkKind
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.states import Channel, OpinionState
@@ -136,7 +137,7 @@ def _missing(plan: Plan) -> dict[str, Any]:
     gone = plan.assessments.exclude(participation=Participation.ACTIVE).order_by("order", "pk")
     rows: dict[str, list[DeferredRow]] = defaultdict(list)
     for about in gone.select_related("mandate__deputy", "replaced_by__mandate__deputy"):
-        name, reason = about.subject.name, _bare(about.participation_reason)
+        name, reason = about.subject.name, _bare(about.participation_reason.removeprefix(AS_RECORDED))
         successor = about.replaced_by.subject.name if about.replaced_by else ""
         replaced = about.participation == Participation.REPLACED
         row = (

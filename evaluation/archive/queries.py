@@ -69,6 +69,7 @@ def is_running(job: Job | None) -> bool:
     return job is not None and job.state in {Job.State.WAITING, Job.State.CLAIMED}
 
 
-def job_label(job: Job) -> str:
+def job_label(job: Job, plan: Plan) -> str:
     """The job in the words of its button."""
-    return _("Seal year") if job.kind == "archive.seal_bundle" else _("Create and file all documents")
+    sealing = _("Seal archive") if plan.is_single_meeting else _("Seal year")
+    return sealing if job.kind == "archive.seal_bundle" else _("Create and file all documents")

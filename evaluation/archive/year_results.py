@@ -12,7 +12,8 @@ from evaluation.archive.queries import off_the_ballot
 from evaluation.meeting.ballot_papers import results_grid
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.proceedings import proceedings
-from evaluation.meeting.recorded import AS_RECORDED
+from evaluation.meeting.recorded import AS_RECORDED, WAYS
+from evaluation.meeting.recorded_words import system_way
 from evaluation.meeting.spelling import deputy_note
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Plan
@@ -30,7 +31,7 @@ NAMED = 20  # more speakers than these are counted and not named
 def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
     """The fields of `OfYear`, for these results and the meetings at which they were reached."""
     rated = list(
-        results.select_related("assessment__mandate__deputy")
+        results.select_related("assessment__mandate__deputy", "tally")
         .prefetch_related("grades")
         .order_by("assessment__order", "pk")
     )
@@ -53,6 +54,8 @@ def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
         ),
         "grid": results_grid(named_standings(rated), in_order=True),
         "counted_by_hand": len({result.tally_id for result in rated} - {None}),
+        "way": _ways(rated),
+        "title": (meetings[0] if meetings else plan).title if plan.is_single_meeting else "",
         "correction": deputy_note(*(result.assessment for result in rated)),
     }
 
@@ -72,6 +75,16 @@ def _ballots(rated: list[Result]) -> dict[str, int]:
     for result in rated:
         votes[result.poll_code, result.tally_id].append(result)
     return {figure: sum(max(getattr(each, figure) for each in vote) for vote in votes.values()) for figure in figures}
+
+
+def _ways(rated: list[Result]) -> str:
+    """How the votes were counted; with numbers where the meetings differ."""
+    votes = {(result.poll_code, result.tally_id): result for result in rated}.values()
+    ways = Counter(
+        WAYS[vote.tally.times_typed] if vote.tally else system_way(by_phone=vote.by_phone, by_paper=vote.by_paper)
+        for vote in votes
+    )
+    return "".join(f"{f'其中{count}场' if len(ways) > 1 else ''}测评为{way}。" for way, count in ways.items())
 
 
 def _deliveries(plan: Plan, meetings: list[Meeting], rated: list[Result]) -> dict[str, Any]:

@@ -156,8 +156,8 @@ def _speech(meeting: Meeting, step: Step) -> Iterator[Check]:
             text = _("%(name)s is excused (%(reason)s). Change to a written report, or skip this step")
             yield Check(text % {"name": away.name, "reason": away.leave_reason}, met=False, blocks=False)
         elif is_short(meeting) and is_absent(agenda_item):
-            text = _("%(name)s is not checked in. If they have not come, skip this step")
-            yield Check(text % {"name": agenda_item.subject.name}, met=False, blocks=False)
+            text = _("%(name)s is not checked in")
+            yield Check(text % {"name": agenda_item.subject.name}, met=False, blocks=not meeting.practice)
         done = agenda_item.clock == ClockState.DONE
         minutes, seconds = divmod(agenda_item.used_seconds, 60)
         used = {"name": agenda_item.subject.name, "minutes": minutes, "seconds": seconds}

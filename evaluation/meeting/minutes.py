@@ -3,8 +3,6 @@
 from collections.abc import Callable
 from typing import Any
 
-from django.utils import timezone
-
 from documents.facts import Invitation, LeaveRequest, MeetingRecord, MeetingSummary, ReplySlip, SpokenRow
 from evaluation.meeting import steps
 from evaluation.meeting.models import Meeting, Remark, on_agenda
@@ -14,7 +12,7 @@ from evaluation.meeting.proceedings import proceedings
 from evaluation.meeting.queries import agenda_of, done_steps, poll_of, remarks_at, rules_of, voters_by_presence
 from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.recorded_minutes import as_recorded
-from evaluation.meeting.recorded_words import signers_words
+from evaluation.meeting.recorded_words import last_day_told, signers_words, way_words
 from evaluation.meeting.spelling import correction_note, respelling
 from evaluation.meeting.states import RemarkKind
 
@@ -66,6 +64,7 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
                 _spoken(remark, meeting, respell) for remark in remarks if remark.kind != RemarkKind.LEADERSHIP
             ),
             "leaders": tuple(respell(remark.text) for remark in remarks if remark.kind == RemarkKind.LEADERSHIP),
+            "way": way_words(poll_of(meeting)),
             "issued": issued,
             "returned": returned,
             "valid": valid,
@@ -106,6 +105,5 @@ def meeting_summary(meeting: Meeting) -> MeetingSummary:
     """会议纪要. It is not dated before a feedback or correction that it tells of."""
     minutes = _minutes(meeting)
     if tally := tally_of(meeting):
-        corrected_on = timezone.localdate(tally.recorded_at) if tally.corrects_id else None
-        minutes["made_on"] = max(filter(None, (minutes["made_on"], tally.notified_on, corrected_on)))
+        minutes["made_on"] = last_day_told(tally)
     return MeetingSummary(**minutes)

@@ -27,9 +27,10 @@ from documents.facts import (
 from documents.vocabulary import reword
 from evaluation.meeting.ballot_papers import ballot_grid, blank_results_grid, counting_grid
 from evaluation.meeting.models import Meeting, line_of, on_agenda
-from evaluation.meeting.presenters.officers import SCRUTINY, officers_of, signers
+from evaluation.meeting.presenters.officers import SCRUTINY, blank_signers, officers_of, signers
 from evaluation.meeting.presenters.outcome import outcomes_of
 from evaluation.meeting.presenters.people import others_words, own_line
+from evaluation.meeting.proceedings import silent_at
 from evaluation.meeting.queries import (
     agenda_of,
     attendance_of,
@@ -60,6 +61,7 @@ SEQUENCE_WORDS = {
 }
 COUNTING_WORDS: dict[str, str] = {VotingBy.PAPER: "人工计票", VotingBy.PHONE: "系统计票", VotingBy.BOTH: "系统汇总"}
 NOON = 12
+SPARE_LINES = 3  # on the sign-in sheet of a single meeting, for whoever was not expected
 MOST_POSTS = 4  # kinds of guests that are named one by one
 NOT_COUNTED = Totals(due=0, present=0, issued=0, returned=0, valid=0, invalid=0)
 
@@ -131,6 +133,7 @@ def meeting_notice(meeting: Meeting) -> MeetingNotice:
         written=in_writing(meeting),
         has_groups=_has_groups(meeting),
         by_phone=meeting.voting_by in {VotingBy.PHONE, VotingBy.BOTH},
+        paper_too=meeting.voting_by == VotingBy.BOTH,
     )
 
 
@@ -164,7 +167,7 @@ def agenda(meeting: Meeting) -> Agenda:
 def host_script(meeting: Meeting) -> HostScript:
     """主持词: with the figures as far as they are known, and the outcome only once it is announced."""
     rules, figures, poll = rules_of(meeting), attendance_of(meeting), poll_of(meeting)
-    officers = officers_of(poll)
+    officers, silent = officers_of(poll), silent_at(meeting)
     with override("zh-hans"):
         rule = how_decided(rules)
         own = own_line(meeting)
@@ -175,6 +178,7 @@ def host_script(meeting: Meeting) -> HostScript:
         due=figures.due,
         quorum=fewest_present(meeting, figures.due),
         written=in_writing(meeting),
+        silent=tuple(row for row in reporting(meeting) if row.name in silent),
         written_unrated=not rules.written_on_ballot,
         correction=deputies_note(meeting),
         reporting=reporting(meeting),
@@ -278,7 +282,7 @@ def sign_in_sheet(meeting: Meeting) -> SignInSheet:
         )
         return SignInSheet(
             **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
-            people=people,
+            people=people + (AttendeeRow(name=""),) * (SPARE_LINES if meeting.plan.is_single_meeting else 0),
             correction=correction_note(meeting),
             due=figures.due,
             others=others_words(figures),
@@ -321,7 +325,7 @@ def blank_tally_sheet(meeting: Meeting) -> TallySheet:
         rows=rows,
         grid=counting_grid(rules_of(meeting), [row.name for row in rows]),
         counted=False,
-        signers=signers(poll_of(meeting)),
+        signers=blank_signers(meeting, poll_of(meeting)),
         beside_phones=meeting.voting_by == VotingBy.BOTH,
     )
 
@@ -337,7 +341,7 @@ def blank_result_sheet(meeting: Meeting) -> BlankResultSheet:
         grid=blank_results_grid(rules, [row.name for row in rated]),
         rule=rule,
         counting=COUNTING_WORDS.get(meeting.voting_by, ""),
-        signers=signers(poll_of(meeting)),
+        signers=blank_signers(meeting, poll_of(meeting)),
     )
 
 
@@ -358,7 +362,8 @@ def leftover_words(poll: Poll) -> str:
     """印制=发出+销毁, and how many are missing for which reason."""
     paper = poll.printed_figures
     issued = sum(issued_by_channel(poll).values())
-    words = f"共印制测评票{paper.printed}张，发出{issued}张，当众销毁{paper.destroyed}张"
+    what = "测评票" if not _by_phone(poll) else "投票码和纸质测评票" if poll.printed_paper else "投票码"
+    words = f"共印制{what}{paper.printed}张，发出{issued}张，当众销毁{paper.destroyed}张"
     return f"{words}，缺少{paper.missing}张，原因：{poll.missing_reason}。" if paper.missing else f"{words}。"
 
 

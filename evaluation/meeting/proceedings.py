@@ -6,12 +6,15 @@ from documents.facts.minutes import ReasonRow
 from documents.vocabulary import reword
 from evaluation.meeting import steps
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting, StepDone, line_of
-from evaluation.meeting.queries import done_steps
+from evaluation.meeting.queries import agenda_of, done_steps, is_absent, is_short, left_out_of
+from evaluation.meeting.recorded import AS_RECORDED
 from evaluation.meeting.spelling import respelling
 from evaluation.meeting.states import ClockState, Presence
 from evaluation.meeting.steps import Step
 from evaluation.plan.papers import deputy_row
 from evaluation.plan.states import Delivery
+
+DID_NOT_COME = "未到会"
 
 
 def proceedings(meeting: Meeting) -> dict[str, Any]:
@@ -25,7 +28,7 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
         if item.left_at and not (turn and turn.at <= item.left_at):
             continue
         facts = turn.facts if turn else vars(item.assessment)
-        if reason := _skipped(turn) or _away(item, facts, line_of(item.assessment, never_came)):
+        if reason := _skipped(turn) or _away(item, facts, line_of(item.assessment, never_came)) or _missed(item, turn):
             silent.append(ReasonRow(name=name, reason=respell(reason)))
         elif facts.get("delivery") == Delivery.WRITTEN:
             written.append(ReasonRow(name=name, reason=respell(facts["delivery_reason"])))
@@ -46,12 +49,31 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
         "written": tuple(written),
         "silent": tuple(silent),
         "listed": tuple(listed),
+        "left_out": tuple(
+            ReasonRow(name=about.subject.name, reason=respell(about.participation_reason.removeprefix(AS_RECORDED)))
+            for about in left_out_of(meeting)
+        ),
         "skipped": tuple(skipped),
         "excused": tuple(ReasonRow(name=person.name, reason=_leave(person)) for person in excused),
         "leader_spoke": steps.LEADERSHIP in done and not _skipped(done[steps.LEADERSHIP]),
-        "opened": steps.QUORUM in done,
+        "opened": (steps.SIGN_IN if is_short(meeting) else steps.QUORUM) in done,
         "closed": steps.CLOSE in done,
     }
+
+
+def silent_at(meeting: Meeting) -> set[str]:
+    """The names of those on the agenda who neither spoke nor report in writing."""
+    written = {item.subject.name for item in agenda_of(meeting) if item.written}
+    return {row.name for row in proceedings(meeting)["silent"]} - written
+
+
+def _missed(item: AgendaItem, turn: StepDone | None) -> str:
+    """The short run sheet asks about everybody who is not checked in, so its list is the record of who came."""
+    passed = turn and turn.facts.get("delivery") != Delivery.WRITTEN and item.clock == ClockState.WAITING
+    if not (passed and is_short(item.meeting) and is_absent(item)):
+        return ""
+    line = line_of(item.assessment, item.meeting.attendees.all())
+    return DID_NOT_COME if line and line.signed_in_at is None else ""
 
 
 def _skipped(step: StepDone | None) -> str:

@@ -19,7 +19,7 @@ from evaluation.meeting.steps import Step, shortened, steps_of
 from evaluation.meeting.tellers import open_to_teller
 from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
-from evaluation.plan.states import Delivery
+from evaluation.plan.states import Delivery, Participation
 from evaluation.report.models import DutyReport
 from evaluation.report.states import ReportState
 from evaluation.roster.models import Membership
@@ -228,6 +228,12 @@ def is_absent(item: AgendaItem) -> bool:
     """Whether somebody who is to speak stands on the list and is not checked in."""
     line = None if item.written else line_of(item.assessment, item.meeting.attendees.all())
     return line is not None and line.presence != Presence.PRESENT
+
+
+def left_out_of(meeting: Meeting) -> QuerySet[Assessment]:
+    """Who was to report at a single meeting and takes no part in it after all."""
+    left = meeting.plan.assessments.filter(participation=Participation.DEFERRED).select_related("mandate__deputy")
+    return left.order_by("order", "pk") if is_short(meeting) and not meeting.adds_to_id else left.none()
 
 
 def is_short(meeting: Meeting) -> bool:

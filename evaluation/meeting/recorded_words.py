@@ -1,4 +1,4 @@
-"""What papers say about a recorded tally. Papers are Chinese, whoever asks for them."""
+"""What papers say about a recorded tally and the way of counting. Papers are Chinese, whoever asks for them."""
 
 from datetime import date
 
@@ -8,10 +8,34 @@ from documents.vocabulary import reword
 from evaluation.meeting.recorded import WAYS, signers_of
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.plan.parameters import Rules
+from voting.models import Poll
+from voting.queries.results import certified_tally
+from voting.states import SIGNED, Channel
 
 
 def _day(day: date) -> str:
     return f"{day.year}年{day.month}月{day.day}日"
+
+
+def system_way(*, by_phone: int, by_paper: int) -> str:
+    """How a vote that was held in the system went, by its ballots."""
+    if by_phone and by_paper:
+        return "手机扫码和纸质投票，纸质票录入后由系统汇总计票"
+    return "纸质投票，录入后由系统计票" if by_paper else "手机扫码投票，系统计票"
+
+
+def way_words(poll: Poll | None) -> str:
+    """As a sentence; "" until the count is signed."""
+    if poll is None or poll.state not in SIGNED:
+        return ""
+    returned = {channel.name: channel.returned for channel in certified_tally(poll).channels}
+    return f"本次测评为{system_way(by_phone=returned.get(Channel.SLIP, 0), by_paper=returned.get(Channel.PAPER, 0))}。"
+
+
+def last_day_told(tally: RecordedTally) -> date:
+    """The date of a paper that tells of this entry: the meeting's, or that of a later feedback or correction."""
+    corrected_on = timezone.localdate(tally.recorded_at) if tally.corrects_id else None
+    return max(filter(None, (timezone.localdate(tally.meeting.starts_at), tally.notified_on, corrected_on)))
 
 
 def corrections_of(tally: RecordedTally) -> list[RecordedTally]:

@@ -8,6 +8,10 @@ from evaluation.plan.models import Assessment
 from evaluation.roster.models import Membership
 
 
+def way_of(times_typed: int) -> str:
+    return (_("Counted by hand"), _("Each ballot typed once"), _("Each ballot typed twice"))[times_typed]
+
+
 class RecordedTally(models.Model):
     """One entry of a signed tally sheet. Its figures never change: a correction is a new row that names this one."""
 
@@ -53,7 +57,7 @@ class RecordedTally(models.Model):
     @property
     def way(self) -> str:
         """The way of counting, as pages name it."""
-        return (_("Counted by hand"), _("Each ballot typed once"), _("Each ballot typed twice"))[self.times_typed]
+        return way_of(self.times_typed)
 
     @property
     def valid(self) -> int:

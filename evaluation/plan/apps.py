@@ -4,3 +4,9 @@ from django.apps import AppConfig
 class PlanConfig(AppConfig):
     name = "evaluation.plan"
     label = "plan"
+
+    def ready(self) -> None:
+        from evaluation.plan.proposal import heard_in_rounds  # noqa: PLC0415 - needs the models
+        from evaluation.roster.reported import SOURCES  # noqa: PLC0415
+
+        SOURCES.append(heard_in_rounds)

@@ -11,11 +11,12 @@ from django.utils.translation import gettext as _
 
 from evaluation.core.wording import join_words, labelled
 from evaluation.plan.models import Plan
-from evaluation.plan.proposal import LeftOff, eligible, proposal, proposed_mandates, reported_years
+from evaluation.plan.proposal import LeftOff, eligible, proposal, proposed_mandates
 from evaluation.plan.queries import list_fingerprint
 from evaluation.plan.reporting_again import reporting_again
 from evaluation.roster.coverage import Caution, GroupProposal
 from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.reported import reported_years
 from evaluation.roster.states import Role
 
 A_PAGE = 100  # deputies: three screens

@@ -13,8 +13,9 @@ from evaluation.plan.queries import rules_of, schedule_of
 from evaluation.plan.reporting_again import reporting_again
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.roster.coverage import Candidate, Proposal, Rule, deadline, propose, review
-from evaluation.roster.models import Mandate, PriorReport
+from evaluation.roster.models import Mandate
 from evaluation.roster.queries import coverage_candidates, report_years
+from evaluation.roster.reported import reported_years
 from evaluation.roster.seats import not_ended
 
 
@@ -73,7 +74,7 @@ def _asked(plan: Plan, group_id: int | None) -> tuple[list[Candidate], Rule] | N
         on=heard_on(plan),
         levels=rules.reporting_level,
         group_id=group_id,
-        reported=_heard_in_rounds(Mandate.objects.filter(term=plan.term)),
+        reported=heard_in_rounds(Mandate.objects.filter(term=plan.term)),
     )
     rule = Rule(
         every_years=rules.coverage.every_years,
@@ -122,15 +123,7 @@ def heard_on(plan: Plan) -> date:
     return days[0] if days else date(plan.year, 12, 31)
 
 
-def reported_years(mandates: Sequence[Mandate]) -> dict[int, set[int]]:
-    """Mandate → the years in which the deputy reported: those on the roster and those of this product."""
-    years = _heard_in_rounds(mandates)
-    for mandate_id, year in PriorReport.objects.filter(mandate__in=mandates).values_list("mandate_id", "year"):
-        years[mandate_id].add(year)
-    return years
-
-
-def _heard_in_rounds(mandates: Sequence[Mandate] | QuerySet[Mandate]) -> dict[int, set[int]]:
+def heard_in_rounds(mandates: Sequence[Mandate] | QuerySet[Mandate]) -> dict[int, set[int]]:
     """Mandate → years in which a round of this product heard the deputy; next year is planned before this is sealed."""
     ended = Q(plan__state__in=(PlanState.SEALED, PlanState.FINISHED))
     counted = Q(plan__state=PlanState.RUNNING, result__isnull=False)

@@ -110,8 +110,8 @@ def results_of(congress: Congress) -> QuerySet[Result]:
     """Results that were announced at the meeting, or published afterwards."""
     found = Result.objects.filter(public_results(), assessment__plan__congress=congress).select_related("publication")
     found = found.filter(assessment__plan__subjects=SubjectKind.DEPUTY)  # these pages are about deputies
-    found = found.select_related("assessment__plan", "assessment__mandate__deputy").prefetch_related("grades")
-    return found.order_by("-assessment__plan__year", "assessment__order", "pk")
+    found = found.select_related("assessment__plan", "assessment__mandate__deputy", "tally")
+    return found.prefetch_related("grades").order_by("-assessment__plan__year", "assessment__order", "pk")
 
 
 def receptions_of(congress: Congress) -> QuerySet[Reception]:

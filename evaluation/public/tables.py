@@ -104,9 +104,9 @@ class ResultsTable(Table):
 
     def render_grade(self, record: Result) -> str:
         words = record.summary or votes_sentence([record])  # some plans have no grading rule
-        if record.tally_id is None:
+        if record.tally is None:
             return words
-        notes = [_("Counted by hand"), *([_("Tally corrected")] if corrections_for(record) else [])]
+        notes = [record.tally.way, *([_("Tally corrected")] if corrections_for(record) else [])]
         return " · ".join(map(str, [words, *notes]))
 
     def render_notified_at(self, record: Result) -> object:

@@ -21,15 +21,24 @@ from documents.facts import (
 )
 from documents.vocabulary import reword
 from evaluation.core.recording import recordings_of
+from evaluation.meeting import steps
 from evaluation.meeting.ballot_papers import counts_grid, results_grid
 from evaluation.meeting.joint_count import group_counts
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers import deputies_note, leftover_words, printing_words, standing_votes, where
 from evaluation.meeting.presenters.officers import signers
 from evaluation.meeting.presenters.outcome import share
-from evaluation.meeting.queries import agenda_of, poll_of, remarks_about, rules_of
+from evaluation.meeting.proceedings import silent_at
+from evaluation.meeting.queries import agenda_of, done_steps, poll_of, remarks_about, rules_of
 from evaluation.meeting.recorded import WAYS, graded, signers_of, tally_of
-from evaluation.meeting.recorded_words import announcement_words, recorded_words, signers_words
+from evaluation.meeting.recorded_words import (
+    announcement_words,
+    last_day_told,
+    recorded_words,
+    signers_words,
+    system_way,
+    way_words,
+)
 from evaluation.meeting.spelling import correction_note, deputy_note, respelling
 from evaluation.meeting.standings import standing_of
 from evaluation.meeting.states import RemarkKind
@@ -152,7 +161,7 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
     counted_at = poll.events.latest("pk").at if poll and meeting.adds_to_id else first.made_at
     at = timezone.localtime(first.tally.recorded_at if first.tally else counted_at)
     return ResultSheet(
-        **(where(meeting) | {"made_on": at.date()}),  # type: ignore[arg-type]  # as above
+        **(where(meeting) | {"made_on": last_day_told(first.tally) if first.tally else at.date()}),  # type: ignore[arg-type]  # as above
         totals=_totals(first),
         rows=_rows(results, rules),
         time="" if first.tally else f"{at.hour}时{at.minute:02d}分",
@@ -164,6 +173,8 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
         else first.book_digest,  # for the templates of offices
         round_number=first.round_number,
         warnings=tuple(f"{result.assessment.subject.name}：{result.warnings}" for result in results if result.warnings),
+        way=way_words(poll),
+        read_out=steps.ANNOUNCE in done_steps(meeting),
         by_paper=first.by_paper,
         by_phone=first.by_phone,
         printing=printing_words(poll) if poll else "",
@@ -257,6 +268,8 @@ def feedback_letter(result: Result) -> FeedbackLetter:
         round=round_of(assessment.plan, [assessment]),
         made_on=made_on,
         written=assessment.delivery == Delivery.WRITTEN,
+        silent=meeting is not None and assessment.subject.name in silent_at(meeting),
+        way="" if result.tally_id else f"本次测评为{system_way(by_phone=result.by_phone, by_paper=result.by_paper)}。",
         recorded=recorded_words(result.tally, corrections_for(result)),
         announcement=announcement_words(result.tally, "您"),
         correction=deputy_note(assessment),

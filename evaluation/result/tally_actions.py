@@ -17,7 +17,7 @@ from evaluation.meeting.actions import create_meeting
 from evaluation.meeting.actions.follow import take_back_vote
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.meeting.own_rules import rules_at
-from evaluation.meeting.queries import agenda_of, deputies_without_meeting, poll_of
+from evaluation.meeting.queries import agenda_of, deputies_without_meeting, left_out_of, poll_of
 from evaluation.meeting.recorded import (
     AS_RECORDED,
     HAND_COUNT,
@@ -32,7 +32,7 @@ from evaluation.meeting.recorded import (
 )
 from evaluation.meeting.states import MeetingState
 from evaluation.meeting.tally_models import RecordedRow, RecordedTally
-from evaluation.plan.actions import set_delivery
+from evaluation.plan.actions import defer_assessment, set_delivery
 from evaluation.plan.actions.choose_deputies import report_in_year
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of, schedule_of
@@ -133,6 +133,7 @@ def may_be_rated(meeting: Meeting, day: date = date.min) -> QuerySet[Assessment]
     """
     recorded = RecordedRow.objects.filter(tally__meeting=meeting.pk, tally__correction=None).values("assessment")
     others = Q(pk__in=recorded) | Q(pk__in=_left_afterwards(meeting, day).values("pk"))
+    others |= Q(pk__in=left_out_of(meeting).values("pk"))
     return (deputies_without_meeting(meeting, day) | Assessment.objects.filter(others)).filter(plan=meeting.plan_id)
 
 
@@ -233,7 +234,12 @@ def _set_agenda(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
     rated = [deputy.assessment for deputy in sheet.deputies]
     for result in Result.objects.filter(tally__meeting=meeting).exclude(assessment__in=rated):
         _withdraw(result, by)
-    _reinstate(meeting, [deputy.assessment for deputy in deputies])
+    on_sheet = [deputy.assessment for deputy in deputies]
+    _reinstate(meeting, on_sheet)
+    if meeting.plan.is_single_meeting and not meeting.adds_to_id:  # no later meeting will rate the others
+        active = meeting.plan.assessments.filter(participation=Participation.ACTIVE, result=None)
+        for assessment in active.exclude(pk__in=[about.pk for about in on_sheet]):
+            defer_assessment(assessment=assessment, reason=AS_RECORDED, by=by)
     places = AgendaItem.with_left.filter(meeting=meeting)
     for order, deputy in enumerate(deputies, start=(places.aggregate(last=Max("order"))["last"] or 0) + 1):
         if not places.filter(assessment=deputy.assessment).update(left_at=None):
@@ -243,9 +249,10 @@ def _set_agenda(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
 
 
 def _reinstate(meeting: Meeting, on_sheet: list[Assessment]) -> None:
-    """Whoever was rated before their mandate ended took part after all. Raises ReportsTwice."""
+    """Whoever was left out, or was rated before their mandate ended, took part after all. Raises ReportsTwice."""
     withdrawn = meeting.plan.assessments.filter(
-        pk__in=[about.pk for about in on_sheet], participation=Participation.WITHDRAWN
+        Q(participation=Participation.WITHDRAWN) | Q(pk__in=left_out_of(meeting).values("pk")),
+        pk__in=[about.pk for about in on_sheet],
     )
     if returning := list(withdrawn):
         withdrawn.update(participation=Participation.ACTIVE, participation_reason="")

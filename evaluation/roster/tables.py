@@ -78,6 +78,7 @@ class DeputiesTable(RosterTable):
     title = _("Deputies")
     search = by_name("deputy__")
     counted_ahead = 100_000  # the page says how many there are
+    years: dict[int, set[int]]  # in which each mandate reported
     looks = "cards brief"
     name = Column(
         _("Name"), accessor="deputy__distinct_name", order_by="deputy__pinyin", linkify=("deputy", [A("deputy_id")])
@@ -124,7 +125,7 @@ class DeputiesTable(RosterTable):
         return {True: "是", False: "否", None: None}[value]
 
     def render_reported(self, record: Mandate) -> str:
-        return join_words(prior.year for prior in record.prior_reports.all())
+        return join_words(sorted(self.years.get(record.pk, ())))
 
 
 class UsersTable(Table):

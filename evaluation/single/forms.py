@@ -35,6 +35,7 @@ MOST_REPORTING, MOST_VOTERS = 60, 1000
 FEWEST_VOTERS: int = PARAMETERS["smallest_group"].default
 LONGEST_LIST = 30_000  # characters
 DAYS_AHEAD = 366
+USUAL_HOUR = time(9)
 FOLDED = ("evaluators", "minutes_limit", "blank_is", "void_scope", "leadership_remarks", "ballot_remarks")
 
 
@@ -203,7 +204,7 @@ def usual_answers(congress: Congress) -> dict[str, Any]:
     return {
         **{name: PARAMETERS[name].default for name in ("blank_is", "void_scope", "ballot_remarks")},
         "title": _usual_title(),
-        "hour": time(9),
+        "hour": USUAL_HOUR,
         "ballot_kind": "grade",
         "scale": "、".join(usual["scale"]["value"]),
         "evaluators": usual["evaluators"]["value"],
@@ -237,4 +238,5 @@ def answers_like(last: Outline) -> dict[str, Any]:
     """照上次办: all but the day. A year in the name moves on as far as the calendar has."""
     years = max(timezone.localdate().year - last.starts_at.year, 0)
     title = re.sub(r"20\d\d(?=年)", lambda year: str(int(year[0]) + years), last.title)
-    return answers_of(last) | {"title": title, "day": None}
+    hour = last.starts_at.time()  # midnight: the last meeting was recorded without its hour
+    return answers_of(last) | {"title": title, "day": None, "hour": USUAL_HOUR if hour == time.min else hour}

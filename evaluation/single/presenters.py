@@ -17,7 +17,7 @@ from evaluation.core.wording import join_words
 from evaluation.meeting.joint_count import added_to, signed_count
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.announcement import A_TABLE
-from evaluation.meeting.queries import agenda_of, attendance_of, poll_of, rules_of, slips_printed
+from evaluation.meeting.queries import agenda_of, attendance_of, left_out_of, poll_of, rules_of, slips_printed
 from evaluation.meeting.recorded import gives_way, hour_is_known, tally_of
 from evaluation.meeting.states import BEFORE, NOT_OVER, MeetingState, VotingBy
 from evaluation.meeting.transitions import CHANGE, SET_AGENDA
@@ -30,7 +30,7 @@ from evaluation.plan.states import PlanState
 from evaluation.plan.transitions import CREATE
 from evaluation.plan.wording import how_decided
 from evaluation.result.models import Result
-from evaluation.result.presenters.result import chart_of, totals_of
+from evaluation.result.presenters.result import totals_of
 from evaluation.result.presenters.tally import TallyNote, note_for
 from evaluation.result.queries import IN_PUBLIC, seen_at
 from evaluation.result.tables import ResultSheetTable
@@ -146,10 +146,9 @@ class MeetingPage:
         return self.rules.announce != IN_PUBLIC and not all(result.notified_at for result in self.results)
 
     @property
-    def picture(self) -> dict[str, Any] | None:
-        """The chart for the wall; never of results that are told in private, or not yet announced."""
-        is_public = self.rules.announce == IN_PUBLIC and not self.waits_for_announcement
-        return chart_of(self.results) if is_public else None
+    def has_picture(self) -> bool:
+        """The picture for the wall; never of results that are told in private, or not yet announced."""
+        return bool(self.results) and self.rules.announce == IN_PUBLIC and not self.waits_for_announcement
 
     @property
     def wall_tables(self) -> range:
@@ -198,6 +197,7 @@ class MeetingPage:
         pairs = [
             (_("Chair"), meeting.host_name),
             (_("People expected"), attendance_of(meeting).due),
+            (_("Not rated here"), join_words(about.subject.name for about in left_out_of(meeting))),
             (_("Way of voting"), meeting.get_voting_by_display()),
             (_("Kind of ballot"), "" if rules.ballot.is_plain else KIND_NAMES[rules.ballot.kind]),
             (_("Criteria"), join_words(criterion.name for criterion in rules.ballot.criteria)),

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms import posted
-from documents.pictures.chart import picture_of
+from documents.pictures.results import results_picture
 from evaluation.core.forms import ReasonForm
 from evaluation.core.papers import send_word
 from evaluation.core.pictures import as_picture
@@ -21,6 +21,7 @@ from evaluation.meeting.queries import poll_of, slips_printed
 from evaluation.meeting.states import MeetingState
 from evaluation.meeting.transitions import SET_AGENDA
 from evaluation.plan.transitions import CREATE
+from evaluation.result.papers import result_sheet
 from evaluation.roster.models import Deputy
 from evaluation.roster.requests import MemberRequest
 from evaluation.single import actions
@@ -63,11 +64,14 @@ def hold_meeting(request: MemberRequest) -> HttpResponse:
 def revise_meeting(request: MemberRequest, code: str) -> HttpResponse:
     meeting = _meeting(request, code)
     check_form(request, SET_AGENDA, meeting)
-    before = outline_of(meeting)
-    form = OutlineForm(posted(request), initial=answers_of(before), before=before, printed=slips_printed(meeting))
+    before, printed = outline_of(meeting), slips_printed(meeting)
+    form = OutlineForm(posted(request), initial=answers_of(before), before=before, printed=printed)
 
     def revised(meeting: Meeting) -> HttpResponse:
-        if outline_of(meeting) != before:
+        if printed and not slips_printed(meeting):
+            words = _("Changes saved. The printed slips no longer work: destroy them. Print new slips and a new pack.")
+            messages.warning(request, words)
+        elif outline_of(meeting) != before:
             messages.success(request, _("Changes saved. If you have printed the pack, download and print it again."))
         return redirect("single_meeting", code)
 
@@ -107,10 +111,10 @@ def meeting_pack(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_safe
 def result_picture(request: MemberRequest, code: str) -> HttpResponse:
-    chart = MeetingPage(_meeting(request, code), request.membership).picture
-    if chart is None:
+    meeting = _meeting(request, code)
+    if not MeetingPage(meeting, request.membership).has_picture:
         raise Http404
-    return as_picture(picture_of(chart))
+    return as_picture(results_picture(result_sheet(meeting)))
 
 
 @require_POST

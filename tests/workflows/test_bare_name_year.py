@@ -19,13 +19,13 @@ from evaluation.meeting import actions as meetings
 from evaluation.opinion.actions import add_opinion, close_collection
 from evaluation.plan.actions import create_plan, tie_names
 from evaluation.plan.actions.bare_names import add_name
-from evaluation.plan.proposal import reported_years
 from evaluation.rectification import actions as rectifying
 from evaluation.report.actions import accept_report, save_draft, submit_report
 from evaluation.result import actions as results
 from evaluation.result.follow_up.actions import record_talk
 from evaluation.result.tally_actions import record_held_meeting
 from evaluation.roster.models import Congress, Deputy, Term
+from evaluation.roster.reported import reported_years
 from tests.architecture.reading import Page
 from tests.evaluation.meeting.hall import Hall
 from tests.evaluation.result.sheets import signed_sheet

@@ -6,6 +6,7 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from evaluation.core.tables import number_of
+from evaluation.meeting.tally_models import way_of
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import assessments_seen_by, rules_of
 from evaluation.plan.states import Participation
@@ -30,7 +31,7 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
     readable = visible_to(reader).filter(assessment__plan=plan)
     grades = GradeCount.objects.filter(result__in=readable).values_list("result__assessment", "grade", "count")
     counts = {(pk, grade): count for pk, grade, count in grades}
-    figures = ("abstained", "returned", "grade", "tally")
+    figures = ("abstained", "returned", "grade", "tally__times_typed")
     results = {pk: values for pk, *values in readable.values_list("assessment", *figures)}
     deputies = seen.annotate(reads_items=Q(pk__in=lists_visible_to(reader).filter(plan=plan).values("pk")))
     listed = deputies.order_by("order", "pk").values_list(
@@ -54,11 +55,11 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
     rows: list[list[Value]] = []
     by_hand: list[str | None] = []
     for pk, name, group, part, words, reads_items, *items in listed:
-        *outcome, tally = results.get(pk, [None] * len(figures))
+        *outcome, times_typed = results.get(pk, [None] * len(figures))
         votes = [counts.get((pk, grade)) for grade in rules.marks]
         problems = items if reads_items else [None, None]
         rows.append([name, group, labels[part], words, *votes, *outcome, *problems])
-        by_hand.append(_("Counted by hand") if tally else None)
+        by_hand.append(None if times_typed is None else way_of(times_typed))
     if not rules.is_plain_vote:
         summaries = {result.assessment_id: result.summary for result in readable}
         heading.append(_("Vote result"))

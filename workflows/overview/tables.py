@@ -58,7 +58,7 @@ def result(assessment: Any, year: Year) -> tuple[object, str]:
         return None, ""
     if not assessment.reads_result:
         return gettext("counted"), "done"
-    by_hand = gettext("Counted by hand") if found.tally_id else ""
+    by_hand = found.tally.way if found.tally else ""
     words = " · ".join(filter(None, [found.summary, str(ResultState(found.state).label), by_hand]))
     if found.state == ResultState.DISPUTED:
         return words, "late"
@@ -108,7 +108,7 @@ class YearTable(Table):
         "result__state",
         "result__grade",
         "result__standing_json",
-        "result__tally",
+        "result__tally__times_typed",
         *subject_columns(),
     )
     name = SubjectColumn(_("Deputy"))

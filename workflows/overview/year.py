@@ -213,7 +213,7 @@ def _lines(seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment]:
     """
     places = AgendaItem.objects.filter(assessment=OuterRef("pk"), meeting__practice_of=None)
     places = places.order_by("-meeting__starts_at", "-pk")
-    found = Assessment.objects.filter(seen).select_related("mandate__deputy", "group", "report", "result")
+    found = Assessment.objects.filter(seen).select_related("mandate__deputy", "group", "report", "result__tally")
     return found.annotate(
         is_late=late,
         is_escalated=escalated,

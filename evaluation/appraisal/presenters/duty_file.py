@@ -15,7 +15,8 @@ from evaluation.appraisal.queries import outcomes_of, rows_visible_to
 from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Record
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.states import Participation, PlanState
+from evaluation.plan.states import Participation, PlanState, Stage
+from evaluation.plan.steps import has_step
 from evaluation.points.queries import scores_of
 from evaluation.points.wording import number
 from evaluation.rectification.models import Item
@@ -52,6 +53,7 @@ class FileYear:
     band: str = ""
     result: Result | None = None
     reports: bool | None = None  # None: nothing is known of the year
+    rectifies: bool = False  # the plan under which the deputy reported follows up problems
     items: list[Item] = field(default_factory=list)
     proposals: list[str] = field(default_factory=list)
     honours: list[str] = field(default_factory=list)
@@ -69,7 +71,7 @@ class FileYear:
     def evaluation(self) -> Summary:
         if self.result is not None:
             valid = ngettext("%(count)s valid ballot", "%(count)s valid ballots", self.result.valid)
-            words = [valid % {"count": self.result.valid}, *([_("Counted by hand")] if self.result.tally_id else [])]
+            words = [valid % {"count": self.result.valid}, *([self.result.tally.way] if self.result.tally else [])]
             return Summary(" · ".join(words), self.result.grade or _("Counted"), "ok")
         if self.reports and not self.is_now:
             return Summary(_("Reported that year"))
@@ -80,7 +82,7 @@ class FileYear:
     @property
     def rectification(self) -> Summary:
         if not self.items:
-            return Summary(_("No problems to rectify") if self.reports else "—")
+            return Summary(_("No problems to rectify") if self.rectifies else "—")
         open_items = [item for item in self.items if item.state not in DONE]
         words = self.items[0].problem
         if open_items:
@@ -146,16 +148,19 @@ class DutyFile:
             about=Subquery(taking_part.values("pk")[:1])
         )
         abouts = {}
-        for year, about in published.values_list("year", "about"):
-            years[year].reports = bool(years[year].reports or about)
+        for plan in published.prefetch_related("steps"):
+            year, about = years[plan.year], vars(plan)["about"]
+            year.reports = bool(year.reports or about)
             if about:
-                abouts[about] = years[year]
+                abouts[about] = year
+                year.rectifies = has_step(plan, Stage.RECTIFICATION)
         if abouts:
             self._outcome(abouts)
 
     def _outcome(self, abouts: dict[int, FileYear]) -> None:
         """Add the evaluation results and rectification items visible to the user."""
-        for result in results_visible_to(self.reader).select_related(None).filter(assessment__in=abouts):
+        results = results_visible_to(self.reader).select_related(None).select_related("tally")
+        for result in results.filter(assessment__in=abouts):
             abouts[result.assessment_id].result = result
         for item in items_visible_to(self.reader).select_related(None).filter(assessment__in=abouts).order_by("pk"):
             abouts[item.assessment_id].items.append(item)

@@ -47,7 +47,7 @@ def check_idle(plan: Plan, except_for: str = "") -> None:
     """Raise JobRunning while a job of another kind goes on for this year: its papers would be missing."""
     job = last_job(plan)
     if job and is_running(job) and job.kind != except_for:
-        raise JobRunning(work=job_label(job))
+        raise JobRunning(work=job_label(job, plan))
 
 
 @action(CORRECT)

@@ -78,7 +78,7 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
         "pending": [paper for paper in pending_papers(plan) if paper.file_name.endswith(".docx")] if bundles else (),
         "going_on": going_on(plan) if bundles else (),
         "job": job,
-        "work": job_label(job) if job else "",
+        "work": job_label(job, plan) if job else "",
         "is_running": is_running(job),
         "filed": count_papers([plan]).total(),
         "correction": CorrectionForm(auto_id="correct_%s"),
@@ -112,7 +112,7 @@ def archive_progress(request: MemberRequest, code: str) -> HttpResponse:
         return redirect("archive", code)
     if not is_running(job):  # the whole page shows what came of it
         return HttpResponse(headers={"HX-Refresh": "true"})
-    return render(request, "archive/archive_progress.html", {"plan": plan, "job": job, "work": job_label(job)})
+    return render(request, "archive/archive_progress.html", {"plan": plan, "job": job, "work": job_label(job, plan)})
 
 
 @require_safe

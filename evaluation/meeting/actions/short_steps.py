@@ -5,14 +5,20 @@ from collections.abc import Collection, Sequence
 from django.db import transaction
 
 from evaluation.meeting import steps
+from evaluation.meeting.actions.change import set_delivery
 from evaluation.meeting.actions.desk import sign_in, take_back_sign_in
 from evaluation.meeting.actions.roll import hand_out_slips, take_back_slip
 from evaluation.meeting.actions.run_sheet import do_step
 from evaluation.meeting.actions.vote import AgreedOfficer, agree_scrutineers
-from evaluation.meeting.models import Attendee, Meeting
+from evaluation.meeting.models import AgendaItem, Attendee, Meeting, line_of
+from evaluation.meeting.proceedings import DID_NOT_COME
 from evaluation.meeting.queries import agenda_of, is_absent, open_step, poll_of
 from evaluation.meeting.states import Presence
+from evaluation.plan.actions import defer_assessment
+from evaluation.plan.states import Delivery
 from evaluation.roster.models import Membership
+
+CAME, IN_WRITING, LEFT_OUT = "came", "written", "left_out"
 
 
 @transaction.atomic
@@ -40,6 +46,19 @@ def finish_reports(*, meeting: Meeting, step: str, by: Membership) -> None:
     absent = {item.order for item in agenda_of(meeting) if is_absent(item)}
     while (due := open_step(meeting)) is not None and due.kind == steps.REPORT and due.order not in absent:
         do_step(meeting=meeting, step=due.key, by=by)
+
+
+@transaction.atomic
+def settle_absence(*, agenda_item: AgendaItem, choice: str, by: Membership) -> None:
+    """Somebody who is not checked in at their turn has come after all, reports in writing, or is left out."""
+    line = line_of(agenda_item.assessment, agenda_item.meeting.attendees.all())
+    reason = f"请假：{line.leave_reason}" if line and line.presence == Presence.LEAVE else DID_NOT_COME
+    if choice == CAME and line:
+        _sign_in([line], by)
+    elif choice == IN_WRITING:
+        set_delivery(agenda_item=agenda_item, delivery=Delivery.WRITTEN, reason=reason, by=by)
+    elif choice == LEFT_OUT and agenda_item.meeting.deputies.count() > 1:
+        defer_assessment(assessment=agenda_item.assessment, reason=reason, by=by)
 
 
 @transaction.atomic

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.spelling import officer_names
+from evaluation.meeting.states import VotingBy
 from voting.models import Poll
 from voting.states import Role
 
@@ -24,3 +25,11 @@ def signers(poll: Poll | None, roles: Iterable[Role] = (Role.TELLER, *SCRUTINY))
     """A place to sign for each officer of the vote."""
     named = officers_of(poll)
     return tuple(OFFICES[role] for role in roles for _ in range(len(named.get(role, ())) if named else USUAL[role]))
+
+
+def blank_signers(meeting: Meeting, poll: Poll | None) -> tuple[str, ...]:
+    """On an empty sheet. A single meeting takes two scrutineers, and tellers only for paper."""
+    if not meeting.plan.is_single_meeting or officers_of(poll):
+        return signers(poll)
+    tellers = 0 if meeting.voting_by == VotingBy.PHONE else USUAL[Role.TELLER]
+    return tuple(OFFICES[role] for role in (*[Role.TELLER] * tellers, *SCRUTINY))

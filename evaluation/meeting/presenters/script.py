@@ -12,12 +12,14 @@ from evaluation.meeting import steps
 from evaluation.meeting.departures import misprint_of
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.meeting.presenters.people import own_line
+from evaluation.meeting.proceedings import silent_at
 from evaluation.meeting.queries import (
     agenda_of,
     attendance_of,
     cast_and_issued,
     enough_present,
     host_words,
+    is_absent,
     is_short,
     poll_of,
     rated_on,
@@ -51,6 +53,9 @@ def sentence(meeting: Meeting, step: Step) -> str:
         return special
     own = host_words(meeting.plan.congress_id).get(step.kind, "")
     words = (own and fill(own, facts)) or _default(meeting, step, facts) % facts
+    if step.kind == steps.SCRUTINEERS and is_short(meeting):  # it has no step for the quorum
+        opening = _("Of the %(due)s people entitled to vote, %(present)s are present. I declare the meeting open. ")
+        return opening % _present(meeting, step) + words
     return words + own_line(meeting) + _extra_rows(meeting) if step.kind == steps.SLIPS else words
 
 
@@ -75,13 +80,15 @@ def _special_words(meeting: Meeting, step: Step) -> str:
     item = agenda_of(meeting).filter(order=step.order).first() if step.kind == steps.REPORT else None
     if item is not None and item.written:
         return _("Deputy %(name)s reports in writing.") % {"name": item.subject.name}
+    if item is not None and is_short(meeting) and not meeting.practice and is_absent(item):
+        return _("%(name)s is not here yet.") % {"name": item.subject.name}
     if step.kind == steps.PRIVATE and is_short(meeting):  # it has no plan to refer to
         return _("The vote is valid. The results will not be announced here. Each person will be told afterwards.")
     if step.kind == steps.CLOSE and not meeting.practice:
         poll = poll_of(meeting)
         if poll is None or poll.state == State.VOID:
             return _("There is no result of a vote today. The meeting is closed.")
-        if meeting.adds_to_id or rated_on(meeting).count() != meeting.deputies.count():
+        if meeting.adds_to_id or rated_on(meeting).count() != meeting.deputies.count() or silent_at(meeting):
             return _("That concludes the agenda. The meeting is closed.")
     return ""
 

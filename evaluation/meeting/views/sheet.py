@@ -23,6 +23,7 @@ from evaluation.meeting.queries import (
     early_discrepancies_of,
     is_absent,
     is_short,
+    left_out_of,
     poll_of,
 )
 from evaluation.meeting.short_forms import form_for, tellers_form
@@ -106,9 +107,12 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     waits_for_leader = not leads and not meeting.practice and kind in OF_LEADERS
     speaker = sheet.now.agenda_item if sheet.now else None
     short_form = form_for(meeting, kind, poll) if leads or kind != steps.SCRUTINEERS else None
+    absent = speaker is not None and is_short(meeting) and not meeting.practice and is_absent(speaker)
     return {
         **live(meeting, sheet, poll, version),
         "button_url": "" if waits_for_leader or short_form else _button_url(meeting, sheet),
+        "absent": speaker if absent else None,
+        "left_out": left_out_of(meeting) if leads and kind in {steps.REPORT, steps.SLIPS} else (),
         "short_form": short_form,
         "all_reports": speaker is not None and kind == steps.REPORT and is_short(meeting) and not is_absent(speaker),
         "waits_for_leader": waits_for_leader,

@@ -8,11 +8,13 @@ from django.views.decorators.http import require_POST
 
 from evaluation.meeting import steps
 from evaluation.meeting.actions import short_steps
-from evaluation.meeting.queries import is_short, open_step, poll_of
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.queries import agenda_of, is_absent, is_short, left_out_of, open_step, poll_of
 from evaluation.meeting.short_forms import HeadCountForm, OfficerNamesForm, form_for, tellers_form
 from evaluation.meeting.transitions import AGREE_SCRUTINEERS, DO_STEP
 from evaluation.meeting.views.common import meeting_of
 from evaluation.meeting.views.sheet import SHEET
+from evaluation.plan.actions import rejoin_round
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
@@ -24,6 +26,8 @@ def short_step(request: MemberRequest, code: str) -> HttpResponse:
     due = open_step(meeting)
     if due is None or due.key != request.POST.get("step") or not is_short(meeting):
         return redirect("run_sheet", code)
+    if request.POST.keys() & {"absent", "back_in"}:
+        return _about_absence(request, meeting, due)
     if due.kind == steps.REPORT:
         return SHEET.press(request, code, partial(short_steps.finish_reports, meeting=meeting, step=due.key))
     form = form_for(meeting, due.kind, poll_of(meeting), request.POST)
@@ -37,6 +41,16 @@ def short_step(request: MemberRequest, code: str) -> HttpResponse:
             short_steps.hand_out_to(meeting=meeting, people=form.people, by=by)
 
     return SHEET.press(request, code, record, form, short_form=form)
+
+
+def _about_absence(request: MemberRequest, meeting: Meeting, due: steps.Step) -> HttpResponse:
+    if back := left_out_of(meeting).filter(code=request.POST.get("back_in", "")).first():
+        return SHEET.press(request, meeting.code, partial(rejoin_round, assessment=back, reason="已到会"))
+    item = agenda_of(meeting).filter(order=due.order).first()
+    if item is None or not is_absent(item):
+        return redirect("run_sheet", meeting.code)
+    settle = partial(short_steps.settle_absence, agenda_item=item, choice=request.POST.get("absent", ""))
+    return SHEET.press(request, meeting.code, settle)
 
 
 @require_POST

@@ -28,12 +28,13 @@ from evaluation.plan.queries import rules_of
 from evaluation.plan.relations import leader, office
 from evaluation.plan.states import Process, Stage
 from evaluation.result import tally_actions
+from evaluation.result.correction_form import CorrectionForm, as_typed
 from evaluation.result.doubts import left_standing, rated_poorly
 from evaluation.result.signed_sheet import SignedSheet
 from evaluation.result.tally_actions import check_recordable, may_be_rated, sheet_of
 from evaluation.result.tally_cells import Cells
 from evaluation.result.tally_check import check_so_far
-from evaluation.result.tally_form import AWAY, CAME, CorrectionForm, TallyForm, as_typed
+from evaluation.result.tally_form import AWAY, CAME, TallyForm
 from evaluation.result.tally_transitions import CORRECT_TALLY, RECORD_TALLY
 from evaluation.roster.models import Membership, StandingMember, VoterRep
 from evaluation.roster.requests import MemberRequest
@@ -99,8 +100,7 @@ def record_tally(request: MemberRequest, code: str) -> HttpResponse:
     begins, people = timezone.localtime(meeting.starts_at), attendance_of(meeting)
     initial = {name: getattr(meeting, name) for name in ("title", "place", "host_name")}
     initial |= {"due": people.due or None, "present": people.present or None, "electorate": meeting.electorate or None}
-    if begins.date() <= timezone.localdate():
-        initial |= {"held_on": begins.date(), "held_at": begins.time()}
+    initial |= {"held_on": begins.date() if begins.date() <= timezone.localdate() else None, "held_at": begins.time()}
     form = TallyForm(
         posted(request), request.FILES or None, initial=initial, plan=meeting.plan, deputies=deputies,
         expected={assessment.pk for assessment in expected}, voters=_voters(meeting), meeting=meeting,

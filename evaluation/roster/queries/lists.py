@@ -16,9 +16,7 @@ def listed_mandates(by: Membership, term: Term | None, *, group: str = "") -> Qu
     mandates = mandates_visible_to(by).filter(term=term).select_related("deputy", "group", "constituency")
     if group.isdecimal():
         mandates = mandates.filter(group_id=int(group))
-    return mandates.prefetch_related("prior_reports").order_by(
-        F("ended_on").asc(nulls_first=True), "group__order", "pk"
-    )
+    return mandates.order_by(F("ended_on").asc(nulls_first=True), "group__order", "pk")
 
 
 def empty_columns(mandates: QuerySet[Mandate]) -> set[str]:
@@ -26,7 +24,6 @@ def empty_columns(mandates: QuerySet[Mandate]) -> set[str]:
     counts: dict[str, int] = mandates.order_by().aggregate(
         group=Count("group"),
         constituency=Count("pk", filter=Q(constituency__isnull=False) | ~Q(deputy__township="")),
-        reported=Count("prior_reports"),
         remark=Count("pk", filter=Q(ended_on__isnull=False) | ~Q(leave_reason="")),
     )
     return {name for name, count in counts.items() if not count}

@@ -7,6 +7,7 @@ from django.contrib import messages
 from django.db.models import F
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.formats import localize
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -19,6 +20,7 @@ from evaluation.roster.audiences import READ_DUTY_FILES
 from evaluation.roster.forms.deputies import AddDeputyForm, DeputyForm, EndMandateForm, LeaveForm, MoveForm
 from evaluation.roster.models import Deputy, Mandate, Term
 from evaluation.roster.presenters.composition import parts_of
+from evaluation.roster.reported import reported_years
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.seats import has_ended, not_ended
 from evaluation.roster.states import Role
@@ -36,6 +38,9 @@ def deputies(request: MemberRequest) -> HttpResponse:
     table = DeputiesTable(
         mandates.filter(not_ended()) if wants_excel(request) and term and not term.ended_on else mandates
     )
+    table.years = reported_years(mandates)
+    if not table.years:
+        table.columns.hide("reported")
     for column in queries.empty_columns(mandates):
         table.columns.hide(column)
     if not queries.reads_personal_data(by):
@@ -70,12 +75,15 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
         (_("Phone"), person.phone),
         (_("Email"), person.email),
     ]
+    held = list(mandates.select_related("term", "group", "constituency"))
+    years = reported_years(held)
     facts = {
         "person": person,
         "personal": queries.reads_personal_data(request.membership),
         "known": [(what, value) for what, value in known if value],
         "missing": [what for what, value in known if not value],
-        "mandates": mandates.select_related("term", "group", "constituency").prefetch_related("prior_reports"),
+        "mandates": held,
+        "reported": [(mandate, sorted(years[mandate.pk])) for mandate in held],
         "may_change": transitions.EDIT_DEPUTY.role_may(request.membership),
         "may_note": transitions.GRANT_LEAVE.role_may(request.membership),
         "reads_file": request.membership.role in READ_DUTY_FILES,
@@ -104,6 +112,8 @@ def edit_deputy(request: MemberRequest, number: int) -> HttpResponse:
 @only_who_may(transitions.ADD_DEPUTY)
 def add_deputy(request: MemberRequest) -> HttpResponse:
     congress = request.membership.congress
+    if request.method == "GET" and not Term.objects.filter(congress=congress, ended_on=None).exists():
+        return redirect(reverse("open_term", query={"for": "deputy"}))
 
     def added(mandate: Mandate) -> HttpResponse:
         messages.success(request, _("%(name)s added to the roster.") % {"name": mandate.deputy.name})

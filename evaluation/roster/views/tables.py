@@ -6,6 +6,7 @@ from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -17,7 +18,7 @@ from evaluation.core.wording import join_clauses
 from evaluation.roster import actions, transitions
 from evaluation.roster.actions.table_imports import remember
 from evaluation.roster.comparing import Preview, preview_of
-from evaluation.roster.errors import PreviewGone, PreviewStale, UnreadableTable
+from evaluation.roster.errors import NoTerm, PreviewGone, PreviewStale, UnreadableTable
 from evaluation.roster.forms.tables import KINDS, TableForm, answers_in, columns_in, values_in
 from evaluation.roster.models import Membership, RosterImport, UploadedTable
 from evaluation.roster.presenters.preview import PreviewPage
@@ -58,13 +59,21 @@ def preview_table(request: MemberRequest, number: int) -> HttpResponse:
     if number in _confirmed(request):  # somebody went back with the browser
         return _confirmed_before(request)
     table = _own_table(request, number)
-    preview = _preview_of(table)
+    try:
+        preview = _preview_of(table)
+    except NoTerm:
+        return _ask_for_term(table)
     if wants_excel(request):
         return _excel_of(preview)
     row = request.GET.get("row", "")
     page = PreviewPage(preview, table.answers, row=int(row) if row.isdecimal() else 0)
     facts = {"table": table, "page": page, "preview": preview, "kinds": KINDS}
     return render(request, "roster/preview_table.html", facts)
+
+
+def _ask_for_term(table: UploadedTable) -> HttpResponse:
+    """An office that began with a single meeting has no term yet. The table waits."""
+    return redirect(reverse("open_term", query={"table": table.pk}))
 
 
 def _excel_of(preview: Preview) -> HttpResponse:
@@ -92,7 +101,10 @@ def confirm_table(request: MemberRequest, number: int) -> HttpResponse:
         before = _preview_of(table)
         _store_answers(request, table)
         table.refresh_from_db()
-        after = _preview_of(table)
+        try:
+            after = _preview_of(table)
+        except NoTerm:
+            return _ask_for_term(table)
         if _needs_a_look(before, after):
             messages.warning(request, _("Nothing was imported yet. Your changes are in the preview: check it again."))
             return redirect("preview_table", number=number)

@@ -4,6 +4,7 @@ from functools import partial
 
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
@@ -13,8 +14,9 @@ from evaluation.core.tables import render_list
 from evaluation.core.views import answer, only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.forms.office import CloseTermForm, CongressForm, CorrectTermForm, OpenTermForm
-from evaluation.roster.models import Term, User
+from evaluation.roster.models import Term, UploadedTable, User
 from evaluation.roster.passwords import initial_password
+from evaluation.roster.read_for import read_uploaded
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.setting_up import set_up_subordinate
 from evaluation.roster.tables import CongressesTable, TermsTable
@@ -32,13 +34,20 @@ def terms(request: MemberRequest) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 @only_who_may(transitions.OPEN_TERM)
 def open_term(request: MemberRequest) -> HttpResponse:
+    """`?table=`, `?for=deputy`: asked on the way to that import or form, to which it leads back."""
+    by, number = request.membership, request.GET.get("table", "")
+    tables = UploadedTable.objects.filter(by=by.user, congress=by.congress)
+    table = next((table for table in tables.only("pk") if str(table.pk) == number), None) if number else None
+    back = reverse("preview_table", args=[table.pk]) if table else ""
+    back = reverse("add_deputy") if request.GET.get("for") == "deputy" else back
     return answer(
         request,
         partial(actions.open_term, congress=request.membership.congress),
-        OpenTermForm(posted(request)),
+        OpenTermForm(posted(request), initial={"number": read_uploaded(table).term if table else None}),
         template="roster/open_term.html",
-        message=_("Term started. Now import the new roster."),
-        then=redirect("terms"),
+        facts={"table": table, "is_asked": bool(back)},
+        message="" if back else _("Term started. Now import the new roster."),
+        then=redirect(back or "terms"),
     )
 
 

@@ -15,11 +15,12 @@ from evaluation.plan.actions.bare_names import add_name
 from evaluation.plan.errors import NotTied, ReportsTwice, WrongDeputies, WrongTies
 from evaluation.plan.matching import Matching
 from evaluation.plan.models import Assessment
-from evaluation.plan.proposal import heard_on, replacements, reported_years
+from evaluation.plan.proposal import heard_on, replacements
 from evaluation.plan.relations import interested, own, stands_to
 from evaluation.plan.subjects import subject_name
 from evaluation.roster.actions import undo_import
 from evaluation.roster.models import Deputy, Mandate, RosterImport
+from evaluation.roster.reported import reported_years
 from tests.evaluation.roster.taking import NEW, roster, take
 from tests.factories import make_assessment, make_plan, make_result
 

@@ -1,8 +1,8 @@
 import pytest
 
-from tests.evaluation.meeting.conftest import own_keys
+from tests.evaluation.meeting.conftest import hall, own_keys
 
-__all__ = ["own_keys"]
+__all__ = ["hall", "own_keys"]
 
 
 @pytest.fixture

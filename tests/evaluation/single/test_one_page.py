@@ -49,7 +49,7 @@ def test_the_pack_has_every_paper_and_claims_nothing_that_the_office_never_had(c
     assert [bool(part.footer.paragraphs[0].text) for part in document.sections] == [True] * 4 + [False] * 30 + [
         True
     ] * 2
-    assert len(document.tables[1].rows) == 1 + 30 + 6  # of the sign-in sheet
+    assert len(document.tables[1].rows) == 1 + 30 + 6 + 3  # of the sign-in sheet, with its spare lines
     assert b"NUMPAGES" not in zipfile.ZipFile(io.BytesIO(file)).read("word/footer3.xml")
 
 
@@ -57,7 +57,7 @@ def test_naming_one_of_thirty_voters_leaves_thirty(clerk, people):
     meeting = hold(clerk)
     invite_attendees(meeting=meeting, people=[Invitee("简票", votes=True)], by=people.insider)
     assert pack(clerk, meeting).count(BALLOT) == 30
-    assert len(sign_in_sheet(meeting).people) == 36
+    assert len(sign_in_sheet(meeting).people) == 36 + 3
 
 
 def test_a_rule_and_a_committees_quorum_are_printed_where_they_hold(clerk):
@@ -72,7 +72,7 @@ def test_phones_get_their_own_words_and_no_slip_is_in_the_pack(clerk, way, boxed
     assert page_of(clerk, meeting).next.key == "hall"
     before = pack(clerk, meeting)
     assert "扫描手中的投票码" in before
-    assert "携带智能手机" in before
+    assert ("携带智能手机" in before) != boxed
     assert ("请监票人封箱" in before, "计票统计表" in before) == (boxed, boxed)
     assert BALLOT not in before
     assert "1号" not in before
@@ -136,6 +136,7 @@ def test_printed_slips_outlive_a_new_place_and_are_given_up_only_when_the_clerk_
     assert Poll.objects.get().state == "printed"
     meeting = revise(clerk, meeting, voting_by="phone", voters="31")
     assert (Poll.objects.get().state, meeting.attendees.filter(votes=True).count()) == ("void", 31)
+    assert "重新印制投票码" in clerk.get(reverse("single_meeting", args=[meeting.code])).text
 
 
 def test_a_name_on_the_roster_means_that_deputy_unless_the_clerk_says_no_or_they_have_reported(clerk, people):

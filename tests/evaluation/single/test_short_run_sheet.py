@@ -3,6 +3,8 @@
 import pytest
 from django.urls import reverse
 
+from evaluation.meeting.presenters.script import sentence
+from evaluation.meeting.proceedings import proceedings
 from evaluation.meeting.queries import attendance_of, open_step
 from evaluation.single.actions import prepare_phones
 from tests.evaluation.single.typed import NAMES, day, hold
@@ -47,3 +49,39 @@ def test_all_reports_at_once_stop_at_somebody_who_did_not_come(sheet):
     assert open_step(meeting).key == "report:3"
     press(step="report:1")  # from a page that the meeting has left behind
     assert open_step(meeting).key == "report:3"
+
+
+@pytest.fixture
+def at_absent(sheet):
+    meeting, press = sheet
+    press(count=6, missing=meeting.attendees.get(name=NAMES[0]).code)
+    assert "实到6人。现在开会" in sentence(meeting, open_step(meeting))
+    press("name_officers", officer0="简票", officer1="王兰", no_relative="on")
+    return sheet
+
+
+def named(meeting, kind):
+    return [row.name for row in proceedings(meeting)[kind]]
+
+
+@pytest.mark.parametrize(("choice", "kind"), [("came", "reporting"), ("written", "written"), ("left_out", "left_out")])
+def test_the_clerk_says_what_becomes_of_somebody_absent(at_absent, choice, kind):
+    meeting, press = at_absent
+    press("do_step")
+    press()
+    assert open_step(meeting).key == "report:1"
+    press(absent=choice)
+    press()
+    assert open_step(meeting).kind == "slips"
+    assert [each for each in ("reporting", "written", "silent", "left_out") if NAMES[0] in named(meeting, each)] == [
+        kind
+    ]
+    assert proceedings(meeting)["opened"]
+
+
+def test_somebody_who_was_left_out_and_arrives_is_put_back(at_absent):
+    meeting, press = at_absent
+    code = meeting.deputies.first().assessment.code
+    press(absent="left_out")
+    press(back_in=code)
+    assert (open_step(meeting).key, named(meeting, "left_out")) == ("report:1", [])

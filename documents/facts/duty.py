@@ -58,9 +58,9 @@ class FileYearRow:
     """One year of a deputy's term."""
 
     year: Annotated[int, P("履职年份", "the year")]
-    invited: Annotated[int, P("受邀次数", "number of activities the deputy was invited to")] = 0
-    present: Annotated[int, P("参加次数", "number attended")] = 0
-    excused: Annotated[int, P("请假次数", "number of excused absences")] = 0
+    invited: Annotated[int | None, P("受邀次数", "number of activities the deputy was invited to")] = 0
+    present: Annotated[int | None, P("参加次数", "number attended")] = 0
+    excused: Annotated[int | None, P("请假次数", "number of excused absences")] = 0
     points: Annotated[str, P("积分", "points for the year; may be empty")] = ""
     band: Annotated[str, P("考核等次", "annual appraisal band; may be empty")] = ""
     evaluation: Annotated[str, P("述职评议情况", "evaluation outcome; may be empty")] = ""
@@ -81,6 +81,7 @@ class DutyFile(Paper):
     group: Annotated[str, P("代表小组", "group or constituency; may be empty")] = ""
     years: Annotated[tuple[FileYearRow, ...], P("履职年度", "the years of the term")]
     proposals: Annotated[tuple[str, ...], P("议案建议", "motions and suggestions with their year")] = ()
+    work: Annotated[tuple[str, ...], P("其他履职记录", "other duty records of each year, counted by kind")] = ()
     honours: Annotated[tuple[str, ...], P("表彰", "honours with their year")] = ()
 
     @property

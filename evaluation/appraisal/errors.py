@@ -59,7 +59,7 @@ class DeputiesChecking(Refusal):
     code = "appraisal.deputies_checking"
     what = _("The appraisal cannot be finalised yet.")
     why = _("Deputies were told that they can check their scores until %(day)s.")
-    now = _("Finalise it after that day.")
+    now = _("Finalise it after that day. If all have answered, or nobody was told, end the check early.")
 
 
 class CheckTooShort(Refusal):
@@ -67,6 +67,13 @@ class CheckTooShort(Refusal):
     what = _("Deputies were not asked to check.")
     why = _("The deadline cannot be in the past, or earlier than the one that they were given.")
     now = _("Choose %(day)s or a later day.")
+
+
+class CheckKnown(Refusal):
+    code = "appraisal.check_known"
+    what = _("The check was not withdrawn.")
+    why = _("Deputies were notified of it, or one has objected.")
+    now = _("Wait for the deadline, or end the check once all have answered.")
 
 
 class ObjectionsOpen(Refusal):

@@ -1,32 +1,39 @@
 """Views on the way to a final appraisal: its rules, deputies' checks and objections, confirming and reopening."""
 
 from collections.abc import Callable
-from datetime import timedelta
 from functools import partial
+from typing import Any
 
 from django.forms import BaseForm
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.errors import Refusal
 from documents.forms import posted
 from evaluation.appraisal import actions
-from evaluation.appraisal.forms import AskToCheckForm, ExemptionForm, ObjectionForm, ReopenForm, ReplyForm
+from evaluation.appraisal.actions.checking import is_check_known, usual_deadline
+from evaluation.appraisal.forms import AskToCheckForm, EndCheckForm, ExemptionForm, ObjectionForm, ReopenForm, ReplyForm
 from evaluation.appraisal.models import Appraisal, DeputyAppraisal
 from evaluation.appraisal.presenters.appraisal import AppraisalPage, RowPage
 from evaluation.appraisal.queries import appraisals_of, awaited_count, objections_visible_to, rows_visible_to
 from evaluation.appraisal.scheme_form import SchemeForm
-from evaluation.appraisal.transitions import ASK_TO_CHECK, EDIT_SCHEME, EXEMPT, FINALISE, OBJECT, REOPEN, REPLY
+from evaluation.appraisal.transitions import (
+    ASK_TO_CHECK,
+    EDIT_SCHEME,
+    END_CHECK,
+    EXEMPT,
+    FINALISE,
+    OBJECT,
+    REOPEN,
+    REPLY,
+)
 from evaluation.core.recording_forms import offer_recording
 from evaluation.core.transitions import Transition, allowed, may_record
 from evaluation.core.views import answer, check_form, only_for, only_who_may
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
-
-TIME_TO_CHECK = timedelta(days=7)
 
 
 def _appraisal(request: MemberRequest, code: str, transition: Transition[Appraisal]) -> Appraisal:
@@ -58,10 +65,25 @@ def edit_scheme(request: MemberRequest, code: str) -> HttpResponse:
 @only_who_may(ASK_TO_CHECK)
 def ask_to_check(request: MemberRequest, code: str) -> HttpResponse:
     appraisal = _appraisal(request, code, ASK_TO_CHECK)
-    form = AskToCheckForm(posted(request), initial={"check_until": timezone.localdate() + TIME_TO_CHECK})
+    form = AskToCheckForm(posted(request), initial={"check_until": usual_deadline(appraisal)})
     return _step(
         request, appraisal, actions.ask_to_check, form, "ask_to_check", _("Deputies have been asked to check.")
     )
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(END_CHECK)
+def end_check(request: MemberRequest, code: str) -> HttpResponse:
+    appraisal = _appraisal(request, code, END_CHECK)
+    if not appraisal.is_being_checked:
+        return redirect("appraisal", code)
+
+    def end(*, ground: str, **arguments: Any) -> Appraisal:
+        return (actions.withdraw_check if ground == "untold" else actions.end_check)(**arguments)
+
+    deputies = appraisal.deputy_appraisals.count()
+    form = EndCheckForm(posted(request), deputies=deputies, is_known=is_check_known(appraisal))
+    return _step(request, appraisal, end, form, "end_check", _("The check has ended."))
 
 
 @require_http_methods(["GET", "POST"])

@@ -52,6 +52,24 @@ class AskToCheckForm(forms.Form):
     check_until = day_field(_("Deadline for deputies to check"))
 
 
+class EndCheckForm(forms.Form):
+    ground = forms.ChoiceField(label=_("Why does the check end early?"), widget=forms.RadioSelect)
+    reason = forms.CharField(
+        label=_("What shows this?"),
+        max_length=300,
+        help_text=_("For example, a list that all have signed, with its date."),
+    )
+
+    def __init__(self, *args: Any, deputies: int, is_known: bool, **options: Any) -> None:
+        super().__init__(*args, **options)
+        grounds = [
+            ("answered", gettext("Every deputy has checked and answered (%(count)s in all)") % {"count": deputies})
+        ]
+        if not is_known:
+            grounds.append(("untold", gettext("No deputy was told, not even on paper: withdraw the check")))
+        self.fields["ground"].choices = grounds  # type: ignore[attr-defined]  # a ChoiceField
+
+
 class ReopenForm(forms.Form):
     reason = forms.CharField(label=_("Reason for reopening"), max_length=300)
 

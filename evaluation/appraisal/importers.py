@@ -15,7 +15,7 @@ from evaluation.roster.importing import ISSUED_SINCE, Importer, Saved
 from evaluation.roster.models import Membership, TableImport
 from evaluation.roster.parsing.layouts import Layout
 from evaluation.roster.parsing.records import Reading
-from evaluation.roster.saving.snapshots import changes, restore, snapshot
+from evaluation.roster.saving.snapshots import changes, check_unchanged, restore, snapshot
 
 OUTCOME = ("appraisal_id", "points", "band", "is_poor")
 
@@ -49,8 +49,13 @@ class RatingsImporter(Importer):
         actions.take_ratings(appraisal=self.appraisal, reading=reading, by=self.by)
         return Saved(_("Scores imported."), changes(before, snapshot(self.rows, ["points"])) or None)
 
+    def check_undo(self, done: TableImport) -> None:
+        TAKE_RATINGS.check(self.by, self.appraisal)
+        check_unchanged(self.rows, ["points"], done.undo)
+
     def undo(self, done: TableImport) -> None:
         appraisal, _same = TAKE_RATINGS.lock(self.by, self.appraisal)
+        self.check_undo(done)
         restore(self.rows, ["points"], done.undo)
         work_out(appraisal)
 
@@ -81,16 +86,22 @@ class EarlierResultsImporter(Importer):
         actions.take_earlier_years(congress=self.by.congress, reading=reading, by=self.by)
         return Saved(_("Past results imported."), changes(before, snapshot(self.rows, OUTCOME)) or None)
 
-    def undo(self, done: TableImport) -> None:
+    def check_undo(self, done: TableImport) -> None:
         """Any appraisal finalised since has counted consecutive poor years with these."""
+        if later := Appraisal.objects.filter(congress=done.congress_id, finalised_at__gte=done.saved_at).first():
+            raise ImportBuiltOn(why=_finalised(done, later.year))
+        check_unchanged(self.rows, OUTCOME, done.undo)
+
+    def undo(self, done: TableImport) -> None:
         TAKE_EARLIER.lock(self.by, self.by.congress)
-        if Appraisal.objects.filter(congress=done.congress_id, finalised_at__gte=done.saved_at).exists():
-            raise ImportBuiltOn
+        self.check_undo(done)
         restore(self.rows, OUTCOME, done.undo)
 
 
-def _finalised(done: TableImport, year: int) -> bool:
-    return Appraisal.objects.filter(congress=done.congress_id, year=year, finalised_at__gte=done.saved_at).exists()
+def _finalised(done: TableImport, year: int) -> str:
+    if Appraisal.objects.filter(congress=done.congress_id, year=year, finalised_at__gte=done.saved_at).exists():
+        return _("The appraisal for %(year)s has since been finalised.") % {"year": year}
+    return ""
 
 
 ISSUED_SINCE.append(_finalised)

@@ -1,5 +1,6 @@
 from django.db import models
 from django.db.models import Q
+from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.appraisal.rules import Scheme
@@ -18,6 +19,8 @@ class Appraisal(models.Model):
     # null: no term ran in the year, or the appraisal was finalised for the deputies of all its terms together
     term = models.ForeignKey(Term, models.PROTECT, null=True, blank=True, related_name="appraisals")
     check_until = models.DateField(null=True, blank=True)  # set once deputies are asked to check their own rows
+    check_ended_on = models.DateField(null=True, blank=True)  # before `check_until`, because all had answered
+    check_answers = models.CharField(max_length=300, blank=True, default="", db_default="")  # how they did
     data = models.JSONField()  # parsed by `schemes.scheme_from`
     state = models.CharField(max_length=10, choices=AppraisalState, default=AppraisalState.OPEN)
     worked_out_at = models.DateTimeField(null=True)  # when the rows were last calculated
@@ -37,6 +40,10 @@ class Appraisal(models.Model):
 
     def __str__(self) -> str:
         return str(self.year)
+
+    @property
+    def is_being_checked(self) -> bool:
+        return bool(self.check_until and self.check_until >= timezone.localdate() and not self.check_ended_on)
 
     @property
     def scheme(self) -> Scheme:

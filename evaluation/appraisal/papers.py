@@ -35,13 +35,15 @@ def duty_file(page: Page) -> DutyFile:
             group=mandate.group.name if mandate.group else "",
             years=tuple(map(_row, page.years)),
             proposals=tuple(f"{one.year}年：{title}" for one in page.years for title in one.proposals),
+            work=tuple(f"{each.year}年：{'；'.join(each.work)}。" for each in page.years if each.work),
             honours=tuple(f"{one.year}年：{title}" for one in page.years for title in one.honours),
         )
 
 
 def _row(year: FileYear) -> FileYearRow:
+    invited, present, excused = (year.invited, year.came, year.excused) if year.invited else (None, None, None)
     return FileYearRow(
-        year=year.year, invited=year.invited, present=year.came, excused=year.excused, points=year.points,
+        year=year.year, invited=invited, present=present, excused=excused, points=year.points,
         band=year.band, evaluation=_text(year.evaluation), rectification=_text(year.rectification),
     )  # fmt: skip
 

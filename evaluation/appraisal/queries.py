@@ -6,6 +6,7 @@ from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyApp
 from evaluation.appraisal.states import AppraisalState
 from evaluation.core.models import Job
 from evaluation.points import queries as points
+from evaluation.points.appraised import APPRAISALS, Appraised
 from evaluation.points.ledger import counts_quickly
 from evaluation.roster.audiences import READ_APPRAISALS
 from evaluation.roster.lapsing import lapsed
@@ -83,3 +84,14 @@ def without_mandate(congress: Congress) -> QuerySet[Membership]:
     roles = Membership.objects.filter(congress=congress, ended_at=None)
     unseated = Q(role=Role.DEPUTY) & ~Q(deputy__in=running.values("deputy"))
     return roles.filter(unseated | lapsed()) if running.exists() else roles.none()
+
+
+def appraised_year(congress_id: int, year: int) -> Appraised | None:
+    """For the points, which come before this module."""
+    appraisals = Appraisal.objects.filter(congress=congress_id, year=year)
+    rows = list(appraisals.values_list("state", "exemptions__mandate", "exemptions__is_exempt"))
+    is_final = any(state == AppraisalState.FINAL for state, _mandate, _is_exempt in rows)
+    return Appraised(is_final, frozenset(row[1] for row in rows if row[2])) if rows else None
+
+
+APPRAISALS.append(appraised_year)

@@ -12,6 +12,9 @@ from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
 CHECK = gettext_noop("Check your appraisal for %(year)s by %(date)s.")
+CHECK_ENDED = gettext_noop(
+    "The office recorded that all have checked the appraisal for %(year)s. You can still object."
+)
 FINAL = gettext_noop("Your appraisal for %(year)s is final.")
 REOPENED = gettext_noop("The appraisal for %(year)s was reopened for a correction. You will be told the new result.")
 REPLIED = gettext_noop("The office has replied to your objection to the appraisal for %(year)s.")

@@ -34,6 +34,8 @@ WORK_OUT = of_appraisal("appraisal.work_out")
 FINALISE = of_appraisal("appraisal.finalise", to=AppraisalState.FINAL)
 EDIT_SCHEME = of_appraisal("appraisal.edit_scheme")
 ASK_TO_CHECK = of_appraisal("appraisal.ask_to_check")
+END_CHECK = of_appraisal("appraisal.end_check")
+WITHDRAW_CHECK = of_appraisal("appraisal.withdraw_check")
 REOPEN = of_appraisal("appraisal.reopen", within={AppraisalState.FINAL}, not_now=NotFinal, to=AppraisalState.OPEN)
 
 OFFICE = staff(Role.ORGANISER, congress="appraisal__congress")

@@ -67,6 +67,7 @@ def work_out(appraisal: Appraisal) -> None:
         if average is not None and RESULT not in of and not row.exempt:
             of[RESULT], row.averaged = average, True
         rows.append(_appraised(row, scheme, of, earlier.get(mandate.pk, [])))
+        row.talk |= not row.exempt and any(score.talk for score in counted)  # the points table asks for one
     _save(appraisal, scheme, rows)
 
 

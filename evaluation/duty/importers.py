@@ -12,12 +12,11 @@ from evaluation.duty.models import Activity, DutyYear
 from evaluation.duty.states import ActivityState
 from evaluation.duty.sums import sum_up, sum_up_years
 from evaluation.duty.transitions import RECORD_ATTENDANCE
-from evaluation.roster.errors import ImportBuiltOn
-from evaluation.roster.importing import Importer, Saved, is_built_on
+from evaluation.roster.importing import Importer, Saved, check_not_built_on
 from evaluation.roster.models import Membership, TableImport
 from evaluation.roster.parsing.layouts import Layout
 from evaluation.roster.parsing.records import Reading
-from evaluation.roster.saving.snapshots import changes, restore, snapshot
+from evaluation.roster.saving.snapshots import changes, check_unchanged, restore, snapshot
 
 CHANGED = ("answer", "presence", "spoke")
 
@@ -52,11 +51,16 @@ class AttendanceImporter(Importer):
         changed = changes(before, snapshot(activity.attendances.all(), CHANGED))
         return Saved(_("Attendance recorded."), {"state": state, "rows": changed} if changed else None)
 
+    def check_undo(self, done: TableImport) -> None:
+        check_not_built_on(done, timezone.localdate(self.activity.begins_at).year)
+        rows = self.activity.attendances.all()
+        objected = rows.filter(pk__in=done.undo["rows"]).exclude(objection="").values_list("pk", flat=True)
+        check_unchanged(rows, CHANGED, done.undo["rows"], list(objected))
+
     def undo(self, done: TableImport) -> None:
         activity, _same = RECORD_ATTENDANCE.lock(self.by, self.activity)
         year, rows = timezone.localdate(activity.begins_at).year, activity.attendances.all()
-        if rows.filter(pk__in=done.undo["rows"]).exclude(objection="").exists() or is_built_on(done, year):
-            raise ImportBuiltOn
+        self.check_undo(done)
         mandates = list(rows.values_list("mandate", flat=True))
         restore(rows, CHANGED, done.undo["rows"])
         if activity.attendances.filter(presence="").exists() or done.undo["state"] == ActivityState.PLANNED:

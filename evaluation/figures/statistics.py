@@ -14,10 +14,11 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext
 
 from evaluation.core.wording import labelled
-from evaluation.duty.models import DutyYear
+from evaluation.duty.models import DutyYear, Record
 from evaluation.duty.queries import SUMS_OF_YEARS
 from evaluation.duty.states import ActivityState
 from evaluation.figures.totals import totals_of
+from evaluation.points.work import work_by_year
 from evaluation.roster.models import Congress
 from evaluation.roster.presenters.composition import Line, Part, parts_of, per_cent
 from evaluation.roster.queries.composition import composition_of
@@ -54,6 +55,13 @@ def _composition(congress: Congress, year: int) -> Iterator[Part]:
 
 
 def _participation(congress: Congress, year: int) -> Iterator[Part]:
+    yield from _attendance(congress, year)
+    if counts := work_by_year(congress, Record.objects.filter(congress=congress, day__year=year)).get(year):
+        lines, total = counts.most_common(), counts.total()
+        yield Part(_("Duty records, including ledgers: %(count)s") % {"count": total}, _of_all(lines, total))
+
+
+def _attendance(congress: Congress, year: int) -> Iterator[Part]:
     """Attendance as a share of invitations. Uninvited attendance is not counted."""
     found = DutyYear.objects.filter(congress=congress, year=year, invited__gt=0).order_by()
     sums = found.aggregate(**SUMS_OF_YEARS)

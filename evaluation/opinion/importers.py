@@ -55,16 +55,21 @@ class OpinionsImporter(Importer):
         return Saved(message, {"opinions": [opinion.pk for opinion in made]} if made else None)
 
     def undo(self, done: TableImport) -> None:
-        """Only while the collection is open, and nobody has worked with any of them."""
         IMPORT.lock(self.by, self.plan)
         made = Opinion.objects.filter(pk__in=done.undo["opinions"])
+        lock_assessments(*{opinion.assessment for opinion in made.select_related("assessment__plan")})
+        self.check_undo(done)
+        made.delete()
+
+    def check_undo(self, done: TableImport) -> None:
+        """Only while the collection is open, and nobody has worked with any of them."""
+        made = Opinion.objects.filter(pk__in=done.undo["opinions"])
         assessments = {opinion.assessment for opinion in made.select_related("assessment__plan")}
-        lock_assessments(*assessments)
         try:
             for assessment in assessments:
                 check_open(assessment)
         except Refusal as closed:
-            raise ImportBuiltOn from closed
+            raise ImportBuiltOn(why=closed.sentences()[0]) from closed
         links = Opinion._meta.get_fields(include_hidden=True)  # noqa: SLF001 - Django documents it
         is_cited = any(
             link.related_model._default_manager.filter(**{f"{link.field.name}__in": made}).exists()  # type: ignore[union-attr]  # noqa: SLF001 - as above
@@ -73,4 +78,3 @@ class OpinionsImporter(Importer):
         )
         if is_cited or made.exclude(state=OpinionState.KEPT, topic=None).exists():
             raise ImportBuiltOn
-        made.delete()

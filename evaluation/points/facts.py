@@ -1,9 +1,10 @@
 """Converts duty facts into entries for scoring."""
 
+import re
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from functools import cache
 
@@ -29,6 +30,7 @@ from evaluation.points.rules import (
 from evaluation.roster.models import Congress
 
 ROLES = {Part.LEAD: LEAD, Part.CO_SIGNER: CO_SIGNER}  # the role names used in points tables
+UNTIL_ACCEPTED = timedelta(days=31)  # a suggestion that is dated later than this after a row is another. Our choice
 Counting = Callable[[str, str], Line | None]
 Signers = Mapping[tuple[str, date, str], int]  # kind, day and title of a suggestion or motion → how many signed
 
@@ -98,26 +100,40 @@ def done_in(congress: Congress, year: int, mandates: Collection[int], rules: Tab
         (second_hand[fact.mandate_id][fact.origin] if may_repeat else done.entries).append(entry)
     for mandate, origins in second_hand.items():
         for entries in origins.values():
-            years[mandate].entries.extend(list(_beyond(years[mandate].entries, entries, lines)))
+            years[mandate].entries.extend(list(_beyond(years[mandate], entries, lines)))
     return years
 
 
-def _beyond(known: Iterable[Entry], further: Iterable[Entry], lines: Mapping[str, Line]) -> Iterator[Entry]:
-    """The further entries, less what is known already: the same item, on the same day, for the same points."""
+def _beyond(known: YearEntries, further: Iterable[Entry], lines: Mapping[str, Line]) -> Iterator[Entry]:
+    """The further entries, less what is known already: the same item, on the same occasion, for the same points."""
 
-    def occasion(entry: Entry) -> tuple[str, date, Decimal]:
-        return entry.line, entry.day, lines[entry.line].worth(entry.role)
+    def occasion(entry: Entry) -> tuple[str, date | None, Decimal]:
+        line = lines[entry.line]
+        return entry.line, None if line.is_signed else entry.day, line.worth(entry.role)
 
-    unmatched: dict[tuple[str, date, Decimal], Decimal] = defaultdict(Decimal)
-    for entry in known:
-        unmatched[occasion(entry)] += ZERO if entry.role in WORTHLESS else entry.quantity
-    for entry in further:
-        repeated = max(min(unmatched[occasion(entry)], entry.quantity), ZERO)
-        unmatched[occasion(entry)] -= repeated
+    unmatched: dict[tuple[str, date | None, Decimal], dict[Entry, Decimal]] = defaultdict(dict)
+    for entry in sorted(known.entries, key=lambda entry: entry.day):
+        unmatched[occasion(entry)][entry] = ZERO if entry.role in WORTHLESS else entry.quantity
+    for entry in sorted(further, key=lambda entry: entry.day):
+        repeated, others = ZERO, unmatched[occasion(entry)]
+        for other in others:
+            if _may_repeat(entry, other, known.titles):
+                taken = max(min(others[other], entry.quantity - repeated), ZERO)
+                others[other] -= taken
+                repeated += taken
         if repeated and repeated == entry.quantity:
             yield replace(entry, role=TWICE)
         else:
             yield replace(entry, quantity=entry.quantity - repeated)
+
+
+def _may_repeat(row: Entry, known: Entry, titles: Mapping[str, str]) -> bool:
+    """A ledger seldom dates a suggestion as the list does. A row that names one is matched by its title."""
+    if row.day == known.day:
+        return True
+    if named := re.search(r"关于(.+?)的?(?:建议|议案)", titles[row.key]):
+        return named[1] in titles[known.key]
+    return known.day <= row.day + UNTIL_ACCEPTED
 
 
 def _signers(congress: Congress, year: int) -> Signers:

@@ -19,6 +19,7 @@ from evaluation.duty.mandates import MandatesByName, span_of
 from evaluation.duty.models import Record as DutyRecord
 from evaluation.duty.states import Origin, RecordState
 from evaluation.points.actions.ledgers import import_ledger, withdraw_ledger
+from evaluation.points.appraised import too_late_for_appraisal
 from evaluation.points.counting import ALL_SO_FAR, CENT, WORTHLESS
 from evaluation.points.entering import LedgerRow, Meaning, meaning_of
 from evaluation.points.errors import NoTable
@@ -29,8 +30,7 @@ from evaluation.points.rules import OPENING, Line
 from evaluation.points.schemes import line_for
 from evaluation.points.transitions import IMPORT_LEDGER
 from evaluation.points.wording import number
-from evaluation.roster.errors import ImportBuiltOn
-from evaluation.roster.importing import ISSUED_SINCE, Importer, Saved, is_built_on
+from evaluation.roster.importing import ISSUED_SINCE, Importer, Saved, check_not_built_on
 from evaluation.roster.models import Mandate, Membership, TableImport
 from evaluation.roster.parsing.layouts import Layout
 from evaluation.roster.parsing.records import Reading, Record
@@ -85,17 +85,21 @@ class LedgerImporter(Importer):
         imported = import_ledger(congress=self.by.congress, rows=rows, by=self.by)
         return Saved(_("Rows taken into the points ledger: %(count)s.") % {"count": len(rows)}, {"import": imported.pk})
 
+    def check_undo(self, done: TableImport) -> None:
+        check_not_built_on(done, *_imported(done).years)
+
     def undo(self, done: TableImport) -> None:
-        imported = LedgerImport.objects.defer("rows").get(congress=done.congress_id, pk=done.undo["import"])
-        if any(is_built_on(done, year) for year in imported.years):
-            raise ImportBuiltOn
-        withdraw_ledger(imported, self.by)
+        self.check_undo(done)
+        withdraw_ledger(_imported(done), self.by)
 
     def _rows_in(self, reading: Reading) -> list[LedgerRow]:
         rows = [row for record in reading.records if (row := self._row(reading, record))]
         if repeated := len(rows) - len(self._unknown(rows)):
             reason = _("Rows that were imported before and are left out: %(count)s.") % {"count": repeated}
             reading.findings.warn("refused", 0, reason=reason)
+        for year in sorted({int(row.day[:4]) for row in rows}):
+            if reason := too_late_for_appraisal(self.by.congress_id, year):
+                reading.findings.warn("refused", 0, reason=reason)
         return rows
 
     def _unknown(self, rows: list[LedgerRow]) -> list[LedgerRow]:
@@ -192,13 +196,19 @@ class BalancesImporter(LedgerImporter):
         )  # fmt: skip
 
 
+def _imported(done: TableImport) -> LedgerImport:
+    return LedgerImport.objects.defer("rows").get(congress=done.congress_id, pk=done.undo["import"])
+
+
 def _refuse(reading: Reading, record: Record, field: str, reason: str) -> None:
     reading.findings.error("refused", record.row, reading.word(field), reason=reason, field=field)
 
 
-def _quarter_published(done: TableImport, year: int) -> bool:
+def _quarter_published(done: TableImport, year: int) -> str:
     published = Quarter.objects.filter(congress=done.congress_id, year=year, published_at__gte=done.saved_at)
-    return done.kind == "attendance" and published.exists()
+    if done.kind == "attendance" and published.exists():
+        return _("Points for %(year)s have since been published.") % {"year": year}
+    return ""
 
 
 ISSUED_SINCE.append(_quarter_published)

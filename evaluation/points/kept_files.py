@@ -7,8 +7,7 @@ from decimal import Decimal
 
 from evaluation.points.ledger_file import ledger_layout
 from evaluation.points.rules import Table
-from evaluation.roster.parsing.cells import text_of
-from evaluation.roster.parsing.days import read_first_date
+from evaluation.roster.parsing.days import in_year, read_first_date
 from evaluation.roster.parsing.layouts import POSTS, Column, Layout, read_number
 
 MOST_POINTS = 10_000
@@ -45,8 +44,7 @@ def kept_ledger_layout(table: Table, year: int) -> Layout:
     """As a ledger that is tried, with each row's description and own points. “2月16日” is a day of `year`."""
 
     def day(value: object) -> date | None:
-        lacks_year = re.match(r"[\d一二三四五六七八九十]{1,2}\s*月", text_of(value))
-        return read_first_date(f"{year}年{text_of(value)}" if lacks_year else value)
+        return read_first_date(in_year(value, year) or value)
 
     tried = ledger_layout(table)
     changes = {"day": {"read": day}, "item": {"choices": tuple(line.title for line in table.lines if not line.granted)}}

@@ -12,10 +12,12 @@ from django.db import connection, transaction
 from django.db.models import Max, Sum
 from django.utils import timezone
 
+from evaluation.points.appraised import appraised
 from evaluation.points.counting import CENT, Score, count
 from evaluation.points.facts import YearEntries, done_in
 from evaluation.points.models import Entry, PointsTable, YearScore
 from evaluation.points.queries import counted_mandates, table_of
+from evaluation.points.reports import reports_owed
 from evaluation.points.rules import LEAST_MONTHS, ZERO
 from evaluation.points.terms import months_served
 from evaluation.roster.models import Congress, Mandate
@@ -132,16 +134,19 @@ def _taken_back(mandate: int, year: int, left: dict[EntryKey, Posted]) -> Iterat
 def _write_scores(year: int, table: PointsTable, scores: dict[int, Score], done: dict[int, YearEntries]) -> None:
     """Save the yearly totals shown in lists.
 
-    Bands and reasons for a talk are only set once the year is over, and not after short service. A breach is flagged
-    immediately.
+    Bands are set once the year is over. Too little of something calls for a talk from then on, or once the year is
+    appraised; a missing report only if it was the deputy's turn. Neither after short service. A breach counts at once.
     """
-    past = Mandate.objects.filter(pk__in=scores).select_related("term") if year < timezone.localdate().year else ()
+    is_over, appraisal = year < timezone.localdate().year, appraised(table.congress_id, year)
+    past = Mandate.objects.filter(pk__in=scores).select_related("term") if is_over or appraisal else ()
     judged = {mandate.pk for mandate in past if months_served(mandate, year) >= LEAST_MONTHS}
-    rules = table.rules
+    answerable = judged - appraisal.exempt if appraisal else judged
+    rules, owing = table.rules, reports_owed(year, answerable)
     rows = []
     for mandate, score in scores.items():
-        band = rules.band(score.points) if mandate in judged else None
-        talk = "；".join(line.title for line in (score.talk if mandate in judged else score.vetoes))
+        band = rules.band(score.points) if is_over and mandate in judged else None
+        due = (line for line in score.talk if line in score.vetoes or mandate in owing or not line.is_by_turn)
+        talk = "；".join(line.title for line in (due if mandate in answerable else score.vetoes))
         rows.append(
             YearScore(
                 mandate_id=mandate, congress_id=table.congress_id, year=year, claimed=score.claimed,

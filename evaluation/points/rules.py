@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Literal
+from unicodedata import normalize
 
 Period = Literal["month", "quarter", "half_year", "year"]
 Unit = Literal["time", "half_day", "day", "item"]
@@ -63,6 +64,16 @@ class Line:
     @property
     def counts(self) -> tuple[str, ...]:
         return self.kinds or (self.code,)
+
+    @property
+    def is_by_turn(self) -> bool:
+        """Deputies report in turn, so `least` is asked only of those who were chosen."""
+        return self.counts == ("report_to_voters",)
+
+    @property
+    def is_signed(self) -> bool:
+        """Whether it scores suggestions or motions."""
+        return bool({"suggestion", "motion"} & {*self.counts})
 
     def worth(self, role: str) -> Decimal:
         """Points per unit for this role."""
@@ -127,7 +138,9 @@ class Table:
 
     def named(self, written: str, role: str = "") -> Line | None:
         """Find a line by its code, title or alternative name."""
-        return _of_role(role, [line for line in self.lines if written in {line.code, line.title, *line.also}])
+        name = _plain(written)
+        named = [line for line in self.lines if name in map(_plain, (line.code, line.title, *line.also))]
+        return _of_role(role, named)
 
     def counting(self, kind: str, role: str = "") -> Line | None:
         """The line that counts records of this kind. One for another role does not."""
@@ -151,6 +164,11 @@ def ranks_of(scores: Iterable[Decimal]) -> dict[Decimal, int]:
     """Map points to ranks. Ties share a rank and leave a gap: 1, 2, 2, 4."""
     in_order = sorted(scores, reverse=True)
     return {points: place for place, points in reversed(list(enumerate(in_order, 1)))}
+
+
+def _plain(name: str) -> str:
+    """A cell is read without blanks, and with brackets and commas of half width."""
+    return "".join(normalize("NFKC", name).split())
 
 
 def _of_role(role: str, lines: Sequence[Line]) -> Line | None:

@@ -65,6 +65,8 @@ class Attended(Protocol):
 
 def attendance_words(of: Attended) -> str:
     """For example, “7 of 10, excused 2”: attendance is always shown against invitations."""
+    if not of.invited:
+        return gettext("No invitations")
     share = gettext("%(present)s of %(invited)s") % {"present": of.came, "invited": of.invited}
     return _side_by_side(share, gettext("excused %(count)s") % {"count": of.excused}) if of.excused else share
 
@@ -100,6 +102,8 @@ def _worth(line: Line) -> Iterator[str]:
             yield gettext("%(points)s as %(role)s") % {"role": role, "points": number(points)}
     if line.role:
         yield gettext("only as %(role)s") % {"role": line.role}
+    elif line.is_signed and not line.by_role:
+        yield gettext("the same for co-signers, unless they have an item of their own")
 
 
 def _each(line: Line) -> str:
@@ -119,6 +123,8 @@ def _limits(line: Line) -> Iterator[str]:
         yield gettext("sets this category to zero")
     if line.least:
         yield gettext("prompts a reminder talk if fewer than %(least)s a year") % {"least": line.least}
+        if line.is_by_turn:
+            yield gettext("only for those whose turn it is to report")
 
 
 def total_of(outcome: Outcome) -> str:

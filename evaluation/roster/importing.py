@@ -9,7 +9,7 @@ from django.http import HttpResponse
 from django.utils.functional import Promise
 from django.utils.module_loading import autodiscover_modules
 
-from evaluation.roster.errors import UnreadableTable
+from evaluation.roster.errors import ImportBuiltOn, UnreadableTable
 from evaluation.roster.models import KnownAnswer, Membership, TableImport
 from evaluation.roster.parsing.layouts import Layout
 from evaluation.roster.parsing.records import Reading, read_records
@@ -18,7 +18,8 @@ from evaluation.roster.requests import MemberRequest
 
 _IMPORTERS: dict[str, type["Importer"]] = {}
 # Later modules say here whether something that they issued rests on an import: (import, the year that it is about).
-ISSUED_SINCE: list[Callable[[TableImport, int], bool]] = []
+# Each answers with a sentence that names it, or with nothing.
+ISSUED_SINCE: list[Callable[[TableImport, int], str]] = []
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,6 +73,9 @@ class Importer(ABC):
         """Save a reading without errors through the module's actions. May raise a Refusal."""
         raise NotImplementedError
 
+    def check_undo(self, done: TableImport) -> None:  # noqa: B027 - optional
+        """Raise ImportBuiltOn, naming what stands in the way of `undo`. Writes nothing."""
+
     def undo(self, done: TableImport) -> None:
         """Take back what `save` did. Raises ImportBuiltOn."""
         raise NotImplementedError
@@ -80,15 +84,19 @@ class Importer(ABC):
         known = KnownAnswer.objects.filter(congress=self.by.congress_id, memory=self.memory)
         return dict(known.values_list("question", "answer"))
 
-    def read(self, data: bytes, answers: dict[str, str] | None = None) -> Reading:
-        """Read and check a file, with what this office answered before. Raises UnreadableTable."""
+    def read(self, data: bytes, answers: dict[str, str] | None = None, *, checked: bool = True) -> Reading:
+        """Read a file, with what this office answered before. Only a `checked` one may be shown or saved.
+
+        Raises UnreadableTable.
+        """
         answers = self.remembered() | (answers or {})
         try:
             reading = read_records(data, self.layout, answers)
         except UnreadableFile as unreadable:
             raise UnreadableTable.of(unreadable) from unreadable
         reading.findings.answers = answers
-        self.check(reading)
+        if checked:
+            self.check(reading)
         return reading
 
 
@@ -100,3 +108,11 @@ def importer_of(table: TableImport, by: Membership) -> Importer:
 def is_built_on(done: TableImport, year: int) -> bool:
     """Whether anything issued since the import rests on that year's records."""
     return any(issued(done, year) for issued in ISSUED_SINCE)
+
+
+def check_not_built_on(done: TableImport, *years: int) -> None:
+    """Raise ImportBuiltOn, naming what was issued since the import."""
+    for year in years:
+        for issued in ISSUED_SINCE:
+            if why := issued(done, year):
+                raise ImportBuiltOn(why=why)

@@ -34,6 +34,7 @@ REASONS: dict[str, Promise] = {
     "value_missing": _("This cell must be filled in."),
     "content_missing": _("This cell is empty, so the row was skipped."),
     "day_unreadable": _("“%(value)s” is not a date. Use the format 2026-03-27."),
+    "year_missing": _("“%(value)s” has no year."),
     "count_unreadable": _("“%(value)s” is not a number of votes. Enter a whole number, 0 or more."),
     "quantity_unreadable": _("“%(value)s” is not a quantity. Enter a number, or leave blank for 1."),
     "item_unknown": _("“%(value)s” is not in the points table. Enter an item name or code from the table."),
@@ -95,6 +96,7 @@ REASONS: dict[str, Promise] = {
     ),
     "end_undated": _("“%(words)s” has no date. %(name)s's mandate will continue unless you enter an end date."),
     "mandate_ended": _("%(name)s's mandate for this term has ended and will not be changed."),
+    "left_early": _("%(name)s left the previous term early, on %(day)s. Check that they were elected again."),
     "second_mandate": _("%(name)s already has a mandate at another level this term. A second will be added."),
 }
 

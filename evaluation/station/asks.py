@@ -33,7 +33,7 @@ def at_stations(who: Membership) -> Iterator[Ask]:
         yield from _to_close(who)
     if who.role == Role.ORGANISER:
         yield from _at_desks(Q(congress=who.congress_id, keeper=None), book)
-        yield from _about_keepers(who, book)
+        yield from _about_office(who, book)
     if who.role == Role.DEPARTMENT:
         waiting = Concern.objects.filter(department=who.department_id, state=State.PASSED_ON)
         clocks = waiting.order_by().values_list("clock_from", "takes_longer").annotate(Count("pk"))
@@ -45,14 +45,26 @@ def at_stations(who: Membership) -> Iterator[Ask]:
             yield _counted(_("Reply to voters' concerns"), sum(row[2] for row in clocks), min(filter(None, days)))
 
 
-def _about_keepers(who: Membership, book: RuleBook) -> Iterator[Ask]:
-    """The office triages concerns that name their station's liaison officer, who cannot open them."""
-    stations = Station.objects.filter(congress=who.congress_id, keeper__isnull=False).values("pk")
-    new = Concern.objects.filter(station__in=stations, state=State.HEARD)
-    for concern in new.filter(naming(F("text"), F("station__keeper__user__name"), OF_STAFF)).select_related("station"):
-        last = due_on(concern, book.on(concern.clock_from))
-        title = _("Triage a concern that names the liaison officer")
-        yield Ask(title, reverse("concern", args=[concern.code]), concern.station.name, last)
+def _about_office(who: Membership, book: RuleBook) -> Iterator[Ask]:
+    """The office triages concerns that name their station's liaison officer, who cannot open them.
+
+    It also follows up what a unit has not answered in time, and what a deputy took up and never submitted.
+    """
+    new = Q(state=State.HEARD, station__keeper__isnull=False)
+    new &= Q(naming(F("text"), F("station__keeper__user__name"), OF_STAFF))
+    elsewhere = Q(state=State.PASSED_ON) | Q(state=State.TAKEN_UP, taken_up_as__clock_from=None)
+    here = Concern.objects.filter(station__in=Station.objects.filter(congress=who.congress_id).values("pk"))
+    today, unanswered = timezone.localdate(), []
+    for concern in here.filter(new | elsewhere).select_related("station", "taken_up_as"):
+        last, page = due_on(concern, book.on(concern.clock_from)), reverse("concern", args=[concern.code])
+        if concern.state == State.HEARD:
+            yield Ask(_("Triage a concern that names the liaison officer"), page, concern.station.name, last)
+        elif last and last < today and concern.state == State.TAKEN_UP:
+            yield Ask(_("Follow up a concern whose suggestion was not submitted"), page, concern.station.name, last)
+        elif last and last < today:
+            unanswered.append(last)
+    if unanswered:
+        yield _counted(_("Follow up overdue concerns"), len(unanswered), min(unanswered))
 
 
 def _at_desks(stations: Q, book: RuleBook) -> Iterator[Ask]:

@@ -42,6 +42,9 @@ def deadline_in(state: str, start: date, rules: Rules, *, takes_longer: bool = F
 
 
 def deadline_of(concern: Concern, rules: Rules) -> Deadline:
+    """A draft does not stop the clock: it must be submitted in the time that a reply may take."""
+    if concern.state == State.TAKEN_UP and concern.taken_up_as and concern.taken_up_as.clock_from is None:
+        return deadline_in(State.PASSED_ON, concern.clock_from, rules, takes_longer=concern.takes_longer)
     return deadline_in(concern.state, concern.clock_from, rules, takes_longer=concern.takes_longer)
 
 
@@ -74,7 +77,7 @@ def concerns_visible_to(by: Membership) -> QuerySet[Concern]:
     stations = own_stations(by) if is_assigned else Station.objects.all()
     stations = stations.filter(congress=by.congress_id)  # uses the station index instead of the one on all cases
     here = Concern.objects.filter(station__in=stations.values("pk")).select_related(
-        "congress", "station", "department", "addressed_to__deputy"
+        "congress", "station", "department", "addressed_to__deputy", "taken_up_as"
     )
     if by.ended_at is not None:
         return here.none()

@@ -136,7 +136,8 @@ class Figures:
         ))  # fmt: skip
         found = sorted(self.suggestions.values_list("field").annotate(Count("pk")), key=lambda one: (-one[1], one[0]))
         lines = (Line(name or _("Not specified"), count, self.total) for name, count in found)
-        yield Block(_("By policy area"), tuple(lines))
+        if any(name for name, _count in found):
+            yield Block(_("By policy area"), tuple(lines))
 
     def _departments(self) -> Iterator[Block]:
         """Counts of handling units, by type of body and by reply category."""
@@ -149,15 +150,17 @@ class Figures:
         systems: Counter[str] = Counter()
         for name, leads, count in found:
             systems[system_of(name)] += count if leads else 0
+        if set(+systems) == {"government"}:  # only what is assumed of any name
+            systems.clear()
         yield Block(_("Handling units"), (
             Line(_("Handling units"), len({name for name, _leads, _count in found})),
             Line(_("of which lead units"), sum(leads for _name, leads, _count in found)),
             Line(_("Involving several units"), for_several, self.total),
             *(Line(str(SYSTEM_WORDS[key]), count, self.total) for key, count in systems.most_common() if count),
         ))  # fmt: skip
-        yield from self._classes(names)
+        yield from self._classes(names, by_system=bool(systems))
 
-    def _classes(self, names: dict[int, str]) -> Iterator[Block]:
+    def _classes(self, names: dict[int, str], *, by_system: bool) -> Iterator[Block]:
         later = Reply.objects.filter(suggestion=OuterRef("suggestion"), turn__gt=OuterRef("turn"))
         last = Reply.objects.filter(self.in_scope("suggestion__"), ~Exists(later)).exclude(class_words="")
         lead = last.filter(suggestion__handlings__leads=True).order_by("letter", "class_words")
@@ -166,7 +169,7 @@ class Figures:
         for letter, words, department, count in counted:
             found[system_of(names[department])][f"{letter}　{words}".strip()] += count
         for key, classes in found.items():
-            title = _("Replies: %(whose)s") % {"whose": SYSTEM_WORDS[key]}
+            title = _("Replies: %(whose)s") % {"whose": SYSTEM_WORDS[key]} if by_system else _("Replies by category")
             yield Block(title, tuple(Line(words, count, classes.total()) for words, count in classes.items()))
 
     @property

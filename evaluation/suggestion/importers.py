@@ -11,18 +11,19 @@ from django.utils.translation import gettext_lazy, ngettext
 from documents.errors import Refusal
 from evaluation.core.errors import DayInFuture, DayTooEarly
 from evaluation.core.recording import recording
-from evaluation.roster.errors import ImportBuiltOn, PreviewGone
-from evaluation.roster.importing import Importer, Saved, is_built_on
+from evaluation.roster.errors import PreviewGone
+from evaluation.roster.importing import Importer, Saved, check_not_built_on
 from evaluation.roster.models import Membership, TableImport
 from evaluation.roster.parsing.layouts import Layout
 from evaluation.roster.parsing.records import Reading, Record
 from evaluation.suggestion import actions
-from evaluation.suggestion.actions.importing import undo_list
-from evaluation.suggestion.actions.undoing import before_reply, undo_reply
+from evaluation.suggestion.actions.importing import check_list_untouched, undo_list
+from evaluation.suggestion.actions.undoing import before_reply, reply_step, undo_reply
 from evaluation.suggestion.forms.moves import AnswerForm
 from evaluation.suggestion.intake.checking import ListCheck, ListedSuggestion
 from evaluation.suggestion.intake.columns import WHOLE_LIST
-from evaluation.suggestion.models import Intake
+from evaluation.suggestion.matching import WaitingSuggestions
+from evaluation.suggestion.models import Intake, Suggestion
 from evaluation.suggestion.queries import RuleBook
 from evaluation.suggestion.sheet import paper_replies_layout, replies_layout, typed_in
 from evaluation.suggestion.transitions import ANSWER, IMPORT
@@ -59,6 +60,7 @@ class RepliesImporter(Importer):
 
     def check(self, reading: Reading) -> None:
         """The replies are tried and rolled back, so that the rules have one home: the form and the action."""
+        self._identify(reading)
         faulty = {error.row for error in reading.errors}
         with transaction.atomic():
             for record in reading.records:
@@ -69,6 +71,18 @@ class RepliesImporter(Importer):
                     )
             transaction.set_rollback(True)
 
+    def _identify(self, reading: Reading) -> None:
+        """Give each record its suggestion's code, and the number and title that the preview shows."""
+        waiting = WaitingSuggestions(ANSWER.open_to(self.acting()).select_related(None).only("code", "number", "title"))
+        for record in reading.records:
+            record.values["title"] = ""
+            try:
+                suggestion = waiting.find(str(record.values["code"]), reading.cell(f"cell:{record.row}:title"))
+            except Refusal as refusal:
+                reading.findings.error("refused", record.row, reading.word("name"), reason=str(refusal), field="name")
+            else:
+                record.values.update(code=suggestion.code, title=f"{suggestion.number} {suggestion.title}")
+
     def save(self, reading: Reading) -> Saved:
         codes = [record.values["code"] for record in reading.records]
         before = [before_reply(each) for each in ANSWER.open_to(self.acting()).filter(code__in=codes).order_by("pk")]
@@ -76,6 +90,11 @@ class RepliesImporter(Importer):
             if errors := self._answer(record):
                 raise Refusal(what=errors[0][1])
         return Saved(confirmation(len(reading.records)), {"replies": before} if before else None)
+
+    def check_undo(self, done: TableImport) -> None:
+        replies = {before["suggestion"]: before for before in done.undo["replies"]}
+        for suggestion in Suggestion.objects.filter(pk__in=replies).order_by("number"):
+            reply_step(suggestion, replies[suggestion.pk])
 
     def undo(self, done: TableImport) -> None:
         for before in done.undo["replies"]:
@@ -85,7 +104,7 @@ class RepliesImporter(Importer):
         """Send one reply, or say why not: (column, reason)."""
         suggestion = ANSWER.open_to(self.acting()).filter(code=record.values["code"]).first()
         if suggestion is None:
-            return [("name", _("No suggestion awaiting your reply has this code."))]
+            return [("name", _("No suggestion awaiting a reply has this code or number."))]
         form = AnswerForm(typed_in(record), suggestion=suggestion, by=self.by)
         if not form.is_valid():
             return [
@@ -152,9 +171,12 @@ class SuggestionsImporter(Importer):
         message = _("Suggestions imported: %(made)s. Already recorded: %(known)s.") % counts
         return Saved(message, undo if self.listed else None)
 
+    def check_undo(self, done: TableImport) -> None:
+        check_not_built_on(done, *done.undo["years"])
+        check_list_untouched(done.undo)
+
     def undo(self, done: TableImport) -> None:
-        if any(is_built_on(done, year) for year in done.undo["years"]):
-            raise ImportBuiltOn
+        check_not_built_on(done, *done.undo["years"])
         undo_list(done.undo, self.by)
 
 

@@ -28,7 +28,7 @@ from evaluation.suggestion.queries import rules_of, visible_to
 from evaluation.suggestion.rules import motion_signers
 from evaluation.suggestion.states import ACCEPTED, WITH_THE_DEPARTMENT, Kind, State
 from evaluation.suggestion.transitions import EDIT, HAND_OVER, MERGE
-from evaluation.suggestion.wording import MARKS, PUBLIC_STEPS, STEPS
+from evaluation.suggestion.wording import DELIVERED, MARKS, PUBLIC_STEPS, STEPS
 
 # Progress stages, each with the states in which it is current.
 LINE = (
@@ -41,6 +41,7 @@ LINE = (
 )
 
 
+AFTER_PROMISE = (*LINE[:4], LINE[5], LINE[4])  # what was delivered is rated
 OF_MOTIONS = (
     ((State.DRAFT,), gettext_lazy("Written")),
     ((State.SUBMITTED,), gettext_lazy("Registered")),
@@ -76,6 +77,17 @@ class SuggestionPage:
     @cached_property
     def editable(self) -> bool:
         return allowed(self.reader, EDIT, self.suggestion)
+
+    @property
+    def is_delivered(self) -> bool:
+        """Whether the deputies rate a kept promise, which begins a turn without a reply."""
+        is_rated = self.suggestion.state in {State.ANSWERED, State.NOT_SATISFIED}
+        return is_rated and bool(self.replies) and self.replies[0].turn < self.suggestion.turn
+
+    @property
+    def state(self) -> str:
+        is_waiting = self.suggestion.state == State.ANSWERED and self.is_delivered
+        return str(DELIVERED) if is_waiting else self.suggestion.get_state_display()
 
     @property
     def mark(self) -> str:
@@ -199,6 +211,13 @@ class SuggestionPage:
     @property
     def ratings(self) -> list[tuple[str, str, str, str]]:
         """(name, handling rating, result rating, comments) for the latest reply."""
+        return self._ratings(latest=True)
+
+    @property
+    def earlier_ratings(self) -> list[tuple[str, str, str, str]]:
+        return self._ratings(latest=False)
+
+    def _ratings(self, *, latest: bool) -> list[tuple[str, str, str, str]]:
         return [
             (
                 one.mandate.deputy.distinct_name,
@@ -208,7 +227,7 @@ class SuggestionPage:
             )
             for one in self.signers
             for rating in one.ratings.all()
-            if rating.turn == self.suggestion.turn
+            if (rating.turn == self.suggestion.turn) == latest
         ]
 
     def _names(self, others: list[Suggestion]) -> str:
@@ -281,7 +300,7 @@ class SuggestionPage:
         """Progress stages with the current one marked. Empty if the suggestion has left the normal workflow."""
         if self.suggestion.state in {State.LETTER, State.WITHDRAWN, State.CLOSED, State.EXPLAINED, State.MERGED}:
             return []
-        line = OF_MOTIONS if self.suggestion.kind == Kind.MOTION else LINE
+        line = OF_MOTIONS if self.suggestion.kind == Kind.MOTION else AFTER_PROMISE if self.is_delivered else LINE
         at = next((n for n, (states, _words) in enumerate(line) if self.suggestion.state in states), len(line))
         now = "late" if self.is_late else "now"
         return [

@@ -11,7 +11,7 @@ from evaluation.core.rule_books import BaseRuleBook
 from evaluation.roster.models import Congress, Mandate, Membership, Term
 from evaluation.roster.seats import not_ended
 from evaluation.roster.states import Role
-from evaluation.suggestion.models import Handling, LocalRules, Signer, Suggestion
+from evaluation.suggestion.models import Handling, LocalRules, Reply, Signer, Suggestion
 from evaluation.suggestion.relations import delegation_leader, department
 from evaluation.suggestion.rules import Rules
 from evaluation.suggestion.schemes import USUAL, presets, rules_from
@@ -79,6 +79,7 @@ def listed(found: QuerySet[Suggestion]) -> QuerySet[Suggestion]:
     return found.defer("situation", "proposal").annotate(
         first_signer=Subquery(Signer.objects.filter(suggestion=of, leads=True).values("mandate__deputy__name")[:1]),
         lead=Subquery(Handling.objects.filter(suggestion=of, leads=True).values("department__name")[:1]),
+        replied_in=Subquery(Reply.objects.filter(suggestion=of).order_by("-turn").values("turn")[:1]),
         promised_on=Subquery(promises.values("due_on")[:1]),
     )
 

@@ -20,6 +20,7 @@ COLUMNS = {
 }  # fmt: skip
 CODE = "识别码"  # identifies the suggestion even if other cells are edited
 HEADINGS = (CODE, "编号", "标题", *COLUMNS)
+NUMBERS = r"^(?:建议)?(?:编号|案号)$|^建议号$"  # identify it in a table that has no codes
 DAY = "答复日期"
 CLASSES = "答复类别说明"
 
@@ -59,7 +60,8 @@ def replies_layout(classes: Iterable[AnswerClass] | None) -> Layout:
         return keys.get(text) or keys.get(re.sub(r"类(?:\(.*\))?$", "", text)) if known else text
 
     columns = (
-        Column("code", (CODE,), read=squeezed),
+        Column("code", (CODE,), like=NUMBERS, read=squeezed),
+        Column("title", ("标题", "建议标题", "建议题目", "案由"), repeats=True),  # the importer fills it in
         Column("text", ("答复", "答复内容", "答复意见", "办理答复", "办理情况"), read=read_text, needed=True),
         Column(
             "answer_class",
@@ -90,7 +92,7 @@ def replies_layout(classes: Iterable[AnswerClass] | None) -> Layout:
     )
     return Layout(
         "replies", columns, people=False, content="text", begun_by=("answer_class", "promise", "due_on"),
-        unique=("code",), passed_over=r"^(?:编号|标题)$",
+        unique=("code",), passed_over=NUMBERS,
     )  # fmt: skip
 
 

@@ -20,7 +20,8 @@ from evaluation.suggestion.deadlines import due_on
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.particulars import HEADINGS, add_particulars
 from evaluation.suggestion.queries import RuleBook, word_of
-from evaluation.suggestion.wording import MARKS
+from evaluation.suggestion.states import State
+from evaluation.suggestion.wording import DELIVERED, MARKS
 
 
 class SuggestionsTable(Table):
@@ -63,10 +64,11 @@ class SuggestionsTable(Table):
     def render_state(self, record: Suggestion, value: str) -> SafeString:
         due = self.render_due(record)
         mark = "late" if due and due < timezone.localdate() else MARKS[record.state]
-        return format_html('<span class="state {}">{}</span>', mark, value)
+        return format_html('<span class="state {}">{}</span>', mark, self.value_state(record, value))
 
-    def value_state(self, value: str) -> str:
-        return value
+    def value_state(self, record: Suggestion, value: str) -> str:
+        is_delivered = record.state == State.ANSWERED and (vars(record)["replied_in"] or record.turn) < record.turn
+        return str(DELIVERED) if is_delivered else value
 
 
 class PromisesTable(Table):

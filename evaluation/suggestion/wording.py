@@ -124,3 +124,5 @@ TOGETHER = gettext_noop("Your suggestion “%(title)s” has been merged with �
 KEY = gettext_noop("%(name)s is supervising a suggestion: %(title)s")
 CONFINED = gettext_noop("This suggestion is now only visible to those who signed it or are handling it: %(title)s")
 OPENED = gettext_noop("This suggestion is visible to all deputies again: %(title)s")
+
+DELIVERED = _("Promise kept, awaiting rating")

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import asdict
 
-from django.db.models import Count, Exists, OuterRef, Q
+from django.db.models import Count, Exists, F, OuterRef, Q
 from django.utils import timezone, translation
 
 from documents.facts import FigureRow, HandlingReport, LatePromiseRow
@@ -14,8 +14,10 @@ from evaluation.cases.promises import CURRENT, count_promises, with_standing
 from evaluation.cases.states import Outcome, Standing
 from evaluation.roster.models import Congress
 from evaluation.roster.office import facts_of_office
+from evaluation.suggestion.deadlines import reply_deadline
 from evaluation.suggestion.figures import BETWEEN_SESSIONS, JOINTLY, UNSOLVED, Figures
 from evaluation.suggestion.models import Reply
+from evaluation.suggestion.queries import RuleBook
 from evaluation.suggestion.states import UNDER_WAY, Satisfaction, State
 from evaluation.suggestion.unit_figures import UnitFigures, sum_of, unit_figures
 
@@ -79,12 +81,32 @@ def _received(figures: Figures, counts: dict[str, int]) -> Iterator[str]:
     yield _sentence(((f"{name}方面", count) for name, count in areas.order_by("-count", "field")), "从内容看，")
 
 
+def busiest(units: list[UnitFigures]) -> list[UnitFigures]:
+    """Of units in falling order. Those with the same number are named together or not at all, and never all units."""
+    if len(units) <= MOST_NAMED:
+        return []
+    least = units[MOST_NAMED - 1].leading
+    named = [unit for unit in units if unit.leading >= least]
+    return named if len(named) < min(len(units), 2 * MOST_NAMED) else [unit for unit in named if unit.leading > least]
+
+
+def _unanswered(figures: Figures) -> str:
+    waiting = figures.suggestions.filter(state__in=(State.HANDED_OVER, State.HANDLING), replies=None)
+    book, today = RuleBook(figures.congress.pk), timezone.localdate()
+    late = [reply_deadline(each, book.on(each.clock_from)).is_late(today) for each in waiting.defer("situation")]
+    if not late:
+        return ""
+    return f"已交办尚未答复{len(late)}件，" + (
+        f"其中{sum(late)}件已超过答复期限。" if any(late) else "均未到答复期限。"
+    )
+
+
 def _assigned(units: list[UnitFigures], total: UnitFigures, counts: dict[str, int]) -> Iterator[str]:
     leading = [unit for unit in units if unit.leading]
     if leading:
         yield f"已交办{total.leading}件，由{len(leading)}个单位主办。"
-    if len(leading) > MOST_NAMED:
-        yield f"承办较多的有{'、'.join(f'{unit.name}（{unit.leading}件）' for unit in leading[:MOST_NAMED])}。"
+    if most := busiest(leading):
+        yield f"承办较多的有{'、'.join(f'{unit.name}（{unit.leading}件）' for unit in most)}。"
     yield _sentence([("另有并案办理", counts["merged"])])
     yield _sentence([("确定重点督办建议", counts["key"])])
 
@@ -92,9 +114,11 @@ def _assigned(units: list[UnitFigures], total: UnitFigures, counts: dict[str, in
 def _replied(figures: Figures, total: UnitFigures, counts: dict[str, int]) -> Iterator[str]:
     if not total.replied:
         yield "截至目前，尚未收到承办单位的答复。"
+        yield _unanswered(figures)
         return
     yield f"截至目前，已答复{total.replied}件，答复率{_share(total.replied, figures.total - counts['merged'])}；"
     yield f"其中按期答复{total.in_time}件，按期答复率{_share(total.in_time, total.replied)}。"
+    yield _unanswered(figures)
     later = Reply.objects.filter(suggestion=OuterRef("suggestion"), turn__gt=OuterRef("turn"))
     last = Reply.objects.filter(figures.in_scope("suggestion__"), ~Exists(later)).exclude(class_words="")
     classes = last.values_list("letter", "class_words").annotate(Count("pk")).order_by("letter", "class_words")
@@ -132,16 +156,20 @@ def _promised(figures: Figures) -> Iterator[str]:
 def _missed(figures: Figures) -> Iterator[LatePromiseRow]:
     promises = with_standing(figures.promises.filter(CURRENT, case__suggestion__is_confidential=False))
     late = promises.filter(standing__in=(Standing.OVERDUE, Standing.KEPT_LATE)).select_related("case", "department")
-    for promise in sorted(late, key=lambda promise: (promise.first_due_on, promise.pk)):
+    for promise in sorted(
+        late.annotate(number=F("case__suggestion__number")), key=lambda promise: (promise.first_due_on, promise.pk)
+    ):
         if promise.outcome == Outcome.KEPT:
             day = promise.settled_on
             progress = f"{day.year}年{day.month}月{day.day}日落实"
         elif promise.outcome == Outcome.OPEN:
             day = promise.due_on
-            progress = f"延期至{day.year}年{day.month}月{day.day}日" if promise.postponed_from else "尚未落实"
+            progress = f"延期至{day.year}年{day.month}月{day.day}日" if promise.postponed_from else ""
+            progress = "，".join(filter(None, (progress, "尚未落实")))
         else:
             progress = str(Outcome(promise.outcome).label)
         yield LatePromiseRow(
-            title=promise.case.title, lead=promise.department.name if promise.department else "", promise=promise.text,
+            title=f"第{promise.number}号 {promise.case.title}",
+            lead=promise.department.name if promise.department else "", promise=promise.text,
             promised_on=promise.first_due_on, progress=progress,
         )  # fmt: skip

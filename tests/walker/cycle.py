@@ -100,6 +100,7 @@ class Cycle:
 
     @cached_property
     def mandate(self) -> roster.Mandate:
+        self._adopt_points()
         return self.people.deputy_mandate
 
     @cached_property

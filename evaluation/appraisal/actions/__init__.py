@@ -10,7 +10,14 @@ from evaluation.appraisal.actions.appraising import (
     reopen_appraisal,
     work_out_anew,
 )
-from evaluation.appraisal.actions.checking import ask_to_check, object_to_appraisal, reply_to_objection, set_exemption
+from evaluation.appraisal.actions.checking import (
+    ask_to_check,
+    end_check,
+    object_to_appraisal,
+    reply_to_objection,
+    set_exemption,
+    withdraw_check,
+)
 from evaluation.appraisal.actions.spreadsheets import mandates_in, outcomes_in, take_earlier_years, take_ratings
 from evaluation.appraisal.actions.term_change import ask_for_files, end_old_accounts, store_duty_files
 
@@ -22,6 +29,7 @@ __all__ = [
     "check_complete",
     "check_finalising",
     "edit_scheme",
+    "end_check",
     "end_old_accounts",
     "finalise_appraisal",
     "mandates_in",
@@ -33,5 +41,6 @@ __all__ = [
     "store_duty_files",
     "take_earlier_years",
     "take_ratings",
+    "withdraw_check",
     "work_out_anew",
 ]

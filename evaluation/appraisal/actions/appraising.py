@@ -94,7 +94,7 @@ def work_out_anew(*, appraisal: Appraisal, by: Membership) -> Logged[Appraisal]:
 
 def check_finalising(appraisal: Appraisal) -> None:
     """Raise DeputiesChecking or ObjectionsOpen."""
-    if appraisal.check_until and appraisal.check_until >= timezone.localdate():
+    if appraisal.check_until and appraisal.is_being_checked:
         raise DeputiesChecking(day=date_format(appraisal.check_until))
     if waiting := appraisal.objections.filter(reply="").select_related("mandate__deputy"):
         raise ObjectionsOpen(names=_some([str(objection) for objection in waiting]))
@@ -167,7 +167,7 @@ def reopen_appraisal(*, appraisal: Appraisal, reason: str, by: Membership) -> Lo
     )  # fmt: skip
     tell_deputies(appraisal, REOPENED, f"reopened:{reopening.pk}")
     appraisal.outcomes.all().delete()
-    appraisal.finalised_at = appraisal.finalised_by = appraisal.check_until = None
-    appraisal.save(update_fields=["finalised_at", "finalised_by", "check_until"])
+    appraisal.finalised_at = appraisal.finalised_by = appraisal.check_until = appraisal.check_ended_on = None
+    appraisal.save(update_fields=["finalised_at", "finalised_by", "check_until", "check_ended_on"])
     count_afresh(appraisal)
     return Logged(appraisal, {"reason": reopening.reason})

@@ -1,21 +1,23 @@
 """Actions on one deputy's appraisal: exemption, checking, objection and reply."""
 
-from datetime import date
+from datetime import date, timedelta
 
 from django.utils import timezone
 from django.utils.formats import date_format
 
 from evaluation.appraisal.actions.appraising import count_afresh
-from evaluation.appraisal.errors import CheckTooShort
+from evaluation.appraisal.errors import CheckKnown, CheckTooShort
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal
-from evaluation.appraisal.telling import CHECK, REPLIED, tell_deputies
-from evaluation.appraisal.transitions import ASK_TO_CHECK, EXEMPT, OBJECT, REPLY
-from evaluation.appraisal.working_out import work_out
+from evaluation.appraisal.telling import CHECK, CHECK_ENDED, REPLIED, tell_deputies
+from evaluation.appraisal.transitions import ASK_TO_CHECK, END_CHECK, EXEMPT, OBJECT, REPLY, WITHDRAW_CHECK
 from evaluation.core.errors import ReasonMissing
+from evaluation.core.models import Notice
 from evaluation.core.recording import backdate
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.models import Membership
+
+TIME_TO_CHECK = timedelta(days=7)
 
 
 @action(EXEMPT)
@@ -25,7 +27,7 @@ def set_exemption(*, row: DeputyAppraisal, is_exempt: bool, reason: str, by: Mem
         raise ReasonMissing
     values = {"is_exempt": is_exempt, "reason": clean_text(reason, 200)}
     row.appraisal.exemptions.update_or_create(mandate=row.mandate, defaults=values)
-    work_out(row.appraisal)
+    count_afresh(row.appraisal)
     return Logged(row, {"mandate": row.mandate_id, "is_exempt": is_exempt}, row.appraisal)
 
 
@@ -35,11 +37,57 @@ def ask_to_check(*, appraisal: Appraisal, check_until: date, by: Membership) -> 
     earliest = max(timezone.localdate(), appraisal.check_until or date.min)
     if check_until < earliest:
         raise CheckTooShort(day=date_format(earliest))
-    appraisal.check_until = check_until
-    appraisal.save(update_fields=["check_until"])
+    appraisal.check_until, appraisal.check_ended_on = check_until, None
+    appraisal.save(update_fields=["check_until", "check_ended_on"])
     count_afresh(appraisal)
     tell_deputies(appraisal, CHECK, f"check:{appraisal.reopenings.count()}:{check_until}", until=check_until)
     return Logged(appraisal, {"until": check_until.isoformat()})
+
+
+def usual_deadline(appraisal: Appraisal) -> date:
+    """A week, or less where that lets the appraisal be finalised on the last day of its year."""
+    today = timezone.localdate()
+    day, last = today + TIME_TO_CHECK, date(appraisal.year, 12, 30)
+    return max(min(day, last) if today < last else day, appraisal.check_until or date.min)
+
+
+@action(END_CHECK)
+def end_check(*, appraisal: Appraisal, reason: str, by: Membership) -> Logged[Appraisal]:
+    """Record that every deputy has answered, and how. They can still object afterwards. Raises ReasonMissing."""
+    if not reason.strip():
+        raise ReasonMissing
+    if not appraisal.is_being_checked:
+        return Logged(appraisal, None)
+    appraisal.check_ended_on, appraisal.check_answers = timezone.localdate(), clean_text(reason, 300)
+    appraisal.save(update_fields=["check_ended_on", "check_answers"])
+    tell_deputies(appraisal, CHECK_ENDED, f"checked:{appraisal.reopenings.count()}:{appraisal.check_until}")
+    return Logged(appraisal, {"reason": appraisal.check_answers})
+
+
+def is_check_known(appraisal: Appraisal) -> bool:
+    """Whether a deputy was notified of the running check, or has objected since the appraisal was last opened."""
+    reopened = list(appraisal.reopenings.values_list("made_at", flat=True))
+    key = f"appraisal:{appraisal.pk}:check:{len(reopened)}:"
+    objections = (
+        appraisal.objections.filter(made_at__date__gte=timezone.localdate(reopened[-1]))
+        if reopened
+        else appraisal.objections
+    )
+    return Notice.objects.filter(congress=appraisal.congress_id, about__startswith=key).exists() or objections.exists()
+
+
+@action(WITHDRAW_CHECK)
+def withdraw_check(*, appraisal: Appraisal, reason: str, by: Membership) -> Logged[Appraisal]:
+    """Take back a check that nobody was told of. It then counts as never asked. Raises ReasonMissing, CheckKnown."""
+    if not reason.strip():
+        raise ReasonMissing
+    if not appraisal.is_being_checked:
+        return Logged(appraisal, None)
+    if is_check_known(appraisal):
+        raise CheckKnown
+    appraisal.check_until = None
+    appraisal.save(update_fields=["check_until"])
+    return Logged(appraisal, {"reason": clean_text(reason, 300)})
 
 
 @action(OBJECT)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
 
-from django.db.models import Count, QuerySet
+from django.db.models import Count, QuerySet, Sum
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
@@ -12,14 +12,16 @@ from django.utils.translation import gettext as _
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Reopening
 from evaluation.appraisal.rules import HUNDRED, NOT_APPRAISED, RECORDS, RESULT, VETOED
 from evaluation.core.recording import recordings_of
+from evaluation.core.wording import join_words
 from evaluation.duty.models import Record
 from evaluation.duty.states import UNDECIDED
-from evaluation.points.models import YearScore
+from evaluation.points.models import Entry, YearScore
 from evaluation.points.wording import number
 from evaluation.result.models import Result
 from evaluation.roster.terms import terms_in
 
 FEWEST_AVERAGED = 3
+MOST_NAMED = 5
 
 
 def title_of(appraisal: Appraisal, *, with_term: bool | None = None) -> str:
@@ -46,6 +48,24 @@ class AppraisalPage:
         """Each source with its weight as a percentage."""
         whole = sum(source.weight for source in self.scheme.sources)
         return [(source.title, f"{round(source.weight * 100 / whole)}%") for source in self.scheme.sources]
+
+    @property
+    def has_no_results(self) -> bool:
+        return (
+            self.scheme.weighs(RESULT) and not self.appraisal.deputy_appraisals.filter(scores__has_key=RESULT).exists()
+        )
+
+    @cached_property
+    def changed_since(self) -> str:
+        """The deputies whose points are no longer those of the final appraisal."""
+        appraisal = self.appraisal
+        if appraisal.finalised_at is None or not self.scheme.weighs(RECORDS):
+            return ""
+        mandates = appraisal.deputy_appraisals.values("mandate")
+        later = Entry.objects.filter(mandate__in=mandates, year=appraisal.year, posted_at__gt=appraisal.finalised_at)
+        sums = later.values("mandate", "mandate__deputy__name").annotate(change=Sum("points")).order_by("mandate")
+        names = [row["mandate__deputy__name"] for row in sums.exclude(change=0)[: MOST_NAMED + 1]]
+        return join_words(names[:MOST_NAMED]) + "…" * (len(names) > MOST_NAMED)
 
     @cached_property
     def figures(self) -> list[dict[str, object]]:
@@ -114,6 +134,10 @@ class RowPage:
         total = None if self.row.total is None else number(self.row.total)
         figures = ((_("Total score"), total), (_("Band"), self.row.band), (_("Rank"), self.row.rank))
         return [{"label": label, "value": value} for label, value in figures if value]
+
+    @property
+    def has_no_result(self) -> bool:
+        return self.scheme.weighs(RESULT) and RESULT not in self.row.scores and self.row.total is not None
 
     @property
     def scores(self) -> list[tuple[str, str]]:

@@ -19,6 +19,7 @@ from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import has_step
 from evaluation.points.queries import scores_of
 from evaluation.points.wording import number
+from evaluation.points.work import work_by_year
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE
 from evaluation.rectification.queries import visible_to as items_visible_to
@@ -57,13 +58,14 @@ class FileYear:
     items: list[Item] = field(default_factory=list)
     proposals: list[str] = field(default_factory=list)
     honours: list[str] = field(default_factory=list)
+    work: list[str] = field(default_factory=list)  # other duty records, counted by kind
     followed: int = 0  # suggestions whose handling is on record
     solved: int = 0
 
     @property
     def attended(self) -> str:
         if not self.invited:
-            return _("No activities recorded")
+            return _("No invitations") if self.work else _("No activities recorded")
         words = _("Invitations: %(invited)s, attended: %(present)s")
         return words % {"invited": self.invited, "present": self.came}
 
@@ -117,7 +119,7 @@ class DutyFile:
         today, term = timezone.localdate(), self.mandate.term
         begun, ended = self.mandate.started_on or term.started_on, self.mandate.ended_on or term.ended_on or today
         found = {year: FileYear(year, year == today.year) for year in range(begun.year, min(ended, today).year + 1)}
-        for fill in (self._attendance, self._points, self._evaluation, self._records, self._handling):
+        for fill in (self._attendance, self._points, self._evaluation, self._records, self._work, self._handling):
             fill(found)
         return list(found.values())
 
@@ -171,6 +173,12 @@ class DutyFile:
             if day.year in years:
                 year = years[day.year]
                 (year.honours if kind == Kind.HONOUR else year.proposals).append(title)
+
+    def _work(self, years: dict[int, FileYear]) -> None:
+        records = Record.objects.filter(mandate=self.mandate, day__year__in=years)
+        for year, counts in work_by_year(self.deputy.congress, records).items():
+            words = _("%(kind)s (records: %(count)s)")
+            years[year].work = [words % {"kind": kind, "count": count} for kind, count in counts.most_common()]
 
     def _handling(self, years: dict[int, FileYear]) -> None:
         raised = suggestions_visible_to(self.reader).filter(signers__mandate=self.mandate, clock_from__isnull=False)

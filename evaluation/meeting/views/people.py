@@ -62,7 +62,7 @@ def attendees(request: MemberRequest, code: str) -> HttpResponse:
     meeting, form = meeting_of(request, code, INVITE_ATTENDEES), GuestForm(posted(request))
     if wants_excel(request):
         table = PeopleTable(lines_of(meeting))
-        table.title = f"{meeting.title}{_('Attendance')}"
+        table.title = meeting.title + _("Attendance")
         return render_list(request, table, PEOPLE.template)
 
     def invite(by: Membership, **_typed: object) -> None:

@@ -2,6 +2,9 @@
 
 from collections.abc import Collection, Iterable
 from dataclasses import replace
+from datetime import date
+
+from django.db.models import F, Subquery
 
 from evaluation.roster.comparing.persons import Identified, Identifier
 from evaluation.roster.comparing.steps import Answers, Change, Step, differences
@@ -27,13 +30,24 @@ def compare(
         (deputy, _marks(deputy, mandates.get(deputy.pk, []))) for deputy in Deputy.objects.filter(congress=congress)
     ]
     identified = Identifier(known, answers, decided).identify(rows)
+    left = _left_early(congress, term)
     for entry in identified.entries:
         held = mandates.get(entry.person.pk, []) if entry.person else []
         step = _step(entry.row, entry.person, held)
         step.first = entry.first
         steps.append(step)
         findings.extend(_odd(step, held))
+        if step.new_mandate and not held and entry.person and entry.person.pk in left:
+            about: dict[str, str | int] = {"name": entry.row.name, "day": left[entry.person.pk].isoformat()}
+            findings.append(Finding(Severity.WARNING, "left_early", entry.row.row, facts=about))
     return steps, findings, identified
+
+
+def _left_early(congress: Congress, term: Term) -> dict[int, date]:
+    """Deputy → the day on which they left the previous term before its end."""
+    previous = Term.objects.filter(congress=congress, number__lt=term.number).order_by("-number").values("pk")[:1]
+    left = Mandate.objects.filter(term=Subquery(previous), ended_on__lt=F("term__ended_on"))
+    return {deputy: day for deputy, day in left.values_list("deputy", "ended_on") if day}
 
 
 def _marks(deputy: Deputy, held: list[Mandate]) -> Marks:

@@ -33,6 +33,12 @@ def read_first_date(value: object) -> date | None:
     return read_date(value) or read_date(_UNTIL.sub("", text_of(value)))
 
 
+def in_year(value: object, year: object) -> str | None:
+    """3月5日 as a day of that year; None for what is not a month and a day alone."""
+    text = text_of(value)
+    return f"{year}年{text}" if re.match(r"[\d一二三四五六七八九十]{1,2}\s*月", text) else None
+
+
 def _bare(value: object) -> str:
     """Without weekday, time and blanks."""
     text = _BESIDE.sub("", unicodedata.normalize("NFKC", text_of(value)).lower()).strip(" t")

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, replace
 from difflib import get_close_matches
 
 from evaluation.roster.parsing.cells import DITTO, NOTHING, is_formula, squeezed, text_of
+from evaluation.roster.parsing.days import in_year
 from evaluation.roster.parsing.findings import ColumnUse, Finding, Findings, Severity, SkippedRow
 from evaluation.roster.parsing.headers import FIELDS, find_header, plain_word
 from evaluation.roster.parsing.layouts import Column, Layout
@@ -15,6 +16,7 @@ from evaluation.roster.parsing.names import person_in, why_no_name
 from evaluation.roster.parsing.rows import FURTHER_CELL, FURTHER_NAME, SHEET, Line, in_order, typed_cells
 from evaluation.roster.parsing.sheets import Sheet, open_file
 
+LEAP_YEAR = 2024  # has every day
 MOST_NAMED = 3  # values of a column that is not read
 
 
@@ -106,7 +108,8 @@ def records_of(sheets: Sequence[Sheet], layout: Layout, answers: Mapping[str, st
 
 def _ask_for_header(sheets: Sequence[Sheet], layout: Layout, answers: Mapping[str, str], findings: Findings) -> None:
     """No column is known as the first. Where others are, the rest of their line can be matched by hand."""
-    findings.error("columns_missing", 0, columns=_usual_words(layout))
+    needed = [layout.columns[0], *(column for column in layout.columns[1:] if column.needed and not column.in_title)]
+    findings.error("columns_missing", 0, columns="、".join(column.words[0] for column in needed))
     names = layout.names(answers)
     for sheet in sheets:
         if header := find_header(sheet.cells, {word: "name" for word, key in names.items() if key}, ()):
@@ -291,6 +294,18 @@ class ListReader:
         self.findings.error(why_no_name(text), line.row, self.header.word("name"), value=text[:40], field="name")
         return None
 
+    def _unread(self, row: int, key: str, word: str, cell: object) -> object:
+        """Report a cell that was not understood. A missing year is asked once for a column, and only for this file."""
+        column, text, day = self._columns[key], text_of(cell)[:40], None
+        if column.wrong == "day_unreadable" and column.read(in_year(cell, LEAP_YEAR) or ""):
+            if not (year := self.answer(f"{key}_year", "")):
+                self.findings.error("year_missing", row, word, value=text, field=key, question=f"value:{key}_year:")
+                return None
+            day = column.read(in_year(cell, year))
+        if day is None:
+            self.findings.error(column.wrong, row, word, value=text, field=key)
+        return day
+
     def _value(self, line: Line, key: str, column: Column) -> object:
         if column.shared:
             return None
@@ -311,7 +326,7 @@ class ListReader:
             if value is None:
                 self.ask(line.row, key, word, text, "" if column.wrong == "unreadable" else column.wrong)
         elif value is None:
-            self.findings.error(column.wrong, line.row, word, value=text_of(cell)[:40], field=key)
+            value = self._unread(line.row, key, word, cell)
         elif column.longest and len(str(value)) > column.longest:
             self.findings.error("too_long", line.row, word, longest=column.longest, field=key)
         return value

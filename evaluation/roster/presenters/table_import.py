@@ -2,9 +2,11 @@
 
 import hashlib
 from collections.abc import Mapping
+from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from evaluation.roster.parsing import Finding
@@ -16,6 +18,9 @@ from evaluation.roster.presenters.account import FileAccount, Question
 from evaluation.roster.presenters.preview import SHOWN, CellLine
 from evaluation.roster.wording import reason_of, reason_on_sheet, row_label
 
+MOST_SLIPS = 3  # rows with one unknown word that are still offered for correction one by one
+YEARS_BACK = 5  # a term
+
 
 class ImportPage:
     """`answers` are those given for this file, `remembered` those for all of its kind."""
@@ -24,7 +29,7 @@ class ImportPage:
         self.reading, self._answers, self._remembered = reading, answers, remembered
         self._columns = reading.layout.by_key
         self.labels = {key: column.words[0] for key, column in self._columns.items()}
-        errors = _once(reading.errors, reading)  # a value that is asked about can also be corrected row by row
+        errors = _folded(_once(reading.errors, reading), reading.errors)
         warnings = [each for each in _once(reading.warnings, reading) if each.code != "column_unread"]
         warnings = [each for each in warnings if "question" not in each.facts]  # shown as questions
         self.errors = [self._cell_line(finding) for finding in errors[:SHOWN]]
@@ -47,11 +52,18 @@ class ImportPage:
                 asked.setdefault(str(finding.facts["question"]), []).append(finding)
         return [self._question(key, findings) for key, findings in list(asked.items())[:SHOWN]]
 
+    @property
+    def asks_only_about_this_file(self) -> bool:
+        """What an empty cell or a missing year means is not remembered."""
+        return all(question.key.endswith(":") for question in self.value_questions)
+
     def _question(self, key: str, findings: list[Finding]) -> Question:
         rows = "、".join(str(row_label(each.row, self.reading.findings)) for each in findings[:8])
         about = {"row": rows + "…" * (len(findings) > 8), "column": findings[0].column}  # noqa: PLR2004 - a line's worth
         label = _("Row %(row)s, %(column)s: %(text)s") % {**about, "text": reason_of(findings[0])}
         own = str(findings[0].facts.get("choices", "")).splitlines()  # where only the database knows them
+        if findings[0].code == "year_missing":
+            own = [str(timezone.localdate().year - back) for back in (*range(YEARS_BACK + 1), -1)]
         choices = own or self._columns[str(findings[0].facts["field"])].choices
         return Question(key, label, [(word, word) for word in choices])
 
@@ -80,7 +92,9 @@ class ImportPage:
             if key.startswith("column:"):
                 answered.append((key, key.removeprefix("column:"), self.labels.get(answer) or _("Not imported")))
             elif key.startswith("value:"):
-                answered.append((key, key.split(":", 2)[2] or "—", answer))
+                _value, field, text = key.split(":", 2)
+                dated = self.labels.get(field.removesuffix("_year")) if field.endswith("_year") else ""
+                answered.append((key, text or dated or "—", answer))
         return answered
 
     @property
@@ -96,7 +110,10 @@ class ImportPage:
     def rows(self) -> list[tuple[int | str, list[tuple[str, str]]]]:
         """The first records: the row, and (heading, value) of each cell."""
         columns = self._shown_columns
-        words = [{column.read(word): word for word in reversed(column.choices)} for column in columns]
+        words = [
+            {value: word for word in reversed(column.choices) if (value := column.read(word)) is not None}
+            for column in columns
+        ]
         return [
             (
                 row_label(record.row, self.reading.findings),
@@ -110,6 +127,11 @@ class ImportPage:
 
     def _cell_line(self, finding: Finding) -> CellLine:
         field = finding.facts.get("field")
+        if "folded" in finding.facts:
+            reason = _("%(reason)s Rows: %(count)s. Answer the question above once for all of them.")
+            reason %= {"reason": reason_of(finding), "count": finding.facts["folded"]}
+            place, leave = f"{row_label(finding.row, self.reading.findings)}…", str(finding.facts["leave"])
+            return CellLine(finding.row, place, finding.column, reason.replace("。 ", "。"), "", "", leave=leave)
         key = f"cell:{finding.row}:{field}" if field else ""
         name = self.reading.cell(f"cell:{finding.row}:name") if self.reading.layout.people and field else ""
         return CellLine(
@@ -126,6 +148,24 @@ def _once(findings: list[Finding], reading: Reading) -> list[Finding]:
         cell = reading.cell(f"cell:{each.row}:{each.facts.get('field', '')}")
         first.setdefault((each.code, each.row % FURTHER_NAME, each.column, cell, *each.facts.items()), each)
     return list(first.values())
+
+
+def _folded(findings: list[Finding], everywhere: list[Finding]) -> list[Finding]:
+    """One line for a word that many rows have. Empty cells may each mean something else, and stay apart."""
+    rows: dict[object, list[int]] = {}
+    for each in everywhere:
+        if "question" in each.facts and each.code != "value_blank":
+            rows.setdefault(each.facts["question"], []).append(each.row)
+    kept = []
+    for each in findings:
+        same = rows.get(each.facts.get("question"), [])
+        count = len({row % FURTHER_NAME for row in same}) if same and each.row == same[0] else 0
+        if len(same) <= MOST_SLIPS:
+            kept.append(each)
+        elif count:
+            leave = " ".join(f"cell:{row}:name" for row in same)
+            kept.append(replace(each, facts={**each.facts, "folded": count, "leave": leave}))
+    return kept
 
 
 def _shown(value: object) -> str:

@@ -5,6 +5,7 @@ from decimal import Decimal
 from typing import Any
 
 from django.db.models import QuerySet
+from django.utils.translation import gettext as _
 
 from evaluation.roster.errors import ImportBuiltOn
 
@@ -23,10 +24,25 @@ def changes(before: Snapshot, after: Snapshot) -> dict[str, Any]:
     return {pk: [before.get(pk), values] for pk, values in after.items() if before.get(pk) != values}
 
 
+def changed_again(rows: QuerySet[Any], fields: Sequence[str], changed: dict[str, Any]) -> list[str]:
+    """The primary keys of the rows that are no longer as the import left them."""
+    now = snapshot(rows, fields)
+    return [pk for pk, (_before, after) in changed.items() if now.get(pk) != after]
+
+
+def check_unchanged(
+    rows: QuerySet[Any], fields: Sequence[str], changed: dict[str, Any], also: Sequence[object] = ()
+) -> None:
+    """For rows that have a mandate. Raises ImportBuiltOn, naming a deputy whose row changed or is among `also`."""
+    if keys := [*changed_again(rows, fields, changed), *also]:
+        name = rows.filter(pk=keys[0]).values_list("mandate__deputy__name", flat=True).first()
+        why = _("The entry for %(name)s has since been changed or objected to.") % {"name": name} if name else ""
+        raise ImportBuiltOn(why=why)
+
+
 def restore(rows: QuerySet[Any], fields: Sequence[str], changed: dict[str, Any]) -> None:
     """Take the changes back. Raises ImportBuiltOn if any of the rows has changed again."""
-    now = snapshot(rows, fields)
-    if any(now.get(pk) != after for pk, (_before, after) in changed.items()):
+    if changed_again(rows, fields, changed):
         raise ImportBuiltOn
     rows.filter(pk__in=[pk for pk, (before, _after) in changed.items() if before is None]).delete()
     for pk, (before, _after) in changed.items():

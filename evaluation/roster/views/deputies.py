@@ -4,7 +4,7 @@ from copy import copy
 from functools import partial
 
 from django.contrib import messages
-from django.db.models import F
+from django.db.models import F, Q
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -45,9 +45,11 @@ def deputies(request: MemberRequest) -> HttpResponse:
         table.columns.hide(column)
     if not queries.reads_personal_data(by):
         table.columns.hide("remark")  # the reasons for leave and for the end of a mandate
+    left_early = Q(ended_on__lt=term.ended_on) if term and term.ended_on else ~not_ended()
     facts = {
         "term": term,
         "terms": terms,
+        "left": 0 if request.GET.get("q") else mandates.filter(left_early).count(),
         "groups": queries.groups_visible_to(by),
         "group": group,
         "may_change": transitions.IMPORT.role_may(by),

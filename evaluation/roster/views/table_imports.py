@@ -31,7 +31,7 @@ def receive_table(request: MemberRequest, importer: Importer, file_name: str, da
 
     The pages send `preview`. A program that does not has a table without errors saved at once.
     """
-    reading = importer.read(data)
+    reading = importer.read(data, checked="preview" not in request.POST)
     table = actions.keep_upload(importer, file_name, data)
     if "preview" in request.POST:
         return redirect("table_import", table.pk)
@@ -59,7 +59,7 @@ def table_import(request: MemberRequest, number: int) -> HttpResponse:
         table.delete()
         messages.info(request, _("The spreadsheet was not imported."))
         return redirect(importer.back)
-    reading = importer.read(bytes(table.data), table.answers)
+    reading = importer.read(bytes(table.data), table.answers, checked=request.method == "GET")
     if request.method == "GET":
         return _preview(request, importer, table, reading)
     actions.keep_answers(importer, table, answers_given(request.POST, reading), request.POST.getlist("undo"))
@@ -84,10 +84,21 @@ def _saved_or_saving(request: MemberRequest, importer: Importer, table: TableImp
     if is_polled:
         return HttpResponse(headers={"HX-Refresh": "true"})
     if table.saved_at:
-        return render(request, "roster/table_imported.html", {"table": table, "importer": importer})
+        context = {"table": table, "importer": importer, "obstacle": _obstacle(importer, table)}
+        return render(request, "roster/table_imported.html", context)
     if job and job.error and request.method == "GET":
         messages.error(request, _("The last attempt saved nothing: %(reason)s") % {"reason": _(job.error)})
     return None
+
+
+def _obstacle(importer: Importer, done: TableImport) -> str:
+    """Why the import can no longer be undone."""
+    try:
+        if done.undo and not done.undone_at:
+            importer.check_undo(done)
+    except Refusal as refusal:
+        return str(refusal)
+    return ""
 
 
 def _preview(

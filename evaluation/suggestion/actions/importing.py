@@ -27,9 +27,9 @@ from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
 from evaluation.duty import records
 from evaluation.duty.kinds import Kind, Part
-from evaluation.roster.errors import ImportBuiltOn
 from evaluation.roster.models import Congress, Department, Deputy, Membership
 from evaluation.suggestion.actions.raisers import source
+from evaluation.suggestion.actions.undoing import worked_with
 from evaluation.suggestion.errors import NumberTaken
 from evaluation.suggestion.intake.checking import ListedSuggestion
 from evaluation.suggestion.intake.texts import parts_of
@@ -164,15 +164,20 @@ def _tell(saved: Saved, units: dict[str, Department], by: Membership) -> None:
         )  # fmt: skip
 
 
+def check_list_untouched(undo: dict[str, Any]) -> None:
+    """Raise ImportBuiltOn, naming the first suggestion that somebody has worked with."""
+    changed = Step.objects.filter(case__in=undo["suggestions"], pk__gt=undo["last_step"]).values("case")
+    used = Q(pk__in=changed) | Q(approval__isnull=False) | Q(merged__isnull=False)
+    if first := Suggestion.objects.filter(used, pk__in=undo["suggestions"]).order_by("number").first():
+        raise worked_with(first)
+
+
 def undo_list(undo: dict[str, Any], by: Membership) -> None:
     """Call in a transaction. Raises ImportBuiltOn once anybody has worked with one of the suggestions."""
     ids = undo["suggestions"]
     made = Suggestion.objects.filter(pk__in=ids)
     list(made.select_for_update(of=("self",)).values_list("pk"))
-    is_changed = Step.objects.filter(case__in=ids, pk__gt=undo["last_step"]).exists()
-    is_cited = made.filter(Q(approval__isnull=False) | Q(merged__isnull=False)).exists()
-    if is_changed or is_cited:
-        raise ImportBuiltOn
+    check_list_untouched(undo)
     records.take_back(source(signer) for signer in Signer.objects.filter(suggestion__in=ids))
     withdraw_recordings(Recording.objects.filter(about_rows(made)))
     Notice.objects.filter(congress=by.congress_id, about=f"suggestion:{ids[0]}:listed").delete()

@@ -3,6 +3,8 @@
 from datetime import date
 from typing import Any
 
+from django.utils.translation import gettext as _
+
 from evaluation.cases.models import Step
 from evaluation.cases.states import Outcome
 from evaluation.core import todos
@@ -28,13 +30,24 @@ def before_reply(suggestion: Suggestion) -> dict[str, Any]:
     }
 
 
-def undo_reply(before: dict[str, Any], by: Membership) -> None:
-    """Call in a transaction. Raises ImportBuiltOn after any later step, or a decision on showing it in public."""
-    suggestion = Suggestion.objects.select_for_update(of=("self",), no_key=True).get(pk=before["suggestion"])
+def worked_with(suggestion: Suggestion) -> ImportBuiltOn:
+    why = _("Suggestion no. %(number)s has since been worked with. Its page shows what happened.")
+    return ImportBuiltOn(why=why % {"number": suggestion.number})
+
+
+def reply_step(suggestion: Suggestion, before: dict[str, Any]) -> Step:
+    """The imported reply's step. Raises ImportBuiltOn after any later one, or a decision on showing it in public."""
     step = suggestion.steps.last()
     is_reviewed = Suggestion.objects.filter(pk=suggestion.pk, approval__seen_turn__gte=suggestion.turn).exists()
     if step is None or step.action != ANSWER.name or suggestion.turn != before["turn"] + 1 or is_reviewed:
-        raise ImportBuiltOn
+        raise worked_with(suggestion)
+    return step
+
+
+def undo_reply(before: dict[str, Any], by: Membership) -> None:
+    """Call in a transaction. Raises ImportBuiltOn."""
+    suggestion = Suggestion.objects.select_for_update(of=("self",), no_key=True).get(pk=before["suggestion"])
+    step = reply_step(suggestion, before)
     ANSWER.permit(by, suggestion)
     suggestion.replies.filter(turn=suggestion.turn).delete()
     suggestion.promises.exclude(pk__in=before["promises"]).delete()

@@ -97,7 +97,7 @@ def answer_by_table(request: MemberRequest) -> HttpResponse:
     if request.method == "GET":
         contact = "" if on_paper else f"{by.user.name} {by.user.phone}".strip()
         table = answer_sheet(waiting, rules, contact, on_paper=on_paper)
-        return download(table, f"{_('Replies to suggestions')}.xlsx", MEDIA_TYPE)
+        return download(table, _("Replies to suggestions") + ".xlsx", MEDIA_TYPE)
     sent = request.FILES.get("file")
     if sent is None:
         messages.error(

@@ -17,6 +17,7 @@ from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 from evaluation.suggestion import actions
+from evaluation.suggestion.asks import overdue_at_units
 from evaluation.suggestion.forms.writing import SuggestionForm
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.moves import moves_for, offered
@@ -39,6 +40,8 @@ def suggestions(request: MemberRequest) -> HttpResponse:
     if writes and not show and "q" not in request.GET:
         show = "own"
     which = own(by) if show == "own" else TABS.get(show, Q(state__in=UNDER_WAY))
+    if show == "late":
+        which = Q(pk__in=overdue_at_units(by.congress_id).values("subject_id"))
     found = listed(visible_to(by).select_related(None).filter(which if "q" not in request.GET else Q()))
     order = ("-pk",) if "q" in request.GET else ("-term_id", "-pk")  # matches the index used
     particulars = by.role == Role.ORGANISER and wants_excel(request)

@@ -27,7 +27,7 @@ from evaluation.suggestion.queries import visible_to
 from evaluation.suggestion.states import WITH_THE_DEPARTMENT
 from evaluation.suggestion.transitions import HAND_OVER
 
-A_TABLE = 50  # suggestions shown at once; more appear as these are assigned
+A_TABLE = 50  # suggestions shown at once where more than twice as many wait; more appear as these are assigned
 
 
 @require_http_methods(["GET", "POST"])
@@ -59,13 +59,15 @@ def hand_over_meeting(request: MemberRequest) -> HttpResponse:
             messages.success(request, ngettext("%d suggestion assigned.", "%d suggestions assigned.", done) % done)
         return redirect(form.next_page)
     names = format_html_join("", '<option value="{}">{}</option>', ((pk, one.name) for pk, one in departments.items()))
+    total = waiting.count()
     lines = [
         (line, _chosen(names, line.department_id), _chosen(names, line.supporting_id))
-        for line in proposals(by.congress, waiting[:A_TABLE])
+        for line in proposals(by.congress, waiting[: total if total <= 2 * A_TABLE else A_TABLE])
     ]
     given = visible_to(by).filter(state__in=WITH_THE_DEPARTMENT).aggregate(last=Max("clock_from"))
     last_day = f"{given['last']:%Y%m%d}" if given["last"] else ""
     facts = {"lines": lines, "form": form, "notice": last_day and f"hand_over-{last_day}", "last_day": last_day}
+    facts["more"] = total - len(lines)
     return render(request, "suggestion/hand_over_meeting.html", facts, status=422 if form.errors else 200)
 
 

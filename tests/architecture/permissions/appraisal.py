@@ -25,6 +25,8 @@ edit_appraisal_rules GET    200     404    404    404    404   404     404    40
 edit_appraisal_rules POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 ask_to_check_appraisal GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 ask_to_check_appraisal POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
+end_appraisal_check    GET    302     404    404    404    404   404     404    404    404   | 404    404   404    | in
+end_appraisal_check    POST   302     404    404    404    404   404     404    404    404   | 404    404   404    | in
 confirm_appraisal   GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 reopen_appraisal    GET    409     404    404    404    404   404     404    404    404   | 404    404   404    | in
 reopen_appraisal    POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
@@ -41,7 +43,7 @@ finalise_appraisal  POST   409     404    404    404    404   404     404    404
 def arguments(people: People) -> dict[str, dict[str, Any]]:
     appraisal = begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=people.insider)
     names = ("appraisal", "take_ratings", "work_out_appraisal", "finalise_appraisal", "edit_appraisal_rules")
-    names += ("ask_to_check_appraisal", "confirm_appraisal", "reopen_appraisal", "own_appraisal")
+    names += ("ask_to_check_appraisal", "end_appraisal_check", "confirm_appraisal", "reopen_appraisal", "own_appraisal")
     code, deputy = {"code": appraisal.code}, {"number": people.deputy_mandate.pk}
     objection = appraisal.objections.create(mandate=people.deputy_mandate, words="漏记一次视察")
     return {

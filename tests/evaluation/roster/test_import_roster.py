@@ -1,6 +1,7 @@
 """Taking a table over: nothing without a preview, nothing by halves, nothing twice."""
 
 from collections.abc import Callable
+from datetime import date, timedelta
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -9,6 +10,7 @@ from django.test import Client
 from evaluation.core.models import AuditEvent
 from evaluation.roster.actions import close_term, import_roster
 from evaluation.roster.comparing import Preview, preview_of
+from evaluation.roster.comparing.deputies import compare
 from evaluation.roster.errors import (
     NotAllowed,
     NoTerm,
@@ -17,7 +19,7 @@ from evaluation.roster.errors import (
     TableErrors,
     UnreadableTable,
 )
-from evaluation.roster.models import Deputy, Mandate, Membership, PriorReport, StandingMember, VoterRep
+from evaluation.roster.models import Deputy, Mandate, Membership, PriorReport, StandingMember, Term, VoterRep
 from evaluation.roster.read_for import read_for
 from tests.evaluation.roster.taking import NEW, TANG, roster, take
 from tests.people import People
@@ -250,3 +252,15 @@ def test_a_pasted_table_is_read(people: People, signed_in: SignedIn) -> None:
     page = signed_in(people.insider).post("/tables/", {"pasted": pasted}, follow=True).content.decode()
     assert "新来人" in page
     assert "第一代表小组" in page
+
+
+@pytest.mark.parametrize("days_before", [0, 1])
+def test_somebody_who_left_the_last_term_early_is_pointed_out(people: People, days_before: int) -> None:
+    last = date(2025, 12, 31)
+    Mandate.objects.update(ended_on=last)
+    Mandate.objects.filter(pk=people.deputy_mandate.pk).update(ended_on=last - timedelta(days_before))
+    Term.objects.update(ended_on=last)
+    term = Term.objects.create(congress=people.town, number=people.term.number + 1, started_on=date(2026, 1, 1))
+    rows = [step.row for step in preview_of(people.town, read_for(people.town, roster(TANG))).steps]
+    _steps, findings, _identified = compare(people.town, term, rows, {}, ())
+    assert [finding.code for finding in findings] == ["left_early"] * days_before

@@ -1,0 +1,32 @@
+"""What the points need to know of a year's appraisal. That module comes later, and registers its answer here."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from django.utils.translation import gettext as _
+
+
+@dataclass(frozen=True, slots=True)
+class Appraised:
+    """`exempt`: the mandates that the office has left out of it."""
+
+    is_final: bool
+    exempt: frozenset[int]
+
+
+APPRAISALS: list[Callable[[int, int], Appraised | None]] = []  # (congress ID, year)
+
+
+def appraised(congress_id: int, year: int) -> Appraised | None:
+    """None until the year's appraisal has begun."""
+    return next(filter(None, (ask(congress_id, year) for ask in APPRAISALS)), None)
+
+
+def too_late_for_appraisal(congress_id: int, year: int) -> str:
+    """The warning for whoever adds to a year whose appraisal is final; else empty."""
+    if (appraisal := appraised(congress_id, year)) is None or not appraisal.is_final:
+        return ""
+    words = _(
+        "The appraisal for %(year)s is final. Later entries change the points, but not it, unless it is reopened."
+    )
+    return words % {"year": year}

@@ -1,28 +1,19 @@
 """What the forms for an office's periods share: a number for each, and the source of those that change."""
 
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Mapping
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.core.rule_forms import DeclaredRulesForm
 
-class PeriodsForm(forms.Form):
+
+class PeriodsForm(DeclaredRulesForm):
     """`rules` has an attribute for each period, and `basis`: parameter → its source."""
 
     basis = forms.CharField(
         label=_("Basis"), max_length=200, help_text=_("This is shown next to each rule you change.")
     )
-
-    def __init__(self, *args: Any, rules: Any, **options: Any) -> None:
-        super().__init__(*args, **options)
-        self.rules = rules
-
-    def add_periods(self, labels: Mapping[str, Any], *, most: int, required: Iterable[str]) -> None:
-        for name, label in labels.items():
-            self.fields[name] = forms.IntegerField(
-                label=label, min_value=1, max_value=most, required=name in required, initial=getattr(self.rules, name)
-            )
 
     def basis_with(self, values: Mapping[str, object]) -> dict[str, str]:
         """The sources, with the one that was typed beside each of these values that differs from the rules."""

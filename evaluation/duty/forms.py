@@ -18,10 +18,11 @@ from evaluation.core.recording import (
     Owner,
 )
 from evaluation.core.recording_forms import OWNER, add_recording_fields
+from evaluation.core.rule_forms import DeclaredRulesForm
 from evaluation.duty.attendance_text import ABSENT, PARTLY, PRESENT, Mark
 from evaluation.duty.kinds import ACTIVITIES, CLAIMS, WITH_OPINIONS, Kind
 from evaluation.duty.mandates import MandatesByName
-from evaluation.duty.models import Activity
+from evaluation.duty.models import Activity, DutyRules
 from evaluation.duty.states import Presence, Reason
 from evaluation.roster.models import DeputyGroup, Mandate, Membership
 from evaluation.roster.parsing.sheets import LARGEST_FILE
@@ -136,22 +137,31 @@ class RecordForm(forms.Form):
         return data | {"mandate": found[0] if len(found) == 1 else None}
 
 
-class RulesForm(forms.Form):
-    """The office's settings for checks and reminders."""
+SWITCHES = {
+    "one_check": (_("Check entries only once"), _("Otherwise someone else in the office does a second check (复核).")),
+    "reminds": (
+        _("Remind deputies at the end of each month"),
+        _(
+            "Three working days before the month ends, deputies are asked to add anything the office does "
+            "not know about."
+        ),
+    ),
+}
 
-    one_check = forms.BooleanField(
-        label=_("Check entries only once"), required=False,
-        help_text=_("Otherwise someone else in the office does a second check (复核)."),
-    )  # fmt: skip
-    reminds = forms.BooleanField(
-        label=_("Remind deputies at the end of each month"), required=False,
-        help_text=_("Three working days before the month ends, deputies are asked to add anything the office does "
-                    "not know about."),
-    )  # fmt: skip
+
+class RulesForm(DeclaredRulesForm):
+    """The office's settings for checks and reminders. They have one source together."""
+
     basis = forms.CharField(
         label=_("Rule source"), max_length=200, required=False,
         help_text=_("For example, “代表履职积分管理办法第八条”."),
     )  # fmt: skip
+
+    def __init__(self, *args: Any, rules: DutyRules | None = None, **options: Any) -> None:
+        super().__init__(*args, rules=rules or DutyRules(), **options)
+        self.fields["basis"].initial = self.rules.basis
+        self.add_switches(SWITCHES)
+        self.order_fields(SWITCHES)
 
 
 class RefuseForm(forms.Form):

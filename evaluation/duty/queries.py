@@ -12,7 +12,7 @@ from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Sum
 from django.utils import timezone
 
 from evaluation.core.tables import by_name
-from evaluation.duty.kinds import OPENING_ITEM, REVIEWS, SIGNED, WITH_OPINIONS, Kind
+from evaluation.duty.kinds import OPENING_ITEM, REVIEWS, WITH_OPINIONS, Kind
 from evaluation.duty.models import Activity, Attendance, DutyYear, Record
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence, RecordState
 from evaluation.roster.models import Congress, Mandate, Membership
@@ -212,9 +212,3 @@ def people_in(by: Membership, year: int) -> QuerySet[DutyYear]:
     seen = here if by.role in SEES_WHOLE_CONGRESS else here.filter(of_visible_mandates(by))
     people = seen.select_related("mandate__deputy", "mandate__group")
     return people.order_by("mandate__group__order", "mandate__deputy__pinyin", "pk")
-
-
-def other_work(records: QuerySet[Record]) -> QuerySet[Record]:
-    """The verified records that neither attendance nor the lists of suggestions and honours show. No reprimands."""
-    apart = (*SIGNED, Kind.HONOUR, Kind.BREACH)
-    return records.filter(state=RecordState.VERIFIED).exclude(kind__in=apart).exclude(item=OPENING_ITEM).order_by()

@@ -18,7 +18,7 @@ from evaluation.duty.models import DutyYear, Record
 from evaluation.duty.queries import SUMS_OF_YEARS
 from evaluation.duty.states import ActivityState
 from evaluation.figures.totals import totals_of
-from evaluation.points.work import work_by_year
+from evaluation.points.work import verified_records, work_by_year
 from evaluation.roster.models import Congress
 from evaluation.roster.presenters.composition import Line, Part, parts_of, per_cent
 from evaluation.roster.queries.composition import composition_of
@@ -56,7 +56,9 @@ def _composition(congress: Congress, year: int) -> Iterator[Part]:
 
 def _participation(congress: Congress, year: int) -> Iterator[Part]:
     yield from _attendance(congress, year)
-    if counts := work_by_year(congress, Record.objects.filter(congress=congress, day__year=year)).get(year):
+    records = verified_records(Record.objects.filter(congress=congress, day__year=year)).order_by("kind")
+    rows = records.values_list("kind", "item", "origin").annotate(Count("pk"))
+    if counts := work_by_year(congress, ((year, *row) for row in rows)).get(year):
         lines, total = counts.most_common(), counts.total()
         yield Part(_("Duty records, including ledgers: %(count)s") % {"count": total}, _of_all(lines, total))
 

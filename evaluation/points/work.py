@@ -1,26 +1,38 @@
 """Duty records counted by what they are, for statistics and duty files."""
 
 from collections import Counter, defaultdict
+from collections.abc import Iterable
+from functools import cache
 
-from django.db.models import Count, QuerySet
+from django.db.models import QuerySet
 
-from evaluation.duty.kinds import Kind
+from evaluation.duty.kinds import OPENING_ITEM, SIGNED, Kind
 from evaluation.duty.models import Record
-from evaluation.duty.queries import other_work
-from evaluation.duty.states import Origin
+from evaluation.duty.states import Origin, RecordState
 from evaluation.points.queries import table_of
+from evaluation.points.rules import Table
 from evaluation.roster.models import Congress
 
+APART = (*SIGNED, Kind.HONOUR, Kind.BREACH)  # listed by themselves, or no work
+WorkRow = tuple[int, str, str, str, int]  # year, kind, item, origin, number of records
 
-def work_by_year(congress: Congress, records: QuerySet[Record]) -> dict[int, Counter[str]]:
+
+def verified_records(records: QuerySet[Record]) -> QuerySet[Record]:
+    return records.filter(state=RecordState.VERIFIED).exclude(item=OPENING_ITEM)
+
+
+def work_by_year(congress: Congress, rows: Iterable[WorkRow]) -> dict[int, Counter[str]]:
     """A ledger's row goes by its item in the points table: of “视察、调研”, nobody has said which it was."""
-    rows = other_work(records).values_list("day__year", "kind", "item", "origin").annotate(Count("pk")).order_by("kind")
-    tables = {year: table_of(congress, year) for year in {row[0] for row in rows}}
-    rules = {year: table.rules for year, table in tables.items() if table}
+
+    @cache
+    def rules_of(year: int) -> Table | None:
+        table = table_of(congress, year)
+        return table.rules if table else None
+
     counts: dict[int, Counter[str]] = defaultdict(Counter)
-    for year, kind, item, origin, count in rows:
+    for year, kind, item, origin, count in (row for row in rows if row[1] not in APART):
         line = None
-        if origin == Origin.LEDGER and year in rules:
-            line = rules[year].named(item) if item else rules[year].counting(kind)
+        if origin == Origin.LEDGER and (rules := rules_of(year)):
+            line = rules.named(item) if item else rules.counting(kind)
         counts[year][line.title if line else str(Kind(kind).label)] += count
     return counts

@@ -19,7 +19,7 @@ from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import has_step
 from evaluation.points.queries import scores_of
 from evaluation.points.wording import number
-from evaluation.points.work import work_by_year
+from evaluation.points.work import WorkRow, verified_records, work_by_year
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE
 from evaluation.rectification.queries import visible_to as items_visible_to
@@ -119,7 +119,7 @@ class DutyFile:
         today, term = timezone.localdate(), self.mandate.term
         begun, ended = self.mandate.started_on or term.started_on, self.mandate.ended_on or term.ended_on or today
         found = {year: FileYear(year, year == today.year) for year in range(begun.year, min(ended, today).year + 1)}
-        for fill in (self._attendance, self._points, self._evaluation, self._records, self._work, self._handling):
+        for fill in (self._attendance, self._points, self._evaluation, self._records, self._handling):
             fill(found)
         return list(found.values())
 
@@ -168,16 +168,14 @@ class DutyFile:
             abouts[item.assessment_id].items.append(item)
 
     def _records(self, years: dict[int, FileYear]) -> None:
-        done = Record.objects.filter(mandate=self.mandate, state="verified", kind__in=(*PROPOSALS, Kind.HONOUR))
-        for kind, day, title in done.order_by("day").values_list("kind", "day", "title"):
-            if day.year in years:
-                year = years[day.year]
-                (year.honours if kind == Kind.HONOUR else year.proposals).append(title)
-
-    def _work(self, years: dict[int, FileYear]) -> None:
-        records = Record.objects.filter(mandate=self.mandate, day__year__in=years)
-        for year, counts in work_by_year(self.deputy.congress, records).items():
-            words = _("%(kind)s (records: %(count)s)")
+        done = verified_records(Record.objects.filter(mandate=self.mandate, day__year__in=years)).order_by("day")
+        rows: list[WorkRow] = []
+        for kind, day, title, item, origin in done.values_list("kind", "day", "title", "item", "origin"):
+            rows.append((day.year, kind, item, origin, 1))
+            if kind in {*PROPOSALS, Kind.HONOUR}:
+                (years[day.year].honours if kind == Kind.HONOUR else years[day.year].proposals).append(title)
+        words = _("%(kind)s (records: %(count)s)")
+        for year, counts in work_by_year(self.deputy.congress, rows).items():
             years[year].work = [words % {"kind": kind, "count": count} for kind, count in counts.most_common()]
 
     def _handling(self, years: dict[int, FileYear]) -> None:

@@ -129,7 +129,7 @@ def record_rules(request: MemberRequest) -> HttpResponse:
     return answer(
         request,
         partial(actions.set_rules, congress=congress),
-        RulesForm(posted(request), initial=vars(known)),
+        RulesForm(posted(request), rules=known),
         template="duty/record_rules.html",
         message=_("Entry rules saved."),
         then=redirect("records"),

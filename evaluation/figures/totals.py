@@ -20,6 +20,17 @@ from evaluation.station.models import Station, StationYear
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.states import Kind, State
 
+# The first class with a word that the roster's entry holds; the last takes the rest.
+ETHNIC_CLASSES = {"汉族": ("汉",), "少数民族": ("族",), "其他": ()}
+EDUCATION_CLASSES = {
+    "研究生": ("研究生", "硕士", "博士"),
+    "大专": ("大专", "专科"),
+    "本科": ("本科", "大学"),
+    "高中（中专）": ("高中", "中专", "中技"),
+    "初中及以下": ("初中", "小学"),
+    "其他": (),
+}
+
 
 def totals_of(congress: Congress, year: int) -> Iterator[Part]:
     """Nothing for a congress without subordinates. The number of queries does not depend on theirs."""
@@ -29,11 +40,22 @@ def totals_of(congress: Congress, year: int) -> Iterator[Part]:
             yield Part(labelled(_("All levels"), part.title), part.lines)
 
 
+def _classed(written: Counter[str], classes: Mapping[str, Sequence[str]]) -> Counter[str]:
+    """What another office typed about one deputy is not shown to its superior: only the class that it falls in."""
+    classed: Counter[str] = Counter()
+    for entry, count in written.items():
+        fitting = (name for name, words in classes.items() if not words or any(word in entry for word in words))
+        classed[next(fitting) if entry else ""] += count
+    return classed
+
+
 def _parts(congresses: Sequence[Congress], year: int) -> Iterator[Part]:
     keys = [congress.pk for congress in congresses]
     seats = _seats(keys, year)
     yield from _by_congress(_("Deputies"), congresses, _sums(seats, "term__congress", Count("pk")))
-    yield from parts_of(replace(composition_among(seats, by_seat=True), group=Counter(), township=Counter()))
+    made_of = composition_among(seats, by_seat=True)
+    ethnicity, education = _classed(made_of.ethnicity, ETHNIC_CLASSES), _classed(made_of.education, EDUCATION_CLASSES)
+    yield from parts_of(replace(made_of, group=Counter(), township=Counter(), ethnicity=ethnicity, education=education))
     yield from _attendance(congresses, year)
     accepted = Suggestion.objects.filter(term__congress__in=keys, kind=Kind.SUGGESTION, accepted_on__year=year)
     stations = Station.objects.filter(congress__in=keys)

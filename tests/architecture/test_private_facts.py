@@ -24,7 +24,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.roster.models import Membership, User
 from evaluation.suggestion.models import Suggestion
 from tests.architecture.private_facts.crawling import ROUTES, Addresses, codes_of_marked_rows, facts_in, read
-from tests.architecture.private_facts.planting import MARKERS, SHARED, UNREAD, MarkedYear, text, three_deputies
+from tests.architecture.private_facts.planting import MARKERS, MarkedYear, three_deputies
 from tests.architecture.test_permissions import _signed_in, accounts_read_once, browser_of  # noqa: F401 - a fixture
 from tests.people import make_user
 from workflows.notices import mail
@@ -59,7 +59,6 @@ def test_every_row_of_the_table_has_a_marker_and_both_languages_say_the_same():
 
 @pytest.fixture
 def year(transactional_db, tmp_path, monkeypatch):
-    monkeypatch.setattr("workflows.rehearsal.texts.REMARKS", (text(UNREAD), text(SHARED)))
     monkeypatch.setattr("workflows.rehearsal.ballots.RARE", 0.5)
     monkeypatch.setattr("workflows.rehearsal.world._chosen", three_deputies)
     monkeypatch.setattr("django.test.client.store_rendered_templates", lambda *_args, **_more: None)

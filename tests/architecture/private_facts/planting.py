@@ -108,6 +108,7 @@ class MarkedYear:
     def __init__(self, clock, chance, out):
         office = replace(OFFICES["town"], rules={"ballot_remarks": True})
         self.world = world = begin(office, clock, chance, out, PASSWORD)
+        world.remarks = (text(UNREAD), text(SHARED))
         self.plan, self.congress, self.office = world.plan, world.congress, world.organiser
         self.subject, self.untold, self.peer = self.plan.assessments.order_by("pk")
         self.leader, self.deputy = self.subject.reviewer, world.as_deputy(self.subject)

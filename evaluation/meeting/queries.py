@@ -16,6 +16,7 @@ from evaluation.meeting.own_rules import rules_at
 from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.states import ClockState, MeetingState, Presence, VotingBy
 from evaluation.meeting.steps import Step, shortened, steps_of
+from evaluation.meeting.tally_models import RecordedTally
 from evaluation.meeting.tellers import open_to_teller
 from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
@@ -114,12 +115,13 @@ def _listed(meeting: Meeting) -> list[Attendee]:
 def attendance_of(meeting: Meeting) -> Attendance:
     """The figures of the meeting. Once a vote is called, its list says who of the voters was here in time."""
     in_time = present_by_ref(meeting.poll_code)[meeting.poll_code]
-    return _as_on_sheet(count_people(_counted(person, in_time) for person in _listed(meeting)), meeting)
+    return _as_on_sheet(
+        count_people(_counted(person, in_time) for person in _listed(meeting)), meeting, tally_of(meeting)
+    )
 
 
-def _as_on_sheet(figures: Attendance, meeting: Meeting) -> Attendance:
+def _as_on_sheet(figures: Attendance, meeting: Meeting, tally: RecordedTally | None) -> Attendance:
     """Where the vote was counted by hand, the signed sheet says who was due and present, with or without a list."""
-    tally = tally_of(meeting)
     if tally is None:
         is_by_number = meeting.voting_by == VotingBy.PAPER and not meeting.poll_code  # some may be named meanwhile
         return replace(figures, due=max(figures.due, meeting.voters_expected)) if is_by_number else figures
@@ -139,14 +141,19 @@ def enough_present(meeting: Meeting, figures: Attendance) -> bool:
 
 
 def attendances_of(meetings: Collection[Meeting]) -> dict[Meeting, Attendance]:
-    """The same for many, in two queries and two more for each recorded tally."""
+    """The same for many, in three queries and one more for each recorded tally."""
     attendees: dict[int, list[Attendee]] = {meeting.pk: [] for meeting in meetings}
     for person in Attendee.objects.filter(meeting__in=attendees):
         attendees[person.meeting_id].append(person)
     in_time = present_by_ref(*(meeting.poll_code for meeting in meetings))
+    tallies = {
+        tally.meeting_id: tally for tally in RecordedTally.objects.filter(meeting__in=attendees, correction=None)
+    }
     return {
         meeting: _as_on_sheet(
-            count_people(_counted(person, in_time[meeting.poll_code]) for person in attendees[meeting.pk]), meeting
+            count_people(_counted(person, in_time[meeting.poll_code]) for person in attendees[meeting.pk]),
+            meeting,
+            tallies.get(meeting.pk),
         )
         for meeting in meetings
     }

@@ -158,8 +158,8 @@ def test_hostile_text_is_kept_but_for_what_xml_forbids() -> None:
 @pytest.mark.parametrize("scheme", SCHEMES)
 @pytest.mark.parametrize("kind", PAPERS)
 def test_same_facts_same_bytes(kind: str, scheme: str) -> None:
-    template = compile_template(kind, default_file(kind))
-    assert template.fill(sample(kind, scheme)) == render(sample(kind, scheme))
+    paper = sample(kind, scheme)
+    assert compile_template(kind, default_file(kind, paper.subjects)).fill(paper) == render(paper)
 
 
 def test_sixty_deputies_and_one() -> None:

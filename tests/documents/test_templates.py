@@ -12,6 +12,7 @@ from documents.layout.word_file import build_word_file
 from documents.papers import render
 from documents.samples import SCHEMES, sample
 from documents.templates import ErrorKind, compile_template, default_file, find_errors
+from documents.wording import wording
 from tests.documents.templating import filled, opened, saved, with_part
 from tests.golden.extremes import HOSTILE, hostile, with_deputies
 from tests.golden.reading_back import lines_of
@@ -159,7 +160,7 @@ def test_hostile_text_is_kept_but_for_what_xml_forbids() -> None:
 @pytest.mark.parametrize("kind", PAPERS)
 def test_same_facts_same_bytes(kind: str, scheme: str) -> None:
     paper = sample(kind, scheme)
-    assert compile_template(kind, default_file(kind, paper.subjects)).fill(paper) == render(paper)
+    assert compile_template(kind, build_word_file(wording(kind, paper.subjects))).fill(paper) == render(paper)
 
 
 def test_sixty_deputies_and_one() -> None:

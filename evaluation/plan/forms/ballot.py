@@ -111,7 +111,7 @@ class BallotFields(forms.Form):
     points = forms.CharField(
         label=_("Points for each grade"), help_text=_("Best first, such as 100, 80, 60."), required=False, max_length=60
     )
-    bands = _text(_("Grades by score"), _("One a line, such as 优秀 90以上, 称职 60-90, 不称职 60以下."))
+    bands = _text(_("Grades by score"), _("One a line, such as “优秀 90以上”, “称职 60-90”, “不称职 60以下”."))
     ranked = forms.BooleanField(label=_("Show ranks"), required=False)
     seats = _count(_("How many are chosen, or named as the best"))
     last = _count(_("How many are named as the last"))

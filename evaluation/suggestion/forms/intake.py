@@ -17,7 +17,7 @@ DAYS = ("raised_on", "accepted_on", "handed_over_on")  # in the order in which t
 class IntakeForm(forms.Form):
     file = UploadField(
         label=_("List of suggestions"), largest=LARGEST_FILE,
-        help_text=_("A spreadsheet with 编号, 标题, 提出代表 and, if you have them, 提出日期 and 承办单位."),
+        help_text=_("A spreadsheet with “编号”, “标题”, “提出代表” and, if you have them, “提出日期” and “承办单位”."),
     )  # fmt: skip
     texts = FilesField(
         label=_("Their Word files"), required=False, largest=MAX_PHOTOS,
@@ -26,7 +26,7 @@ class IntakeForm(forms.Form):
     series = forms.CharField(
         label=_("Session"),
         max_length=60,
-        help_text=_("Numbering is by session, for example 十五届人大三次会议 or 闭会期间."),
+        help_text=_("Numbering is by session, for example “十五届人大三次会议” or “闭会期间”."),
     )
     raised_on = forms.DateField(
         label=_("Raised on"), widget=DAY, required=False, help_text=_("For rows that have no date of their own.")

@@ -46,7 +46,7 @@ class NumberForm(MoveForm):
     series = forms.CharField(
         label=_("Session"),
         max_length=60,
-        help_text=_("Numbering is by session, for example 十五届人大三次会议 or 闭会期间."),
+        help_text=_("Numbering is by session, for example “十五届人大三次会议” or “闭会期间”."),
     )
     number = forms.IntegerField(label=_("Number"), min_value=1, max_value=99_999)
 

@@ -47,7 +47,7 @@ def test_a_talk_is_recorded_after_the_year_and_read_by_three(people, signed_in):
     Plan.objects.update(state="finished")
     clerk, address, today = signed_in(people.insider), reverse("talks", args=[about.code]), timezone.localdate()
     assert address in clerk.get("/").text
-    assert "约谈" not in signed_in(people.presidium).get("/").text
+    assert address not in signed_in(people.presidium).get("/").text
     typed = {"held": "yes", "talked_by": "镇人大主席", "summary": "指出了不足"}
     refused = clerk.post(address, typed | {"day": today + timedelta(days=1)})
     assert (refused.status_code, "指出了不足" in refused.text, Talk.objects.exists()) == (422, True, False)

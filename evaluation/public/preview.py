@@ -50,14 +50,15 @@ class Preview:
     def passages(self) -> dict[str, str]:
         """Passage → why it is marked. Numbers that are always masked are no choice, and are left out."""
         voters = Concern.objects.filter(taken_up_as=self.suggestion).values_list("text", flat=True)
-        kinds = (_("Name"), privacy.NAMES), (_("Address"), privacy.ADDRESSES), (_("Number"), privacy.OTHER_NUMBERS)
+        kinds = [(_("Name"), privacy.NAMES), (_("Address"), privacy.ADDRESSES), (_("Number"), privacy.OTHER_NUMBERS)]
+        kinds += [(_("Health"), privacy.HEALTH if self.suggestion.from_voters else ())]
         marked: dict[str, str] = {}
         for _heading, text in self.texts:
             rest = privacy.masked(text)
             for kind, patterns in kinds:
                 marked |= {rest[start:end]: kind for start, end in privacy.spans_of(rest, patterns)}
             for words in voters:
-                marked |= dict.fromkeys(privacy.quoted(text, words), _("A voter's own words"))
+                marked |= dict.fromkeys(privacy.echoed(text, words), _("A voter's own words"))
         return marked | {passage: _("Masked earlier") for passage in self.hidden_before if passage not in marked}
 
     @property

@@ -189,7 +189,10 @@ class PassOnForm(MoveForm):
         label=_("Further details"),
         max_length=500,
         required=False,
-        help_text=_("Read by the unit, the station, the office and the presidium. The voter does not see it."),
+        help_text=_(
+            "Read by the unit, the station, the office and the presidium. The voter does not see it. The unit does "
+            "not see the voter's phone number, even if you enter it here."
+        ),
     )
 
     def __init__(self, *args: Any, **options: Any) -> None:
@@ -210,7 +213,7 @@ class TakeUpForm(MoveForm):
         label=_("Background and problem"), max_length=10_000, required=False, widget=forms.Textarea(attrs={"rows": 5}),
         help_text=_(
             "Use your own words, without the voter's name, address or circumstances. Once the suggestion is "
-            "accepted, all deputies and the handling unit can read it."
+            "accepted, all deputies and the handling unit can read it. The voter's phone number is replaced with ×××."
         ),
     )  # fmt: skip
     proposal = forms.CharField(

@@ -21,7 +21,7 @@ from evaluation.roster.states import Role
 from evaluation.station.feedback import IS_SOLVED, used_reissued_code
 from evaluation.station.models import Concern, Reception, Station
 from evaluation.station.naming import OF_STAFF, is_named
-from evaluation.station.privacy import reads_phone
+from evaluation.station.privacy import reads_phone, without_voters_numbers
 from evaluation.station.queries import RuleBook, coming, due_on, staffed
 from evaluation.station.states import OVER, WAITING, State
 from evaluation.station.sums import INDIRECT
@@ -177,6 +177,13 @@ class ConcernPage:
         masked = without_numbers(words)
         return words if masked == words or self.reads_phone else masked
 
+    def _note(self, step: Step, steps: list[Step]) -> str:
+        if step.action in IS_SOLVED:
+            return self._as_read(step.words)
+        later_words = (other.words for other in steps if other.action in IS_SOLVED)
+        masked = without_voters_numbers(self.concern, step.words, *later_words)
+        return step.words if masked == step.words or self.reads_phone else masked
+
     @property
     def own_case(self) -> str:
         """What an organiser whom the text names needs to know."""
@@ -214,7 +221,7 @@ class ConcernPage:
                 "at": step.at,
                 "what": _name_of(self.concern, step, steps),
                 "who": step.by.user,
-                "note": self._as_read(step.words) if step.action in IS_SOLVED else step.words,
+                "note": self._note(step, steps),
                 "recording": step.recording,
             }
             for step in steps

@@ -3,6 +3,7 @@
 from django.db.models import Q
 
 from evaluation.core import references
+from evaluation.core.personal_details import without_numbers_of
 from evaluation.core.transitions import NOBODY
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
@@ -24,6 +25,11 @@ def calls_back(by: Membership) -> Q:
     leave the concern to a colleague.
     """
     return ~kept_from(by) if by.role in CALL_BACK else NOBODY
+
+
+def without_voters_numbers(concern: Concern, text: str, *later_words: str) -> str:
+    """What somebody else wrote, without the numbers that the voter gave."""
+    return without_numbers_of(text, concern.phone, concern.text, *later_words)
 
 
 def neutral_name(concern: Concern) -> str:

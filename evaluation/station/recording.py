@@ -12,7 +12,7 @@ from evaluation.roster.queries import deputies_behind
 from evaluation.roster.seats import not_ended
 from evaluation.roster.states import Role
 from evaluation.station.models import Concern, Station
-from evaluation.station.naming import OF_DEPUTY, is_named
+from evaluation.station.naming import is_named, titles_of_deputy
 from evaluation.station.queries import concerns_visible_to
 from evaluation.station.states import State
 from evaluation.station.wording import STEPS
@@ -52,7 +52,11 @@ def _deputies(row: Station | Concern, by: Membership) -> Sequence[Owner]:
         deputies = [
             deputy
             for deputy in deputies
-            if (deputy.pk == to.deputy_id if to else not is_named(row.text, deputy.name, OF_DEPUTY))
+            if (
+                deputy.pk == to.deputy_id
+                if to
+                else not is_named(row.text, deputy.name, titles_of_deputy(deputy.employer_title))
+            )
         ]
     return [Owner.of_deputy(deputy) for deputy in deputies]
 

@@ -2,15 +2,16 @@
 
 from typing import Any
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet, Value
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
+from evaluation.core.per_page import once_per_page
 from evaluation.core.transitions import NOBODY, Relation
 from evaluation.roster.models import Deputy, Mandate, Membership
 from evaluation.roster.queries import deputies_behind
 from evaluation.roster.seats import not_ended, seated
 from evaluation.roster.states import Role
 from evaluation.station.models import Station
-from evaluation.station.naming import OF_DEPUTY, OF_STAFF, naming
+from evaluation.station.naming import OF_DEPUTY, OF_STAFF, naming, pattern_of, titles_of_deputy
 
 
 def own_stations(by: Membership) -> QuerySet[Station]:
@@ -55,15 +56,22 @@ def named(by: Membership) -> Q:
     """
     if by.role not in {Role.DEPUTY, Role.KEEPER, Role.ORGANISER}:
         return NOBODY
-    selves = Deputy.objects.filter(pk__in=[by.deputy_id or 0] if by.role == Role.DEPUTY else deputies_behind(by.user))
-    as_deputy = Q(Exists(selves.filter(naming(OuterRef("text"), F("name"), OF_DEPUTY))))
+    patterns = [pattern_of(deputy.name, titles_of_deputy(deputy.employer_title)) for deputy in _selves(by)]
+    as_deputy = Q(text__regex="|".join(patterns)) if patterns else NOBODY
     if by.role == Role.DEPUTY or not by.user.name:
         return as_deputy
-    as_staff = naming(F("text"), Value(by.user.name), OF_STAFF)
+    as_staff = Q(text__regex=pattern_of(by.user.name, OF_STAFF))
     if by.role == Role.KEEPER:
         return as_deputy | as_staff
     free = organisers(by.congress_id).exclude(naming(OuterRef("text"), F("user__name"), OF_STAFF + OF_DEPUTY))
     return as_deputy | (as_staff & Q(Exists(free)))
+
+
+@once_per_page
+def _selves(by: Membership) -> list[Deputy]:
+    if by.role == Role.DEPUTY:
+        return [by.deputy] if by.deputy else []
+    return list(Deputy.objects.filter(pk__in=deputies_behind(by.user)))
 
 
 def organisers(congress_id: int) -> QuerySet[Membership]:

@@ -49,9 +49,17 @@ def details_in(suggestion: Suggestion) -> list[str]:
     text = f"{suggestion.title}\n{suggestion.situation}\n{suggestion.proposal}"
     patterns = (*personal_details.NUMBERS, *personal_details.NAMES, *personal_details.ADDRESSES)
     spans = list(personal_details.spans_of(text, patterns))
+    spans += personal_details.spans_of(text, personal_details.HEALTH if suggestion.from_voters else ())
     for words in suggestion.concerns.values_list("text", flat=True):
-        spans += personal_details.places_of(text, personal_details.quoted(text, words))
+        spans += personal_details.places_of(text, personal_details.echoed(text, words))
     return list(dict.fromkeys(run for run, is_marked in personal_details.pieces(text, spans) if is_marked))
+
+
+def without_voters_numbers(suggestion: Suggestion, *texts: str) -> tuple[str, ...]:
+    """The numbers of the voter who raised it stay at the station, whoever types them again."""
+    for phone, words in suggestion.concerns.values_list("phone", "text") if suggestion.pk else ():
+        texts = tuple(personal_details.without_numbers_of(text, phone, words) for text in texts)
+    return texts
 
 
 def say_who_reads(form: forms.Form, action: str, suggestion: Suggestion) -> None:

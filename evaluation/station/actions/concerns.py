@@ -24,7 +24,7 @@ from evaluation.roster.seats import not_ended
 from evaluation.roster.states import Role
 from evaluation.station.errors import EmptyText, TooMany
 from evaluation.station.models import Concern, Station
-from evaluation.station.privacy import neutral_name
+from evaluation.station.privacy import neutral_name, without_voters_numbers
 from evaluation.station.queries import RuleBook, deadline_of
 from evaluation.station.relations import organisers
 from evaluation.station.searching import index_concern
@@ -183,6 +183,7 @@ def take_up(*, concern: Concern, by: Membership, title: str, proposal: str, situ
     Many more people read a suggestion, so the voter's words are not copied: `situation` is in the deputy's own.
     """
     _time(concern, by)
+    title, proposal, situation = (without_voters_numbers(concern, text) for text in (title, proposal, situation))
     mandate = Mandate.objects.filter(not_ended(), deputy=acting_deputy_id(by)).order_by("pk")[0]
     concern.taken_up_as = write(
         mandate=mandate,

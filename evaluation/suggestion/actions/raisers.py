@@ -27,6 +27,7 @@ from evaluation.suggestion.actions.notifications import delegation_leaders, depa
 from evaluation.suggestion.actions.searching import update_search_index
 from evaluation.suggestion.errors import OthersSigned, TooFewSigned
 from evaluation.suggestion.models import Rating, Signer, Suggestion
+from evaluation.suggestion.privacy import without_voters_numbers
 from evaluation.suggestion.queries import open_promise, rules_of, signers_of
 from evaluation.suggestion.rules import motion_signers
 from evaluation.suggestion.states import Kind, Satisfaction, State
@@ -192,8 +193,8 @@ def _save(suggestion: Suggestion, text: Text) -> bool:
     suggestion.from_voters = text.get("from_voters", suggestion.from_voters)
     suggestion.delegation = text.get("delegation", suggestion.delegation)
     before = suggestion.title, suggestion.situation, suggestion.proposal
-    suggestion.title = clean_text(text["title"], 100)
-    suggestion.situation, suggestion.proposal = text["situation"].strip(), text["proposal"].strip()
+    typed = clean_text(text["title"], 100), text["situation"].strip(), text["proposal"].strip()
+    suggestion.title, suggestion.situation, suggestion.proposal = without_voters_numbers(suggestion, *typed)
     suggestion.wished = clean_text(text["wished"], 100)
     suggestion.save()
     return before != (suggestion.title, suggestion.situation, suggestion.proposal)

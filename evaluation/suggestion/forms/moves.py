@@ -132,6 +132,7 @@ class ConfineForm(MoveForm):
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
         self.fields["is_confidential"].initial = self.suggestion.is_confidential
+        self.details = details_in(self.suggestion)
 
 
 class UntilForm(MoveForm):

@@ -29,7 +29,10 @@ class PaperForm(forms.Form):
         label=_("Submission type"), choices=Kind.choices, initial=Kind.SUGGESTION, widget=forms.RadioSelect
     )
     title = forms.CharField(label=_("Title"), max_length=100)
-    situation = area(_("Background and problem"), 5)
+    situation = area(
+        _("Background and problem"), 5,
+        help_text=_("Once it is accepted, all deputies can read it, and the public if the office approves."),
+    )  # fmt: skip
     proposal = area(_("Suggested action"), 5)
     wished = forms.CharField(label=_("Preferred handling unit"), max_length=100, required=False)
 

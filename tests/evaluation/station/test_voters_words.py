@@ -117,6 +117,7 @@ def test_an_upgrade_cleans_a_taken_up_concern_and_all_copies(people, station):
     for concern in taken, reopened:
         actions.pass_on(concern=concern, by=by, department=unit.department)
     draft = actions.take_up(concern=taken, by=people.deputy, title=title, situation=WORDS, proposal="增设门诊。")
+    Suggestion.objects.update(situation=WORDS)  # with the number, as an earlier release stored it
     suggestions.accept(
         suggestion=suggestions.submit(suggestion=draft, by=people.deputy), series="闭会", number=1, by=by
     )

@@ -7,6 +7,7 @@ from django.utils.translation import gettext_lazy
 
 from evaluation.appraisal import actions
 from evaluation.appraisal.models import Appraisal, Rating, YearOutcome
+from evaluation.appraisal.schemes import presets
 from evaluation.appraisal.table_files import EARLIER_RESULTS, ratings_layout
 from evaluation.appraisal.transitions import TAKE_EARLIER, TAKE_RATINGS
 from evaluation.appraisal.working_out import work_out
@@ -34,7 +35,9 @@ class RatingsImporter(Importer):
 
     @property
     def layout(self) -> Layout:
-        return ratings_layout(self.appraisal.scheme.handed_in)
+        scheme = self.appraisal.scheme
+        known = {source.title for each in (scheme, *presets().values()) for source in each.sources}
+        return ratings_layout(scheme.handed_in, known - {source.title for source in scheme.handed_in})
 
     @property
     def back(self) -> str:

@@ -1,9 +1,10 @@
 """The columns of spreadsheets of ratings and of earlier years' outcomes. Pure."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from decimal import Decimal
+from statistics import median_low
 from typing import cast
 
 from evaluation.appraisal.rules import HUNDRED, Source
@@ -14,6 +15,7 @@ from evaluation.roster.parsing.layouts import Column, Layout, read_number
 from evaluation.roster.parsing.records import ListReader, Reading, read_records
 
 MOST_POINTS = 10_000
+FAR_ABOVE = 3  # times the middle of a list
 POOR = frozenset({"不合格", "不称职", "不满意", "待改进", "较差", "差"})  # band names that offices use for a poor year
 BANDS = ("优秀", "良好", "称职", "基本称职", "合格", "基本合格", "满意", "基本满意", "一般", *sorted(POOR))
 
@@ -68,6 +70,22 @@ def _needs_outcome(reader: ListReader) -> None:
             reader.findings.error("value_missing", record.row, reader.header.word(key), field=key)
 
 
+def _doubt_points(reader: ListReader) -> None:
+    """Scores go up to 100. Points (积分) have no top, so there only what is far above the others is doubted."""
+    word = reader.header.word("points")
+    given = {record.row: points for record in reader.records if isinstance(points := record.values["points"], Decimal)}
+    usual = median_low(given.values()) if len(given) > 1 else HUNDRED
+    most = HUNDRED if usual <= HUNDRED and "积分" not in word else max(HUNDRED, FAR_ABOVE * usual)
+    for row, points in given.items():
+        if not 0 <= points <= most:
+            reader.findings.warn("points_implausible", row, word, value=str(points), field="points")
+
+
+def _check_earlier(reader: ListReader) -> None:
+    _needs_outcome(reader)
+    _doubt_points(reader)
+
+
 NAME = Column("name", ("姓名", "代表姓名", "代表"), like=r"代表姓名$")
 EARLIER_RESULTS = Layout(
     "earlier-results",
@@ -103,12 +121,15 @@ EARLIER_RESULTS = Layout(
     one_of=("points", "band"),
     unique=("name", "year"),
     rearrange=years_side_by_side,
-    complete=_needs_outcome,
+    complete=_check_earlier,
 )
 
 
-def ratings_layout(sources: Iterable[Source]) -> Layout:
-    """A column for each source, under its title or the like: 主席团打分 is 主席团评分, and 互评 is 代表互评."""
+def ratings_layout(sources: Iterable[Source], others: Collection[str] = ()) -> Layout:
+    """A column for each source, under its title or the like: 主席团打分 is 主席团评分, and 互评 is 代表互评.
+
+    `others` are the titles of sources that are known, but not imported under these rules.
+    """
     columns = [
         Column(
             source.key,
@@ -120,7 +141,17 @@ def ratings_layout(sources: Iterable[Source]) -> Layout:
         )
         for source in sources
     ]
-    return Layout("ratings", (NAME, *columns), one_of=tuple(column.field for column in columns), unique=("name",))
+    fields = tuple(column.field for column in columns)
+
+    def explain_others(reader: ListReader) -> None:
+        titles = "、".join(column.words[0] for column in columns)
+        for word in [word for word in reader.unknown if any(re.search(_like(title), word) for title in others)]:
+            reader.findings.warn("source_unused", reader.header.row, word, word=word, sources=titles)
+            if reader.header.fields >= {*fields}:  # else it may be the office's word for one that is missing
+                del reader.unknown[word]
+                reader.fields[word] = ""
+
+    return Layout("ratings", (NAME, *columns), one_of=fields, unique=("name",), complete=explain_others)
 
 
 def _like(title: str) -> str:

@@ -71,11 +71,21 @@ class DeputyAppraisalsTable(Table):
 
     def render_talk(self, record: DeputyAppraisal) -> SafeString | str:
         if record.talk:
-            return format_html('<span class="state late">{}</span> {}', gettext("Formal talk needed"), record.veto)
+            why = record.veto or self._without_result(record)
+            return format_html('<span class="state late">{}</span> {}', gettext("Formal talk needed"), why)
         if record.exempt:
             return record.exempt
         missing = join_words(source.title for source in self.scheme.missing(record.scores))
-        return gettext("missing: %(sources)s") % {"sources": missing} if missing else ""
+        return gettext("missing: %(sources)s") % {"sources": missing} if missing else self._without_result(record)
+
+    def _without_result(self, record: DeputyAppraisal) -> str:
+        """A total that rests on the other sources alone says so."""
+        source = next((source for source in self.scheme.sources if source.key == RESULT), None)
+        if source is None or record.total is None or RESULT in record.scores:
+            return ""
+        share = round(source.weight * 100 / sum(each.weight for each in self.scheme.sources))
+        words = gettext("No %(source)s (%(share)s): the total is from the other scores alone")
+        return words % {"source": source.title, "share": f"{share}%"}
 
     def value_talk(self, record: DeputyAppraisal) -> str:
         return "√" if record.talk else ""

@@ -9,11 +9,12 @@ from documents.errors import Refusal
 from evaluation.opinion.actions.import_opinions import errors_in, import_opinions
 from evaluation.opinion.checks import check_open
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.sheet import OPINIONS, row_of
+from evaluation.opinion.sheet import OPINIONS, channel_words, row_of
 from evaluation.opinion.states import OpinionState
 from evaluation.opinion.transitions import IMPORT
 from evaluation.plan.actions.common import lock_assessments
 from evaluation.plan.models import Plan
+from evaluation.plan.parameters import Rules
 from evaluation.roster.errors import ImportBuiltOn
 from evaluation.roster.importing import Importer, Saved
 from evaluation.roster.models import Membership, TableImport
@@ -43,10 +44,19 @@ class OpinionsImporter(Importer):
         return reverse("list_opinions")
 
     def check(self, reading: Reading) -> None:
-        faulty = {error.row for error in reading.errors}
-        rows = [row_of(record) for record in reading.records if record.row not in faulty]
+        faulty = {(error.row, error.facts.get("field")) for error in reading.errors}
+        for error in reading.errors:
+            if error.facts.get("field") == "channel":
+                error.facts["choices"] = "\n".join(channel_words(Rules.of(self.plan.parameters).channels))
+        rows = [row_of(record) for record in reading.records]
         for row, word, reason in errors_in(self.plan, rows, self.by):
-            reading.findings.error("refused", row, reading.word(KEYS[word]), reason=reason, field=KEYS[word])
+            if (row, KEYS[word]) not in faulty:
+                reading.findings.error("refused", row, reading.word(KEYS[word]), reason=reason, field=KEYS[word])
+        for opinion in rows:
+            if opinion.heard_on and opinion.heard_on.year < self.plan.year - 1:
+                reading.findings.warn(
+                    "day_early", opinion.row, reading.word("day"), value=str(opinion.heard_on), field="day"
+                )
 
     def save(self, reading: Reading) -> Saved:
         made = import_opinions(plan=self.plan, rows=[row_of(record) for record in reading.records], by=self.by)

@@ -1,6 +1,7 @@
 """The columns of a list of opinions as a clerk keeps it in Excel."""
 
 import re
+from collections.abc import Collection
 from datetime import date
 
 from evaluation.opinion.actions import OpinionRow
@@ -31,6 +32,11 @@ def _channel(value: object) -> str | None:
     return text if text in Channel.values else CHANNELS[text].value if text in CHANNELS else None
 
 
+def channel_words(channels: Collection[str]) -> list[str]:
+    """What a list may say for these channels."""
+    return [word for word in OPINIONS.by_key["channel"].choices if CHANNELS[word] in channels]
+
+
 def _mark_problems(reader: ListReader) -> None:
     """What stands under 存在问题 is a problem, and what stands under 肯定意见 is none."""
     for record in reader.records:
@@ -56,6 +62,7 @@ OPINIONS = Layout(
             like=r"^(?!联系).*(?:方式|渠道|形式)$",
             read=_channel,
             needed=True,
+            for_all=True,
             choices=("走访", "座谈", "联络站", "电话"),
         ),
         Column(
@@ -64,6 +71,8 @@ OPINIONS = Layout(
             like=r"^(?!出生|填|录入).*(?:日期|时间)$",
             read=read_first_date,
             wrong="day_unreadable",
+            for_all=True,
+            yearless=True,
             needed=True,
         ),
         Column(
@@ -111,6 +120,6 @@ def row_of(record: Record) -> OpinionRow:
 def read_rows(data: bytes) -> list[OpinionRow] | None:
     """The rows of all sheets that have the needed columns; None when no sheet has. Raises UnreadableFile."""
     reading = read_records(data, OPINIONS)
-    if any(error.code.startswith("columns_") for error in reading.errors):
+    if any(error.code.startswith(("columns_", "column_unsaid")) for error in reading.errors):
         return None
     return [row_of(Record(record.row % SHEET, record.values)) for record in reading.records]

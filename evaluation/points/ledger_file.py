@@ -50,6 +50,7 @@ def ledger_layout(table: Table | None = None) -> Layout:
             like=r"^(?!出生|填|录入|审核|登记).*(?:日期|时间)$",
             read=read_first_date,
             wrong="day_unreadable",
+            yearless=True,
             needed=True,
         ),
         Column(

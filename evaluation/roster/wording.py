@@ -14,7 +14,7 @@ REASONS: dict[str, Promise] = {
     "kind_unknown": _("It is not clear whether these are deputies, voter representatives or expected attendees."),
     "columns_missing": _("No header row was found. It must include %(columns)s."),
     "no_people": _("No one is listed below the header row."),
-    "sheet_unread": _("The “%(sheet)s” sheet was skipped because it has no list of these people."),
+    "sheet_unread": _("The “%(sheet)s” sheet was skipped because it has no list of this kind."),
     "columns_lacking": _("This list has no column for %(columns)s. The usual columns are %(usual)s."),
     "no_rows": _("Nothing is filled in below the header row."),
     "sheet_hidden": _("The “%(sheet)s” sheet was skipped because it is hidden."),
@@ -82,6 +82,14 @@ REASONS: dict[str, Promise] = {
     "level_missing": _("Neither the row nor the title shows this deputy's congress level."),
     "column_unsaid": _("The list has no such column, and its title does not say. Enter the value for all its rows."),
     "value_for_all": _("The list has no such column. All its rows are read as %(value)s."),
+    "year_from_title": _("Dates without a year are read as %(year)s, the year in the title."),
+    "number_unclear": _(
+        "In “%(value)s” the mark could be a decimal point or separate thousands. Write it like 1.2 or 1200."
+    ),
+    "points_implausible": _("%(value)s is not a likely score in this list. Check it, or it will be saved as it is."),
+    "day_early": _("%(value)s is long before the year of the plan. Check it, or it will be saved as it is."),
+    "year_ahead": _("The year %(value)s has not begun. Enter the year of the result."),
+    "source_unused": _("This appraisal's rules take no “%(word)s” scores from a spreadsheet. They take: %(sources)s."),
     "content_none": _("This cell says “%(value)s”, so the row was skipped."),
     "row_continued": _("This row has no name. It was read as continuing the row of %(name)s above."),
     "phone_several": _("This cell has several numbers. Only %(value)s will be kept."),
@@ -110,6 +118,7 @@ SKIPPED: dict[str, Promise] = {
     "closing": _("Closing line"),
     "no_name": _("Nothing to import"),
     "no_content": _("Nothing to import"),
+    "waiting": _("Not read until the missing column is settled"),
     "repeat": _("Repeats an earlier row"),
     "guest": _("A guest who is not a deputy"),
     "left_out": _("Skipped by you"),
@@ -136,7 +145,10 @@ def reason_of(finding: Finding) -> str:
     if finding.code == "refused":  # worded by the action that would save the row
         return str(finding.facts["reason"])
     levels = {name: Level(str(value)).label for name, value in finding.facts.items() if name in ("level", "home")}
-    return str(REASONS[finding.code]) % {**finding.facts, **levels}
+    reason = str(REASONS[finding.code]) % {**finding.facts, **levels}
+    if finding.code == "column_unsaid" and (choices := str(finding.facts.get("choices", "")).splitlines()):
+        return gettext("%(reason)s Choose from: %(choices)s.") % {"reason": reason, "choices": "、".join(choices)}
+    return reason
 
 
 def row_label(row: int, findings: Findings | None = None) -> int | str:

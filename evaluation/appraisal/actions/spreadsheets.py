@@ -4,6 +4,7 @@ from collections import Counter
 from datetime import date
 
 from django.db.models import Q
+from django.utils import timezone
 
 from evaluation.appraisal.errors import (
     BadTable,
@@ -70,6 +71,9 @@ def outcomes_in(reading: Reading, congress: Congress) -> list[YearOutcome]:
     appraised = set(YearOutcome.objects.filter(appraisal__congress=congress).values_list("mandate", "year"))
     outcomes = []
     for record, line in zip(reading.records, earlier_in(reading), strict=True):
+        if line.year > timezone.localdate().year:
+            reading.findings.error("year_ahead", record.row, reading.word("year"), value=line.year, field="year")
+            continue
         if (mandate := _mandate_of(people, line.name, line.year or None)) is None:
             if line.name:
                 reading.refuse_name(record, people.names)

@@ -1,19 +1,26 @@
-from collections.abc import Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
+from difflib import get_close_matches
+from typing import Any
 
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from documents.errors import Refusal
 from evaluation.core.transitions import Logged, action
-from evaluation.opinion.checks import check_channel, check_open, clean_text
-from evaluation.opinion.errors import ChannelNotInPlan, CollectionClosed, RowErrors
+from evaluation.core.wording import join_words
+from evaluation.opinion.checks import check_open, clean_text
+from evaluation.opinion.errors import ChannelNotInPlan, RowErrors
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import within_reach
+from evaluation.opinion.states import Channel
 from evaluation.opinion.transitions import IMPORT
 from evaluation.plan.actions.common import lock_assessments
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.parameters import Rules
 from evaluation.roster.models import Membership
+from evaluation.roster.states import Role
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +45,7 @@ def import_opinions(*, plan: Plan, rows: Sequence[OpinionRow], by: Membership) -
     homes = {a.subject.name: a for a in within_reach(by).filter(plan=plan)}
     lock_assessments(*(homes[name] for name in {row.deputy for row in rows} & homes.keys()))
     errors: list[tuple[int, str, str]] = []
-    found = [_read(row, homes, by, errors) for row in rows]
+    found = [_read(plan, row, homes, by, errors) for row in rows]
     if errors:
         raise RowErrors(errors)
     made = [opinion for opinion in found if opinion is not None and not _known(opinion)]
@@ -51,46 +58,67 @@ def errors_in(plan: Plan, rows: Sequence[OpinionRow], by: Membership) -> list[tu
     homes = {a.subject.name: a for a in within_reach(by).filter(plan=plan)}
     errors: list[tuple[int, str, str]] = []
     for row in rows:
-        _read(row, homes, by, errors)
+        _read(plan, row, homes, by, errors)
     return errors
 
 
 def _read(
-    row: OpinionRow, homes: dict[str, Assessment], by: Membership, errors: list[tuple[int, str, str]]
+    plan: Plan, row: OpinionRow, homes: dict[str, Assessment], by: Membership, errors: list[tuple[int, str, str]]
 ) -> Opinion | None:
+    """Every cell is checked, so that one round of corrections is enough."""
     assessment = homes.get(row.deputy)
-    if assessment is None:
-        words = _(
-            "No deputy with this name is reporting in your group this year. If deputies share a name, add the"
-            " unit: 张伟（石桥村）."
-        )
-        errors.append((row.row, "代表", words))
-        return None
-    if row.heard_on is None:
-        errors.append((row.row, "日期", _("The date is not recognised. Use the format 2026-11-08.")))
-        return None
-    try:
-        check_open(assessment)
-        check_channel(assessment, row.channel)
-        text = clean_text(row.text)
-    except CollectionClosed as refusal:
-        errors.append((row.row, "代表", str(refusal)))
-        return None
-    except ChannelNotInPlan as refusal:
-        errors.append((row.row, "方式", str(refusal)))
-        return None
-    except Refusal as refusal:
-        errors.append((row.row, "意见", str(refusal)))
+    reasons = {
+        "代表": _refusal_of(check_open, assessment) if assessment else _not_reporting(row.deputy, homes, by),
+        "方式": _wrong_channel(plan, row.channel),
+        "日期": _wrong_day(row.heard_on),
+        "意见": _refusal_of(clean_text, row.text),
+    }
+    errors += [(row.row, column, reason) for column, reason in reasons.items() if reason]
+    if assessment is None or row.heard_on is None or any(reasons.values()):
         return None
     return Opinion(
         assessment=assessment,
         channel=row.channel,
         heard_on=row.heard_on,
-        text=text,
+        text=clean_text(row.text),
         place=row.place,
         is_problem=row.is_problem,
         collector=by,
     )
+
+
+def _refusal_of(check: Callable[[Any], object], value: object) -> str:
+    try:
+        check(value)
+    except Refusal as refusal:
+        return str(refusal)
+    return ""
+
+
+def _not_reporting(name: str, names: Collection[str], by: Membership) -> str:
+    if by.group_id and by.role != Role.ORGANISER:
+        reason = _("No deputy with this name is reporting in your group this year.")
+    else:
+        reason = _("No deputy with this name is reporting under this plan.")
+    namesakes = [other for other in names if other.partition("（")[0] == name]
+    if similar := namesakes or get_close_matches(name, names, cutoff=0.5):
+        return _("%(reason)s Similar names: %(names)s.") % {"reason": reason, "names": join_words(similar)}
+    return reason
+
+
+def _wrong_channel(plan: Plan, channel: str) -> str:
+    channels = Rules.of(plan.parameters).channels
+    if channel in channels:
+        return ""
+    refusal = ChannelNotInPlan(channel=Channel(channel).label if channel in Channel.values else channel)
+    listed = join_words(Channel(each).label for each in channels if each in Channel.values and each != Channel.WEB)
+    return _("%(reason)s Choose from: %(choices)s.") % {"reason": refusal, "choices": listed or "—"}
+
+
+def _wrong_day(day: date | None) -> str:
+    if day is None:
+        return _("The date is not recognised. Use the format 2026-11-08.")
+    return _("This date has not been reached yet.") if day > timezone.localdate() else ""
 
 
 def _known(opinion: Opinion) -> bool:

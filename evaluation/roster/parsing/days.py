@@ -39,6 +39,12 @@ def in_year(value: object, year: object) -> str | None:
     return f"{year}年{text}" if re.match(r"[\d一二三四五六七八九十]{1,2}\s*月", text) else None
 
 
+def year_in(title: str) -> str:
+    """The one year that a title states; empty if it states none or several."""
+    years = set(re.findall(r"(?<!\d)20\d\d(?!\d)", title))
+    return years.pop() if len(years) == 1 else ""
+
+
 def _bare(value: object) -> str:
     """Without weekday, time and blanks."""
     text = _BESIDE.sub("", unicodedata.normalize("NFKC", text_of(value)).lower()).strip(" t")

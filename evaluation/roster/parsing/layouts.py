@@ -36,6 +36,8 @@ class Column:
     joined    several columns may be this one, and their cells are one text
     apart     several columns may be this one, and each filled cell is a record
     in_title  a pattern that finds the value for all rows in the title or the sheet's name, if the column is missing
+    for_all   if the column is missing, somebody is asked for one value for all rows
+    yearless  a day such as 12月21日 is of the one year that the title or the sheet's name states
     keeps_dashes  “/” and “无” are not taken for an empty cell
     """
 
@@ -55,6 +57,8 @@ class Column:
     joined: bool = False
     apart: bool = False
     in_title: str = ""
+    for_all: bool = False
+    yearless: bool = False
     keeps_dashes: bool = False
 
     @property
@@ -122,9 +126,14 @@ def read_yes(value: object, about: str = "") -> bool | None:
     return True if text in YES or (text and re.fullmatch(rf"(?:已经?|有|是|属于)?(?:{about})?", text)) else None
 
 
+def may_be_thousands(value: object) -> bool:
+    """Whether a text such as 1.200 may as well mean 1200. A cell that holds a number has only one meaning."""
+    return isinstance(value, str) and bool(re.fullmatch(r"[+−-]?[1-9][.,][0-9]{3}[^\d.,Ee]*", squeezed(value)))
+
+
 def read_number(value: object, units: str = "") -> Decimal | None:
-    """88, 88.5 or, with the unit 分, 88分 and 八十八分. 1,234 could be two numbers, and is not read."""
-    if re.search(r"\d \d", text_of(value)):  # two figures in one cell
+    """88, 88.5 or, with the unit 分, 88分 and 八十八分. 1,234 and 1.200 could be two numbers, and are not read."""
+    if re.search(r"\d \d", text_of(value)) or may_be_thousands(value):  # two figures in one cell, or two readings
         return None
     text = f"{value:.10g}" if isinstance(value, float) else squeezed(value).rstrip(units).replace("−", "-")
     if re.fullmatch(r"[一二两三四五六七八九]|[二三四五六七八九]?十[一二三四五六七八九]?", text):

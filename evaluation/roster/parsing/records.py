@@ -6,10 +6,10 @@ from dataclasses import dataclass, field, replace
 from difflib import get_close_matches
 
 from evaluation.roster.parsing.cells import DITTO, NOTHING, is_formula, squeezed, text_of
-from evaluation.roster.parsing.days import in_year
+from evaluation.roster.parsing.days import in_year, year_in
 from evaluation.roster.parsing.findings import ColumnUse, Finding, Findings, Severity, SkippedRow
 from evaluation.roster.parsing.headers import FIELDS, find_header, plain_word
-from evaluation.roster.parsing.layouts import Column, Layout
+from evaluation.roster.parsing.layouts import Column, Layout, may_be_thousands
 from evaluation.roster.parsing.lines import Body
 from evaluation.roster.parsing.lists import Lists, SheetList
 from evaluation.roster.parsing.names import person_in, why_no_name
@@ -154,19 +154,24 @@ class ListReader:
         self._columns, self._names = layout.by_key, layout.names(answers)
         self.fields: dict[str, str] = {}  # word of a column → key
         self.unknown: dict[str, list[str]] = {}  # word of a column → its different values
+        self._title = f"{self.header.title} {self.header.titles[0]}"
         self._sort_columns()
 
     def read(self) -> list[Record]:
         missing = [key for key, column in self._columns.items() if column.needed and key not in self.header.fields]
-        titled = [key for key in missing if self._columns[key].in_title]
+        titled = [key for key in missing if self._columns[key].in_title or self._columns[key].for_all]
         missing = [key for key in missing if key not in titled]
         if self.layout.one_of and not self.header.fields & {*self.layout.one_of}:
             missing += self.layout.one_of
+        is_complete = not missing and sum(map(self._fill_from_title, titled)) == len(titled)
         if missing:
             words = "、".join(self._columns[key].words[0] for key in missing)
             sheet, usual = self.header.titles[0], _usual_words(self.layout)
             self.findings.error("columns_lacking", self.header.row, columns=words, usual=usual, sheet=sheet)
-        elif all(map(self._fill_from_title, titled)):
+        if not is_complete:
+            waiting = (SkippedRow(line.row, "waiting", text_of(line.cells.get("name"))) for line in self.body.lines)
+            self.findings.skipped.extend(waiting)
+        else:
             self.records = [record for line in self._lines() if (record := self._record(line))]
             if self.layout.complete:
                 self.layout.complete(self)
@@ -188,11 +193,12 @@ class ListReader:
     def _fill_from_title(self, key: str) -> bool:
         """Give all rows the one value that the title and the sheet's name state, or ask for it."""
         column, row = self._columns[key], self.header.row
-        stated = set(re.findall(column.in_title, f"{self.header.title} {self.header.titles[0]}"))
+        stated = set(re.findall(column.in_title, self._title) if column.in_title else ())
         text = self._typed.get(row, {}).get(key, stated.pop() if len(stated) == 1 else "")
-        self.findings.lines[row] = Line(row, {key: text})
+        self.findings.lines.setdefault(row, Line(row, {})).cells[key] = text
         if column.read(text) is None:
-            self.findings.error(column.wrong if text else "column_unsaid", row, column.words[0], value=text, field=key)
+            code = column.wrong if text and not column.choices else "column_unsaid"
+            self.findings.error(code, row, column.words[0], value=text, field=key, choices="\n".join(column.choices))
             return False
         self.findings.warn("value_for_all", row, column.words[0], value=text, field=key)
         for line in self.body.lines:
@@ -303,8 +309,15 @@ class ListReader:
                 return None
             day = column.read(in_year(cell, year))
         if day is None:
-            self.findings.error(column.wrong, row, word, value=text, field=key)
+            is_unclear = may_be_thousands(cell) and column.read("1") is not None
+            self.findings.error("number_unclear" if is_unclear else column.wrong, row, word, value=text, field=key)
         return day
+
+    def _with_year(self, cell: object, word: str) -> object:
+        if not ((year := year_in(self._title)) and (dated := in_year(cell, year))):
+            return cell
+        self.findings.warn("year_from_title", self.header.row, word, year=year)
+        return dated
 
     def _value(self, line: Line, key: str, column: Column) -> object:
         if column.shared:
@@ -320,7 +333,7 @@ class ListReader:
         if is_formula(text):
             self.findings.error("formula_unsaved", line.row, word, value=text[:40], field=key)
             return None
-        value = column.read(cell)
+        value = column.read(self._with_year(cell, word) if column.yearless else cell)
         if value is None and column.choices:
             value = column.read(answer) if (answer := self.answer(key, text)) else None
             if value is None:

@@ -88,7 +88,7 @@ SUGGESTIONS = Layout(
         ),
         Column(
             "raised_on", ("提出日期", "提出时间", "日期", "时间"), read=read_date, wrong="day_unreadable",
-            like=r"(?:提出|提交|收到|收件|建议|登记)(?:日期|时间)", suspect=read_date,
+            like=r"(?:提出|提交|收到|收件|建议|登记)(?:日期|时间)", suspect=read_date, yearless=True,
         ),
         Column(
             "unit", ("承办单位", "主办单位", "办理单位", "责任单位", "主办"), longest=200,

@@ -135,5 +135,5 @@ def test_an_opening_balance_is_added_or_stands_for_all_up_to_its_day(people, unt
 def test_a_balance_that_could_be_two_numbers_is_not_read(clerk):
     preview = upload(clerk, ("姓名", "积分"), ("唐小溪", "1.030"), ("苏映荷", "1.03"), page="import_balances")
     assert [(error.row, error.code) for error in clerk.get(preview).context["page"].reading.errors] == [
-        (2, "points_unreadable")
+        (2, "number_unclear")
     ]

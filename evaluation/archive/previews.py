@@ -8,6 +8,7 @@ from documents.samples import sample
 from evaluation.archive.catalogue import entries, meetings_of, of_meeting, of_plan
 from evaluation.archive.templating import checked_template
 from evaluation.plan.models import Plan
+from evaluation.plan.paper_registry import Entry
 from evaluation.plan.states import PlanState
 from evaluation.roster.models import Congress
 from evaluation.roster.states import Level
@@ -34,9 +35,18 @@ def final_version_page(congress: Congress, kind: str) -> str:
     return reverse("list_papers", args=[plan.code])
 
 
+def is_made_up(congress: Congress, kind: str) -> bool:
+    """Whether the preview shows sample data, because the office has no such paper yet."""
+    return _entry(congress, kind) is None
+
+
+def _entry(congress: Congress, kind: str) -> Entry | None:
+    plans = Plan.objects.filter(congress=congress).order_by("-year", "-pk")[:YEARS]
+    return next((entry for plan in plans for entry in entries(plan) if entry.kind == kind), None)
+
+
 def _facts(congress: Congress, kind: str) -> Paper:
     """Of the last years' papers the first of this kind; of a made-up year where there is none."""
-    for plan in Plan.objects.filter(congress=congress).order_by("-year", "-pk")[:YEARS]:
-        if entry := next((entry for entry in entries(plan) if entry.kind == kind), None):
-            return entry.facts()
+    if entry := _entry(congress, kind):
+        return entry.facts()
     return sample(kind, "town" if congress.level == Level.TOWN else "county")

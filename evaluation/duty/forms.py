@@ -29,6 +29,10 @@ from evaluation.roster.parsing.sheets import LARGEST_FILE
 from evaluation.roster.seats import not_ended
 from evaluation.roster.states import Role
 
+READERS_OF_RECORDS = _(
+    "Entries are read by the deputy, the group leader, the presidium and the office. Honours may be shown in public."
+)
+
 
 class DateTimeInput(forms.DateTimeInput):
     def __init__(self) -> None:
@@ -99,6 +103,7 @@ class RecordForm(forms.Form):
         super().__init__(*args, **options)
         self.member = member
         self.fields["day"].initial = timezone.localdate
+        self.fields["title"].help_text = f"{self.fields['title'].help_text} {READERS_OF_RECORDS}"
         if member.role != Role.DEPUTY:  # the office names the deputy and can pick any kind, such as a breach
             self.fields["kind"] = forms.ChoiceField(label=_("Kind"), choices=[("", "—"), *Kind.choices])
             self.fields = {"name": forms.CharField(label=_("Deputy"), max_length=60), **self.fields}

@@ -1,8 +1,10 @@
 """Which deputies of the roster a bare name may stand for."""
 
 from collections import defaultdict
+from collections.abc import Sequence
 
 from django.db.models import QuerySet
+from django.utils.translation import gettext as _
 
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.proposal import heard_on
@@ -45,3 +47,25 @@ class Matching:
 
 def _without_mark(name: str) -> str:
     return name.partition("（")[0]
+
+
+def why_untied(plan: Plan) -> list[str]:
+    """A sentence for each bare name that the roster knows, but that cannot simply be taken for that deputy."""
+    names = list(bare_names(plan).filter(mandate=None).values_list("name", flat=True))
+    if not names:
+        return []
+    matching = Matching(plan)
+    proposed = {name: matching.proposed(name) for name in names if matching.namesakes(name)}
+    unclear = _("The roster does not tell which deputy %(name)s is.")
+    reasons = reporting_elsewhere(plan, [mandate for mandate in proposed.values() if mandate])
+    return reasons + [unclear % {"name": name} for name, mandate in proposed.items() if mandate is None]
+
+
+def reporting_elsewhere(plan: Plan, mandates: Sequence[Mandate]) -> list[str]:
+    """A message for each of these mandates that reports under another plan in the same year."""
+    others = Assessment.objects.filter(mandate__in=mandates, reports_in=plan.year).exclude(plan=plan)
+    return [
+        _("%(name)s is reporting this year under the plan “%(plan)s”.")
+        % {"name": about.subject.plain_name, "plan": about.plan.title}
+        for about in others.select_related("mandate__deputy", "plan")
+    ]

@@ -231,7 +231,7 @@ def named_by_roster(path: str = "") -> Q:
     return Q((f"{path}kind", SubjectKind.DEPUTY))
 
 
-def bears_name(name: str) -> Q:
+def bears_name(name: str | F) -> Q:
     """Selects the bare names and officials that are this person, and the units that they head.
 
     A namesake is told apart by a mark, or by tying the name.

@@ -13,6 +13,7 @@ from django.utils import timezone
 from django.utils.datastructures import MultiValueDict
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.duty.forms import READERS_OF_RECORDS
 from evaluation.duty.kinds import Kind
 from evaluation.duty.mandates import MandatesByName
 from evaluation.points.editing import changed, with_line
@@ -244,7 +245,7 @@ class HandEntryForm(forms.Form):
     item = forms.ChoiceField(label=_("Scoring item"))
     day = day_field(_("Date"))
     quantity = points_field(_("Quantity"), initial=1, min_value=Decimal("0.01"), max_value=999)
-    title = forms.CharField(label=_("Short description"), max_length=120, required=False)
+    title = forms.CharField(label=_("Short description"), max_length=120, required=False, help_text=READERS_OF_RECORDS)
 
     def __init__(self, data: Any = None, *, congress_id: int, rules: Table, year: int) -> None:
         super().__init__(data, initial={"day": min(timezone.localdate(), date(year, 12, 31))})

@@ -10,10 +10,12 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.functional import cached_property
+from django.utils.text import format_lazy
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from evaluation.core.texts import clean_text
+from evaluation.duty.forms import READERS_OF_RECORDS
 from evaluation.duty.kinds import OPENING_ITEM, Kind
 from evaluation.duty.mandates import MandatesByName, span_of
 from evaluation.duty.models import Record as DutyRecord
@@ -44,7 +46,11 @@ class LedgerImporter(Importer):
 
     kind = "kept-ledger"
     button = gettext_lazy("Import ledger")
-    caution = gettext_lazy("What the system already has for the same deputy, item and day counts only once.")
+    caution = format_lazy(
+        "{} {}",
+        gettext_lazy("What the system already has for the same deputy, item and day counts only once."),
+        READERS_OF_RECORDS,
+    )
 
     def __init__(self, by: Membership, target: str = "") -> None:
         super().__init__(by, target)

@@ -41,7 +41,7 @@ READ_WITH_ROLES: dict[str, Exists] = {}  # what later modules need on every page
 def roles_in_force(user_id: int) -> list[Membership]:
     """`in_force` for one person. Every request asks, and most people hold no role that could lapse."""
     roles = Membership.objects.filter(user=user_id, ended_at=None).select_related("congress", "group", "user")
-    roles = roles.annotate(**READ_WITH_ROLES)
+    roles = roles.select_related("deputy").annotate(**READ_WITH_ROLES)
     if any(role.role in WITH_A_SEAT for role in roles):
         return list(roles.exclude(lapsed()))
     return list(roles)

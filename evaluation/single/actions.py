@@ -18,9 +18,9 @@ from evaluation.meeting.states import NOT_OVER, MeetingState, VotingBy
 from evaluation.meeting.transitions import SET_AGENDA
 from evaluation.plan import actions as plan_actions
 from evaluation.plan.actions.bare_names import TypedName, add_name, rename
-from evaluation.plan.actions.choose_deputies import report_in_year, reporting_elsewhere
+from evaluation.plan.actions.choose_deputies import report_in_year
 from evaluation.plan.actions.choose_subjects import list_subjects
-from evaluation.plan.matching import Matching
+from evaluation.plan.matching import Matching, reporting_elsewhere
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import PlanState
 from evaluation.roster.models import Congress, Membership

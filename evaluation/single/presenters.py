@@ -23,7 +23,7 @@ from evaluation.meeting.states import BEFORE, NOT_OVER, MeetingState, VotingBy
 from evaluation.meeting.transitions import CHANGE, SET_AGENDA
 from evaluation.plan.ballot_words import KIND_NAMES
 from evaluation.plan.known_rules import CARDS, card_of
-from evaluation.plan.matching import bare_names, free_mandates
+from evaluation.plan.matching import bare_names, free_mandates, why_untied
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import PARAMETERS
 from evaluation.plan.states import PlanState
@@ -177,6 +177,10 @@ class MeetingPage:
     def may_tie(self) -> bool:
         plan = self.meeting.plan
         return not self.is_off and bare_names(plan).exists() and free_mandates(plan).exists()
+
+    @cached_property
+    def untied(self) -> list[str]:
+        return [] if self.is_off else why_untied(self.meeting.plan)
 
     @property
     def begins(self) -> date:

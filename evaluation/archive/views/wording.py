@@ -15,7 +15,7 @@ from documents.templates import default_file
 from documents.templates.guide import placeholders
 from evaluation.archive import actions
 from evaluation.archive.forms import TemplateForm
-from evaluation.archive.previews import final_version_page, preview
+from evaluation.archive.previews import final_version_page, is_made_up, preview
 from evaluation.archive.tables import TemplatesTable
 from evaluation.archive.templating import checked_template, doubted_templates, own_template, own_templates
 from evaluation.archive.transitions import TAKE_TEMPLATE
@@ -74,6 +74,7 @@ def download_template(request: MemberRequest, kind: str) -> HttpResponse:
 def preview_template(request: MemberRequest, kind: str) -> HttpResponse:
     """The paper in the uploaded wording, as a Word file; nothing is kept."""
     _check(request, kind)
+    mark = "示例数据预览" if is_made_up(request.membership.congress, kind) else "预览"
 
     def show(*, file: IO[bytes], by: Membership) -> bytes:
         return preview(by.congress, kind, file.read())
@@ -84,7 +85,7 @@ def preview_template(request: MemberRequest, kind: str) -> HttpResponse:
         TemplateForm(request.POST, request.FILES),
         template="archive/template.html",
         facts=lambda: _facts(request, kind),
-        then=lambda word: send_word(word, f"{NAMES[kind]}（预览）.docx"),
+        then=lambda word: send_word(word, f"{NAMES[kind]}（{mark}）.docx"),
     )
 
 

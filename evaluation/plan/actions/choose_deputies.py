@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.transitions import Logged, action
 from evaluation.plan.errors import OtherSubjects, ReportsTwice, WrongDeputies
+from evaluation.plan.matching import reporting_elsewhere
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import list_fingerprint, rules_of
 from evaluation.plan.transitions import CHOOSE
@@ -82,13 +83,3 @@ def report_in_year(plan: Plan, assessments: Sequence[Assessment]) -> None:
     except IntegrityError:
         mandates = [about.mandate for about in assessments if about.mandate]
         raise ReportsTwice(reporting_elsewhere(plan, mandates)) from None
-
-
-def reporting_elsewhere(plan: Plan, mandates: Sequence[Mandate]) -> list[str]:
-    """A message for each of these mandates that reports under another plan in the same year."""
-    others = Assessment.objects.filter(mandate__in=mandates, reports_in=plan.year).exclude(plan=plan)
-    return [
-        _("%(name)s is reporting this year under the plan “%(plan)s”.")
-        % {"name": about.subject.plain_name, "plan": about.plan.title}
-        for about in others.select_related("mandate__deputy", "plan")
-    ]

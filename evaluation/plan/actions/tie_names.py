@@ -11,9 +11,8 @@ from django.utils.translation import gettext as _
 from evaluation.core import todos
 from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.transitions import Logged, action
-from evaluation.plan.actions.choose_deputies import reporting_elsewhere
 from evaluation.plan.errors import ReportsTwice, WrongTies
-from evaluation.plan.matching import bare_names, free_mandates
+from evaluation.plan.matching import bare_names, free_mandates, reporting_elsewhere
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.reviewing import Reviewing
 from evaluation.plan.states import PlanState

@@ -19,6 +19,8 @@ from evaluation.meeting.standing_words import StandingsTable, by_rank, counts_ta
 from evaluation.plan.parameters import Rules
 from evaluation.plan.relations import oneself, stands_to
 from evaluation.plan.share_words import base_words
+from evaluation.plan.states import Stage
+from evaluation.plan.steps import has_step
 from evaluation.plan.wording import how_decided
 from evaluation.result.follow_up.presenters import FollowUp, follow_up_of
 from evaluation.result.models import Objection, RemarkState, Result, VoterRemark
@@ -184,6 +186,11 @@ class ResultPage:
         """Whether the reader is the deputy, in whichever role."""
         return stands_to(self.result.assessment, oneself(self.member))
 
+    @cached_property
+    def has_reader(self) -> bool:
+        """Whether whoever the result is about can sign in and read it."""
+        return self.result.assessment.subject.accounts.filter(ended_at=None).exists()
+
     @property
     def is_poor(self) -> bool:
         return is_poor_result(self.result, self.rules)
@@ -243,6 +250,8 @@ class ResultPage:
         """For those who make papers: the link text and key of each letter to this deputy."""
         makes_papers = self.member.role in MAKE_PAPERS
         if not (makes_papers and self.result.notified_at and self.reads_words) or self.own:
+            return []
+        if not has_step(self.result.assessment.plan, Stage.FEEDBACK):  # the letters come with that step
             return []
         code = self.result.assessment.code
         answered = range(1, sum(bool(objection.answered_at) for objection in self.objections) + 1)

@@ -1,0 +1,43 @@
+"""The pages of a single meeting promise and offer only what will happen."""
+
+from django.urls import reverse
+
+from evaluation.plan.actions import add_step
+from evaluation.plan.actions.bare_names import add_name
+from evaluation.plan.relations import cases_of
+from evaluation.result.models import Result
+from evaluation.result.presenters.result import ResultPage
+from tests.evaluation.single.typed import day, hold
+from tests.workflows.test_single_meeting_flow import held, set_up
+
+
+def test_a_deputy_who_reports_elsewhere_is_not_left_unlinked_in_silence(clerk, people):
+    name = people.deputy.deputy.name
+    meetings = [hold(clerk, reporting=f"{name}、林新雨", day=day(0)) for _twice in range(2)]
+    first, second = (clerk.get(reverse("single_meeting", args=[meeting.code])) for meeting in meetings)
+    assert "没有关联代表名册" not in first.text
+    [reason] = second.context["page"].untied
+    assert name in reason
+    assert reason in second.text
+
+
+def test_a_bare_name_is_not_said_to_see_the_result(clerk, people):
+    about = held(people.insider, announce="private").assessments.first()
+    page = clerk.get(reverse("result", args=[about.code])).text
+    assert "没有关联账号" in page
+    assert "即可看到结果" not in page
+
+
+def test_the_letter_is_offered_only_once_it_exists(people):
+    plan = held(people.insider, told=True)
+    assert ResultPage(Result.objects.first(), meeting=plan.meetings.get(), member=people.insider).letters == []
+    add_step(plan=plan, name="feedback", by=people.insider)
+    assert len(ResultPage(Result.objects.first(), meeting=plan.meetings.get(), member=people.insider).letters) == 1
+
+
+def test_a_page_knows_that_the_clerk_is_among_the_bare_names(clerk, people, monkeypatch):
+    own = add_name(set_up(people.insider), people.insider.user.name)
+    assert cases_of(people.insider) == [own]
+    member = clerk.get(reverse("hold_meeting")).wsgi_request.membership
+    monkeypatch.setattr("evaluation.plan.relations.deputies_behind", lambda _user: [])  # as on a page
+    assert cases_of(member) == [own]

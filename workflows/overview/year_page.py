@@ -32,7 +32,7 @@ class YearPage:
         results = self.charts.results
         if not results:
             return str(self.charts.progress["title"])
-        best = self.year.rules.scale[0]
+        best = next((count.grade for count in results[0].grades.all()), self.year.rules.scale[0])  # scores have none
         given = sum(result.grade == best for result in results)
         if not given:
             return _("%(of)s deputies reported and were evaluated") % {"of": len(results)}

@@ -268,7 +268,7 @@ def test_the_page_before_printing_and_the_streamed_file(
     assert client.post(f"{address}confirm/", {"batch": "9" * 5000}).status_code == 409
     assert client.post(address, {"count": 0, "paper": 6, "reached": "on"}).status_code == 302
     assert '<th scope="row">1</th>' not in client.get(address).content.decode(), "paper alone is no batch of slips"
-    answer = client.post(address, {"count": 5, "reached": "on"})
+    answer = client.post(address, {"count": poll.roll.count(), "reached": "on"})
     assert answer.headers["Content-Type"] == "application/pdf"
     assert b"".join(answer.streaming_content).startswith(b"%PDF")  # type: ignore[attr-defined]
     batch = poll.batches.get()

@@ -11,6 +11,7 @@ import tarfile
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
+from datetime import UTC, datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import IO, Any
@@ -150,8 +151,13 @@ def _check_database(folder: Path) -> None:
         )
 
 
-def restore(folder: Path) -> None:
-    """Into an empty installation. The database comes last: until it is there, the restore can be repeated."""
+def restore(folder: Path) -> datetime:
+    """Into an empty installation. The database comes last: until it is there, the restore can be repeated.
+
+    Returns when the backup was made, which its own database cannot know.
+    """
+    database = next((folder / name for name in (SQLITE, POSTGRES) if (folder / name).exists()), folder)
+    made_at = datetime.fromtimestamp(database.stat().st_mtime, UTC)
     (settings.DATA_DIR / RESTORING).touch()
     for path in (folder / "files").rglob("*"):
         if path.is_file():
@@ -164,6 +170,7 @@ def restore(folder: Path) -> None:
             path.replace(settings.DATA_DIR / path.name)
     _load_database(folder)
     (settings.DATA_DIR / RESTORING).unlink()
+    return made_at
 
 
 def _unpack(archive: tarfile.TarFile, folder: Path) -> None:
@@ -175,6 +182,8 @@ def _unpack(archive: tarfile.TarFile, folder: Path) -> None:
             path.touch(mode=0o600)
             with path.open("wb") as file:
                 shutil.copyfileobj(content, file)
+            if entry.name in {SQLITE, POSTGRES}:
+                os.utime(path, (entry.mtime, entry.mtime))
 
 
 def stored_files(folder: str = "") -> Iterator[str]:

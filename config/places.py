@@ -14,6 +14,11 @@ def is_installed(root: Path = ROOT) -> bool:
     return (root / "config" / "guides").is_dir()
 
 
+def program(root: Path = ROOT) -> str:
+    """What people type before the name of a command."""
+    return NAME if is_installed(root) else "manage.py"
+
+
 def is_portable(root: Path = ROOT) -> bool:
     """Whether this is the folder of `config.portable_folder`, which is started by a double-click."""
     return root.name == "app" and any(root.parent.glob("开始使用.*"))

@@ -47,8 +47,9 @@ class Web:
         line = [*PYTHON, "-m", "granian", "--interface", "wsgi", "--host", self.host, "--port", str(self.port)]
         line += ["--workers", str(workers), "--blocking-threads", str(threads), "--respawn-failed-workers"]
         # after a vote the workers are replaced: each may take 10 seconds to start on a busy laptop, and half a request
-        # that somebody keeps open must not keep alive what the old one knows
-        line += ["--respawn-interval", "10", "--workers-kill-timeout", "10"]
+        # that somebody keeps open must not keep alive what the old one knows.
+        # The old one is stopped after that time, ready or not. If it is the only one, nobody would listen then.
+        line += ["--respawn-interval", "30" if workers == 1 else "10", "--workers-kill-timeout", "10"]
         # its one warning at this level is that so many threads are many
         line += ["--no-access-log", "--log-level", "error", "--no-ws", "--http", "1"]
         if self.certificate:

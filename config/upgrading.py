@@ -12,7 +12,7 @@ from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
-from config.format_one import FORMAT_TWO, is_format_one
+from config.format_one import FORMAT_TWO, is_format_one, refuse_unfinished_votes
 
 OURS = ("workflows", "evaluation", "voting")
 COPIES = "before-upgrade"  # in the data folder
@@ -54,6 +54,15 @@ def refuse_unknown_data(loader: MigrationLoader) -> None:
     unknown = sorted(key for key in applied - set(loader.disk_migrations) if key[0] not in libraries)
     if unknown and not is_format_one(applied):
         raise CommandError(NEWER.format(migration=".".join(unknown[0]))) if applied >= FORMAT_TWO else trial_version()
+
+
+def unfinished_votes(connection: BaseDatabaseWrapper) -> list[str]:
+    """The votes for which data of the first release would be refused."""
+    try:
+        refuse_unfinished_votes(connection)
+    except CommandError as refusal:  # the converter, which never changes, names them in indented lines
+        return [line.strip() for line in str(refusal).splitlines() if line.startswith("  ")]
+    return []
 
 
 @contextmanager

@@ -7,9 +7,12 @@ from django.core.wsgi import get_wsgi_application
 from django.template import TemplateSyntaxError
 from django.template.loader import get_template
 from django.template.utils import get_app_template_dirs
+from django.urls import get_resolver
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
 application = get_wsgi_application()
+# A worker listens once this file is read. It loads all views first, while the one that it replaces still answers.
+get_resolver().reverse_dict  # noqa: B018 - reading it loads them
 
 
 def compile_templates() -> None:

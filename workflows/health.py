@@ -5,7 +5,7 @@ before every other middleware: who asks has neither the site's name nor its encr
 """
 
 import shutil
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -29,9 +29,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.calendar import missing_year
 from evaluation.core.models import Job, LastRun
-from evaluation.roster.keepers import backup_keeper
-from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
+from evaluation.roster.keepers import highest_congresses, most_administered
 from voting.key_network import unreachable_holders
 from voting.models import Poll
 from voting.states import State
@@ -42,6 +40,7 @@ OLDEST_BACKUP = 8 * 86400  # seconds; one a week, and a day for whoever makes it
 LONGEST_WAIT = 900  # seconds; the year's papers of a county take some minutes
 STARTED = time()
 FAILED = Q(state__in=(Job.State.FAILED, Job.State.UNCERTAIN))
+NEW_KEY = "backup_key"  # on record from when the key is replaced until the next backup
 LOOPBACK = ("127.0.0.1", "::1")
 
 
@@ -50,13 +49,23 @@ def record_sweep() -> None:
     _record_run("sweep")
 
 
-def backed_up() -> None:
-    """Called after every backup."""
-    _record_run("backup")
+def backed_up(at: datetime | None = None) -> None:
+    """Called after every backup, and after a restore with the time of its backup."""
+    _record_run("backup", at)
+    LastRun.objects.filter(name=NEW_KEY).delete()
 
 
-def _record_run(what: str) -> None:
-    LastRun.objects.update_or_create(name=what, defaults={"at": timezone.now()})
+def is_backed_up_since(seconds: float) -> bool:
+    return _happened("backup") >= seconds
+
+
+def key_replaced() -> None:
+    """The backups so far need a key that may be lost."""
+    _record_run(NEW_KEY)
+
+
+def _record_run(what: str, at: datetime | None = None) -> None:
+    LastRun.objects.update_or_create(name=what, defaults={"at": at or timezone.now()})
 
 
 def _happened(what: str) -> float:
@@ -151,24 +160,38 @@ def _holidays_sign() -> HealthCheck:
 
 
 def backup_sign(*, may_save: bool = False) -> HealthCheck:
-    saved = _happened("backup")
-    return HealthCheck(
-        "backup",
-        abs(time() - saved) < OLDEST_BACKUP,
-        _("Last backup: %(day)s.")
-        % {"day": date_format(datetime.fromtimestamp(saved, timezone.get_current_timezone()))}
-        if saved
-        else _("The system has not been backed up yet."),
-        _("Save a backup now.") if may_save else _("The highest office's administrator saves one under Settings."),
-        "back_up" if may_save else "",
+    runs = dict(LastRun.objects.filter(name__in=("backup", NEW_KEY)).values_list("name", "at"))
+    remedy, page = (_("Save a backup now."), "back_up") if may_save else (_who_backs_up(), "")
+    if (saved := runs.get("backup")) is None:
+        return HealthCheck(
+            "backup", well=False, words=_("The system has not been backed up yet."), now=remedy, page=page
+        )
+    words = (
+        _("The backup key has been replaced. The last backup (%(day)s) opens only with an earlier key.")
+        if NEW_KEY in runs
+        else _("Last backup: %(day)s.")
     )
+    well = NEW_KEY not in runs and abs(time() - saved.timestamp()) < OLDEST_BACKUP
+    return HealthCheck("backup", well, words % {"day": date_format(timezone.localtime(saved))}, remedy, page)
 
 
-def overdue_backup(memberships: Sequence[Membership]) -> list[HealthCheck]:
-    """For the home page of whoever can save one. Not on their first day, and not for demonstration data."""
-    a_day_ago = timezone.now() - timedelta(days=1)
-    settled = [by for by in memberships if by.role == Role.ADMINISTRATOR and by.user.date_joined < a_day_ago]
-    if (settings.DATA_DIR / "demonstration").exists() or not backup_keeper(settled):
+def _who_backs_up() -> str | Promise:
+    """Names only a way that somebody can take."""
+    administered = most_administered()
+    if administered == highest_congresses().count():
+        return (
+            _("The administrator of all the highest offices saves one under Settings.")
+            if administered > 1
+            else _("The highest office's administrator saves one under Settings.")
+        )
+    if administered and not settings.BEHIND_PROXY:
+        return _("An administrator of a highest office saves one under Settings, at the computer that runs the system.")
+    return _("Ask the person who looks after the server to run the “back_up” command.")
+
+
+def overdue_backup() -> list[HealthCheck]:
+    """For the home page of whoever can save one. Not for demonstration data."""
+    if (settings.DATA_DIR / "demonstration").exists():
         return []
     return [sign for sign in (backup_sign(may_save=True),) if not sign.well]
 

@@ -61,6 +61,16 @@ class OfOtherVersion(Refusal):
     now = _("Install the version that made it, or a later one, and restore it there.")
 
 
+class UnfinishedVotes(Refusal):
+    code = "backup.unfinished_votes"
+    what = NOT_RESTORED
+    why = _("The backup holds votes of the first release that this version cannot continue: %(votes)s")
+    now = _(
+        "Choose a backup from before or after these votes. If there is none, ask the person who installed the system "
+        "to run the “restore” command and void them in the first release."
+    )
+
+
 class NotEmpty(Refusal):
     code = "backup.not_empty"
     what = NOT_RESTORED

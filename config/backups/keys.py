@@ -1,6 +1,7 @@
 """A backup key as people handle it: printed in groups, typed again, and told from others by a short number."""
 
 import re
+import unicodedata
 from hashlib import sha256
 
 import pyrage
@@ -43,7 +44,7 @@ def key_file(key: str) -> str:
 
 def read_key(text: str) -> str | None:
     """The key in a key file, or as typed from paper, with or without its prefix. None if its check digits are wrong."""
-    lines = (line for line in text.upper().splitlines() if not line.startswith("#"))
+    lines = (line for line in unicodedata.normalize("NFKC", text).upper().splitlines() if not line.startswith("#"))
     typed = re.sub(r"[^A-Z0-9]", "", "".join(lines))
     key = PREFIX + re.sub(r"^AGESECRETKEY[1IL]", "", typed).translate(MISREAD)
     try:

@@ -11,13 +11,14 @@ from pathlib import Path
 import pyrage
 from django.conf import settings
 from django.core.management import CommandError
-from django.db import connection
+from django.db import DatabaseError, connection
+from django.db.backends.sqlite3.base import DatabaseWrapper
 from django.db.migrations.loader import MigrationLoader
 
-from config import backup
-from config.backups.errors import Damaged, NotEmpty, OfOtherVersion, OfServers, OtherKey
+from config import backup, format_one
+from config.backups.errors import Damaged, NotEmpty, OfOtherVersion, OfServers, OtherKey, UnfinishedVotes
 from config.backups.keys import mark_of, public_half
-from config.upgrading import refuse_unknown_data
+from config.upgrading import refuse_unknown_data, unfinished_votes
 
 WAITING = "restore-waiting"  # in the data folder
 
@@ -42,7 +43,7 @@ def prepare_restore(file: Path, key: str) -> None:
         raise Damaged from error
     except CommandError as error:
         raise OfServers from error
-    except (tarfile.TarError, sqlite3.DatabaseError) as error:
+    except (tarfile.TarError, sqlite3.DatabaseError, DatabaseError) as error:
         raise Damaged from error
     except OSError as error:
         if error.errno:  # of the disk; age reports a cut or altered file without a number
@@ -58,3 +59,7 @@ def _check_version(database: Path) -> None:
         refuse_unknown_data(loader)
     except CommandError as error:
         raise OfOtherVersion from error
+    if format_one.is_format_one(loader.applied_migrations):
+        with closing(DatabaseWrapper({**connection.settings_dict, "NAME": database, "OPTIONS": {}}, "backup")) as first:
+            if votes := unfinished_votes(first):
+                raise UnfinishedVotes(votes="; ".join(votes))

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from pathlib import Path
 from tempfile import TemporaryFile
-from typing import IO
+from typing import IO, Any
 
 from django.conf import settings
 from django.http import StreamingHttpResponse
@@ -15,7 +15,9 @@ from config.backups.errors import FilesMissing, NoKey
 from config.backups.keys import key_in_use, mark_of
 from documents.sandbox.limits import MEGABYTE
 from evaluation.core.audit import log_event
+from evaluation.roster.keepers import highest_congresses
 from evaluation.roster.models import Membership
+from evaluation.roster.queries import system_membership
 from workflows.health import backed_up
 
 
@@ -31,13 +33,20 @@ def send_backup(by: Membership, *, accept_missing: bool) -> StreamingHttpRespons
         file.close()
         raise
     mark = mark_of(key_in_use())
-    log_event(by, "backup.save", by.congress, key=mark, size=file.tell(), lost=len(lost))
+    log_everywhere(by, "backup.save", key=mark, size=file.tell(), lost=len(lost))
     name = f"duty-{timezone.localtime():%Y%m%d-%H%M%S}-key{mark}.tar.gz.age"
     headers = {
         "Content-Length": str(file.tell()),
         "Content-Disposition": content_disposition_header(as_attachment=True, filename=name),
     }
     return StreamingHttpResponse(_pieces(file), content_type="application/octet-stream", headers=headers)
+
+
+def log_everywhere(by: Membership, action: str, **details: Any) -> None:
+    """Each of the highest congresses reads in its own log what concerns its data."""
+    log_event(by, action, by.congress, **details)
+    for other in highest_congresses().exclude(pk=by.congress_id):
+        log_event(system_membership(other), action, other, username=by.user.username, **details)
 
 
 def _write(file: IO[bytes]) -> None:

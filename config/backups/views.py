@@ -9,6 +9,7 @@ from django.core.files.uploadedfile import TemporaryUploadedFile
 from django.core.files.uploadhandler import TemporaryFileUploadHandler
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
+from django.utils import timezone
 from django.utils.http import content_disposition_header
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
@@ -21,23 +22,22 @@ from config.backups import keys
 from config.backups.errors import FilesMissing, KeyKeptByServer, KeyOutdated
 from config.backups.forms import BackupForm, KeepKeyForm, KeyForm, PasswordForm, ReplaceKeyForm, RestoreForm
 from config.backups.restoring import prepare_restore, waiting_folder
-from config.backups.saving import send_backup
+from config.backups.saving import log_everywhere, send_backup
 from documents.forms import answer_form, posted
-from evaluation.core.audit import log_event
-from evaluation.roster.keepers import backup_keeper
-from evaluation.roster.middleware import BY_LINK
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
+from evaluation.roster.views.keepers import backup_keeper_of
 from evaluation.roster.views.set_up import turned_away
-from workflows.health import backup_sign
+from workflows.health import backup_sign, is_backed_up_since, key_replaced
 
 OFFERED = "backup_key"  # session: the public half of a key that was shown and is not in use yet
+SENDING = "backup_sending"  # session: when the download of a backup began, in seconds
 
 
 def _keeper(request: MemberRequest) -> Membership:
     """In whichever role the person is working: on a laptop one clerk has them all."""
-    by = backup_keeper(request.memberships)
-    if by is None or BY_LINK in request.session:
+    by = backup_keeper_of(request)
+    if by is None:
         raise Http404
     return by
 
@@ -52,12 +52,25 @@ def back_up(request: MemberRequest) -> HttpResponseBase:
     by = _keeper(request)
     if request.method == "GET" and not keys.key_in_use():
         return redirect("backup_key")
+    if request.method == "GET":
+        is_sent = SENDING in request.session and is_backed_up_since(request.session[SENDING])
+        if "sent" in request.GET:  # a download leaves the page as it is, so its script asks
+            return HttpResponse(status=HTTPStatus.OK if is_sent else HTTPStatus.NO_CONTENT)
+        request.session.pop(SENDING, None)
+        if is_sent:
+            messages.success(request, _("The backup is made. Copy it from your Downloads folder to a USB stick."))
+
+    def send(*, accept_missing: bool, **_password: object) -> HttpResponseBase:
+        download = send_backup(by, accept_missing=accept_missing)
+        request.session[SENDING] = timezone.now().timestamp()
+        return download
+
     return answer_form(
         request,
-        lambda accept_missing, **_password: send_backup(by, accept_missing=accept_missing),
+        send,
         BackupForm(request),
         template="backups/back_up.html",
-        facts={"mark": _mark_in_use(), "last": backup_sign(), "files_missing": FilesMissing.code},
+        facts={"mark": _mark_in_use(), "last": backup_sign(may_save=True), "files_missing": FilesMissing.code},
         then=lambda download: download,
     )
 
@@ -101,7 +114,9 @@ def keep_backup_key(request: MemberRequest) -> HttpResponse:
 
     def use(**_confirmed: object) -> None:
         if public != keys.key_in_use():
-            log_event(by, "backup.set_key", by.congress, key=keys.mark_of(public), former=_mark_in_use())
+            log_everywhere(by, "backup.set_key", key=keys.mark_of(public), former=_mark_in_use())
+            if keys.key_in_use():
+                key_replaced()
             backup.use_key(public)
         request.session.pop(OFFERED, None)
 

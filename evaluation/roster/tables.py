@@ -190,7 +190,7 @@ class TermsTable(Table):
 
 class CongressesTable(Table):
     title = _("Congresses")
-    name = Column(_("Name"), order_by="name")
+    name = Column(_("Congress"), order_by="name")
     code = Column(_("Code"), order_by="code")
     level = Column(_("Level"))
     parent = Column(_("Higher-level congress"), accessor="parent__name", order_by="parent__name")

@@ -1,6 +1,7 @@
 """A clerk makes a key and a backup in the browser, and restores it on the set-up page of another computer."""
 
 import io
+import os
 import re
 import sqlite3
 import tarfile
@@ -14,7 +15,7 @@ import pytest
 from django.core.files.base import ContentFile
 from django.core.files.storage import default_storage
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.core.management import call_command
+from django.core.management import CommandError, call_command
 from django.db import connection
 from django.test import Client
 from django.urls import reverse
@@ -24,12 +25,15 @@ from config import backup, transfer, uploads
 from config.backups import keys
 from config.backups.restoring import waiting_folder
 from config.format_one import FORMAT_TWO
+from config.management.commands import back_up, migrate
+from config.management.commands import restore as restore_command
 from evaluation.core.models import AuditEvent, LastRun
 from evaluation.log.models import LogSeal
 from evaluation.roster import setting_up
 from evaluation.roster.models import Congress, Membership, User
 from evaluation.roster.states import Role
 from tests.people import People, join
+from workflows import health
 
 pytestmark = pytest.mark.django_db
 on_one_computer = pytest.mark.skipif(connection.vendor != "sqlite", reason="the page restores SQLite only")
@@ -195,3 +199,116 @@ def test_what_cannot_be_restored_is_refused_with_its_reason(monkeypatch: pytest.
     monkeypatch.setattr(backup, "_save_database", lambda at: database(at).rename(at / backup.POSTGRES))
     assert "单机版" in restore(a_backup()).text
     assert {path.name for path in tmp_path.iterdir()} == {"backup.key", "files"}
+
+
+@on_one_computer
+@pytest.mark.parametrize(("data", "restores"), [("vote_left_open", False), ("years", True)])
+def test_an_unfinished_vote_of_the_first_release_is_refused_beforehand(monkeypatch, data: str, restores) -> None:
+    def first_release(at: Path) -> Path:
+        with tarfile.open(Path(__file__).parents[1] / f"upgrade/releases/23196a0/{data}.tar.xz") as stored:
+            entry = next(entry for entry in stored if entry.name.endswith(backup.SQLITE))
+            (at / backup.SQLITE).write_bytes(stored.extractfile(entry).read())
+        return at / backup.SQLITE
+
+    monkeypatch.setattr(backup, "_save_database", first_release)
+    page = restore(a_backup()).text
+    assert ("备份完好" in page, waiting_folder().exists(), "无法接续" not in page) == (restores,) * 3
+
+
+def test_the_command_says_that_it_restored_what_it_cannot_upgrade(monkeypatch) -> None:
+    monkeypatch.setattr("sys.stdin", io.StringIO(KEY))
+    monkeypatch.setattr(restore_command, "_restore", lambda *_given: timezone.now())
+    monkeypatch.setattr(restore_command.format_one, "is_format_one", lambda _applied: True)
+    monkeypatch.setattr(restore_command, "unfinished_votes", lambda _connection: ["第一次会议"])
+    with pytest.raises(CommandError, match=r"restored .* not upgraded.*\n第一次会议"):
+        call_command("restore", "b.age")
+
+
+def test_several_highest_offices_are_saved_by_whoever_may_hold_all(clerk: Client, people: People, settings) -> None:
+    def offered(**where: str) -> set[bool]:
+        pages = [clerk.get(reverse(name), **where).text for name in ("settings", "health")]
+        opens = clerk.get(reverse("backup_key"), **where).status_code == 200
+        return {opens, *(reverse("back_up") in page for page in pages)}
+
+    other = Congress.objects.create(code="other", level="county")
+    assert (offered(), offered(HTTP_HOST="127.0.0.1")) == ({False}, {True})
+    assert offered(HTTP_HOST="127.0.0.1", REMOTE_ADDR="192.168.1.5") == {False}
+    assert "运行本系统的电脑" in clerk.get(reverse("health")).text
+    settings.BEHIND_PROXY = True
+    assert offered(HTTP_HOST="127.0.0.1") == {False}
+    assert "back_up命令" in clerk.get(reverse("health")).text
+    join(people.superior.user, other, Role.ADMINISTRATOR)
+    assert offered() == {True}
+    backup.use_key(keys.public_half(KEY))
+    b"".join(clerk.post(reverse("back_up"), PASSWORD))
+    logged = AuditEvent.objects.filter(action="backup.save").values_list("congress", flat=True)
+    assert sorted(logged) == [people.district.pk, other.pk]
+
+
+def test_the_page_says_that_a_backup_is_made_once_it_is_sent(clerk: Client) -> None:
+    backup.use_key(keys.public_half(KEY))
+    page = reverse("back_up")
+    health.backed_up()
+    download = clerk.post(page, PASSWORD)
+    assert clerk.get(f"{page}?sent").status_code == 204
+    b"".join(download)
+    assert clerk.get(f"{page}?sent").status_code == 200
+    assert ["备份已完成" in clerk.get(page).text for _visit in range(2)] == [True, False]
+
+
+@pytest.mark.parametrize("by_command", [False, True])
+def test_a_replaced_key_is_warned_of_until_the_next_backup(clerk: Client, by_command) -> None:
+    User.objects.update(date_joined=timezone.now() - timedelta(days=2))
+    backup.use_key(keys.public_half(KEY))
+    health.backed_up()
+    if by_command:
+        call_command("back_up", new_key=True)
+    else:
+        clerk.post(reverse("keep_backup_key"), {"key": offered_key(clerk, replace="on"), "kept": "on"})
+    assert all("密钥已更换" in clerk.get(page).text for page in ("/", reverse("back_up")))
+    b"".join(clerk.post(reverse("back_up"), PASSWORD))
+    assert "密钥已更换" not in clerk.get("/").text
+
+
+@on_one_computer
+def test_a_restored_installation_knows_the_day_of_its_backup(monkeypatch: pytest.MonkeyPatch) -> None:
+    def old(at: Path) -> Path:
+        os.utime(database(at), (1_700_000_000, 1_700_000_000))
+        return at / backup.SQLITE
+
+    monkeypatch.setattr(backup, "_save_database", old)
+    restore(a_backup())
+    monkeypatch.setattr(backup, "_load_database", lambda _folder: None)
+    monkeypatch.setattr(transfer, "lacks_migrations", lambda _alias: False)
+    call_command("finish_restore")
+    assert LastRun.objects.get(name="backup").at.timestamp() == 1_700_000_000
+
+
+def test_a_key_may_be_typed_in_full_width() -> None:
+    assert keys.read_key("".join(chr(ord(character) + 0xFEE0) for character in KEY)) == KEY
+
+
+def test_the_command_names_a_missing_folder_and_itself(people: People, tmp_path: Path, monkeypatch) -> None:
+    with pytest.raises(CommandError, match="there is no folder"):
+        call_command("back_up", tmp_path / "stick", new_key=True)
+    monkeypatch.setattr(back_up, "program", lambda: "duty-evaluation")
+    with pytest.raises(CommandError, match="duty-evaluation back_up --new-key"):
+        call_command("back_up", tmp_path)
+
+
+def test_a_quiet_upgrade_shows_its_steps() -> None:
+    command = migrate.Command(stdout=(said := io.StringIO()))
+    command.verbosity, command._steps_shown = 0, 0
+    for action in ("apply_start", "apply_success", "apply_start"):
+        command.migration_progress_callback(action)
+    assert re.findall(r"第(\d)步", said.getvalue()) == ["1", "2"]
+
+
+def test_a_form_that_saves_nothing_does_not_speak_of_saving(clerk: Client) -> None:
+    page = clerk.post(reverse("check_backup_key"), {"key": "wrong"}).text
+    assert ("请先改正" in page, "尚未保存，" in page) == (True, False)
+
+
+def test_the_list_of_congresses_has_no_column_of_personal_names(people: People, signed_in) -> None:
+    page = signed_in(people.administrator).get(reverse("congresses")).text
+    assert "姓名" not in re.findall(r"<thead.*?</thead>", page, re.DOTALL)[0]

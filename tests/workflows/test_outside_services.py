@@ -220,3 +220,9 @@ def test_the_settings_follow_the_provider(monkeypatch: pytest.MonkeyPatch, place
     options = file_storage(environ.Env())["OPTIONS"]  # no client is made
     chosen = options["client_config"].s3["addressing_style"], options["endpoint_url"], options["bucket_name"]
     assert chosen == (style, f"https://{endpoint}", "files")
+
+
+def test_a_refused_recipient_is_what_the_test_mail_asks_to_check(people: People, signed_in, mailbox) -> None:
+    mailbox.answers["RCPT"] = "550 User not found"
+    page = signed_in(people.administrator).post(reverse("try_mail"), {"address": "miao@example.org"}).text
+    assert ("550 User not found" in page, "请核对收件邮箱" in page, "请核对服务器" in page) == (True, True, False)

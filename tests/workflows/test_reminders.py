@@ -1,5 +1,6 @@
 """A notice and the mails, calls and group messages that it causes."""
 
+import json
 import re
 from collections.abc import Iterator
 from datetime import date, datetime
@@ -12,6 +13,7 @@ import pytest
 import time_machine
 from django.core import mail
 from django.core.mail import EmailMultiAlternatives
+from django.urls import reverse
 from pytest_django import Settings
 
 from evaluation.core.calendar import SHANGHAI
@@ -145,6 +147,15 @@ def test_a_group_chat_hears_it_once(people: People, robot: HTTPServer) -> None:
     assert len(Robot.heard) == 1
     assert "/meeting/1/" in Robot.heard[0]
     assert Job.objects.get(kind="notice.group").state == Job.State.DONE
+
+
+def test_a_gateway_gets_the_keyword_and_is_not_said_to_have_accepted(
+    people: People, robot: HTTPServer, signed_in
+) -> None:
+    chat = GroupChat.objects.create(congress=people.town, name="群", address=f"json://127.0.0.1:{robot.server_port}/")
+    page = signed_in(people.insider).post(reverse("try_group_chat", args=[chat.pk]), follow=True).text
+    assert ("网关已应答" in page, "机器人已接收" in page) == (True, False)
+    assert json.loads(Robot.heard[0])["message"].startswith("【人大履职】")
 
 
 def test_a_robot_that_does_not_confirm_is_uncertain(

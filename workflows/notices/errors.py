@@ -42,6 +42,11 @@ class MailTestFailed(Refusal):
     )
 
 
+class RecipientRefused(MailTestFailed):
+    code = "notices.recipient_refused"
+    now = _("The server refused the recipient. Check that address, or try another.")
+
+
 class BotTestFailed(Refusal):
     code = "notices.bot_test_failed"
     what = _("The test message was not sent.")

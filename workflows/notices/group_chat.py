@@ -11,7 +11,7 @@ from django.utils.translation import override
 
 from evaluation.core.jobs import NotSent
 from evaluation.core.wording import format_message
-from workflows.notices.robots import ADDRESSES, SIGNED, Robot
+from workflows.notices.robots import ADDRESSES, KEYWORD, SIGNED, Robot
 from workflows.notices.robots import NotConfirmed as NotConfirmed  # noqa: PLC0414 - released under this path
 
 # the services of mainland offices, and plain JSON for a gateway inside the office's network
@@ -41,6 +41,11 @@ def robot(address: str) -> Any:
     return Robot(kind, known.key if kind == "wecombot" else known.token) if kind in ADDRESSES else known
 
 
+def is_gateway(address: str) -> bool:
+    """Of its answer only the HTTP status is read."""
+    return not isinstance(robot(address), Robot)
+
+
 def _kind(found: Any) -> str:
     schemes = found.secure_protocol or found.protocol
     return schemes if isinstance(schemes, str) else schemes[0]
@@ -59,7 +64,7 @@ def send(address: str, text: str, facts: Mapping[str, Any], link: str) -> None:
         receiver.post(body)
     elif not answers(receiver):
         raise NotSent
-    elif not receiver.notify(body=body, body_format="text"):
+    elif not receiver.notify(title=KEYWORD, body=f"【{KEYWORD}】{body}", body_format="text"):
         raise NotConfirmed
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from functools import partial
 from http.client import HTTPException
+from smtplib import SMTPRecipientsRefused
 
 from django.conf import settings
 from django.core.mail import EmailMessage
@@ -13,7 +14,7 @@ from evaluation.core.jobs import NotSent
 from evaluation.core.models import GroupChat
 from evaluation.roster.models import Membership
 from workflows.notices import group_chat, mail
-from workflows.notices.errors import BotTestFailed, MailTestFailed, NoMailServer, Unconfirmed
+from workflows.notices.errors import BotTestFailed, MailTestFailed, NoMailServer, RecipientRefused, Unconfirmed
 
 TEXT = gettext_noop("This is a test message from %(office)s. You do not need to do anything.")
 
@@ -38,6 +39,8 @@ def _try(send: Callable[[], object], failure: type[MailTestFailed | BotTestFaile
     try:
         send()
     except NotSent as error:
+        if isinstance(error.__cause__, SMTPRecipientsRefused):
+            raise RecipientRefused(reason=error.reason) from error
         raise failure(reason=error.reason or gettext("no connection")) from error
     except (group_chat.NotConfirmed, OSError, HTTPException) as error:
         raise Unconfirmed from error

@@ -20,7 +20,7 @@ from evaluation.core.views import answer, only_who_may
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.transitions import CREATE_CONGRESS
-from workflows.notices import actions, mail, transitions, trying
+from workflows.notices import actions, group_chat, mail, transitions, trying
 from workflows.notices.forms import GroupChatForm, RecipientForm
 from workflows.notices.presenters import CallLine, NoticeLine, stuck_lines
 from workflows.notices.queries import calls_open_to, group_chats, my_notices, roles_of, stuck_work
@@ -134,7 +134,10 @@ def end_group_chat(request: MemberRequest, number: int) -> HttpResponse:
 def try_group_chat(request: MemberRequest, number: int) -> HttpResponse:
     chat = get_object_or_404(group_chats(request.membership), pk=number)
     trying.try_group_chat(chat=chat, by=request.membership)
-    messages.success(request, _("The bot accepted the test message. Look for it in the group chat."))
+    if group_chat.is_gateway(chat.address):
+        messages.info(request, _("The gateway answered. Only the group chat shows whether it passed the message on."))
+    else:
+        messages.success(request, _("The bot accepted the test message. Look for it in the group chat."))
     return redirect("list_group_chats")
 
 

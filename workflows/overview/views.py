@@ -1,3 +1,5 @@
+from datetime import timedelta
+
 from django.contrib import messages
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -11,15 +13,15 @@ from documents.pictures.chart import picture_of
 from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.pictures import as_picture
 from evaluation.core.tables import render_list, rows_as_excel
-from evaluation.core.views import only_for, only_who_may
+from evaluation.core.views import only_for
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import plans_seen_by, running_plan
 from evaluation.plan.states import NO_YEAR, PlanState
 from evaluation.plan.transitions import REMIND
-from evaluation.roster.keepers import backup_keeper
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 from evaluation.roster.transitions import CREATE_CONGRESS
+from evaluation.roster.views.keepers import administrator_of, backup_keeper_of
 from evaluation.single.presenters import home_card
 from workflows.definitions import flow_of
 from workflows.deployment import unfinished_deployment
@@ -51,6 +53,8 @@ def my_todos(request: MemberRequest) -> HttpResponse:
     onboarding = [] if home.unfinished_years else onboarding_steps(who, home.draft)
     is_above = who.role in ABOVE
     problems = [sign for sign in health_checks() if not sign.well] if CREATE_CONGRESS.role_may(who) else []
+    a_day_ago = timezone.now() - timedelta(days=1)  # nobody is asked for a backup on their first day
+    settled = [by for by in request.memberships if by.role == Role.ADMINISTRATOR and by.user.date_joined < a_day_ago]
     facts = {
         "home": home,
         "single": home_card(who),
@@ -62,17 +66,18 @@ def my_todos(request: MemberRequest) -> HttpResponse:
         "onboarding": onboarding,
         "first_open": next((step for step in onboarding if not step.done), None),
         "done": done_by(who),
-        "signs": [*problems, *overdue_backup(request.memberships)],
+        "signs": [*problems, *(overdue_backup() if backup_keeper_of(request, settled) else ())],
     }
     return render(request, "workflows/my_todos.html", facts)
 
 
 @require_safe
-@only_who_may(CREATE_CONGRESS)
 def health(request: MemberRequest) -> HttpResponse:
     """For who looks after the program; `health.HealthMiddleware` tells the same to other programs."""
-    signs = [*health_checks(), *further_signs(may_back_up=backup_keeper(request.memberships) is not None)]
-    return render(request, "workflows/health.html", {"signs": [*signs, *document_signs()]})
+    if (administrator := administrator_of(request)) is None:
+        raise Http404
+    signs = [*health_checks(), *further_signs(may_back_up=backup_keeper_of(request) is not None), *document_signs()]
+    return render(request, "workflows/health.html", {"signs": signs, "administrator": administrator})
 
 
 READERS = frozenset({Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER})

@@ -13,7 +13,8 @@ from django.utils import timezone
 
 from config import backup
 from config.backups.keys import key_in_use, mark_of
-from workflows.health import backed_up
+from config.places import program
+from workflows.health import backed_up, key_replaced
 
 NEW_KEY = """The key of your backups, shown only now. Nobody can restore one without it:
 
@@ -25,6 +26,7 @@ REPLACING = """WARNING: there is a key already (number {mark}). The new one repl
 Earlier backups open only with the old key: keep it as long as you keep them."""
 NOTHING_TO_SAVE = 3  # exit status: `duty upgrade` goes on
 EMPTY = "Nothing was saved: no office is set up in {folder}. If your data is elsewhere, set DATA_DIR to its folder."
+NO_FOLDER = "Nothing was saved: there is no folder {folder}. Plug in the drive, or create the folder first."
 INCOMPLETE = """The backup is incomplete. Missing files, listed above: {count}.
 Everything else was saved to {file}. No older backup was deleted.
 Put the files back from an older backup. If they are lost for good, run this once: back_up {folder} --accept-missing"""
@@ -44,8 +46,12 @@ class Command(BaseCommand):
             raise CommandError("--keep takes the number of backups to keep. Nothing was saved or deleted.")
         if options["folder"] and not backup.has_office():
             raise CommandError(EMPTY.format(folder=settings.DATA_DIR), returncode=NOTHING_TO_SAVE)
+        if options["folder"] and not options["folder"].is_dir():
+            raise CommandError(NO_FOLDER.format(folder=options["folder"]))
         if options["new_key"]:
             self._warn_of_replacing()
+            if key_in_use() and _records_runs():
+                key_replaced()
             key = backup.make_key()
             self.stdout.write(NEW_KEY.format(key=key, mark=mark_of(key_in_use())))
         if folder := options["folder"]:
@@ -53,7 +59,7 @@ class Command(BaseCommand):
                 self.stdout.write(f"Accepted as lost: {name}")
             self._save(folder, options["keep"])
         elif not options["new_key"]:
-            raise CommandError("Name the folder for the backup: manage.py back_up FOLDER")
+            raise CommandError(f"Name the folder for the backup: {program()} back_up FOLDER")
 
     def _warn_of_replacing(self) -> None:
         """A person is asked. A script is only warned, since it cannot answer."""
@@ -64,7 +70,7 @@ class Command(BaseCommand):
 
     def _save(self, folder: Path, keep: int | None) -> None:
         if not backup.PUBLIC_KEY.exists():
-            raise CommandError("There is no key for backups yet. Make one first: manage.py back_up --new-key")
+            raise CommandError(f"There is no key for backups yet. Make one first: {program()} back_up --new-key")
         target = folder / f"duty-{timezone.localtime():%Y%m%d-%H%M%S}.tar.gz.age"
         incomplete = folder / target.name.replace(".tar", "-incomplete.tar")
         try:
@@ -74,11 +80,16 @@ class Command(BaseCommand):
         if missing:
             self.stderr.write("\n".join(missing))
             raise CommandError(INCOMPLETE.format(count=len(missing), file=incomplete, folder=folder))
-        if "core_lastrun" in connection.introspection.table_names():  # not in data of the first release
+        if _records_runs():
             backed_up()
         self.stdout.write(f"Saved {target} ({target.stat().st_size / 1024**2:.1f} MB).")
         if keep:
             _rotate(target, keep)
+
+
+def _records_runs() -> bool:
+    """Data of the first release does not."""
+    return "core_lastrun" in connection.introspection.table_names()
 
 
 def _rotate(new: Path, keep: int) -> None:

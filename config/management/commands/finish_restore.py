@@ -10,6 +10,7 @@ from config.backups.restoring import waiting_folder
 from evaluation.core.audit import log_event
 from evaluation.roster.models import Congress
 from evaluation.roster.queries import system_membership
+from workflows.health import backed_up
 
 NOT_EMPTY = "The uploaded backup was not restored: there is data here now. / 本机已有数据，上传的备份未予恢复。"
 RESTORED = "The backup is restored. / 备份已恢复。"
@@ -27,10 +28,11 @@ class Command(BaseCommand):
             shutil.rmtree(folder)
             self.stderr.write(NOT_EMPTY)
             return
-        backup.restore(folder)
+        made_at = backup.restore(folder)
         shutil.rmtree(folder)
         if transfer.lacks_migrations("default"):
             call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
+        backed_up(made_at)
         for congress in Congress.objects.filter(parent=None):
             log_event(system_membership(congress), "backup.restore", congress)
         self.stdout.write(RESTORED)

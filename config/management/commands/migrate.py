@@ -20,6 +20,7 @@ ONLY_WHOLE = (
     "This data is of the first release. Run migrate without arguments, which takes it over. Nothing was changed."
 )
 CONVERTING = "Taking over the data of the first release. This takes a minute. / 正在转换首个版本的数据，约需一分钟。"
+STEP = "  Upgrading, step {number} / 正在升级，第{number}步"
 COPIED = "Upgrading the data. A copy is kept: / 正在升级数据，原数据已留存副本："
 
 
@@ -32,6 +33,8 @@ class Command(migrate.Command):
     Data of the first release is converted first, that of a newer version refused. Of a laptop's database a copy is
     kept, and put back if anything fails.
     """
+
+    _steps_shown: int | None = None  # None: nothing is shown
 
     @no_translations
     def handle(self, *args: Any, **options: Any) -> None:
@@ -64,7 +67,15 @@ class Command(migrate.Command):
                 self.stdout.write(CONVERTING)
                 for note in format_one.convert(connection):
                     self.stdout.write(note)
+            self._steps_shown = 0 if changes and not options["verbosity"] else None
             super().handle(*args, **options)
+
+    def migration_progress_callback(self, action: str, migration: Any = None, fake: bool = False) -> None:  # noqa: FBT001, FBT002 - Django's
+        """An upgrade takes minutes on an old laptop, so it shows that it goes on even when asked to be quiet."""
+        super().migration_progress_callback(action, migration, fake)
+        if action == "apply_start" and self._steps_shown is not None:
+            self._steps_shown += 1
+            self.stdout.write(STEP.format(number=self._steps_shown))
 
     def _make_all_tables(self, executor: MigrationExecutor) -> None:
         self.verbosity = 0

@@ -15,6 +15,7 @@ from django.db import connections, transaction
 from django.db.migrations.loader import MigrationLoader
 
 from config import transfer
+from config.places import program
 from config.programs import only_program
 from config.upgrading import COPIES, refuse_unknown_data
 
@@ -64,7 +65,7 @@ class Command(BaseCommand):
                 if transfer.lacks_migrations(SOURCE):
                     raise CommandError(
                         "The laptop's data is of an older version. Nothing was moved. Start this version on it once "
-                        f"(make run), or upgrade it here without DATABASE_URL: DATA_DIR={folder} manage.py migrate"
+                        f"(make run), or upgrade it here without DATABASE_URL: DATA_DIR={folder} {program()} migrate"
                     )
                 yield
             finally:

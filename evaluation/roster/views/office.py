@@ -17,13 +17,13 @@ from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.forms.office import RoleForm, UserAndRoleForm
 from evaluation.roster.forms.settings import OfficeForm
-from evaluation.roster.keepers import backup_keeper
 from evaluation.roster.models import Membership, User
 from evaluation.roster.office import organiser_of, signature_of
 from evaluation.roster.passwords import initial_password
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import HANDED_OVER, ROLE_SENTENCES, Role
 from evaluation.roster.tables import UsersTable
+from evaluation.roster.views.keepers import administrator_of, backup_keeper_of
 
 
 @require_safe
@@ -32,7 +32,8 @@ def settings(request: MemberRequest) -> HttpResponse:
     """Everything that is set once in a while, on one page."""
     by = request.membership
     facts = {"may_create_congress": transitions.CREATE_CONGRESS.role_may(by), "may_word": by.role == Role.ORGANISER}
-    facts["may_back_up"] = backup_keeper(request.memberships) is not None
+    facts["may_back_up"] = backup_keeper_of(request) is not None
+    facts["may_see_status"] = administrator_of(request) is not None
     return render(request, "roster/settings.html", facts)
 
 

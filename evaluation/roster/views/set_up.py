@@ -47,12 +47,12 @@ def turned_away(request: HttpRequest) -> HttpResponse | None:
     if Congress.objects.exists():
         return redirect("sign_in")
     code = request.GET.get("code", "")
-    if not (_sits_at_this_computer(request) or is_set_up_code(code)):
+    if not (sits_at_this_computer(request) or is_set_up_code(code)):
         return render(request, "roster/set_up_code.html", {"wrong": bool(code)}, status=403)
     return None
 
 
-def _sits_at_this_computer(request: HttpRequest) -> bool:
+def sits_at_this_computer(request: HttpRequest) -> bool:
     """Always false for proxied requests, since they all appear to come from localhost."""
     handed_on = settings.BEHIND_PROXY or "X-Forwarded-For" in request.headers or "Forwarded" in request.headers
     return not handed_on and opened_here_only(request) and request.META.get("REMOTE_ADDR") in LOOPBACK

@@ -45,8 +45,9 @@ def started_by(unit: str) -> list[str]:
 def test_a_unit_starts_its_program_with_the_options_of_the_laptop(unit: str) -> None:
     """Without --respawn-failed-workers, for one, the whole site ends with one of its workers."""
     line, wanted = started_by(unit), RUNNING[unit]
-    assert Path(line[0]).name == wanted[2]  # python -m …
-    assert {word for word in line if word.startswith("-")} == {word for word in wanted[3:] if word.startswith("-")}
+    program, *options = wanted[wanted.index("-m") + 1 :]
+    assert Path(line[0]).name == program
+    assert {word for word in line if word.startswith("-")} == {word for word in options if word.startswith("-")}
 
 
 def test_what_people_wait_for_shares_no_worker_with_bulk_work() -> None:

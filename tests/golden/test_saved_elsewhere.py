@@ -1,5 +1,6 @@
 """A template that another word processor has opened and saved still works: every one, through LibreOffice."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -8,6 +9,7 @@ from documents.facts import PAPERS
 from documents.papers import render
 from documents.samples import SCHEMES, sample
 from documents.templates import compile_template, default_file, find_errors
+from documents.vocabulary import DEPUTY
 from tests.golden.reading_back import lines_of
 from tests.office import save_as
 from tests.once import once
@@ -31,5 +33,5 @@ def test_no_fault_and_the_same_text(kind: str, saved: Path) -> None:
     assert find_errors(kind, data) == []
     template = compile_template(kind, data)
     for scheme in SCHEMES:
-        paper = sample(kind, scheme)
+        paper = replace(sample(kind, scheme), subjects=DEPUTY)  # whom the files that an office edits speak of
         assert lines_of(template.fill(paper)) == lines_of(render(paper))

@@ -12,7 +12,7 @@ from pathlib import Path
 from tests.tools import what_is_left_out
 
 # Percent. Raise it when the figure has risen; the simulated date and the random walks move that by a few tenths.
-FLOOR = 80
+FLOOR = 86
 
 
 def judge(summary, *, is_whole):

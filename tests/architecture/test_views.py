@@ -17,7 +17,10 @@ BY_HAND = {
     },
     "evaluation/plan/views/editing.py": {"publish_plan": "shows what is missing instead of a form"},
     "evaluation/points/views/ledgers.py": {"_received": "a calculation; nothing is done"},
-    "evaluation/roster/views/table_imports.py": {"_save": "the preview is no form; it stays with its answers"},
+    "evaluation/roster/views/table_imports.py": {
+        "_save": "the preview is no form; it stays with its answers",
+        "_obstacle": "says why there is no button",
+    },
     "evaluation/report/views/reviewing.py": {"remark_on_passage": "the form comes back after success too"},
     "evaluation/report/views/writing.py": {
         "autosave_report": "answers in JSON",

@@ -33,14 +33,24 @@ def slip_wording(poll: Poll, *, trial: bool = False) -> Wording:
         lead=_("Scan with your phone to vote"),
         steps=(
             _("1. Scan with the camera or a browser."),
-            _("2. Choose a grade for each name, check and submit."),
+            _how_to_mark(poll.vote_rules.ballot.kind),
             _("3. One slip, one ballot. No one can trace it to you."),
         ),
-        typing=_("Cannot scan? Go to %(address)s and enter this code:") % {"address": typed},
+        typing=_("Cannot scan? Go to %(address)s, fill in the ballot, then enter:") % {"address": typed},
         scan=hall + own + "#",
         foot=_("One each · do not swap or photograph · lost slips are not replaced"),
         mark=_("TRIAL") if trial else "",
     )
+
+
+def _how_to_mark(kind: str) -> str:
+    return {
+        "grade": _("2. Choose a grade for each name, check and submit."),
+        "criteria": _("2. Grade each criterion, check and submit."),
+        "score": _("2. Score each criterion, check and submit."),
+        "for_against": _("2. Vote for or against each, check and submit."),
+        "choose": _("2. Tick those you favour, check and submit."),
+    }[kind]
 
 
 def entitled_groups(poll: Poll) -> list[tuple[str, str]]:

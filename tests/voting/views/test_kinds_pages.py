@@ -14,6 +14,7 @@ from voting.marks import score_marks
 from voting.models.ballot import Envelope
 from voting.models.paper import FIRST, RESOLVED
 from voting.paper import open_entries
+from voting.presenters.slips import _how_to_mark, slip_wording
 
 pytestmark = pytest.mark.django_db
 SCORES = {"q1-1": "60", "q1-2": "４０", "q2-1": "50", "q2-2": "30", "q3-1": "0", "q3-2": "0"}
@@ -91,3 +92,9 @@ def test_tellers_type_scores_as_they_stand_and_the_chief_retypes_only_what_diffe
     assert client.post(f"{address}resolve/", offered).status_code != 302
     assert client.post(f"{address}resolve/", offered | {"take": "second"}).status_code == 302
     assert open_entries(room.poll)[1][RESOLVED][0] == score_marks([51, 40, None, None, -1, 7])
+
+
+def test_a_slip_says_how_its_own_ballot_is_marked(hall):
+    assert "逐项打分" in slip_wording(hall(voters=13, **RULES["score"]).poll).steps[1]
+    assert len({_how_to_mark(rules["ballot"].kind) for rules in RULES.values()}) == len(RULES)
+    assert "填好后输入" in slip_wording(hall().poll).typing

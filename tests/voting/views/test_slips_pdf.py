@@ -14,6 +14,7 @@ from fontTools.ttLib import TTFont
 from pytest_django import Settings
 
 from tests.voting.hall import ORGANISER, Hall
+from tests.voting.kinds import RULES
 from voting.actions.print_slips import print_slips
 from voting.codes import grouped, new_secret
 from voting.models import Credential, Poll
@@ -21,6 +22,7 @@ from voting.presenters.slips import address_errors, slip_wording
 from voting.slips.font import SOURCE, glyphs_for
 from voting.slips.qr import MASK, codes_for
 from voting.slips.sheet import TEXT_BOTTOM, TEXT_LEFT, Wording, _text_beside_qr, stream
+from voting.specs import VoteRules
 from voting.views.slips import _stream_or_void
 
 PREFIX = "http://192.168.1.5:8000/v/ABCDEFGHJK/#"
@@ -64,8 +66,10 @@ def test_a_sign_that_the_font_lacks_is_shown_as_missing(wording: Wording) -> Non
 
 
 @pytest.mark.parametrize("language", ["zh-hans", "en"])
-def test_text_does_not_overlap_the_letters(wording: Wording, language: str) -> None:
+@pytest.mark.parametrize("kind", ["ranked", "for_against"])  # the usual instruction, and the longest
+def test_text_does_not_overlap_the_letters(wording: Wording, language: str, kind: str) -> None:
     poll = Poll(title=wording.title * 3, hall_address="https://npc-meeting.example.org:8443", code="ABCDEFGHJK")
+    poll.rules = VoteRules(**RULES[kind]).as_facts()
     with translation.override(language):
         texts = slip_wording(poll, trial=True)
     beside = re.findall(

@@ -8,12 +8,12 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
+from evaluation.plan.ballot_words import number_text
 from evaluation.result.score_file import ScoredRow
 from evaluation.result.totals_file import TotalsList
 from evaluation.result.totals_grading import GradedRow
 from evaluation.roster.parsing.findings import Findings
 from voting.scoring import (
-    BallotRuleError,
     fill_seats,
     mean,
     ranks,
@@ -22,8 +22,8 @@ from voting.scoring import (
     trimmed,
     weighted_mean,
 )
-from voting.spec_errors import in_words
 
+PER_CENT = 100
 IN_FAVOUR = ("赞成", "同意")
 Result = dict[str, Any]
 """A row of `count_votes --json`."""
@@ -33,12 +33,7 @@ def rank_scores(
     rows: Sequence[ScoredRow], *, trim: int, weights: Mapping[str, Fraction], seats: int, findings: Findings
 ) -> list[Result]:
     """One for each subject, in the order of the file. Without `weights` all totals that are kept count alike."""
-    try:
-        if weights:
-            weighted_mean(dict.fromkeys(row.group for row in rows), weights)
-    except BallotRuleError as error:
-        has_groups = all(row.group for row in rows)
-        findings.error("refused", 0, reason=in_words(error) if has_groups else _("Weights need a column 类别."))
+    if weights and not _check_weights({row.group for row in rows}, weights, findings):
         return []
     subjects: dict[str, list[ScoredRow]] = defaultdict(list)
     for row in rows:
@@ -72,6 +67,22 @@ def _score(rows: list[ScoredRow], trim: int, weights: Mapping[str, Fraction], fi
     if weights:
         return weighted_mean({group: mean(own) for group, own in kept.items()}, weights)
     return mean([total for own in kept.values() for total in own])
+
+
+def _check_weights(groups: set[str], weights: Mapping[str, Fraction], findings: Findings) -> bool:
+    """Whether they name the sheet's groups. They are proportions, so a sum that misses 100 is only remarked on."""
+    if "" in groups:
+        findings.error("refused", 0, reason=_("Weights need a column 类别."))
+        return False
+    for group in sorted(groups - weights.keys()):
+        findings.error("refused", 0, reason=_("The group “%s” has ballots but no weight. Add it to --weights.") % group)
+    for group in sorted(weights.keys() - groups):
+        findings.error("refused", 0, reason=_("The group “%s” has a weight but no ballots. Check its name.") % group)
+    fits, whole = groups == weights.keys(), sum(weights.values())
+    if fits and whole > PER_CENT / 2 and whole != PER_CENT:
+        reason = _("The weights add up to %s, not 100. They are taken as proportions.") % number_text(whole)
+        findings.warn("refused", 0, reason=reason)
+    return fits
 
 
 def rank_votes(listed: TotalsList, rows: Sequence[GradedRow], seats: int, findings: Findings) -> list[Result]:

@@ -80,7 +80,8 @@ def test_equal_scores_share_a_rank_and_a_difference_that_rounding_hides_is_said(
     ("table", "options", "said"),
     [
         ([HEAD, *ROWS], ("--trim", "2"), "水利局（群众） has 3 valid scores, but at least 5"),
-        ([HEAD, *ROWS], ("--weights", "群众=15,代表=85"), "“常委” has a weight but no ballots, or ballots but no"),
+        ([HEAD, *ROWS], ("--weights", "群众=15,代表=85"), "^The group “常委” has ballots but no weight"),
+        ([HEAD, *ROWS], ("--weights", "群众=15,代表=65,常委=15,专家=5"), "^The group “专家” has a weight but no"),
         ([HEAD, *ROWS[3:]], WEIGHTS, "水利局（群众） has 0 valid scores"),
         ([HEAD, *ROWS], ("--weights", "群众=15,群众=85"), "each group once"),
         ([HEAD, *ROWS], ("--weights", "群众=0"), "above 0"),
@@ -117,3 +118,9 @@ def test_without_json_it_prints_a_line_a_subject(run, tmp_path):
     run([HEAD, *ROWS])
     call_command("count_votes", tmp_path / "totals", "--seats", "1", stdout=(out := StringIO()))
     assert out.getvalue().splitlines()[1] == "教育局\t弃权 0\t无效 0\t得分 80.40\t名次 1\t入选"
+
+
+@pytest.mark.parametrize(("weight", "remarked"), [(69, True), (70, False), (71, True)])
+def test_weights_that_do_not_add_up_to_100_are_remarked_on(run, weight, remarked):
+    run([HEAD, *ROWS], "--weights", f"群众=15,代表={weight},常委=15")
+    assert (f"add up to {weight + 30}," in run.warnings) == remarked

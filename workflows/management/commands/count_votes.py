@@ -123,6 +123,8 @@ def _in_words(findings: Findings, severity: Severity) -> list[str]:
                 "text": reason_on_sheet(finding, findings),
             }
         )
+        if finding.row
+        else reason_on_sheet(finding, findings)
         for finding in sorted(findings.all, key=lambda finding: in_order(finding.row))
         if finding.severity is severity
     ]

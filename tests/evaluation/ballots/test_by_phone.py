@@ -2,7 +2,19 @@
 
 import pytest
 
-from evaluation.meeting.actions import add_vote, end_trial_vote, open_trial, start_practice
+from evaluation.meeting.actions import (
+    AgreedOfficer,
+    OfficerPin,
+    PaperCount,
+    add_vote,
+    agree_scrutineers,
+    count_vote,
+    end_trial_vote,
+    end_vote,
+    open_trial,
+    open_vote,
+    start_practice,
+)
 from evaluation.meeting.errors import OthersNotCounted
 from evaluation.meeting.presenters.announcement import announcement_of
 from evaluation.meeting.presenters.outcome import outcomes_of, to_announce
@@ -11,13 +23,15 @@ from evaluation.meeting.steps import Step
 from evaluation.result.actions import announce_results, keep_results_private, make_results
 from evaluation.result.models import Result, VoterRemark
 from tests.evaluation.ballots.counted import page_text, standings
-from tests.evaluation.meeting.hall import Hall
+from tests.evaluation.meeting.hall import PIN, Hall
 from tests.evaluation.single.typed import paper
+from tests.voting.kinds import HALF
 from voting.actions.cast_ballot import cast_ballot
 from voting.codes import new_tracker
 from voting.errors import ResultAltered
-from voting.kinds import CHOSEN_OR_NOT, BallotSpec, Criterion
+from voting.kinds import CHOSEN_OR_NOT, FOR_AGAINST, BallotSpec, Criterion
 from voting.marks import score_marks
+from voting.states import Role
 
 pytestmark = pytest.mark.django_db
 SCORES = BallotSpec(kind="score", criteria=(Criterion("履职", 60), Criterion("实绩", 40)), trim=1)
@@ -99,3 +113,39 @@ def test_scores_can_be_practised(hall):
     cast(here, list(open_trial(meeting=here.fresh(), by=here.by).secrets), SCORED[:2])
     end_trial_vote(meeting=here.fresh(), by=here.by)
     assert [outcome.standing.score for outcome in to_announce(here.fresh())] == ["95.00", "50.00"]
+
+
+def test_for_and_against_are_cast_by_phone(hall):
+    spec = BallotSpec(kind="for_against", majority=HALF)
+    here = made(hall, spec, scale=list(FOR_AGAINST)).to_speeches().speak()
+    announce_results(meeting=certified(here, ["00", "00", "00", "01", "11", "1-"]).fresh(), by=here.by)
+    assert [(each.deciding.counts, each.chosen) for each in standings(here.meeting)] == [
+        ([4, 2], True),
+        ([3, 2], False),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("spec", "keys", "scores"), [(SCORES, "50 40 30 20", ["90.00", "50.00"]), (CRITERIA, "1 2 3 3", ["80.00", "0.00"])]
+)
+def test_tellers_type_scores_and_criteria_at_the_desk_of_a_meeting(hall, clerk, spec, keys, scores):
+    here = made(hall, spec).prepare().call().arrive().do("sign_in", "quorum")
+    roles = (Role.CHIEF, Role.SCRUTINEER, Role.TELLER, Role.TELLER)
+    people = [
+        AgreedOfficer(person, role, PIN, no_relative=True) for person, role in zip(here.voters[-4:], roles, strict=True)
+    ]
+    here.keys = [
+        OfficerPin(each.officer_id, PIN) for each in agree_scrutineers(meeting=here.meeting, people=people, by=here.by)
+    ]
+    here.do("scrutineers", "box").print_paper(7).speak().hand_out().do("slips")
+    open_vote(meeting=here.meeting, first=here.keys[0], second=here.keys[1], by=here.by)
+    end_vote(meeting=here.meeting, first=here.keys[0], paper=PaperCount(issued=7, returned=7), by=here.by)
+    desk, typed = f"/votes/{here.poll.code}/paper/", {f"q{n}": key for n, key in enumerate(keys.split(), 1)}
+    for officer in here.keys[2:]:
+        clerk.post(f"{desk}leave/")
+        clerk.post(desk, {"officer": officer.officer_id, "pin": PIN})
+        assert [clerk.post(desk, {"number": number, **typed}).status_code for number in range(1, 8)] == [302] * 7
+    here.destroy_the_rest()
+    count_vote(meeting=here.meeting, first=here.keys[1], second=here.keys[0], by=here.by)
+    announce_results(meeting=here.certify().fresh(), by=here.by)
+    assert [each.score for each in standings(here.meeting)] == scores

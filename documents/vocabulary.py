@@ -10,6 +10,8 @@ from importlib.resources import files
 from typing import Any, Final
 
 DEPUTY: Final = "deputy"
+PEOPLE: Final = (DEPUTY, "official")
+MIXED: Final = "mixed"  # for a list with the subjects of several plans
 NAME_OF_PAPER: Final = "names"  # in place of a kind of paper, for what papers are called
 _PLACEHOLDER = r"\{\{[^{}]*\}\}|%\(\w+\)[sd]|\{\w+\}"
 _SLOT = re.compile(r"<(\w+)>")

@@ -8,6 +8,7 @@ from enum import Enum
 from typing import Final
 
 from documents.characters import UNPRINTABLE
+from documents.vocabulary import DEPUTY, reword
 
 DEVICES = re.compile(r"CON|PRN|AUX|NUL|COM\d|LPT\d", re.IGNORECASE)  # names that Windows reserves
 LONGEST_NAME: Final = 80
@@ -29,6 +30,10 @@ class Folder(Enum):
     UPWARD = "09-上报"
     TABLES = "10-数据表"
 
+    def name_for(self, subjects: str) -> str:
+        """What the folder is called in a plan with these subjects."""
+        return reword(self.value, subjects)
+
 
 @dataclass(frozen=True, slots=True)
 class BundleEntry:
@@ -37,10 +42,11 @@ class BundleEntry:
     folder: Folder
     name: str
     content: Callable[[], Iterable[bytes]]
+    subjects: str = DEPUTY
 
     @property
     def path(self) -> str:
-        return f"{self.folder.value}/{self.name}"
+        return f"{self.folder.name_for(self.subjects)}/{self.name}"
 
     @classmethod
     def of(cls, folder: Folder, name: str, content: bytes) -> "BundleEntry":

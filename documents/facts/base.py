@@ -11,7 +11,7 @@ from functools import cache
 from typing import Annotated, Any, get_args, get_origin, get_type_hints
 
 from documents.moved import former_arguments
-from documents.vocabulary import DEPUTY
+from documents.vocabulary import DEPUTY, PEOPLE
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,6 +80,8 @@ class Round(Office):
     )
     marking: Annotated[str, P("填写办法", "how such a ballot is marked; otherwise empty")] = ""
     is_part: Annotated[bool, P("合并计票", "this meeting's votes are counted with those of another")] = False
+    rates_again: Annotated[bool, P("再次测评", "a further rating, after rectification")] = False
+    decides: Annotated[bool, P("票决", "projects are chosen or voted for, not rated")] = False
     in_groups: bool = True  # those who report belong to deputies' groups
 
     @property
@@ -136,6 +138,11 @@ class Paper:
     def subjects(self) -> str:
         """What is evaluated, which chooses the vocabulary."""
         return self.round.subjects if isinstance(self.round, Round) else DEPUTY
+
+    @property
+    def lists_people(self) -> bool:
+        """Whether the names in its tables are those of people, which are set to one width."""
+        return self.subjects in PEOPLE
 
     @property
     def under_seal(self) -> bool:

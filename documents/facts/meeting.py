@@ -133,6 +133,10 @@ class SignInSheet(OfMeeting):
     due: Annotated[int, P("应到人数", "voting members expected")]
     others: Annotated[str, P("其他参会人数", "other attendees, in words (述职代表12人，列席6人); may be empty")] = ""
 
+    @property
+    def lists_people(self) -> bool:
+        return True
+
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class NameCards(OfRound):

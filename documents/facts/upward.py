@@ -152,6 +152,10 @@ class PresidiumReport(OfYear):
     archived: Annotated[bool, P("已归档", "the year's archive is sealed")] = False
 
     @property
+    def to_convener(self) -> Annotated[bool, P("报本级", "the report goes to the committee that held the meeting")]:
+        return self.round.by_committee and self.addressee == self.round.organiser
+
+    @property
     def open_count(self) -> Annotated[int, P("未办结数", "problems still open")]:
         return self.problems - self.closed - self.ended
 

@@ -15,8 +15,9 @@ BAND = "#f7f1e4"
 
 def results_picture(sheet: ResultSheet) -> str:
     on, y = Drawing(WIDTH, 0), 26.0
+    heading = "票决结果" if sheet.round.decides else "民主测评结果"
     on.rect(0, 0, WIDTH, 5, RED)
-    for line in (*wrapped(sheet.full_title, INNER / TITLE), "民主测评结果"):
+    for line in (*wrapped(sheet.full_title, INNER / TITLE), heading):
         on.text(WIDTH / 2, y, line, TITLE, bold=True, song=True, colour=RED, anchor="middle")
         y += TITLE * 1.35
     for line in wrapped(f"{sheet.on.year}年{sheet.on.month}月{sheet.on.day}日　{sheet.place}", INNER / NOTE):
@@ -32,7 +33,7 @@ def results_picture(sheet: ResultSheet) -> str:
         y = on.paragraph(EDGE, y, note, NOTE, INNER - NOTE, colour=SOFT)
     on.text(WIDTH - EDGE, y + 6, sheet.round.issuer, NOTE * 1.25, anchor="end")
     on.height = max(round(y + 6 + EDGE), PAGE[0])
-    return on.svg(f"{sheet.full_title}民主测评结果")
+    return on.svg(f"{sheet.full_title}{heading}")
 
 
 def _cells(sheet: ResultSheet) -> list[list[str]]:

@@ -101,7 +101,8 @@ class ListedName:
     get: Getter
 
     def render(self, out: list[str], context: Context) -> None:
-        out.append(escape(listed_name(format_value(self.get(context)))))
+        name = format_value(self.get(context))
+        out.append(escape(listed_name(name) if context[0].item.lists_people else name))
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,6 +2,7 @@
 
 import tempfile
 from collections.abc import Iterable
+from dataclasses import replace
 from typing import Any, BinaryIO, cast
 
 from django.core.files.base import File
@@ -34,7 +35,8 @@ def write_to(
         **naming,
     )
     with tempfile.TemporaryFile() as out:
-        sealed = write_bundle(cast("BinaryIO", out), entries, index, meta)
+        named = (replace(entry, subjects=plan.subjects) for entry in entries)
+        sealed = write_bundle(cast("BinaryIO", out), named, index, meta)
         out.seek(0)
         row.sha256, row.size = sealed.sha256, sealed.size
         row.file.save(f"{plan.code}-{sealed.sha256[:16]}.zip", File(out), save=False)

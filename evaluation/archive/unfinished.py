@@ -14,7 +14,7 @@ from evaluation.core.todos import title_of, todos_in, wanted
 from evaluation.core.wording import join_words, labelled
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import taking_part
+from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.subjects import subject_name
 from evaluation.plan.todos import period_of
 from evaluation.rectification import todos as rectification
@@ -22,6 +22,7 @@ from evaluation.rectification.models import ListClosing
 from evaluation.rectification.queries import open_items
 from evaluation.report import todos as report
 from evaluation.result import todos as result
+from evaluation.result.models import Result
 
 # without these the papers of the year would lack something
 FIRST = (report.DRAFT, report.REVISE, report.REVIEW, result.GIVE_RESULT, result.ANSWER)
@@ -72,6 +73,8 @@ def unfinished(plan: Plan, *, stored: bool = False) -> Unfinished:
     ]
     if meetings := list(plan.meetings.filter(state=MeetingState.UNDER_WAY).values_list("title", flat=True)):
         running.append(labelled(_("Meetings that were not closed, and so have no minutes"), join_words(meetings)))
+    if tied := _tied(plan):
+        running.append(_line(_("Tied, and no run-off has decided it"), dict.fromkeys(tied)))
     unlisted = {name: None for kind in (rectification.LIST, rectification.PLAN) for name in names.get(kind.name, ())}
     planning = [_line(rectification.PLAN.title, dict(unlisted))] if unlisted else []
     others = [
@@ -80,6 +83,15 @@ def unfinished(plan: Plan, *, stored: bool = False) -> Unfinished:
         if name.startswith(GOES_ON) and not name.startswith("rectification.")
     ]
     return Unfinished(first, running, [*going_on(plan), *planning, *others])
+
+
+def _tied(plan: Plan) -> list[str]:
+    spec = rules_of(plan).ballot
+    if not (spec.seats or spec.last):
+        return []
+    results = Result.objects.filter(assessment__plan=plan).select_related("assessment__mandate__deputy")
+    placed = ((each.assessment, each.standing) for each in results.order_by("assessment__order", "pk"))
+    return [about.subject.name for about, standing in placed if standing and None in (standing.chosen, standing.last)]
 
 
 def going_on(plan: Plan) -> list[str]:

@@ -298,3 +298,9 @@ class BallotsHandedOut(Refusal):
     what = _("The meeting was not moved.")
     why = _("Ballots have been issued already, and they must not be used on another day.")
     now = _("Withdraw the vote on the meeting's page. Then move the meeting.")
+
+
+class RatingOutOfOrder(Refusal):
+    code = "meeting.rating_out_of_order"
+    what = _("The date of the meeting was not changed.")
+    now = _("Enter another date.")

@@ -7,13 +7,18 @@ from evaluation.meeting.queries import agenda_of
 from evaluation.meeting.recorded import AS_RECORDED
 from evaluation.meeting.recorded_words import announcement_words, recorded_words
 from evaluation.meeting.tally_models import RecordedTally
+from evaluation.plan.models import Plan
 from evaluation.plan.papers import deputy_row
+from evaluation.plan.states import SubjectKind
 
 
 def as_recorded(minutes: dict[str, Any], tally: RecordedTally) -> dict[str, Any]:
     """`minutes`: the fields as the run sheet and the list give them. A list that contradicts the sheet names nobody."""
     agrees = (minutes["due"], len(minutes["present"])) == (tally.due, tally.present)
-    spoke = {*minutes["listed"], *(row.name for row in minutes["reporting"])}
+    plan = tally.meeting.plan
+    # projects are often voted on without any report, so the sheet does not show that one was heard
+    unheard = minutes["listed"] if plan.subjects == SubjectKind.MATTER and _is_vote_alone(plan) else ()
+    spoke = {*(() if unheard else minutes["listed"]), *(row.name for row in minutes["reporting"])}
     rows = (deputy_row(item.assessment) for item in agenda_of(tally.meeting))
     on_agenda = tuple(row for row in rows if row.name in spoke)
     return minutes | {
@@ -21,8 +26,12 @@ def as_recorded(minutes: dict[str, Any], tally: RecordedTally) -> dict[str, Any]
         **{name: getattr(tally, name) for name in ("due", "issued", "returned", "valid", "invalid")},
         "present_on_sheet": tally.present,
         "reporting": (*on_agenda, *(row for row in minutes["reporting"] if row not in on_agenda)),
-        "listed": (),
+        "listed": unheard,
         "written": tuple(replace(row, reason="") if row.reason == AS_RECORDED else row for row in minutes["written"]),
         "recorded": recorded_words(tally),
         "announcement": announcement_words(tally),
     }
+
+
+def _is_vote_alone(plan: Plan) -> bool:
+    return plan.is_single_meeting and not plan.rates_again

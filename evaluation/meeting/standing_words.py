@@ -127,12 +127,14 @@ def results_table(named: Named, *, in_order: bool = False) -> StandingsTable:
     """A row for each subject, best first. `in_order`: as given, for results of several votes; ranks are a column."""
     is_ranked = any(standing.rank for _name, standing in named)
     has_verdict = any(verdict(standing) for _name, standing in named)
+    has_run_off = any(standing.run_offs for _name, standing in named)
     ordered = named if in_order else sorted(named, key=lambda pair: by_rank(pair[1]))
     columns: list[str] = []
     rows = []
     for number, (name, standing) in enumerate(ordered, start=1):
         cells = figures(standing)
         cells += [(pgettext("of a vote", "Rank"), rank_cell(standing))] * (is_ranked and in_order)
+        cells += [(_("Run-off votes"), join_words(standing.run_offs) or NO_FIGURE)] * has_run_off
         cells += [(_("Vote result"), verdict(standing) or NO_FIGURE)] * has_verdict
         columns = [heading for heading, _cell in cells]
         place = rank_cell(standing) if is_ranked and not in_order else str(number)

@@ -9,6 +9,7 @@ from evaluation.core.wording import join_words
 from evaluation.plan.kinds import VoterGroup
 from evaluation.plan.parameters import Rules
 from evaluation.plan.share_words import threshold_words
+from evaluation.plan.states import SubjectKind
 from voting.kinds import BallotSpec
 from voting.scoring import Band, Exact, decimal_text
 
@@ -19,6 +20,11 @@ KIND_NAMES = {
     "for_against": gettext_lazy("For or against"),
     "choose": gettext_lazy("Choose some of them"),
 }
+
+
+def is_decision(subjects: str, spec: BallotSpec) -> bool:
+    """票决: projects are chosen or voted for, and nobody's work is rated."""
+    return subjects == SubjectKind.MATTER and spec.is_election
 
 
 def number_text(number: Exact) -> str:

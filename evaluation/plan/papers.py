@@ -25,7 +25,7 @@ from documents.facts import (
 from documents.speaking import speaking_of
 from documents.vocabulary import DEPUTY, reword, word_for
 from evaluation.plan import rule_sentences
-from evaluation.plan.ballot_words import how_to_mark
+from evaluation.plan.ballot_words import how_to_mark, is_decision
 from evaluation.plan.days import chinese_day, day_of, span_words
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
@@ -75,6 +75,8 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None) -> Round:
         **asdict(office),
         deputies=_subjects_word(plan, levels),
         subjects=plan.subjects,
+        rates_again=plan.rates_again,
+        decides=is_decision(plan.subjects, rules.ballot),
         has_plan=not plan.is_single_meeting,
         audience=f"{office.organiser}组成人员" if committee else "选民代表",
         by_committee=committee,

@@ -41,7 +41,7 @@ from evaluation.rectification.transitions import (
     SIGN_OFF,
     SUGGEST,
 )
-from evaluation.result.poor import with_poor_result
+from evaluation.result.poor import passed_again, with_poor_result
 from evaluation.roster.models import Membership
 
 MOST_TO_CHOOSE = 100  # deputies in the menu of lists; a search by name finds the others
@@ -233,7 +233,11 @@ class ListPage:
 
     @property
     def is_poor(self) -> bool:
-        return bool(with_poor_result([self.assessment]))
+        return bool(with_poor_result([self.assessment])) and not self.has_passed_again
+
+    @cached_property
+    def has_passed_again(self) -> bool:
+        return bool(passed_again([self.assessment]))
 
     @property
     def has_left(self) -> bool:

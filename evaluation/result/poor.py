@@ -8,7 +8,7 @@ from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
 from evaluation.plan.poor_results import is_poor
 from evaluation.plan.queries import rules_of
-from evaluation.plan.states import Stage
+from evaluation.plan.states import PlanState, Stage
 from evaluation.result.models import Result
 from evaluation.result.states import ResultState
 
@@ -34,3 +34,12 @@ def with_poor_result(assessments: Iterable[Assessment]) -> list[Assessment]:
     told = [about for about in assessments if told_result(about)]
     prefetch_related_objects([about.result for about in told if not about.result.grade], "grades")
     return [about for about in told if is_poor_result(about.result, rules_of(about.plan))]
+
+
+def passed_again(assessments: Iterable[Assessment]) -> set[int]:
+    """Those subjects of a review that have passed a further rating, and know it."""
+    reviewed = [about.pk for about in assessments if about.plan.is_review]
+    further = Assessment.objects.filter(repeats__in=reviewed).exclude(plan__state=PlanState.CANCELLED)
+    told = [about for about in further.select_related("plan", "result") if told_result(about)] if reviewed else []
+    failed = with_poor_result(told)
+    return {about.repeats_id for about in told if about.repeats_id and about not in failed}

@@ -9,6 +9,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.scans import ScannedFile
+from evaluation.meeting.rating_order import out_of_order
 from evaluation.meeting.recorded import totals_rules
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
@@ -153,6 +154,8 @@ def _in_days(sheet: SignedSheet, plan: Plan) -> Iterator[Mistake]:
         yield Mistake("held_on", future)
     elif sheet.held_on.year < first_year:
         yield Mistake("held_on", gettext("This day is before the plan's year, %d. Check the year.") % plan.year)
+    elif reason := out_of_order(plan, (deputy.assessment for deputy in sheet.deputies), sheet.held_on):
+        yield Mistake("held_on", reason)
     if sheet.announced_at_meeting:
         if sheet.notified_on != sheet.held_on:
             yield Mistake("notified_on", gettext("This is not the day of the meeting. Clear it, or choose “Later”."))

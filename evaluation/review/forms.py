@@ -15,6 +15,7 @@ from evaluation.plan.models import Assessment
 from evaluation.plan.schemes import review_presets
 from evaluation.plan.states import Stage
 from evaluation.review.actions import LONGEST_PEOPLE, LONGEST_TEXT, LONGEST_TITLE
+from evaluation.review.doubts import doubts_about_rating_again
 from evaluation.review.states import WITH_TEXT, Step
 from evaluation.roster.forms.office import DATE
 
@@ -50,7 +51,8 @@ class StartForm(forms.Form):
         scheme.choices = [(key, preset.name_en if english else preset.name) for key, preset in review_presets().items()]
 
     def clean_names(self) -> tuple[TypedName, ...]:
-        return checked_subjects(self.cleaned_data["names"])
+        preset = review_presets().get(self.cleaned_data.get("scheme", ""))
+        return checked_subjects(self.cleaned_data["names"], preset.subjects if preset else "")
 
     def clean(self) -> dict[str, Any]:
         if not self.errors:
@@ -107,8 +109,10 @@ class AgainForm(forms.Form):
         data = self.cleaned_data
         if self.errors:
             return data
+        subjects = [about for about in self.failed if about.pk in data["subjects"]]
+        question(self, doubts_about_rating_again(subjects, data["day"]))
         return {
-            "subjects": [about for about in self.failed if about.pk in data["subjects"]],
+            "subjects": subjects,
             "starts_at": timezone.make_aware(datetime.combine(data["day"], data["hour"])),
             "place": data["place"],
             "host_name": data["host_name"],

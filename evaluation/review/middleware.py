@@ -7,13 +7,17 @@ from django.db.models import Exists, OuterRef, Q
 from django.http import HttpRequest, HttpResponse
 
 from documents.speaking import speak_of, speaking_of
-from documents.vocabulary import DEPUTY
+from documents.vocabulary import DEPUTY, MIXED
 from evaluation.meeting.models import Meeting
 from evaluation.opinion.models import OpinionPoster
 from evaluation.plan.models import Assessment, Plan
 from evaluation.rectification.models import Item
 from evaluation.roster.lapsing import READ_WITH_ROLES
+from evaluation.roster.states import Role
 
+ACROSS_PLANS = frozenset(
+    {"meetings", "create_meeting", "list_reports", "list_opinions", "list_results", "list_items", "list_archives"}
+)
 _near = Q(congress=OuterRef("congress")) | Q(congress__parent=OuterRef("congress"))
 READ_WITH_ROLES["has_other_subjects"] = Exists(Plan.objects.filter(_near).exclude(subjects=DEPUTY))
 
@@ -33,8 +37,13 @@ class SubjectWords:
 
     def process_view(self, request: HttpRequest, _view: object, _args: object, kwargs: dict[str, Any]) -> None:
         code = kwargs.get("code") or request.GET.get("plan", "")
-        if code.isalnum() and getattr(getattr(request, "membership", None), "has_other_subjects", False):
+        member: Any = getattr(request, "membership", None)
+        if not getattr(member, "has_other_subjects", False):
+            return
+        if code.isalnum():
             speak_of(subjects_behind(code))
+        elif request.resolver_match and request.resolver_match.url_name in ACROSS_PLANS and member.role != Role.DEPUTY:
+            speak_of(MIXED)
 
 
 def subjects_behind(code: str) -> str:

@@ -16,7 +16,9 @@ from documents.vocabulary import reword
 from evaluation.core.doubts import question
 from evaluation.meeting.states import VotingBy
 from evaluation.plan.actions.bare_names import TypedName, name_errors
+from evaluation.plan.ballot_words import is_decision
 from evaluation.plan.forms.ballot import USUAL_SCALE, BallotFields
+from evaluation.plan.forms.people import as_typed, number_in, people_in
 from evaluation.plan.forms.subjects import HELP, checked_subjects
 from evaluation.plan.known_rules import CARDS, KNOWN, OWN, VOTES_ONLY
 from evaluation.plan.parameters import PARAMETERS
@@ -25,7 +27,6 @@ from evaluation.plan.states import SUBJECTS, SubjectKind
 from evaluation.plan.validation import LONGEST_GRADE
 from evaluation.roster.forms.office import DATE
 from evaluation.roster.models import Congress
-from evaluation.single.names import as_typed, number_in, people_in
 from evaluation.single.outline import AS_IN_THE_PLAN, Outline
 
 USUAL_SCALES = ("满意、基本满意、不满意", "优秀、称职、基本称职、不称职", "称职、基本称职、不称职", "满意、不满意")
@@ -112,8 +113,8 @@ class OutlineForm(BallotFields):
         return str(self.cleaned_data["subjects"] or SubjectKind.DEPUTY)
 
     def clean_reporting(self) -> tuple[TypedName, ...]:
-        typed = self.cleaned_data["reporting"]
-        people = checked_subjects(typed) if self.cleaned_data.get("subjects") in HELP else _checked(people_in(typed))
+        typed, subjects = self.cleaned_data["reporting"], self.cleaned_data.get("subjects", "")
+        people = checked_subjects(typed, subjects) if subjects in HELP else _checked(people_in(typed))
         if len(people) > MOST_REPORTING:
             words = _("These are %(count)s names. One meeting takes up to %(most)s: hold two.")
             raise forms.ValidationError(words % {"count": len(people), "most": MOST_REPORTING})
@@ -141,6 +142,8 @@ class OutlineForm(BallotFields):
             return data
         voters = data["voters"]
         if data["title"] == _usual_title():
+            decides = is_decision(data["subjects"], ballot.spec)
+            data["title"] = data["title"].replace("代表述职评议会", "票决会") if decides else data["title"]
             data["title"] = reword(data["title"], data["subjects"])
         outline = Outline(
             subjects=data["subjects"],

@@ -22,7 +22,7 @@ from evaluation.meeting.recorded import gives_way, hour_is_known, tally_of
 from evaluation.meeting.states import BEFORE, NOT_OVER, MeetingState, VotingBy
 from evaluation.meeting.transitions import CHANGE, SET_AGENDA
 from evaluation.plan.ballot_words import KIND_NAMES
-from evaluation.plan.known_rules import CARDS, card_of
+from evaluation.plan.known_rules import CARDS, OWN, card_of
 from evaluation.plan.matching import bare_names, free_mandates, why_untied
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import PARAMETERS
@@ -206,7 +206,7 @@ class MeetingPage:
             (_("Kind of ballot"), "" if rules.ballot.is_plain else KIND_NAMES[rules.ballot.kind]),
             (_("Criteria"), join_words(criterion.name for criterion in rules.ballot.criteria)),
             (_("Grades on the ballot"), join_words(rules.scale) if has_grades else ""),
-            (_("Grading rule"), CARDS[card_of(grading, rules.scale)][0] if has_grades else ""),
+            (_("Grading rule"), _rule_name(meeting.plan, card_of(grading, rules.scale)) if has_grades else ""),
             (_("Results"), "" if meeting.voter_group else PARAMETERS["announce"].choices[rules.announce]),
         ]
         return [pair for pair in pairs if pair[1]]
@@ -232,3 +232,7 @@ def home_card(by: Membership) -> HomeCard | None:
             (meeting for meeting in meetings if meeting.state == MeetingState.CLOSED and not meeting.adds_to_id), None
         ),
     )
+
+
+def _rule_name(plan: Plan, card: str) -> str:
+    return _("The rule of the review") if card == OWN and plan.rates_again else str(CARDS[card][0])

@@ -50,7 +50,7 @@ def test_a_meeting_on_paper_from_an_empty_site(desk):
     effort, page = Effort(clerk), clerk.page
     clerk.opens("/")
     effort.fills({"全称": "青禾镇人民代表大会", "您的用户名": "heqing", "密码": PASSWORD, "您的姓名": "何清"})
-    clerk.presses("办一场述职评议会")
+    clerk.presses("办一场评议会")
     today = str(timezone.localdate())
     effort.fills({"会议日期": today, "地点": "三楼会议室", "述职代表": "\n".join(NAMES), "参加测评的人数": "30"})
     assert effort.downloads("生成会议材料").count("本票不记名") == 30

@@ -91,7 +91,9 @@ class HomePage:
         for todo, row in zip(todos, rows, strict=True):
             if row.group_id:
                 todo.group = DeputyGroup(pk=row.group_id, name=row.group__name)
-        return [(row.asked, line) for row, line in zip(rows, lines(todos, self.today), strict=True)]
+        deputies_only = not any(getattr(role, "has_other_subjects", False) for role in self.mine)
+        shown = lines(todos, self.today, deputies_only=deputies_only)
+        return [(row.asked, line) for row, line in zip(rows, shown, strict=True)]
 
     @cached_property
     def unlisted(self) -> set[Any]:

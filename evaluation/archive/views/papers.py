@@ -116,7 +116,8 @@ def _facts(by: Membership, plan: Plan, entries: Iterable[Entry]) -> dict[str, ob
         rows.append(
             PaperRow(entry, numbers.get(entry.key), issues and KINDS[entry.kind].letter, final, doubtful, original)
         )
-    folders = [(folder.value, list(inside)) for folder, inside in groupby(rows, key=lambda row: row.paper.folder)]
+    by_folder = groupby(rows, key=lambda row: row.paper.folder)
+    folders = [(folder.name_for(plan.subjects), list(inside)) for folder, inside in by_folder]
     return {
         "plan": plan,
         "folders": folders,

@@ -20,12 +20,14 @@ from evaluation.meeting.errors import (
     AlreadyBegun,
     BallotsHandedOut,
     NothingToSplit,
+    RatingOutOfOrder,
     VoteCalled,
     VoteNotCalled,
     VotingBegun,
 )
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting
-from evaluation.meeting.queries import poll_of, rated_on, vote_prepared
+from evaluation.meeting.queries import agenda_of, poll_of, rated_on, vote_prepared
+from evaluation.meeting.rating_order import out_of_order
 from evaluation.meeting.states import BEFORE, ClockState, MeetingState, Presence
 from evaluation.meeting.transitions import CHANGE, SET_DELIVERY, SETTLE_CHANGES, SPLIT, WITHDRAW_VOTE
 from evaluation.plan import actions as plan_actions
@@ -56,6 +58,10 @@ def change_meeting(
     if not changed:
         return Logged(meeting, facts=None)
     other_day = starts_at is not None and timezone.localdate(starts_at) != timezone.localdate(meeting.starts_at)
+    if starts_at is not None and other_day:
+        subjects = (item.assessment for item in agenda_of(meeting))
+        if reason := out_of_order(meeting.plan, subjects, timezone.localdate(starts_at)):
+            raise RatingOutOfOrder(why=reason)
     if other_day and meeting.state not in BEFORE:
         raise AlreadyBegun
     if other_day and has_drawn(meeting):

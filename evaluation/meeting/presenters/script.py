@@ -51,6 +51,8 @@ def sentence(meeting: Meeting, step: Step) -> str:
         return void
     if special := _ballot_words(meeting, step) or _special_words(meeting, step):
         return special
+    if step.kind == steps.REPORT and meeting.plan.rates_again:
+        return _("We now hear the report on rectification: %(name)s.") % facts
     own = host_words(meeting.plan.congress_id).get(step.kind, "")
     words = (own and fill(own, facts)) or _default(meeting, step, facts) % facts
     if step.kind == steps.SCRUTINEERS and is_short(meeting):  # it has no step for the quorum

@@ -15,6 +15,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms import posted
+from documents.speaking import speak_of
 from evaluation.core.forms import ReasonForm
 from evaluation.core.recording_forms import OWNER, offer_recording
 from evaluation.core.tables import looked_for, render_list
@@ -100,6 +101,8 @@ def import_opinions(request: MemberRequest) -> HttpResponse:
     about = within_reach if request.method == "POST" else collectable
     plans = Plan.objects.filter(pk__in=about(request.membership).values("plan"))
     plan = get_object_or_404(plans, code=request.GET["plan"]) if "plan" in request.GET else plans.first()
+    if plan:
+        speak_of(plan.subjects)
     form = ListForm(posted(request), request.FILES or None)
     return answer(
         request,

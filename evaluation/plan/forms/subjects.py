@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.limits import LongTextField
 from evaluation.plan.actions.bare_names import TypedName
 from evaluation.plan.actions.choose_subjects import subject_errors
+from evaluation.plan.forms.people import people_in
 from evaluation.plan.states import SubjectKind
 
 _SERIAL = re.compile(
@@ -34,9 +35,9 @@ def as_lines(names: Iterable[TypedName]) -> str:
     return "\n".join(f"{name}：{post}" if post else name for name, post in names)
 
 
-def checked_subjects(text: str) -> tuple[TypedName, ...]:
-    """Raises ValidationError."""
-    names = subjects_in(text)
+def checked_subjects(text: str, subjects: str) -> tuple[TypedName, ...]:
+    """Officials are people, and are read as deputies are. Raises ValidationError."""
+    names = people_in(text) if subjects == SubjectKind.OFFICIAL else subjects_in(text)
     if errors := list(subject_errors(names)):
         raise forms.ValidationError(errors)
     return tuple(names)
@@ -47,7 +48,8 @@ class SubjectsForm(forms.Form):
 
     def __init__(self, *args: Any, subjects: str, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.subjects = subjects
         self.fields["names"].help_text = HELP[SubjectKind(subjects)]
 
     def clean_names(self) -> tuple[TypedName, ...]:
-        return checked_subjects(self.cleaned_data["names"])
+        return checked_subjects(self.cleaned_data["names"], self.subjects)

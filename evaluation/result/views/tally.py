@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from documents.forms import posted
+from documents.speaking import speak_of
 from evaluation.core.views import answer, check_form
 from evaluation.core.wording import join_words
 from evaluation.meeting.models import Meeting, line_of
@@ -58,6 +59,7 @@ def record_held_meeting(request: MemberRequest) -> HttpResponse:
         plan = next((plan for plan in plans if plan.assessments.filter(result=None).exists()), plans.first())
     if plan is None:
         return render(request, PAGE)
+    speak_of(plan.subjects)
     check_form(request, CREATE, plan)
     group = member.group if member.role == Role.GROUP_LEADER else None
     unsaved = Meeting(pk=0, plan=plan, group=group)

@@ -1,6 +1,6 @@
 import pytest
 
-from evaluation.single.names import as_typed, number_in, people_in
+from evaluation.plan.forms.people import as_typed, number_in, people_in
 
 THREE = [("柳承安", ""), ("乔本", ""), ("石晚晴", "")]
 WITH_POSTS = [("柳承安", "青山村党支部书记"), ("乔本", "教师")]

@@ -8,10 +8,14 @@ from evaluation.plan.actions.bare_names import TypedName
 from evaluation.roster.parsing.cells import read_name, squeezed
 from evaluation.roster.parsing.names import has_form_of_name, looks_like_name, names_in, person_in, without_serials
 
-_HEADING = re.compile(r"(?:序号)?(?:代表)?姓名.*|.*名[单册][:：]?")
+_HEADING = re.compile(r"(?:序号)?(?:代表)?姓名.*|(?:序号)?被评议人员(?:(?:单位及?)?职务)?|.*名[单册][:：]?")
 _LABEL = re.compile(r"^[^:：]*(?:代表|名单|人员)[:：]")
 _POST = re.compile(
-    r".*(?:书记|主任|主席|[长员师]|经理|负责人|[村居农渔牧]民|职工|医生|会计|社区|公司|学校|[小中]学|户)"
+    r".*(?:书记|主任|主席|法官|检察官|[长员师]|经理|负责人|[村居农渔牧]民|职工|医生|会计|社区|公司|学校|[小中]学|户)"
+)
+# posts that are short enough to pass for a name, or for the end of one
+_TITLE = re.compile(
+    r"副?(?:法官|检察官|书记|主任|主席|委员|经理|医生|教师|会计|(?:检察|[局院庭科处所站校镇乡村县区市厅部队])长)"
 )
 _NUMBER = re.compile(r"(\d{1,9})\s*[人名位]?")
 _NO_POST = re.compile(r"[男女]|.{1,4}族|[\d\W]*")  # other columns of a pasted table
@@ -56,11 +60,14 @@ def _words(line: str) -> Iterator[str]:
         for part in names_in(cell.strip()):
             first, *others = part.split()
             beside_post = others and looks_like_name(first) and "(" not in part and "（" not in part
-            yield from (first, *others) if beside_post and len(squeezed(part)) > _LONGEST_HAN_NAME else (part,)
+            is_two = len(squeezed(part)) > _LONGEST_HAN_NAME or (others and _TITLE.fullmatch(others[-1]))
+            yield from (first, *others) if beside_post and is_two else (part,)
 
 
 def _is_post(word: str) -> bool:
     bare = re.sub(r"[(（].*", "", squeezed(word))
+    if _TITLE.fullmatch(bare):
+        return True
     if looks_like_name(word) or "·" in bare or bare.isascii():
         return False
     return bool(_POST.fullmatch(bare)) or len(bare) > _LONGEST_HAN_NAME or not has_form_of_name(word)

@@ -1,0 +1,34 @@
+"""What usually comes before a further rating, and is not on record. The office may have done it on paper."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+
+from django.utils.formats import date_format
+from django.utils.translation import gettext as _
+
+from evaluation.core.wording import join_words
+from evaluation.plan.models import Assessment
+from evaluation.plan.queries import schedule_of
+from evaluation.plan.states import Stage
+from evaluation.rectification.models import Item, ListClosing
+from evaluation.review.models import RecordedStep
+from evaluation.review.states import Step
+
+
+def doubts_about_rating_again(subjects: Sequence[Assessment], day: date) -> Iterator[str]:
+    """`subjects`: of one review, at least one."""
+    letters = RecordedStep.objects.filter(assessment__in=subjects, step=Step.LETTER)
+    if names := _without(subjects, set(letters.values_list("assessment", flat=True))):
+        yield _("No delivery of the review's letter is on record for %s. Rate again all the same.") % names
+    listed = Item.objects.filter(assessment__in=subjects).values_list("assessment", flat=True)
+    closed = ListClosing.objects.filter(assessment__in=subjects, reopened_at=None).values_list("assessment", flat=True)
+    if names := _without(subjects, {*listed, *closed}):
+        yield _("The rectification list is still empty for %s. Rate again all the same.") % names
+    planned = schedule_of(subjects[0].plan).get(Stage.RATING_AGAIN)
+    if planned and day < planned[0]:
+        days = {"day": date_format(day), "first": date_format(planned[0])}
+        yield _("The further rating is on %(day)s, although the plan has it from %(first)s.") % days
+
+
+def _without(subjects: Sequence[Assessment], done: set[int]) -> str:
+    return join_words(about.subject.name for about in subjects if about.pk not in done)

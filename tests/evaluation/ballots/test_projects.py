@@ -1,0 +1,50 @@
+"""民生实事: projects are chosen, and do not speak."""
+
+import pytest
+from django.urls import reverse
+
+from documents.papers import render
+from documents.vocabulary import reword
+from evaluation.archive.actions import seal_bundle
+from evaluation.archive.errors import StillRunning
+from evaluation.archive.papers import presidium_report
+from evaluation.archive.unfinished import unfinished
+from evaluation.plan.actions import add_step
+from evaluation.single.forms import _usual_title
+from tests.evaluation.ballots.counted import add_vote, page_text, record
+from tests.evaluation.single.typed import day, hold, pack, paper
+from tests.golden.reading_back import lines_of
+
+
+def tied_projects(clerk):
+    typed = {"subjects": "matter", "ballot_kind": "choose", "seats": 2, "evaluators": "committee"}
+    meeting = hold(clerk, title=_usual_title(), reporting="修路\n养老\n托育", day=day(0), **typed)
+    assert "表决票" in pack(clerk, meeting).splitlines()
+    record(clerk, meeting, 30, (25,), (15,), (15,))
+    return meeting
+
+
+def test_the_papers_of_a_choice_say_what_happened(clerk):
+    meeting = tied_projects(clerk)
+    assert meeting.title.endswith("年票决会")
+    minutes = paper(clerk, meeting, "meeting_record")
+    assert "列入会议议程的测评事项：修路、养老、托育。" in minutes
+    assert "汇报。" not in minutes + "".join(lines_of(render(presidium_report(meeting.plan))))
+    record(clerk, add_vote(clerk, meeting, run_off="yes"), 30, (13,), (17,))
+    sheet = clerk.get(reverse("paper", args=[meeting.plan.code, f"result_sheet-{meeting.code}"]))
+    words = "\n".join(lines_of(sheet.content))
+    assert all(part in words for part in ("票决结果报告单", "修路", "再次投票得票", "17", "13"))
+    assert all(part in page_text(clerk, "result_picture", meeting.code) for part in ("票决结果", ">17<"))
+    assert unfinished(meeting.plan).running == []
+
+
+def test_sealing_warns_of_an_open_tie(clerk, people):
+    plan = tied_projects(clerk).plan
+    add_step(plan=plan, name="archive", by=people.insider)
+    with pytest.raises(StillRunning, match=r"并列待定.*养老、托育"):
+        seal_bundle(plan=plan, by=people.insider)
+    assert seal_bundle(plan=plan, by=people.insider, cut_off=True).sha256
+
+
+def test_units_are_not_counted_as_people():
+    assert reword("口头述职%(oral)s名，书面述职%(written)s名。", "department").count("s个") == 2

@@ -16,11 +16,11 @@ from django.contrib.auth.models import Permission
 from django.contrib.contenttypes.models import ContentType
 from django.core.management.color import no_style
 from django.db import connections
-from django.db.migrations.executor import MigrationExecutor
 from django.db.models import Field, FileField, Model
 
 from evaluation.account.models import Session
 from evaluation.core.models import Job, LastRun
+from evaluation.core.schema import lacks_migrations as lacks_migrations  # noqa: PLC0414 - offered here
 
 AT_ONCE = 500  # rows in one statement
 # Filled before any congress or account exists: by migrations, the sweep and visitors. The source's rows replace them.
@@ -79,12 +79,6 @@ def _plain(value: Any) -> Any:
     if isinstance(value, date | time | timedelta | Decimal):
         return str(value)
     return value if isinstance(value, str | int | float | list | dict | None) else str(value)
-
-
-def lacks_migrations(alias: str) -> bool:
-    """Whether migrations of this version are missing in this database."""
-    executor = MigrationExecutor(connections[alias])
-    return bool(executor.migration_plan(executor.loader.graph.leaf_nodes()))
 
 
 def occupied_tables(alias: str) -> list[str]:

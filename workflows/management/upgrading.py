@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from typing import Any
 
 from django.db import DEFAULT_DB_ALIAS, connection, transaction
-from django.db.migrations.executor import MigrationExecutor
 from viewflow.workflow.models import Process
 
 from evaluation.core import todos
+from evaluation.core.schema import lacks_migrations
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import PlanState
 from evaluation.plan.steps import write_steps
@@ -19,8 +19,7 @@ def refresh_todos(*, using: str, plan: Sequence[object] = (), **_signal: Any) ->
     """post_migrate handler. The rules read today's models, so it waits until every migration is applied."""
     if using != DEFAULT_DB_ALIAS or not (plan or _without_process()):
         return
-    executor = MigrationExecutor(connection)
-    if executor.migration_plan(executor.loader.graph.leaf_nodes()):
+    if lacks_migrations(using):
         return
     for year in Plan.objects.all():
         with transaction.atomic():

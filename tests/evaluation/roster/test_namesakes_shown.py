@@ -47,4 +47,4 @@ def test_an_opinion_about_a_mere_name_reaches_no_namesake(people: People, assess
     row = OpinionRow(row=2, deputy="唐小溪", channel="visit", heard_on=None, text="路灯坏了")
     with pytest.raises(RowErrors) as refused:
         import_opinions(plan=assessment.plan, rows=[row], by=people.insider)
-    assert "张伟（石桥村）" in str(refused.value.errors)
+    assert SHOWN in str(refused.value.errors)

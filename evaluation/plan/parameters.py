@@ -155,7 +155,7 @@ class Rules:
         Kind.VOTER_GROUPS,
         Section.GRADES,
         _("Several halls, or weighted groups of voters"),
-        _("One a line, the main meeting first. For groups add the weight, such as 人大代表 70."),
+        _("One a line, the main meeting first. For groups add the weight, such as “人大代表 70”."),
         default=[],
         frozen=True,
         edited=False,

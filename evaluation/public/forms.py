@@ -33,7 +33,7 @@ class ArticleForm(forms.Form):
     )  # fmt: skip
     text = forms.CharField(
         label=_("Text"), widget=forms.Textarea(attrs={"rows": 12}), max_length=50_000,
-        help_text=_("Write [图1] or [图1 caption] where the first photo belongs. Otherwise photos follow the text."),
+        help_text=_("Write “[图1]” or “[图1 caption]” where the first photo goes. Otherwise photos follow the text."),
     )  # fmt: skip
     photos = PhotosField(most=9)
     removed = forms.TypedMultipleChoiceField(

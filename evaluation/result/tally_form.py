@@ -128,7 +128,7 @@ class TallyForm(forms.Form):
             self.fields["score_table"] = UploadField(
                 label=_("Or upload the score sheets as a spreadsheet"),
                 help_text=_(
-                    "A row for each ballot and name: 票号, 对象, then the criteria. Leave the cells below empty."
+                    "A row for each ballot and name: “票号”, “对象”, then the criteria. Leave the cells below empty."
                 ),
                 required=False,
             )

@@ -1,15 +1,12 @@
 """A template that another word processor has opened and saved still works: every one, through LibreOffice."""
 
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from documents.facts import PAPERS
-from documents.papers import render
 from documents.samples import SCHEMES, sample
-from documents.templates import compile_template, default_file, find_errors
-from documents.vocabulary import DEPUTY
+from documents.templates import compile_template, default_file, default_template, find_errors
 from tests.golden.reading_back import lines_of
 from tests.office import save_as
 from tests.once import once
@@ -33,5 +30,5 @@ def test_no_fault_and_the_same_text(kind: str, saved: Path) -> None:
     assert find_errors(kind, data) == []
     template = compile_template(kind, data)
     for scheme in SCHEMES:
-        paper = replace(sample(kind, scheme), subjects=DEPUTY)  # whom the files that an office edits speak of
-        assert lines_of(template.fill(paper)) == lines_of(render(paper))
+        paper = sample(kind, scheme)
+        assert lines_of(template.fill(paper)) == lines_of(default_template(kind).fill(paper))

@@ -137,7 +137,7 @@ def test_void_ballots_in_the_title_belong_to_the_base(count):
         ([["姓名", "不满意", "满意"], ["柳承安", 1, 9]], "", "row 1 不满意: .*best grade must come first"),
         ([["姓名", "满意", "满意"], ["柳承安", 1, 9]], "", "one column"),
         ([["姓名", "电话"], ["柳承安", 139]], "", "No table of totals"),
-        ([THREE], "", "row 1"),
+        ([THREE], "", "Nothing is filled in below the header row"),
         (b"%PDF-1.7", "", "Nothing was saved"),
     ],
 )

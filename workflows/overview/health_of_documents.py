@@ -15,9 +15,9 @@ def document_signs() -> Iterator[HealthCheck]:
     installed = chinese_fonts()
     missing = {"fonts": join_words(missing_official_fonts(installed))}
     if not installed:
-        words = _("No Chinese font is installed, so no PDFs are made. Missing: %(fonts)s.") % missing
+        words = _("No Chinese font is installed, so no PDFs are made. Missing: “%(fonts)s”.") % missing
     elif missing["fonts"]:
-        words = _("PDFs use similar fonts in place of these, which are not installed: %(fonts)s.") % missing
+        words = _("PDFs use similar fonts in place of these, which are not installed: “%(fonts)s”.") % missing
     else:
         words = _("All fonts for official documents are installed.")
     yield HealthCheck("fonts", bool(installed), words, _("Install these fonts for all users, or fonts-noto-cjk."))

@@ -100,7 +100,7 @@ class BallotFields(forms.Form):
     ballot_kind = forms.ChoiceField(
         label=_("Kind of ballot"), choices=list(KIND_NAMES.items()), widget=forms.RadioSelect, required=False
     )
-    criteria = _text(_("Criteria"), _("One a line. For scores add the maximum, such as 依法履职 25."))
+    criteria = _text(_("Criteria"), _("One a line. For scores add the maximum, such as “依法履职 25”."))
     overall = forms.BooleanField(label=_("Voters also give an overall grade"), required=False)
     averaged = forms.BooleanField(label=_("Average the criteria instead of adding them"), required=False)
     trim = _count(_("Highest and lowest scores to drop"), _("5 drops the five highest and the five lowest."))

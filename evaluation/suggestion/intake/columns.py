@@ -52,7 +52,7 @@ def _complete(reader: ListReader) -> None:
     """Add the co-signers to the raisers, and say what the list leaves open."""
     findings, word = reader.findings, reader.header.word
     if word("name") == SERIAL:
-        reason = _("The list has no column 编号, so its serial numbers are taken as the suggestions' numbers.")
+        reason = _("The list has no column “编号”, so its serial numbers are taken as the suggestions' numbers.")
         findings.warn("refused", reader.header.row, "序号", reason=reason)
     for record in reader.records:
         cells, raisers = reader.line_of(record).cells, record.values["raisers"]

@@ -25,8 +25,8 @@ edit_appraisal_rules GET    200     404    404    404    404   404     404    40
 edit_appraisal_rules POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 ask_to_check_appraisal GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 ask_to_check_appraisal POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
-end_appraisal_check    GET    302     404    404    404    404   404     404    404    404   | 404    404   404    | in
-end_appraisal_check    POST   302     404    404    404    404   404     404    404    404   | 404    404   404    | in
+end_appraisal_check    GET    set     404    404    404    404   404     404    404    404   | 404    404   404    | in
+end_appraisal_check    POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 confirm_appraisal   GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 reopen_appraisal    GET    409     404    404    404    404   404     404    404    404   | 404    404   404    | in
 reopen_appraisal    POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in

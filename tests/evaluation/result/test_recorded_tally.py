@@ -286,5 +286,7 @@ def test_a_resignation_entered_first_does_not_keep_an_earlier_meeting_from_being
 def test_deputies_are_told_between_the_meeting_and_today(people, held, told, wrong):
     today = timezone.localdate()
     notified_on = None if told is None else today + timedelta(told)
-    days = SimpleNamespace(held_on=today + timedelta(held), notified_on=notified_on, announced_at_meeting=False)
+    days = SimpleNamespace(
+        held_on=today + timedelta(held), notified_on=notified_on, announced_at_meeting=False, deputies=()
+    )
     assert [mistake.field for mistake in _in_days(days, make_plan(people.town, year=2025))] == wrong

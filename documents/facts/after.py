@@ -1,6 +1,6 @@
 """Facts of the papers after the vote: 反馈意见书, 异议答复书, 整改通知, 整改方案, 整改情况报告, 整改台账."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated
 
@@ -22,6 +22,9 @@ class FeedbackLetter(OfDeputy):
     withheld: Annotated[int, P("未转告条数", "comments withheld because they concern other people")] = 0
     plan_due: Annotated[date | None, P("整改方案期限", "when the rectification plan is due; may be empty")] = None
     objection_due: Annotated[date | None, P("异议期限", "objection deadline; may be empty")] = None
+    objection_days: Annotated[int, P("异议天数", "days allowed to object to a result; 0 = no deadline")] = 0
+    objection_from: date | None = None  # the day from which `objection_due` is counted
+    measures_due: date | None = None  # `plan_due`, also where it had passed on `made_on`
     written: Annotated[bool, P("书面述职", "the deputy reported in writing")] = False
     silent: Annotated[bool, P("未述职", "the deputy was rated without having reported")] = False
     way: Way = ""
@@ -32,6 +35,16 @@ class FeedbackLetter(OfDeputy):
     @property
     def heard(self) -> Annotated[bool, P("有意见", "there are comments to pass on to the deputy")]:
         return bool(self.comments or self.problems or self.remarks)
+
+    def as_signed_on(self, day: date) -> "FeedbackLetter":
+        """With the deadlines of that day. A last day to object that was set later gives way to its rule."""
+        is_early = self.objection_from is not None and day < self.objection_from
+        is_ahead = self.measures_due is not None and day <= self.measures_due
+        return replace(
+            self,
+            objection_due=None if is_early else self.objection_due,
+            plan_due=self.measures_due if is_ahead else self.plan_due,
+        )
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

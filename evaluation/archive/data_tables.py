@@ -1,15 +1,19 @@
 """The CSV files of a bundle."""
 
+from collections import Counter
 from collections.abc import Iterator
 
+from django.db.models import Q
 from django.utils.translation import override
 
 from documents.bundle import table
+from documents.templates.nodes import chinese_number
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.meeting.papers import standing_votes
 from evaluation.meeting.recorded import WAYS, tally_of
 from evaluation.meeting.states import MeetingState, Presence
 from evaluation.plan.models import Plan
+from evaluation.plan.states import PlanState
 from evaluation.rectification.models import Item
 from evaluation.rectification.papers import STATE_WORDS
 from evaluation.rectification.states import ItemState
@@ -24,7 +28,9 @@ PRESENCE_WORDS = {
 
 
 def attendance_table(plan: Plan) -> Iterator[bytes]:
-    held = Meeting.objects.filter(plan=plan).filter(state__in=(MeetingState.UNDER_WAY, MeetingState.CLOSED))
+    further = Plan.objects.filter(assessments__repeats__plan=plan).exclude(state=PlanState.CANCELLED)
+    meetings = Meeting.objects.filter(Q(plan=plan) | Q(plan__in=further))
+    held = meetings.filter(state__in=(MeetingState.UNDER_WAY, MeetingState.CLOSED))
     people = Attendee.objects.filter(meeting__in=held).select_related("meeting__plan")
     with override("zh-hans"):
         rows = [
@@ -48,19 +54,24 @@ def attendance_table(plan: Plan) -> Iterator[bytes]:
 
 
 def results_table(plan: Plan) -> Iterator[bytes]:
-    results = list(
-        Result.objects.filter(assessment__plan=plan)
-        .select_related("assessment__mandate__deputy", "tally")
-        .prefetch_related("grades")
-        .order_by("assessment__order", "pk")
-    )
+    """The further ratings of a review follow its own, and say beside the name which they are."""
+    every = Result.objects.select_related("assessment__mandate__deputy", "tally").prefetch_related("grades")
+    results = list(every.filter(assessment__plan=plan).order_by("assessment__order", "pk"))
+    names = [result.assessment.subject.name for result in results]
+    further = every.filter(assessment__repeats__plan=plan).exclude(assessment__plan__state=PlanState.CANCELLED)
+    repeated = Counter[int | None]()
+    for result in further.order_by("assessment"):
+        about = result.assessment
+        repeated[about.repeats_id] += 1
+        results.append(result)
+        names.append(f"{about.subject.name}（第{chinese_number(repeated[about.repeats_id] + 1)}次测评）")
     grades = [grade.grade for grade in results[0].grades.all()] if results else []
     ballots = ("应到人数", "实到人数", "发出票数", "收回票数", "有效票数", "无效票数")
     headings = ("姓名", *grades, "弃权", "无效", *ballots, "等次", "票册摘要")
     headings += ("测评情况",) if results and results[0].standing_json else ()
     rows = (
         (
-            result.assessment.subject.name,
+            name,
             *(grade.count for grade in result.grades.all()),
             result.abstained,
             result.invalid_rows,
@@ -74,7 +85,7 @@ def results_table(plan: Plan) -> Iterator[bytes]:
             WAYS[result.tally.times_typed] if result.tally else result.book_digest,
             *([standing_votes(result.standing)] if result.standing else []),
         )
-        for result in results
+        for name, result in zip(names, results, strict=True)
     )
     return table(headings, rows)
 

@@ -60,6 +60,7 @@ from evaluation.result.queries import (
     notified_on,
     problems_raised,
     results_of,
+    time_to_object_from,
 )
 from evaluation.result.states import ResultState
 from evaluation.result.transitions import ANSWER
@@ -264,6 +265,7 @@ def feedback_letter(result: Result) -> FeedbackLetter:
     # a letter is not older than the figures that it gives
     entered = result.notified_entered_at if result.tally else None
     made_on, plan_due = day_of(entered) or notified, measures_due(assessment.plan, notified)
+    objection_due = None if _objected_before(result, made_on) else last_day_to_object(result)
     return FeedbackLetter(
         round=round_of(assessment.plan, [assessment]),
         made_on=made_on,
@@ -283,7 +285,10 @@ def feedback_letter(result: Result) -> FeedbackLetter:
         remarks=tuple(written.filter(state=RemarkState.PASSED_ON).values_list("text", flat=True)),
         withheld=written.exclude(state=RemarkState.PASSED_ON).count(),
         plan_due=None if plan_due and made_on and plan_due < made_on else plan_due,
-        objection_due=None if _objected_before(result, made_on) else last_day_to_object(result),
+        measures_due=plan_due,
+        objection_due=objection_due,
+        objection_days=Rules.of(assessment.plan.parameters).objection_days if objection_due else 0,
+        objection_from=time_to_object_from(result),
     )
 
 

@@ -1,4 +1,4 @@
-"""What usually comes before a further rating, and is not on record. The office may have done it on paper."""
+"""What usually comes before a step of a review, and is not on record. The office may have done it on paper."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -6,6 +6,7 @@ from datetime import date
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
+from evaluation.archive.finals import current_finals
 from evaluation.core.wording import join_words
 from evaluation.plan.models import Assessment
 from evaluation.plan.queries import schedule_of
@@ -28,6 +29,19 @@ def doubts_about_rating_again(subjects: Sequence[Assessment], day: date) -> Iter
     if planned and day < planned[0]:
         days = {"day": date_format(day), "first": date_format(planned[0])}
         yield _("The further rating is on %(day)s, although the plan has it from %(first)s.") % days
+
+
+def doubts_about_delivery(subjects: Sequence[Assessment]) -> Iterator[str]:
+    """`subjects`: of one review, at least one."""
+    plan = subjects[0].plan
+    issued = plan.letters.filter(number__isnull=False, withdrawn_because="").values_list("key", flat=True)
+    kept = {*issued, *current_finals(plan)}
+    if names := _without(subjects, {about.pk for about in subjects if f"feedback_letter-{about.code}" in kept}):
+        words = _(
+            "No numbered letter or final version is on record for %s, so the archive would get a draft without a "
+            "number. Record the delivery all the same."
+        )
+        yield words % names
 
 
 def _without(subjects: Sequence[Assessment], done: set[int]) -> str:

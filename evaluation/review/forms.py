@@ -1,3 +1,4 @@
+from collections.abc import Sequence
 from datetime import date, datetime, time
 from typing import Any
 
@@ -15,7 +16,7 @@ from evaluation.plan.models import Assessment
 from evaluation.plan.schemes import review_presets
 from evaluation.plan.states import Stage
 from evaluation.review.actions import LONGEST_PEOPLE, LONGEST_TEXT, LONGEST_TITLE
-from evaluation.review.doubts import doubts_about_rating_again
+from evaluation.review.doubts import doubts_about_delivery, doubts_about_rating_again
 from evaluation.review.states import WITH_TEXT, Step
 from evaluation.roster.forms.office import DATE
 
@@ -64,15 +65,24 @@ class StartForm(forms.Form):
 
 
 class StepForm(forms.Form):
-    """`others`: the subjects for which the same step is still asked."""
+    """`others`: how many wait for the same step. `delivered`: whose letters a sent form is about, its own first."""
 
     day = forms.DateField(label=_("Date"), widget=DATE, validators=[_plausible])
     people = forms.CharField(label=_("Who investigated"), required=False, max_length=LONGEST_PEOPLE)
     text = LongTextField(label=_("Reason"), longest=LONGEST_TEXT, widget=forms.Textarea(attrs={"rows": 3}))
     for_all = forms.BooleanField(required=False)
 
-    def __init__(self, data: Any = None, *, step: Step, others: int = 0, initial: Any = None) -> None:
+    def __init__(
+        self,
+        data: Any = None,
+        *,
+        step: Step,
+        others: int = 0,
+        initial: Any = None,
+        delivered: Sequence[Assessment] = (),
+    ) -> None:
         super().__init__(data, prefix=step.value, initial=initial)
+        self.delivered = delivered
         self.fields["for_all"].label = gettext("Record the same for the others that wait (%d)") % others
         if step == Step.INVESTIGATION:
             self.fields["text"].label = _("Text of the report")
@@ -84,6 +94,12 @@ class StepForm(forms.Form):
             "for_all": step not in WITH_TEXT and others,
         }
         self.fields = {name: field for name, field in self.fields.items() if has.get(name, True)}
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if self.delivered and not self.errors:
+            question(self, doubts_about_delivery(self.delivered if data.get("for_all") else self.delivered[:1]))
+        return data
 
 
 class AgainForm(forms.Form):

@@ -122,7 +122,8 @@ def record_review_step(request: MemberRequest, code: str) -> HttpResponse:
         return redirect("review_subject", code)
     step = Step(request.POST["step"])
     others = _others(page, step)
-    form = StepForm(request.POST, step=step, others=len(others))
+    delivered = [page.assessment, *others] if step == Step.LETTER else []
+    form = StepForm(request.POST, step=step, others=len(others), delivered=delivered)
 
     def record(*, by: Membership, day: date, for_all: bool = False, **words: Any) -> None:
         subjects = [page.assessment, *(others if for_all else ())]

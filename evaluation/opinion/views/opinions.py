@@ -16,6 +16,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms import posted
 from documents.speaking import speak_of
+from documents.vocabulary import DEPUTY
 from evaluation.core.forms import ReasonForm
 from evaluation.core.recording_forms import OWNER, offer_recording
 from evaluation.core.tables import looked_for, render_list
@@ -80,6 +81,8 @@ def add_opinion(request: MemberRequest) -> HttpResponse:
     def next_one(last: Opinion) -> HttpResponse:
         same = {"channel": last.channel, "heard_on": last.heard_on, "place": last.place}
         same |= {OWNER: request.POST[OWNER]} if OWNER in request.POST else {}
+        plan = last.assessment.plan
+        same |= {} if plan.subjects == DEPUTY else {"plan": plan.code}  # the page keeps the words for its subjects
         return redirect(reverse("add_opinion", query={"assessment": last.assessment_id, **same}))
 
     return answer(

@@ -10,7 +10,7 @@ from evaluation.plan.steps import has_step
 from evaluation.result.follow_up.queries import talks_visible_to
 from evaluation.result.follow_up.transitions import PUBLISH, RECORD_TALK
 from evaluation.result.models import Result
-from evaluation.result.poor import is_poor_result
+from evaluation.result.poor import is_poor_result, passed_again
 from evaluation.roster.models import Membership
 
 
@@ -27,6 +27,9 @@ def follow_up_of(result: Result, rules: Rules, by: Membership) -> FollowUp:
     return FollowUp(
         rectifies=reads and has_step(result.assessment.plan, Stage.RECTIFICATION),
         talks=reads and (allowed(by, RECORD_TALK, result) or talks_visible_to(by).filter(result=result).exists()),
-        reports_again=reads and "report_again" in rules.after_poor and is_poor_result(result, rules),
+        reports_again=reads
+        and "report_again" in rules.after_poor
+        and is_poor_result(result, rules)
+        and not passed_again([result.assessment.repeats or result.assessment]),
         publishes=result.publication_id is not None and allowed(by, PUBLISH, result.assessment.plan),
     )

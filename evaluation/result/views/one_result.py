@@ -49,6 +49,11 @@ def _forms(request: MemberRequest, page: ResultPage, bound: str = "") -> dict[st
         return {"data": request.POST if name == bound else None, "initial": stored | typed}
 
     feedback = FeedbackForm(**data("feedback_form", text=page.result.feedback_text))
+    if page.result.assessment.plan.is_review:
+        feedback.fields["text"].help_text = _(
+            "This text stands under “二、评议意见” in the letter, so number its headings “（一）”, “（二）”. "
+            "The problems that were collected follow it word for word, unless you have collated them."
+        )
     if page.may_feed_back:
         offer_recording(feedback, request, FEED_BACK, page.result, day=_("Feedback given on"))
         feedback.fields["text"].required = DAY not in feedback.fields

@@ -1,0 +1,102 @@
+"""A review that is entered long after it happened says what was true at the time."""
+
+import csv
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+
+from documents.papers import render
+from evaluation.archive.actions import issue_letter
+from evaluation.archive.data_tables import attendance_table, results_table
+from evaluation.archive.letters import framed
+from evaluation.archive.models import Letter
+from evaluation.plan.days import chinese_day
+from evaluation.result.papers import feedback_letter
+from evaluation.result.queries import last_day_to_object, measures_due
+from evaluation.result.tally_actions import record_tally
+from evaluation.review.models import RecordedStep
+from tests.evaluation.ballots.counted import page_text
+from tests.evaluation.result.sheets import days_ago
+from tests.evaluation.review.reviews import UNITS, announced, rate, running_review
+from tests.evaluation.review.test_reviews import again, failed_review
+from tests.evaluation.review.words import about_deputies, main_of
+from tests.evaluation.single.typed import paper
+from tests.golden.reading_back import lines_of
+
+
+def test_a_letter_gives_the_deadlines_of_the_day_on_which_it_was_signed(insider):
+    plan = running_review(insider, names=UNITS[:1], days=90)
+    rate(plan, insider, best=16, days=90)
+    result = plan.assessments.get().result
+    facts, due = feedback_letter(result), measures_due(plan, days_ago(90))
+
+    def signed(day):
+        return "".join(lines_of(render(framed(plan.congress, facts, Letter(signed_on=day)))))
+
+    last_day, rule = f"可以于{chinese_day(last_day_to_object(result))}前", "得知结果之日起5日内"
+    letters = [signed(days_ago(days)) for days in (1, 0, -1)]
+    assert [(last_day in words, rule in words) for words in letters] == [(False, True), (True, False), (True, False)]
+    asks = f"制定整改方案，于{chinese_day(due)}前"
+    assert [asks in signed(due + timedelta(days=by)) for by in (-1, 0, 1)] == [True, True, False]
+
+
+def test_further_ratings_reach_the_tables_the_summary_and_the_earlier_results(insider, signed_in):
+    plan, about = failed_review(insider)
+    client, codes, must = signed_in(insider), [about.code], "须再次接受测评"
+    for days, best in ((8, 15), (0, 17)):
+        assert must in page_text(client, "result", about.code)
+        meeting = again(plan, insider, days)
+        record_tally(meeting=meeting, sheet=announced(meeting.plan.assessments.all(), best, days), by=insider)
+        codes.append(meeting.plan.assessments.get().code)
+    assert [code for code in codes if must in page_text(client, "result", code)] == []
+
+    rows = list(csv.reader(b"".join(results_table(plan)).decode().splitlines()))[1:]
+    assert [row[:2] for row in rows] == [
+        ["镇水利站", "16"], ["镇水利站（第二次测评）", "15"], ["镇水利站（第三次测评）", "17"],
+    ]  # fmt: skip
+    meeting.refresh_from_db()
+    assert f"\n{meeting.title}," in b"".join(attendance_table(plan)).decode()
+    first, last = (paper(client, held, "meeting_summary") for held in (plan.meetings.get(), meeting))
+    assert ("整改情况报告" in first, "整改情况报告" in last, "的工作报告" in last) == (False, True, False)
+
+
+@pytest.mark.parametrize("for_all", [False, True])
+def test_the_delivery_of_a_letter_that_was_never_issued_is_questioned(insider, signed_in, for_all):
+    plan = running_review(insider, days=9)
+    rate(plan, insider, best=16, days=9)
+    about, other = plan.assessments.all()
+    sheet = {"signed_by": "尚书远", "signed_on": days_ago(8), "printed_on": days_ago(8)}
+    key = f"feedback_letter-{about.code}"
+    issue_letter(
+        congress=plan.congress,
+        plan=plan,
+        key=key,
+        code="青人发",
+        year=days_ago(8).year,
+        number=1,
+        sheet=sheet,
+        by=insider,
+    )
+    client, address = signed_in(insider), reverse("record_review_step", args=[about.code])
+    typed = {"step": "letter", "letter-day": days_ago(7)} | ({"letter-for_all": "on"} if for_all else {})
+    page = client.post(address, typed)
+    if for_all:
+        [(tick, asks)] = page.context["forms"]["letter"].fields["confirmed"].choices
+        assert (about.name in asks, other.name in asks, asks in page.text) == (False, True, True)
+        assert not RecordedStep.objects.exists()
+        client.post(address, typed | {"letter-confirmed": tick})
+    assert RecordedStep.objects.count() == 1 + for_all
+
+
+def test_the_field_for_the_letter_says_what_stands_around_its_text(insider, signed_in):
+    _plan, about = failed_review(insider)
+    assert "小标题请用“（一）”" in page_text(signed_in(insider), "result", about.code)
+
+
+def test_the_form_for_the_next_opinion_still_speaks_of_units(insider, signed_in):
+    about = running_review(insider).assessments.first()
+    typed = {"assessment": about.pk, "channel": "visit", "heard_on": days_ago(0), "text": "河道采砂没人管。"}
+    page = signed_in(insider).post(reverse("add_opinion"), typed, follow=True)
+    assert page.redirect_chain
+    assert about_deputies(main_of(page.text)) == []

@@ -17,9 +17,13 @@ from evaluation.archive.models import UpwardReport
 from evaluation.cases.models import Step
 from evaluation.core.doubts import question
 from evaluation.core.errors import DayInFuture
+from evaluation.core.wording import join_words
 from evaluation.plan.days import day_of
 from evaluation.plan.models import Plan
+from evaluation.plan.queries import taking_part
+from evaluation.plan.subjects import subject_name
 from evaluation.rectification.transitions import SETTLING
+from evaluation.report.states import ReportState
 from evaluation.result.models import Objection, Result, Talk
 
 
@@ -71,3 +75,7 @@ class UpwardEntryForm(UpwardForm):
                 yield words % {"day": date_format(day), "event": event, "last": date_format(last)}
         if self.sent is None and may_be_another_paper(self.plan):
             yield _("The uploaded final version is the report, although it looks like another document.")
+        if self.sent is None and self.plan.is_review:
+            waiting = taking_part(self.plan).filter(report__state=ReportState.SUBMITTED)
+            if names := join_words(waiting.values_list(subject_name(), flat=True)):
+                yield _("The report of %s was handed in but not accepted, and is not counted as accepted.") % names

@@ -9,6 +9,8 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from evaluation.archive.letters import letter_of
+from evaluation.archive.models import Letter
 from evaluation.core.models import Todo
 from evaluation.core.todos import title_of, todos_in
 from evaluation.core.transitions import allowed
@@ -157,6 +159,12 @@ class SubjectPage(ReviewPage):
         """The summary without its sources: for whoever collects, and for the unit once it was passed on."""
         is_passed_on = Step.OPINIONS in self.recorded and self.subject.is_reader(self.reader)
         return summary(self.assessment) if self.collects or is_passed_on else []
+
+    @cached_property
+    def issued(self) -> Letter | None:
+        """The review's letter, once it has its number."""
+        letter = letter_of(self.plan.congress, self.plan, f"feedback_letter-{self.assessment.code}")
+        return letter if letter and letter.number else None
 
     @cached_property
     def has_report(self) -> bool:

@@ -11,7 +11,10 @@ from evaluation.archive.actions import issue_letter
 from evaluation.archive.data_tables import attendance_table, results_table
 from evaluation.archive.letters import framed
 from evaluation.archive.models import Letter
+from evaluation.archive.upward_form import UpwardEntryForm
+from evaluation.core.recording import recording
 from evaluation.plan.days import chinese_day
+from evaluation.report.actions import submit_report
 from evaluation.result.papers import feedback_letter
 from evaluation.result.queries import last_day_to_object, measures_due
 from evaluation.result.tally_actions import record_tally
@@ -79,6 +82,7 @@ def test_the_delivery_of_a_letter_that_was_never_issued_is_questioned(insider, s
         by=insider,
     )
     client, address = signed_in(insider), reverse("record_review_step", args=[about.code])
+    assert ["青人发〔" in page_text(client, "review_subject", each.code) for each in (about, other)] == [True, False]
     typed = {"step": "letter", "letter-day": days_ago(7)} | ({"letter-for_all": "on"} if for_all else {})
     page = client.post(address, typed)
     if for_all:
@@ -100,3 +104,16 @@ def test_the_form_for_the_next_opinion_still_speaks_of_units(insider, signed_in)
     page = signed_in(insider).post(reverse("add_opinion"), typed, follow=True)
     assert page.redirect_chain
     assert about_deputies(main_of(page.text)) == []
+
+
+def test_reporting_upward_asks_about_a_report_that_was_never_accepted(insider):
+    plan = running_review(insider)
+    about, other = plan.assessments.all()
+    typed = {"addressee": "县人大常委会", "reported_on": days_ago(0)}
+    assert UpwardEntryForm(typed, plan=plan, initial={}).is_valid()
+    submit_report(report=about.report, on_paper=True, by=recording(insider, on=days_ago(0)))
+    form = UpwardEntryForm(typed, plan=plan, initial={})
+    assert not form.is_valid()
+    [(tick, asks)] = form.fields["confirmed"].choices
+    assert (about.name in asks, other.name in asks) == (True, False)
+    assert UpwardEntryForm(typed | {"confirmed": [tick]}, plan=plan, initial={}).is_valid()

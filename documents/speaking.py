@@ -1,52 +1,41 @@
-"""Rewords translated messages for the subjects that a page or a paper is about (`documents.vocabulary`)."""
+"""Chooses the words for the subjects that a page or a paper is about (`documents.vocabulary`).
 
-from collections.abc import Callable, Iterator
+The words for each kind of subject are a variant of the language, which Django activates like any other.
+"""
+
+from collections.abc import Iterator
 from contextlib import contextmanager
-from contextvars import ContextVar
-from functools import cache
-from typing import Any
 
 from django.conf import settings
-from django.utils.translation import trans_real
+from django.utils import translation
 
-from documents.vocabulary import DEPUTY, reword
+from documents.vocabulary import PRIVATE_USE, variant_for
 
-_spoken_of: ContextVar[str | None] = ContextVar("spoken_of", default=None)
+
+def _language_and_variant() -> tuple[str, str]:
+    language, mark, kind = (translation.get_language() or settings.LANGUAGE_CODE).partition(PRIVATE_USE)
+    return language, mark + kind
+
+
+def plain_language() -> str:
+    """The reader's language as in `settings.LANGUAGES`, whichever subjects the page is about."""
+    return _language_and_variant()[0]
 
 
 @contextmanager
 def speaking_of(subjects: str) -> Iterator[None]:
-    """Inside, every translated message is reworded for these subjects."""
-    token = _spoken_of.set(DEPUTY)
-    try:
-        speak_of(subjects)
+    """Inside, messages are worded for these subjects."""
+    with translation.override(plain_language() + variant_for(subjects)):
         yield
-    finally:
-        _spoken_of.reset(token)
 
 
 def speak_of(subjects: str) -> None:
-    """From here to the end of the surrounding `speaking_of`, which every request has."""
-    if _spoken_of.get() is None:
-        return
-    if subjects != DEPUTY:
-        _reword_messages()
-    _spoken_of.set(str(subjects))
+    """For a view: messages are worded for these subjects until the request ends."""
+    translation.activate(plain_language() + variant_for(subjects))
 
 
-@cache
-def _reword_messages() -> None:
-    """Django has no hook between looking a message up and filling it in, so each language's look-ups are wrapped."""
-    for language, _name in settings.LANGUAGES:
-        catalogue: Any = trans_real.translation(language)
-        catalogue.gettext, catalogue.ngettext = _reworded(catalogue.gettext), _reworded(catalogue.ngettext)
-
-
-def _reworded(look_up: Callable[..., str]) -> Callable[..., str]:
-    def message(*args: object) -> str:
-        text, subjects = look_up(*args), _spoken_of.get() or DEPUTY
-        if subjects == DEPUTY:
-            return text
-        return reword(text.rpartition(trans_real.CONTEXT_SEPARATOR)[2], subjects)
-
-    return message
+@contextmanager
+def in_chinese() -> Iterator[None]:
+    """For papers and stored texts: Chinese whoever asks, in the words for the same subjects."""
+    with translation.override("zh-hans" + _language_and_variant()[1]):
+        yield

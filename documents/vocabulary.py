@@ -13,6 +13,7 @@ DEPUTY: Final = "deputy"
 PEOPLE: Final = (DEPUTY, "official")
 MIXED: Final = "mixed"  # for a list with the subjects of several plans
 NAME_OF_PAPER: Final = "names"  # in place of a kind of paper, for what papers are called
+PRIVATE_USE: Final = "-x-"  # in a language tag (RFC 5646), before subtags of up to eight letters
 _PLACEHOLDER = r"\{\{[^{}]*\}\}|%\(\w+\)[sd]|\{\w+\}"
 _SLOT = re.compile(r"<(\w+)>")
 
@@ -20,6 +21,16 @@ _SLOT = re.compile(r"<(\w+)>")
 @cache
 def _tables() -> dict[str, Any]:
     return tomllib.loads(files("documents.wording").joinpath("vocabulary.toml").read_text(encoding="utf-8"))
+
+
+def other_subjects() -> list[str]:
+    """The kinds that have words of their own."""
+    return list(_tables()["words"])
+
+
+def variant_for(subjects: str) -> str:
+    """What is added to a language's code for the messages about these subjects: `zh-hans-x-official`."""
+    return "" if subjects == DEPUTY else f"{PRIVATE_USE}{subjects:.8}"
 
 
 def word_for(slot: str, subjects: str) -> str:

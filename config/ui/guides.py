@@ -7,10 +7,10 @@ from functools import cache
 from django.urls import reverse
 from django.utils.functional import Promise
 from django.utils.safestring import SafeString, mark_safe
-from django.utils.translation import get_language
 from markdown import markdown
 
 from config.places import guides_folder
+from documents.speaking import plain_language
 from evaluation.core.site_map import Chapter, guide_by_path, guide_entries
 
 FOLDER = guides_folder()
@@ -40,7 +40,7 @@ def grouped_guides() -> list[tuple[Promise, list[Guide]]]:
 
 
 def read_guide(name: str) -> Guide | None:
-    return _read(f"{name}.md" if get_language() == "en" else f"{name}.zh-CN.md")
+    return _read(f"{name}.md" if plain_language() == "en" else f"{name}.zh-CN.md")
 
 
 @cache  # they come with the program

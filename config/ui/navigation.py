@@ -10,9 +10,9 @@ from django.urls import NoReverseMatch, reverse
 from django.utils.functional import Promise, cached_property
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
-from django.utils.translation import get_language, pgettext_lazy
+from django.utils.translation import pgettext_lazy
 
-from documents.speaking import speaking_of
+from documents.speaking import plain_language, speaking_of
 from documents.vocabulary import DEPUTY
 from evaluation.core.site_map import BESIDE_NAME, EVALUATION, MenuArea, menu_entries
 from evaluation.plan.queries import A_YEAR, stages_never_used
@@ -80,7 +80,7 @@ def menu_of(request: HttpRequest | None) -> Menu:
     unused = stages_never_used(membership.congress_id) if membership.role in SEE_STAGES else ()
     path = CODE.sub("/-/", request.path)  # the pages of all rows have one menu
     is_short = A_YEAR in unused and not Deputy.objects.filter(congress=membership.congress_id).exists()
-    return _menu(membership.role, frozenset(unused), path, get_language(), is_short=is_short)
+    return _menu(membership.role, frozenset(unused), path, plain_language(), is_short=is_short)
 
 
 def _for_meetings(*, is_short: bool) -> list[tuple[Promise, tuple[Line, ...]]]:

@@ -1,6 +1,7 @@
 """What building the package needs beyond pyproject.toml: its dependencies, and the compiled translations."""
 
 import runpy
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -24,5 +25,6 @@ class Dependencies(MetadataHookInterface):
 
 class Translations(BuildHookInterface[Any]):
     def initialize(self, _version: str, _build_data: dict[str, Any]) -> None:
+        sys.path.insert(0, self.root)  # for documents.vocabulary
         # by its path: importing `config` would need the product's dependencies
         runpy.run_path(str(Path(self.root) / "config" / "catalogues.py"))["compile_all"]()

@@ -3,12 +3,13 @@
 from collections.abc import Callable
 
 from django.db.models import Q
-from django.utils import timezone, translation
+from django.utils import timezone
 
 from documents import zipping
 from documents.bundle import safe_name
 from documents.facts import DutyFile, FileYearRow
 from documents.papers import render
+from documents.speaking import in_chinese
 from evaluation.appraisal.presenters.duty_file import DutyFile as Page
 from evaluation.appraisal.presenters.duty_file import FileYear, Summary
 from evaluation.roster.models import Membership
@@ -21,7 +22,7 @@ AS_THEY_ARE = 0  # zlib level: Word files are compressed already
 def duty_file(page: Page) -> DutyFile:
     """Build the 履职档案 from the data that this user sees on the page."""
     deputy, mandate, today = page.deputy, page.mandate, timezone.localdate()
-    with translation.override("zh-hans"):
+    with in_chinese():
         return DutyFile(
             round=facts_of_office(deputy.congress, today.year),
             made_on=today,

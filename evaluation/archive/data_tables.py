@@ -4,9 +4,9 @@ from collections import Counter
 from collections.abc import Iterator
 
 from django.db.models import Q
-from django.utils.translation import override
 
 from documents.bundle import table
+from documents.speaking import in_chinese
 from documents.templates.nodes import chinese_number
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.meeting.papers import standing_votes
@@ -32,7 +32,7 @@ def attendance_table(plan: Plan) -> Iterator[bytes]:
     meetings = Meeting.objects.filter(Q(plan=plan) | Q(plan__in=further))
     held = meetings.filter(state__in=(MeetingState.UNDER_WAY, MeetingState.CLOSED))
     people = Attendee.objects.filter(meeting__in=held).select_related("meeting__plan")
-    with override("zh-hans"):
+    with in_chinese():
         rows = [
             (
                 person.meeting.title,

@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING, Any
 
 from django.db.models import QuerySet
 from django.utils import timezone
-from django.utils.translation import override
 
 from documents.facts import PresidiumReport, ResultBulletin
 from documents.facts.upward import DeferredRow, ObjectionRow, OpenRow, ReplacedRow
+from documents.speaking import in_chinese
 from evaluation.archive.models import Bundle, UpwardReport
 from evaluation.archive.queries import without_result
 from evaluation.archive.year_results import year_results
@@ -70,7 +70,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     questions = Remark.objects.filter(
         agenda_item__assessment__plan=plan, agenda_item__meeting__practice_of=None, kind=RemarkKind.QUESTION
     )
-    with override("zh-hans"):
+    with in_chinese():
         on_paper = "、".join(str(Stage(stage).label) for stage in stages_on_paper(plan) if stage != Stage.MEETING)
     return PresidiumReport(
         **year_results(plan, results),
@@ -156,7 +156,7 @@ def _missing(plan: Plan) -> dict[str, Any]:
 def _opinions(plan: Plan) -> dict[str, Any]:
     kept = Opinion.objects.filter(assessment__plan=plan, state=OpinionState.KEPT)
     used = set(kept.order_by().values_list("channel", flat=True).distinct())
-    with override("zh-hans"):
+    with in_chinese():
         channels = [CHANNEL_WORDS.get(channel) or str(channel.label) for channel in Channel if channel in used]
     return {"opinions": kept.count(), "channels_used": "、".join(channels)}
 

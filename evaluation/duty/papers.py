@@ -2,9 +2,10 @@
 
 from datetime import date
 
-from django.utils import timezone, translation
+from django.utils import timezone
 
 from documents.facts import ActivityRow, WorkPlan
+from documents.speaking import in_chinese
 from evaluation.duty.models import Activity
 from evaluation.duty.models import WorkPlan as Published
 from evaluation.duty.queries import planned_in
@@ -17,7 +18,7 @@ def work_plan(congress: Congress, year: int) -> WorkPlan:
     """Build the 年度代表工作计划 from the current activities, excluding cancelled ones."""
     published = Published.objects.filter(congress=congress, year=year).first()
     activities = planned_in(congress, year).exclude(state=ActivityState.CANCELLED)
-    with translation.override("zh-hans"):
+    with in_chinese():
         return WorkPlan(
             round=facts_of_office(congress, year),
             made_on=timezone.localdate(published.published_at) if published else None,

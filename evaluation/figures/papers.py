@@ -1,15 +1,16 @@
 """年度代表工作统计表, an annex to the annual report. Documents are always in Chinese, whatever the user's language."""
 
-from django.utils import timezone, translation
+from django.utils import timezone
 
 from documents.facts import AnnualFigures, FigureRow
+from documents.speaking import in_chinese
 from evaluation.figures.statistics import all_parts
 from evaluation.roster.models import Congress
 from evaluation.roster.office import facts_of_office
 
 
 def annual_figures(congress: Congress, year: int) -> AnnualFigures:
-    with translation.override("zh-hans"):
+    with in_chinese():
         return AnnualFigures(
             round=facts_of_office(congress, year),
             made_on=timezone.localdate(),

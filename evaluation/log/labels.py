@@ -4,7 +4,7 @@ import csv
 from functools import cache
 from pathlib import Path
 
-from django.utils.translation import get_language
+from documents.speaking import plain_language
 
 
 @cache
@@ -15,7 +15,7 @@ def chinese() -> dict[str, str]:
 
 def words_of(action: str) -> str:
     english = action.partition(".")[2].replace("_", " ").capitalize()
-    return english if get_language() == "en" else chinese().get(action, action)
+    return english if plain_language() == "en" else chinese().get(action, action)
 
 
 def actions_called(typed: str) -> list[str]:

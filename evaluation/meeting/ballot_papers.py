@@ -3,9 +3,8 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from django.utils.translation import override
-
 from documents.facts.grid import Grid, GridRow
+from documents.speaking import in_chinese
 from evaluation.meeting.standing_words import Named, StandingsTable, counts_table, results_table
 from evaluation.plan.parameters import Rules
 
@@ -66,10 +65,10 @@ def _filled(table: StandingsTable, *, by_criteria: bool = False) -> Grid:
 
 
 def results_grid(named: Named, *, in_order: bool = False) -> Grid:
-    with override("zh-hans"):
+    with in_chinese():
         return _filled(results_table(named, in_order=in_order))
 
 
 def counts_grid(named: Named) -> Grid:
-    with override("zh-hans"):
+    with in_chinese():
         return _filled(counts_table(named), by_criteria=any(each.kind == "criteria" for _name, each in named))

@@ -5,8 +5,8 @@ from django.db import models
 from django.db.models import Exists, OuterRef, Q
 from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import override
 
+from documents.speaking import in_chinese
 from evaluation.core.codes import CodeField
 from evaluation.meeting.states import (
     Capacity,
@@ -195,7 +195,7 @@ class Attendee(models.Model):
         """The name as the roster has it, or as it was typed, and what tells the person from a namesake."""
         line = self.member or self.voter or self.deputy or self.assessment
         born = getattr(self.voter or self.deputy, "birth_month", "")
-        with override("zh-hans"):
+        with in_chinese():
             return line.name if line else self.name, self.title[:LONGEST_MARK], born, self.capacity
 
     @property

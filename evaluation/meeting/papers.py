@@ -4,7 +4,6 @@ from collections import Counter
 from dataclasses import replace
 
 from django.utils import timezone
-from django.utils.translation import override
 
 from documents.facts import (
     Agenda,
@@ -24,6 +23,7 @@ from documents.facts import (
     Totals,
     ZeroReport,
 )
+from documents.speaking import in_chinese
 from documents.vocabulary import reword
 from evaluation.meeting.ballot_papers import ballot_grid, blank_results_grid, counting_grid
 from evaluation.meeting.models import Meeting, line_of, on_agenda
@@ -168,7 +168,7 @@ def host_script(meeting: Meeting) -> HostScript:
     """主持词: with the figures as far as they are known, and the outcome only once it is announced."""
     rules, figures, poll = rules_of(meeting), attendance_of(meeting), poll_of(meeting)
     officers, silent = officers_of(poll), silent_at(meeting)
-    with override("zh-hans"):
+    with in_chinese():
         rule = how_decided(rules)
         own = own_line(meeting)
     issued, returned, valid, invalid = read_out(poll)
@@ -218,7 +218,7 @@ def outcome_rows(meeting: Meeting) -> tuple[OutcomeRow, ...]:
 
 def standing_votes(standing: Standing) -> str:
     """`votes_words` for any other ballot."""
-    with override("zh-hans"):
+    with in_chinese():
         return spoken(standing)
 
 
@@ -270,7 +270,7 @@ def sign_in_sheet(meeting: Meeting) -> SignInSheet:
     listed = list(meeting.attendees.all())
     posts = {line_of(item.assessment, listed): post_words(item.assessment) for item in agenda_of(meeting)}
     figures = attendance_of(meeting)
-    with override("zh-hans"):
+    with in_chinese():
         unnamed = figures.due - sum(person.votes for person in listed)
         people = (AttendeeRow(name="", kind=str(meeting.voting_capacity.label)),) * unnamed + tuple(
             AttendeeRow(
@@ -297,7 +297,7 @@ def name_cards(meeting: Meeting, kind: type[NameCards] = NameCards) -> NameCards
 
 def ballot(meeting: Meeting, kind: type[Ballot] = Ballot) -> Ballot:
     """民主测评票; HalfBallot on half a sheet."""
-    with override("zh-hans"):
+    with in_chinese():
         own = own_line(meeting)
     # once it has been used, a ballot printed anew must say where it differs from the one that people marked
     used = meeting.state == MeetingState.CLOSED
@@ -333,7 +333,7 @@ def blank_tally_sheet(meeting: Meeting) -> TallySheet:
 def blank_result_sheet(meeting: Meeting) -> BlankResultSheet:
     """测评结果报告单 with empty cells, to be signed and read out in the hall."""
     rules, rated = rules_of(meeting), on_ballot(meeting)
-    with override("zh-hans"):
+    with in_chinese():
         rule = how_decided(rules)
     return BlankResultSheet(
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share

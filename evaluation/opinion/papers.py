@@ -4,9 +4,8 @@ from collections import Counter
 from datetime import date
 from typing import TYPE_CHECKING
 
-from django.utils.translation import override
-
 from documents.facts import ChannelRow, ForumRecord, OpinionForm, OpinionSummary, SpeechRow, TopicRow, VisitRecord
+from documents.speaking import in_chinese
 from evaluation.opinion.models import CollectionClosing, Opinion
 from evaluation.opinion.queries import counted_opinions, topics
 from evaluation.opinion.states import Channel, OpinionState
@@ -21,7 +20,7 @@ if TYPE_CHECKING:
 
 
 def _channel_words(channel: str) -> str:
-    with override("zh-hans"):
+    with in_chinese():
         return str(Channel(channel).label)
 
 

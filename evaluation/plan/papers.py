@@ -10,8 +10,6 @@ from dataclasses import asdict, replace
 from datetime import date
 from typing import Any
 
-from django.utils.translation import override
-
 from documents.facts import (
     Deferral,
     DeputyRow,
@@ -22,7 +20,7 @@ from documents.facts import (
     Round,
     ScheduleRow,
 )
-from documents.speaking import speaking_of
+from documents.speaking import in_chinese, speaking_of
 from documents.vocabulary import DEPUTY, reword, word_for
 from evaluation.plan import rule_sentences
 from evaluation.plan.ballot_words import how_to_mark, is_decision
@@ -110,7 +108,7 @@ def _subjects_word(plan: Plan, levels: list[str]) -> str:
 
 def ballot_facts(rules: Rules) -> dict[str, Any]:
     """The fields of a `Round` that describe the ballot."""
-    with override("zh-hans"):
+    with in_chinese():
         marking = "" if rules.is_plain_vote else how_to_mark(rules)
     return {"grades": rules.scale, "other_ballot": not rules.is_plain_vote, "marking": marking}
 
@@ -179,7 +177,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
     reporting = tuple(replace(deputy_row(about), post=post_words(about)) for about in listed)
     of_plan = _of_plan(plan, rules, listed)
     dates = schedule_of(plan)
-    with override("zh-hans"), speaking_of(plan.subjects):
+    with in_chinese(), speaking_of(plan.subjects):
         rule = how_decided(rules) + warnings_words(rules.warnings)
         own_line = own_line_words(rules) if rules.own_line != "filled" else ""
     drafting = dates.get(Stage.DRAFTING)

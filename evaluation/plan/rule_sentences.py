@@ -2,8 +2,7 @@
 
 from fractions import Fraction
 
-from django.utils.translation import override
-
+from documents.speaking import in_chinese
 from evaluation.plan.parameters import Rules
 from evaluation.plan.poor_results import poor_grades
 from evaluation.plan.share_words import share_words, threshold_words
@@ -42,7 +41,7 @@ def attendance(rules: Rules) -> str:
     words = f"到会参加测评的人数{'，且'.join(least)}。" if least else ""
     if (quorum.op, quorum.share) == (">", Fraction(1, 2)):
         return f"{words}{'全体组成人员' if quorum.base == 'members' else '应到人员'}过半数到会，方可举行会议。"
-    with override("zh-hans"):
+    with in_chinese():
         return f"{words}到会人数{threshold_words(quorum)}，方可举行会议。"
 
 
@@ -72,10 +71,10 @@ def after_poor(rules: Rules) -> str:
 def _after_grade(rules: Rules, follows: str) -> str:
     if rules.grading or rules.ballot.bands:
         return f"测评等次为{'或'.join(f'“{grade}”' for grade in poor_grades(rules))}的代表，{follows}。"
-    with override("zh-hans"):
+    with in_chinese():
         return f"{votes_for(poor_grades(rules))}{threshold_words(rules.poor_votes)}的代表，{follows}。"
 
 
 def _share(share: Fraction) -> str:
-    with override("zh-hans"):
+    with in_chinese():
         return share_words(share)

@@ -9,9 +9,10 @@ from functools import reduce
 from typing import Any
 
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext, override, pgettext
+from django.utils.translation import ngettext, pgettext
 
 from documents.bundle.retention import RETAINED
+from documents.speaking import in_chinese
 from documents.vocabulary import DEPUTY, word_for
 from evaluation.core.wording import join_clauses, join_words, labelled
 from evaluation.plan.ballot_words import ballot_words, groups_words, how_counted
@@ -27,7 +28,7 @@ def default_title(year: int, subjects: str = DEPUTY) -> str:
     """Always in Chinese, whatever the user's language, because it appears on every document."""
     if subjects != DEPUTY:
         return f"{year}年{word_for('scope', subjects)}实施方案"
-    with override("zh-hans"):
+    with in_chinese():
         return _("Duty report and evaluation plan for %(year)s") % {"year": year}
 
 

@@ -2,8 +2,7 @@
 
 from typing import Any
 
-from django.utils.translation import override
-
+from documents.speaking import in_chinese
 from evaluation.meeting.joint_count import JointCount, joint_count, own_standings, signed_count
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import agenda_of, rules_of
@@ -88,7 +87,7 @@ def _words(standing: Standing, figures: dict[str, Any], rules: Rules) -> dict[st
     counted = QuestionCount(tuple(line.counts), line.abstained, line.invalid)
     times = counted.total // figures["returned"]
     bases = bases_of(counted, due=figures["due"] * times, present=figures["present"] * times)
-    with override("zh-hans"):
+    with in_chinese():
         warnings = warnings_words([each for each in rules.warnings if each.applies(standing.counts, bases)])
         return {"rule_text": how_decided(rules), "warnings": warnings}
 
@@ -98,7 +97,7 @@ def own_figures(meeting: Meeting) -> list[Result]:
     count, rules, standings = signed_count(meeting), rules_of(meeting), own_standings(meeting)
     if count is None:
         return []
-    with override("zh-hans"):
+    with in_chinese():
         shared = {"tally": tally_of(meeting), "rule_text": how_decided(rules)}
     return [
         Result(assessment=item.assessment, **_figures([count], standings[item.assessment.code]), **shared)

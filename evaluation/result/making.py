@@ -6,8 +6,9 @@ from typing import Any
 
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.translation import gettext_noop, override
+from django.utils.translation import gettext_noop
 
+from documents.speaking import in_chinese
 from evaluation.core.notices import announce
 from evaluation.meeting.recorded import graded, rows_of
 from evaluation.meeting.tally_models import RecordedTally
@@ -179,7 +180,7 @@ def _words(counts: dict[str, int], asked: QuestionTally, rules: Rules) -> dict[s
 
     What goes on a paper is in the office's language, whoever presses the button.
     """
-    with override("zh-hans"):
+    with in_chinese():
         return {
             "rule_text": rule_words(rules.grading) if rules.grading else "",
             "warnings": warnings_words([each for each in rules.warnings if each.applies(counts, asked.bases)]),

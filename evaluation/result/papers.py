@@ -4,7 +4,6 @@ from datetime import date
 from typing import Any
 
 from django.utils import timezone
-from django.utils.translation import override
 
 from documents.facts import (
     PAPER,
@@ -19,6 +18,7 @@ from documents.facts import (
     TallySheet,
     Totals,
 )
+from documents.speaking import in_chinese
 from documents.vocabulary import reword
 from evaluation.core.recording import recordings_of
 from evaluation.meeting import steps
@@ -156,7 +156,7 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
     """测评结果报告单: the sheet that is signed, once there are results."""
     results = own_figures(meeting) if meeting.adds_to_id else list(results_of(meeting))
     first, rules = results[0], rules_of(meeting)
-    with override("zh-hans"):
+    with in_chinese():
         base = base_of(results)
     poll = poll_of(meeting)
     counted_at = poll.events.latest("pk").at if poll and meeting.adds_to_id else first.made_at

@@ -5,10 +5,11 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 from django.utils.formats import date_format
-from django.utils.translation import get_language, gettext
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
+from documents.speaking import plain_language
 from evaluation.core.doubts import question
 from evaluation.plan.actions.bare_names import TypedName
 from evaluation.plan.forms.subjects import checked_subjects
@@ -48,7 +49,7 @@ class StartForm(forms.Form):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         scheme: Any = self.fields["scheme"]
-        english = get_language() == "en"
+        english = plain_language() == "en"
         scheme.choices = [(key, preset.name_en if english else preset.name) for key, preset in review_presets().items()]
 
     def clean_names(self) -> tuple[TypedName, ...]:

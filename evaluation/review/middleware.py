@@ -32,7 +32,7 @@ class SubjectWords:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        with speaking_of(DEPUTY):
+        with speaking_of(DEPUTY):  # and the language that was active comes back afterwards
             return self.get_response(request)
 
     def process_view(self, request: HttpRequest, _view: object, _args: object, kwargs: dict[str, Any]) -> None:

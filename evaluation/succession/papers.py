@@ -3,7 +3,7 @@
 import re
 from typing import Any
 
-from django.utils import timezone, translation
+from django.utils import timezone
 
 from documents.facts import Paper
 from documents.facts.exits import (
@@ -13,6 +13,7 @@ from documents.facts.exits import (
     ResignationLetter,
     TalkMinutes,
 )
+from documents.speaking import in_chinese
 from documents.templates.nodes import chinese_number
 from evaluation.roster.models import Congress, Mandate
 from evaluation.roster.office import facts_of_office, organiser_of
@@ -69,7 +70,7 @@ def accepting_body(congress: Congress, mandate: Mandate) -> str:
 def seat_in_words(congress: Congress, mandate: Mandate) -> str:
     """青禾镇第十五届人民代表大会代表. For another level the roster knows neither the place nor the term."""
     if mandate.level != congress.level:
-        with translation.override("zh-hans"):
+        with in_chinese():
             return f"{mandate.get_level_display()}人大代表"
     place = re.match("(.*?)(?:第.+届)?(?:人大|人民代表大会)", congress.name)
     return f"{place[1] if place else ''}第{chinese_number(mandate.term.number)}届人民代表大会代表"

@@ -5,10 +5,11 @@ from collections.abc import Iterable, Iterator
 from dataclasses import asdict
 
 from django.db.models import Count, Exists, F, OuterRef, Q
-from django.utils import timezone, translation
+from django.utils import timezone
 
 from documents.facts import FigureRow, HandlingReport, LatePromiseRow
 from documents.facts.suggestions import UnitRow
+from documents.speaking import in_chinese
 from evaluation.cases.models import Step
 from evaluation.cases.promises import CURRENT, count_promises, with_standing
 from evaluation.cases.states import Outcome, Standing
@@ -36,7 +37,7 @@ def handling_report(congress: Congress, year: int) -> HandlingReport:
         unsolved=Count("pk", Q(state__in=UNSOLVED)), under_way=Count("pk", Q(state__in=UNDER_WAY)),
         again=Count("pk", Q(Exists(Step.objects.filter(case=OuterRef("pk"), action="suggestion.handle_again")))),
     )  # fmt: skip
-    with translation.override("zh-hans"):
+    with in_chinese():
         return HandlingReport(
             round=facts_of_office(congress, year),
             made_on=timezone.localdate(),

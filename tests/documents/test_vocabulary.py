@@ -1,11 +1,16 @@
 import re
+from datetime import date
+from functools import cache
 
+import polib
 import pytest
-from django.utils.translation import gettext, override
+from django.utils.formats import date_format, get_format
+from django.utils.translation import gettext, ngettext, npgettext, override, pgettext
 
+from config.catalogues import catalogues
 from documents.facts import PAPERS, OfRound
-from documents.speaking import speaking_of
-from documents.vocabulary import _tables, reword
+from documents.speaking import in_chinese, plain_language, speaking_of
+from documents.vocabulary import _tables, other_subjects, reword
 from documents.wording import wording
 from tests.evaluation.review.words import about_deputies
 
@@ -36,9 +41,39 @@ def test_placeholders_and_other_deputies_stay():
 def test_messages_are_reworded_in_both_languages_and_only_inside():
     with speaking_of("department"):
         assert gettext("Duty report") == "工作报告"
-        with override("en"):
-            assert gettext("Duty report") == "Work report"
+    with override("en"), speaking_of("department"):
+        assert gettext("Duty report") == "Work report"
+        with in_chinese():
+            assert gettext("Duty report") == "工作报告"
     assert gettext("Duty report") == "述职报告"
+
+
+@pytest.mark.parametrize("subjects", other_subjects())
+@pytest.mark.parametrize("language", ["zh-hans", "en"])
+def test_every_message_is_reworded_and_nothing_else_changes(language, subjects):
+    def messages():
+        for entry in entries():
+            if not entry.msgid_plural:
+                yield pgettext(entry.msgctxt, entry.msgid) if entry.msgctxt else gettext(entry.msgid)
+                continue
+            context = [entry.msgctxt] if entry.msgctxt else []
+            for count in (1, 2):
+                yield (npgettext if context else ngettext)(*context, entry.msgid, entry.msgid_plural, count)
+
+    def others():
+        required = gettext("This field is required.")  # Django's own
+        return required, date_format(date(2026, 3, 5)), get_format("DATE_INPUT_FORMATS"), plain_language()
+
+    with override(language):
+        expected, unchanged = [reword(text, subjects) for text in messages()], others()
+        with speaking_of(subjects):
+            assert list(messages()) == expected
+            assert others() == unchanged
+
+
+@cache
+def entries():
+    return [entry for file in catalogues() for entry in polib.pofile(str(file))]
 
 
 def test_every_table_that_is_widened_for_long_names_is_still_there():

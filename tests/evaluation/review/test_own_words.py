@@ -55,6 +55,16 @@ def test_pages_without_the_plan_in_their_address_speak_of_units(insider, signed_
         assert about_deputies(main_of(page_text(client, page))) == [], page
 
 
+def test_an_english_page_about_units_is_english_throughout(insider, signed_in):
+    plan, client = running_review(insider), signed_in(insider)
+    client.post(reverse("set_language"), {"language": "en"})
+    page = client.get(reverse("list_reports"), {"plan": plan.code})
+    assert page["Content-Language"] == "en"
+    assert '<html lang="en"' in page.text
+    assert 'name="language" value="zh-hans"' in page.text
+    assert "Work report" in main_of(page.text)
+
+
 def test_the_bundle_of_a_unit_has_no_folder_of_duty_reports(insider):
     plan, bundle = running_review(insider), Bundle()
     bundle.plan, bundle.save = plan, lambda: None

@@ -108,22 +108,10 @@ server: setup  # as root: the script for servers on a bare Debian 12 in a folder
 windows: setup  # the folder for Windows, used under Wine; wants wine, gcc-mingw-w64-x86-64-win32 and micromamba
 	$(PY) -m tests.windows.run
 
-bench: setup  # ratios against the limits, each measured in one interleaved run; wants PostgreSQL and wrk
-	$(PY) -m tests.bench.casting
-	$(PY) -m tests.bench.scores
-	$(PY) -m tests.bench.evening
-	$(PY) -m tests.bench.slips
-	$(PY) -m tests.bench.papers
-	$(PY) -m tests.bench.pack
-	$(PY) -m tests.bench.deployment
-	$(PY) -m tests.bench.pages
-	$(PY) -m tests.bench.buttons
-	$(PY) -m tests.bench.duty
-	$(PY) -m tests.bench.points
-	$(PY) -m tests.bench.suggestions
-	$(PY) -m tests.bench.suggestion_import
-	$(PY) -m tests.bench.stations
-	$(PY) -m tests.bench.tables
-	$(PY) -m tests.bench.mishaps
-	$(PY) -m tests.bench.year_size
-	$(PY) -m tests.bench.idle
+BENCHES ?= casting scores evening slips papers pack deployment buttons idle tables suggestion_import archive mishaps \
+  year_size duty points suggestions stations pages
+bench: setup  # all of them, even after one that is over its budget; wants PostgreSQL and wrk
+	@over=; for name in $(BENCHES); do \
+	  echo "== python -m tests.bench.$$name"; $(PY) -m tests.bench.$$name || over="$$over $$name"; \
+	done; \
+	if [ -n "$$over" ]; then echo "Over budget, or failed:$$over"; exit 1; fi; echo "All within their budgets."

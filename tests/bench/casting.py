@@ -30,11 +30,13 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from tests.bench.budgets import CAST_P99_MS, CASTS_OF_LIMIT
 from tests.throwaway import Postgres, free_port, wait_until_answers
 
 CLIENTS, CROWD, QUESTIONS = 16, 256, 12
-LIMESURVEY = 350  # milliseconds of processor time for one visit of twelve questions (6.4, php-fpm, PostgreSQL)
 SLIPS, SCATTER = 200_000, 7_919  # without a common divisor: another slip each time
+OF_LIMIT = f"endpoint ÷ pgbench 12-row CTE @16 (budget: at least {CASTS_OF_LIMIT})"
+IN_CROWD = f"p99 at {CROWD} clients in ms (budget: {CAST_P99_MS})"
 STEPS = ("close", "count", "book")
 
 
@@ -205,18 +207,19 @@ class Site:
         self.counted += count - visit.wrong
         return visit
 
-    def faults(self) -> str:
-        """What the box says of the ballots that were acknowledged."""
+    def is_whole(self, name: str) -> bool:
+        """Print what the box says of the ballots that were acknowledged; return whether it holds just those."""
         held = hand(self.env, "held", self.told["code"])
         lost, double = self.counted - held["spent"], held["envelopes"] - held["spent"]
-        return f"{self.counted} acknowledged, {max(0, lost)} lost, {max(0, double)} double"
+        sys.stdout.write(f"{name}: {self.counted} acknowledged, {max(0, lost)} lost, {max(0, double)} double\n")
+        return lost <= 0 and double <= 0
 
     def stop(self) -> None:
         self.web.terminate()
         self.web.wait()
 
 
-def contest(rounds: int, seconds: int) -> None:
+def contest(rounds: int, seconds: int) -> bool:
     each = 500 * seconds
     with ExitStack() as stack:
         server = stack.enter_context(Postgres())
@@ -235,23 +238,23 @@ def contest(rounds: int, seconds: int) -> None:
             twelve, limit_cpu = pgbench(server, poll, TWELVE_ROWS, seconds)
             own, _ = pgbench(server, poll, product_statement(pg.told), seconds)
             visit, small = pg.cast(each), lite.cast(each)
-            ratios["endpoint ÷ pgbench 12-row CTE @16 (floor 0.15, goal 0.30)"].append(visit.rate / twelve)
+            ratios[OF_LIMIT].append(visit.rate / twelve)
             ratios["endpoint ÷ pgbench with the product's own statement"].append(visit.rate / own)
-            ratios["CPU a cast ÷ pgbench's (floor 8, goal 4)"].append(visit.cpu / limit_cpu)
-            ratios["SQLite ÷ PostgreSQL, same server (floor 0.7, goal 0.9)"].append(small.rate / visit.rate)
+            ratios["CPU a cast ÷ pgbench's"].append(visit.cpu / limit_cpu)
+            ratios["SQLite ÷ PostgreSQL, same server"].append(small.rate / visit.rate)
             ratios["SQLite ÷ PostgreSQL in processor time (below 1: cheaper)"].append(small.cpu / visit.cpu)
             whole, crowd = pg.cast(each, form=True), pg.cast(each, clients=CROWD)
-            ratios["LimeSurvey's CPU a visit ÷ ours, form and cast (floor 60, goal 120)"].append(LIMESURVEY / whole.cpu)
-            ratios[f"p99 at {CROWD} clients in ms (floor 1000, goal 300)"].append(crowd.p99)
+            ratios[IN_CROWD].append(crowd.p99)
             sys.stdout.write(
                 f"  round {number}: pgbench 12 rows {twelve:,.0f}/s, own statement {own:,.0f}/s; endpoint "
                 f"{visit.rate:,.0f}/s, p99 {visit.p99:.0f} ms, {visit.cpu:.2f} ms CPU, {visit.wrong} wrong; SQLite "
                 f"{small.rate:,.0f}/s, p99 {small.p99:.0f} ms, {small.wrong} wrong; visit {whole.cpu:.2f} ms CPU; "
                 f"{CROWD} clients {crowd.rate:,.0f}/s, p99 {crowd.p99:.0f} ms, {crowd.wrong} wrong\n"
             )
-        sys.stdout.write(f"cast: PostgreSQL: {pg.faults()}; SQLite: {lite.faults()}\n")
-        for name, values in ratios.items():
-            sys.stdout.write(f"cast: {name}: {statistics.median(values):.2f}\n")
+        is_whole = pg.is_whole("cast: PostgreSQL") & lite.is_whole("cast: SQLite")
+    medians = {name: statistics.median(values) for name, values in ratios.items()}
+    sys.stdout.writelines(f"cast: {name}: {median:.2f}\n" for name, median in medians.items())
+    return is_whole and medians[OF_LIMIT] >= CASTS_OF_LIMIT and medians[IN_CROWD] <= CAST_P99_MS
 
 
 def closing() -> None:
@@ -268,17 +271,17 @@ def closing() -> None:
             )
 
 
-def main() -> None:
+def main() -> int:
     parser = argparse.ArgumentParser(prog="tests.bench.casting")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--seconds", type=int, default=6)
     parser.add_argument("--only", choices=("cast", "close"))
     told = parser.parse_args()
-    if told.only != "close":
-        contest(told.rounds, told.seconds)
+    is_within = told.only == "close" or contest(told.rounds, told.seconds)
     if told.only != "cast":
         closing()
+    return 0 if is_within else 1
 
 
 if __name__ == "__main__":
-    main()
+    raise SystemExit(main())

@@ -16,7 +16,8 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from tests.bench.pages import PAGE_QUERIES, age_database, milliseconds_of, queries_of, set_up
+from tests.bench.budgets import PAGE_MS, PAGE_QUERIES
+from tests.bench.pages import BUDGET, age_database, milliseconds_of, queries_of, set_up
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
@@ -25,7 +26,7 @@ if TYPE_CHECKING:
 
 DEPUTIES, FEW = int(os.environ.get("DEPUTIES", "10000")), 40
 ACTIVITIES, YEARS, IN_A_GROUP = 200, 10, 100
-PAGE_MS, ROUNDS = (100, 50), 7  # floor, goal
+ROUNDS = 7
 
 ATTENDANCES = """
 INSERT INTO duty_attendance (activity_id, mandate_id, invited, answer, leave_reason, presence, spoke, objection)
@@ -163,7 +164,6 @@ def compare(pages: "Iterable[tuple[str, Callable[[Membership], str]]]", who: "di
             f"{large / small:.1f} × that of {FEW} deputies\n"
         )
         sys.stdout.flush()
-        quick &= queries[0] <= PAGE_QUERIES and large <= PAGE_MS[0]
-    sys.stdout.write(f"queries: at most {PAGE_QUERIES}; ")
-    sys.stdout.write(f"processor: floor {PAGE_MS[0]} ms, goal {PAGE_MS[1]} ms\n")
+        quick &= queries[0] <= PAGE_QUERIES and large <= PAGE_MS
+    sys.stdout.write(BUDGET)
     return quick

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from evaluation.plan.models import Assessment, Plan
 
 ROUNDS, DEPUTIES, ALONE = 3, 400, 30
-FLOOR, GOAL = 1.0, 0.3
+LIMIT = 1.0  # all at once must not be slower than one by one
 
 
 def plan_of(year: int, people: int) -> "Plan":
@@ -92,9 +92,9 @@ def main() -> int:
     together, single = (statistics.median(part) for part in zip(*rounds, strict=True))
     sys.stdout.write(
         f"deployment: {DEPUTIES} at once {together:.2f} s, one alone {single * 1000:.1f} ms, "
-        f"ratio {ratio:.2f} (floor {FLOOR}, goal {GOAL})\n"
+        f"ratio {ratio:.2f} (limit {LIMIT})\n"
     )
-    return 0 if ratio <= FLOOR else 1
+    return 0 if ratio <= LIMIT else 1
 
 
 if __name__ == "__main__":

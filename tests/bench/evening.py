@@ -3,7 +3,7 @@
     python -m tests.bench.evening [--rounds 3]
 
 As on servers the vote has a program of its own, which goes before the others. Casts go on at the pace of an evening, by
-turns with the polls and without them: their 99th percentile with polls ÷ without is what counts. A third
+turns with the polls and without them: their 99th percentile with polls is what counts. A third
 turn has no polls, but another hall closes and counts its vote every second.
 """
 
@@ -20,10 +20,11 @@ import time
 from contextlib import ExitStack
 from pathlib import Path
 
+from tests.bench.budgets import CAST_P99_MS
 from tests.bench.casting import Site, cpu_of, hand, program, serve
 from tests.throwaway import Postgres, free_port
 
-HALLS, CASTS, GOAL = 500, 2_500, 2.0
+HALLS, CASTS = 500, 2_500
 PHONES, PAUSE = 16, "50"  # about 300 casts a second: 15,000 ballots within a minute
 SECONDS = 12  # a little longer than the casts
 CLOSINGS = 8  # in a turn
@@ -93,10 +94,13 @@ def main() -> int:
             )
             cast_while_others_close(vote, others)
             sys.stdout.flush()
-        sys.stdout.write(f"evening: {vote.faults()}\n")
-    ratio = statistics.median(among) / statistics.median(alone)
-    sys.stdout.write(f"evening: p99 of casts with {2 * HALLS} live pages ÷ without: {ratio:.2f} (goal {GOAL})\n")
-    return 0 if ratio <= GOAL else 1
+        is_whole = vote.is_whole("evening")
+    p99 = statistics.median(among)
+    sys.stdout.write(
+        f"evening: p99 of casts beside {2 * HALLS} live pages {p99:.0f} ms (budget: {CAST_P99_MS}), "
+        f"{p99 / statistics.median(alone):.2f} times that without them\n"
+    )
+    return 0 if is_whole and p99 <= CAST_P99_MS else 1
 
 
 if __name__ == "__main__":

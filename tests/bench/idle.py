@@ -14,9 +14,9 @@ import time
 import urllib.request
 from pathlib import Path
 
+from tests.bench.budgets import IDLE_MEGABYTES
 from tests.throwaway import children, free_port, wait_until_answers
 
-LIMIT = 350  # MB
 SETTLED = 35  # seconds
 
 
@@ -42,8 +42,10 @@ def main():
                 each = [megabytes(pid) for pid in family(site.pid)]
             finally:
                 site.terminate()
-    sys.stdout.write(f"idle: {' + '.join(f'{size:.0f}' for size in each)} = {sum(each):.0f} MB (limit {LIMIT})\n")
-    return 0 if sum(each) <= LIMIT else 1
+    sys.stdout.write(
+        f"idle: {' + '.join(f'{size:.0f}' for size in each)} = {sum(each):.0f} MB (budget: {IDLE_MEGABYTES})\n"
+    )
+    return 0 if sum(each) <= IDLE_MEGABYTES else 1
 
 
 if __name__ == "__main__":

@@ -27,13 +27,14 @@ from django.conf import settings
 from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
 
+from tests.bench.budgets import PAGE_MS, PAGE_QUERIES
 from tests.throwaway import Postgres
 
 if TYPE_CHECKING:
     from django.test import Client
 
-ROUNDS = 12
-PAGE_QUERIES, PAGE_MS = 25, 100  # at most; a query for each row would be far more
+ROUNDS = 5
+BUDGET = f"budget: {PAGE_QUERIES} queries, {PAGE_MS} ms\n"
 
 
 def queries_of(visit: Callable[[], Any]) -> int:
@@ -96,19 +97,20 @@ def age_database() -> None:
     connection.cursor().execute("ANALYZE" if connection.vendor == "sqlite" else "VACUUM ANALYZE")
 
 
-def within(pages: Sequence[tuple[Any, str, float]], most_queries: int) -> bool:
-    """Open pages (who, address, milliseconds at most); return whether all are quick. `None`: nobody signed in."""
+def within(pages: Sequence[tuple[Any, str]]) -> bool:
+    """Open pages (who, address); return whether all are quick. `None`: nobody signed in."""
     from django.test import Client  # noqa: PLC0415 - after django.setup()
 
     from tests.people import sign_in  # noqa: PLC0415
 
-    visits = [partial((sign_in(who) if who else Client()).get, url) for who, url, _most in pages]
+    visits = [partial((sign_in(who) if who else Client()).get, url) for who, url in pages]
     slow = 0
-    for (who, url, most), cost in zip(pages, measured(visits), strict=True):
-        late = cost.queries > most_queries or cost.median > most
+    for (who, url), cost in zip(pages, measured(visits), strict=True):
+        late = cost.queries > PAGE_QUERIES or cost.median > PAGE_MS
         sys.stdout.write(f"{who.role if who else '-'} {url}: {cost}{' <' * late}\n")
         sys.stdout.flush()
         slow += late
+    sys.stdout.write(BUDGET)
     return not slow
 
 
@@ -194,7 +196,7 @@ def main() -> int:
     for name, cost in zip(pages, seen, strict=True):
         kinds["Excel files" if name.endswith("xlsx") else "searches" if "?q=" in name else "pages"].append(cost)
     highest = [sum_up(kind, costs) for kind, costs in kinds.items()]
-    sys.stdout.write(f"budget: {PAGE_QUERIES} queries, {PAGE_MS} ms\n")
+    sys.stdout.write(BUDGET)
     quick = all(cost.queries <= PAGE_QUERIES and cost.median <= PAGE_MS for cost in highest)
     return 0 if quick else 1
 

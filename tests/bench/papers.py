@@ -16,8 +16,9 @@ from dataclasses import replace
 
 import django
 
+from tests.bench.budgets import PAPERS_OF_PYTHON_DOCX
+
 ROUNDS, SECONDS = 3, 2.0
-FLOOR, GOAL = 3, 20
 
 
 def rival(template: bytes, replaced: dict[str, str], rows: list[list[str]]) -> bytes:
@@ -90,9 +91,9 @@ def main() -> int:
     ratio = statistics.median(a / b for a, b in zip(ours, theirs, strict=True))
     sys.stdout.write(
         f"papers: ours {statistics.median(ours):.0f}/s, python-docx from template {statistics.median(theirs):.0f}/s,"
-        f" ratio {ratio:.1f} (floor {FLOOR}, goal {GOAL})\n"
+        f" ratio {ratio:.1f} (budget: at least {PAPERS_OF_PYTHON_DOCX})\n"
     )
-    return 0 if ratio >= FLOOR else 1
+    return 0 if ratio >= PAPERS_OF_PYTHON_DOCX else 1
 
 
 if __name__ == "__main__":

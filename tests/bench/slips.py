@@ -8,7 +8,6 @@ Ours writes 1,000 slips. python-docx becomes slower with every slip, so it is gi
 
 import io
 import os
-import resource
 import statistics
 import subprocess
 import sys
@@ -16,11 +15,12 @@ import time
 
 import django
 
+from tests.bench.memory import peak_kilobytes
+
 ROUNDS = 3
 OURS, THEIRS = 1_000, 200
 FEW, MANY = 500, 5_000
-FLOOR, GOAL = 5, 10
-MEMORY_FLOOR, MEMORY_GOAL = 1.5, 1.1
+LEAST_SPEED, MOST_MEMORY = 5, 1.5
 PREFIX = "http://192.168.1.5:8000/v/ABCDEFGHJK/#"
 TITLE = "青禾镇代表述职评议 民主测评"
 
@@ -80,9 +80,9 @@ def main() -> int:
         sys.stdout.write(f"ours {mine:8.0f}/s   python-docx {rival:6.1f}/s   ratio {mine / rival:6.1f}\n")
     few, many = peak(FEW), peak(MANY)
     speed, memory = statistics.median(ratios), many / few
-    sys.stdout.write(f"speed: {speed:.1f} (floor {FLOOR}, goal {GOAL})\n")
-    sys.stdout.write(f"memory: {many} kB at {MANY} ÷ {few} kB at {FEW} = {memory:.2f} (goal {MEMORY_GOAL})\n")
-    return 0 if speed >= FLOOR and memory <= MEMORY_FLOOR else 1
+    sys.stdout.write(f"speed: {speed:.1f} (at least {LEAST_SPEED})\n")
+    sys.stdout.write(f"memory: {many} kB at {MANY} ÷ {few} kB at {FEW} = {memory:.2f} (limit {MOST_MEMORY})\n")
+    return 0 if speed >= LEAST_SPEED and memory <= MOST_MEMORY else 1
 
 
 if __name__ == "__main__":
@@ -90,6 +90,6 @@ if __name__ == "__main__":
     django.setup()
     if sys.argv[1:2] == ["--peak"]:
         ours(int(sys.argv[2]))
-        sys.stdout.write(str(resource.getrusage(resource.RUSAGE_SELF).ru_maxrss))
+        sys.stdout.write(str(peak_kilobytes()))
     else:
         sys.exit(main())

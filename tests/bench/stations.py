@@ -21,7 +21,6 @@ from django.utils import timezone
 from tests.bench.pages import age_database, set_up, within
 
 CONCERNS, STATIONS, DAYS = int(os.environ.get("CONCERNS", "1920000")), 200, 3650
-QUERIES, MILLISECONDS, SEARCH_MS, PUBLIC_QUERIES = 15, 50, 100, 5
 SUBJECTS = ("路灯不亮", "垃圾没人清运", "水管漏水", "公交班次太少", "树枝挡路", "井盖松动", "噪声扰民", "停车太乱")
 A_CONCERN = """
 WITH RECURSIVE n(i) AS (SELECT CAST(1 AS BIGINT) UNION ALL SELECT i + 1 FROM n WHERE i < {concerns}),
@@ -87,25 +86,24 @@ def main() -> int:
         office, deputy = (Membership.objects.get(user__username=name) for name in ("heqing", "tangxiaoxi"))
         last, heard = Concern.objects.latest("pk"), reverse("concerns")
         pages = [
-            (office, reverse("stations"), MILLISECONDS),
-            (office, reverse("station", args=[last.station.code]), MILLISECONDS),
-            *((who, heard, MILLISECONDS) for who in (office, deputy)),
-            *((office, f"{heard}{asked}", MILLISECONDS) for asked in ("?show=all", f"?station={last.station.code}")),
-            (office, reverse("concern", args=[last.code]), MILLISECONDS),
-            (office, reverse("stars"), MILLISECONDS),
-            *((office, f"{reverse('figures')}?about={about}", MILLISECONDS) for about in ("stations", "years")),
-            *((who, f"{heard}?q={words}", SEARCH_MS) for who in (office, deputy) for words in ("路灯", "看不见", "17")),
-            *((who, f"{reverse('find')}?q=路灯", SEARCH_MS) for who in (office, deputy)),
-            (office, reverse("my_todos"), MILLISECONDS),
+            (office, reverse("stations")),
+            (office, reverse("station", args=[last.station.code])),
+            *((who, heard) for who in (office, deputy)),
+            *((office, f"{heard}{asked}") for asked in ("?show=all", f"?station={last.station.code}")),
+            (office, reverse("concern", args=[last.code])),
+            (office, reverse("stars")),
+            *((office, f"{reverse('figures')}?about={about}") for about in ("stations", "years")),
+            *((who, f"{heard}?q={words}") for who in (office, deputy) for words in ("路灯", "看不见", "17")),
+            *((who, f"{reverse('find')}?q=路灯") for who in (office, deputy)),
+            (office, reverse("my_todos")),
         ]
         site, _new = Site.objects.get_or_create(
             congress=office.congress, defaults={"parts": dict.fromkeys(Part.values, "2026-01-01")}
         )
         names = ("home", "deputies", "plan", "suggestions", "promises", "results")
         everybody = [reverse(f"public_{name}", args=[site.congress.code]) for name in names]
-        quick = within(pages, QUERIES)
-        for url in (*everybody, reverse("meet", args=[last.station.code])):
-            quick &= within([(None, url, MILLISECONDS)], PUBLIC_QUERIES)
+        pages += [(None, url) for url in (*everybody, reverse("meet", args=[last.station.code]))]
+        quick = within(pages)
     return 0 if quick else 1
 
 

@@ -11,6 +11,7 @@ import tempfile
 import time
 from pathlib import Path
 
+from tests.bench.budgets import TENFOLD
 from tests.bench.pages import set_up
 
 DEPUTIES, UNITS, SIZES = 300, 40, (100, 1000)
@@ -23,6 +24,7 @@ def seconds_for(clerk, names, count):
 
     from evaluation.suggestion.models import Suggestion  # noqa: PLC0415
     from tests.tables import workbook  # noqa: PLC0415
+    from workflows.jobs.run import run_due  # noqa: PLC0415
 
     rows = [
         (
@@ -39,6 +41,7 @@ def seconds_for(clerk, names, count):
     preview = clerk.post(reverse("import_suggestions"), {"file": table, **session}, follow=True)
     previewed = time.monotonic()
     clerk.post(preview.request["PATH_INFO"], {"confirm": re.findall(r'name="confirm" value="(\w+)"', preview.text)[0]})
+    run_due()  # a long table is saved by a worker
     saved = time.monotonic()
     assert Suggestion.objects.filter(series=session["series"]).count() == count
     sys.stdout.write(f"{count} suggestions: preview {previewed - started:.1f} s, saving {saved - previewed:.1f} s\n")
@@ -55,7 +58,8 @@ def main() -> int:
         for name in names:
             make_deputy(people.town, people.term, name)
         few, many = (seconds_for(sign_in(people.insider), names, count) for count in SIZES)
-    return 0 if many <= few * SIZES[1] / SIZES[0] else 1
+    sys.stdout.write(f"{many / few:.1f} times (budget: {TENFOLD})\n")
+    return 0 if many <= few * TENFOLD else 1
 
 
 if __name__ == "__main__":

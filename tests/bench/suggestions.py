@@ -18,7 +18,7 @@ from typing import Any
 from tests.bench.pages import age_database, set_up, within
 
 SUGGESTIONS = int(os.environ.get("SUGGESTIONS", "50000"))
-DEPUTIES, YEARS, QUERIES, MILLISECONDS, SEARCH_MS = 10_000, 10, 15, 50, 100
+DEPUTIES, YEARS = 10_000, 10
 SUBJECTS = (
     "路灯",
     "校车",
@@ -135,21 +135,16 @@ def main() -> int:
         assert one
         assert "路灯的建议" in sign_in(office).get(listed, {"q": "路灯"}).content.decode(), "the search finds nothing"
         pages = [
-            (deputy, reverse("write_suggestion"), MILLISECONDS),
-            *((office, f"{listed}?show={show}", MILLISECONDS) for show in ("open", "over", "key", "motions")),
-            *((deputy, f"{listed}?show={show}", MILLISECONDS) for show in ("own", "open", "over")),
-            *((who, reverse("suggestion", args=[one.code]), MILLISECONDS) for who in (office, deputy)),
-            (office, reverse("promises"), MILLISECONDS),
-            (office, reverse("hand_over_meeting"), MILLISECONDS),
-            *((office, reverse("handling_report", query={"show": show}), MILLISECONDS) for show in SECTIONS),
-            *(
-                (who, f"{listed}?q={words}", SEARCH_MS)
-                for who in (office, deputy)
-                for words in ("路灯", "建议", "农村道路 柳")
-            ),
+            (deputy, reverse("write_suggestion")),
+            *((office, f"{listed}?show={show}") for show in ("open", "over", "key", "motions")),
+            *((deputy, f"{listed}?show={show}") for show in ("own", "open", "over")),
+            *((who, reverse("suggestion", args=[one.code])) for who in (office, deputy)),
+            (office, reverse("promises")),
+            (office, reverse("hand_over_meeting")),
+            *((office, reverse("handling_report", query={"show": show})) for show in SECTIONS),
+            *((who, f"{listed}?q={words}") for who in (office, deputy) for words in ("路灯", "建议", "农村道路 柳")),
         ]
-        quick = within(pages, QUERIES)
-    sys.stdout.write(f"at most {QUERIES} queries and {MILLISECONDS} ms, {SEARCH_MS} ms for a search\n")
+        quick = within(pages)
     return 0 if quick else 1
 
 

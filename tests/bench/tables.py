@@ -20,9 +20,10 @@ from evaluation.points.ledger_file import read_ledger
 from evaluation.points.schemes import presets
 from evaluation.roster.parsing import ReadOptions, read_table
 from evaluation.roster.parsing.sheets import UnreadableFile, open_file
+from tests.bench.budgets import MOST_MEGABYTES, TENFOLD
 from tests.table_habits import delimited, web_page, word_file, xlsx
 
-MOST_TIMES, MOST_MEGABYTES, REFUSAL_SECONDS = 10, 500, 2
+REFUSAL_SECONDS = 2
 
 
 def name(number: int) -> str:
@@ -105,7 +106,7 @@ def growth() -> int:
         sum(resource.getrusage(who).ru_maxrss for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)) // 1024
     )
     sys.stdout.write(f"at most {megabytes} MB in both processes\n")
-    return int(worst > MOST_TIMES or megabytes > MOST_MEGABYTES)
+    return int(worst > TENFOLD or megabytes > MOST_MEGABYTES)
 
 
 if __name__ == "__main__":

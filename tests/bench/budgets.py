@@ -1,0 +1,10 @@
+"""What the benchmarks must stay within. Being further within a budget earns nothing."""
+
+CASTS_OF_LIMIT = 0.15  # ballots through the real endpoint ÷ pgbench's statement of twelve rows, at least
+CAST_P99_MS = 300  # at 256 clients, and beside 1,000 live pages
+PAPERS_OF_PYTHON_DOCX = 20  # papers a second ÷ python-docx from a template, at least
+PAGE_MS = 100  # processor time of a page at city size
+PAGE_QUERIES = 25  # a query for each row would be far more
+TENFOLD = 10  # time and memory of an import or an archive at ten times the size
+MOST_MEGABYTES = 500  # of the same
+IDLE_MEGABYTES = 350

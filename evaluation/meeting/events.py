@@ -4,11 +4,11 @@ import logging
 from collections.abc import Sequence
 from typing import Any
 
-from django.db import DEFAULT_DB_ALIAS, connection
-from django.db.migrations.executor import MigrationExecutor
+from django.db import DEFAULT_DB_ALIAS
 from django.db.models import F, Model
 
 from evaluation.core.models import AuditEvent
+from evaluation.core.schema import lacks_migrations
 from evaluation.meeting.actions.follow import follow_list, follow_plan, follow_seats, seat_restored
 from evaluation.meeting.actions.names import follow_correction
 from evaluation.meeting.departures import meetings_to_come
@@ -66,8 +66,7 @@ def after_upgrade(*, using: str, plan: Sequence[Any] | None = None, **_signal: o
     """`post_migrate`: earlier versions left deputies on agendas after their mandate had ended."""
     if not plan or using != DEFAULT_DB_ALIAS:
         return
-    executor = MigrationExecutor(connection)
-    if executor.migration_plan(executor.loader.graph.leaf_nodes()):
+    if lacks_migrations(using):
         return  # the tables do not fit the models yet
     try:
         follow_seats()

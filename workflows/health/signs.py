@@ -1,27 +1,16 @@
-"""How the site is: for programs that watch it, and in sentences for whoever looks after it.
-
-Programs ask `/healthz` (does it answer?), `/readyz` (can it work?) and, on the machine itself, `/metrics`. These come
-before every other middleware: who asks has neither the site's name nor its encryption.
-"""
+"""What is well and what is wrong, in sentences, with what to do about it."""
 
 import shutil
-from collections.abc import Callable, Iterator
-from contextlib import suppress
+from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import datetime, timedelta
-from functools import cache
-from http import HTTPStatus
-from pathlib import Path
+from datetime import timedelta
 from secrets import token_hex
 from time import time
 
 from django.conf import settings
 from django.core.files.base import ContentFile
 from django.core.files.storage import FileSystemStorage, default_storage
-from django.db import DatabaseError, Error, connection
-from django.db.migrations.executor import MigrationExecutor
 from django.db.models import Count, Min, Q
-from django.http import HttpRequest, HttpResponse
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.functional import Promise
@@ -31,8 +20,7 @@ from evaluation.core.calendar import missing_year
 from evaluation.core.models import Job, LastRun
 from evaluation.roster.keepers import highest_congresses, most_administered
 from voting.key_network import unreachable_holders
-from voting.models import Poll
-from voting.states import State
+from workflows.health.runs import NEW_KEY, last_run
 
 LEAST_FREE = 500 * 1024 * 1024  # bytes: below that an evening's papers may not fit
 LONGEST_SILENCE = 180  # seconds; a sweep comes every few seconds
@@ -40,38 +28,6 @@ OLDEST_BACKUP = 8 * 86400  # seconds; one a week, and a day for whoever makes it
 LONGEST_WAIT = 900  # seconds; the year's papers of a county take some minutes
 STARTED = time()
 FAILED = Q(state__in=(Job.State.FAILED, Job.State.UNCERTAIN))
-NEW_KEY = "backup_key"  # on record from when the key is replaced until the next backup
-LOOPBACK = ("127.0.0.1", "::1")
-
-
-def record_sweep() -> None:
-    """The background work is alive: called in every sweep."""
-    _record_run("sweep")
-
-
-def backed_up(at: datetime | None = None) -> None:
-    """Called after every backup, and after a restore with the time of its backup."""
-    _record_run("backup", at)
-    LastRun.objects.filter(name=NEW_KEY).delete()
-
-
-def is_backed_up_since(seconds: float) -> bool:
-    return _happened("backup") >= seconds
-
-
-def key_replaced() -> None:
-    """The backups so far need a key that may be lost."""
-    _record_run(NEW_KEY)
-
-
-def _record_run(what: str, at: datetime | None = None) -> None:
-    LastRun.objects.update_or_create(name=what, defaults={"at": at or timezone.now()})
-
-
-def _happened(what: str) -> float:
-    """When, in seconds since 1970; 0: never."""
-    last = LastRun.objects.filter(name=what).first()
-    return last.at.timestamp() if last else 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -224,7 +180,7 @@ def _storage_failure() -> str:
 
 def _silence() -> float:
     """Seconds since the last sweep. A laptop was off at night, so there it counts from the start of this program."""
-    since_sweep = abs(time() - _happened("sweep"))  # a sweep in the future was before the clock was set back
+    since_sweep = abs(time() - last_run("sweep"))  # a sweep in the future was before the clock was set back
     return since_sweep if settings.BEHIND_PROXY else min(since_sweep, abs(time() - STARTED))
 
 
@@ -239,79 +195,3 @@ def jobs_now() -> dict[str, float]:
     )
     oldest = (timezone.now() - found["since"]).total_seconds() if found["since"] else 0
     return {"waiting": found["waiting"], "oldest": oldest, "failed": found["failed"]}
-
-
-@cache
-def _migrated() -> bool:
-    """Raises while tables are missing, so that only the good answer is kept."""
-    executor = MigrationExecutor(connection)
-    if executor.migration_plan(executor.loader.graph.leaf_nodes()):
-        raise DatabaseError
-    return True
-
-
-def healthz(_request: HttpRequest) -> HttpResponse:
-    return _plain("ok")
-
-
-def readyz(_request: HttpRequest) -> HttpResponse:
-    """Whether pages can be answered: 503 takes this machine out of the proxy's turn."""
-    try:
-        with connection.cursor() as cursor:
-            cursor.execute("SELECT 1")
-        _migrated()
-    except Error:
-        return _plain("the database does not answer, or is not migrated", 503)
-    if shutil.disk_usage(settings.DATA_DIR).free < LEAST_FREE:
-        return _plain("the disk is full", 503)
-    return _plain("ready")
-
-
-def metrics(request: HttpRequest) -> HttpResponse:
-    """In the format of Prometheus; figures only, and only for a program on this machine."""
-    if request.META.get("REMOTE_ADDR") not in LOOPBACK or "X-Forwarded-For" in request.headers:
-        return _plain("ask on the machine itself", 404)
-    figures: dict[str, float] = {
-        "duty_disk_free_bytes": shutil.disk_usage(settings.DATA_DIR).free,
-        "duty_server_errors_total": _errors().stat().st_size if _errors().exists() else 0,
-        "duty_database_up": 0,
-    }
-    if settings.KEY_HOLDERS:
-        figures["duty_key_holders_down"] = len(unreachable_holders())
-    with suppress(Error):
-        jobs = jobs_now()
-        figures |= {
-            "duty_database_up": 1,
-            "duty_seconds_since_sweep": abs(time() - _happened("sweep")),
-            "duty_jobs_waiting": jobs["waiting"],
-            "duty_oldest_job_seconds": jobs["oldest"],
-            "duty_jobs_failed": jobs["failed"],
-            "duty_votes_open": Poll.objects.filter(state=State.OPEN).count(),
-        }
-    return _plain("\n".join(f"{name} {value:.0f}" for name, value in figures.items()))
-
-
-def _errors() -> Path:
-    """One dot for each server error: all processes of a machine append to it, with no lock and no database."""
-    return Path(settings.DATA_DIR) / "server-errors"
-
-
-def _plain(words: str, status: int = 200) -> HttpResponse:
-    return HttpResponse(f"{words}\n", content_type="text/plain", status=status, headers={"Cache-Control": "no-store"})
-
-
-ANSWERS = {"/healthz": healthz, "/readyz": readyz, "/metrics": metrics}
-
-
-class HealthMiddleware:
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
-        self.get_response = get_response
-
-    def __call__(self, request: HttpRequest) -> HttpResponse:
-        if answer := ANSWERS.get(request.path_info):
-            return answer(request)
-        response = self.get_response(request)
-        if response.status_code >= HTTPStatus.INTERNAL_SERVER_ERROR:
-            with suppress(OSError), _errors().open("ab") as tally:  # the disk may be full
-                tally.write(b".")
-        return response

@@ -171,7 +171,7 @@ def object_to_attendance(*, attendance: Attendance, by: Membership, words: str) 
     check_not_before(by, attendance.activity.begins_at, _("That is the day of the activity."))
     attendance.objection = clean_text(words, 200)
     attendance.save(update_fields=["objection"])
-    return Logged(attendance, None)
+    return Logged(attendance, {"mandate": attendance.mandate_id}, attendance.activity)
 
 
 @action(RESOLVE_OBJECTION)
@@ -189,7 +189,7 @@ def resolve_objection(*, attendance: Attendance, by: Membership, there: bool) ->
         key=f"objection:{attendance.pk}:{timezone.now():%Y%m%d%H%M}", text=CORRECTED if there else ATTENDANCE_UNCHANGED,
         facts={"title": attendance.activity.title}, link=reverse("activity", args=[attendance.activity.code]),
     )  # fmt: skip
-    return Logged(attendance, None)
+    return Logged(attendance, {"mandate": attendance.mandate_id, "there": there}, attendance.activity)
 
 
 def _check_day(activity: Activity) -> None:

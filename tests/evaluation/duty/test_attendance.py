@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from documents.tables import Sheet, to_xlsx
 from evaluation.core.asks import asked_of
-from evaluation.core.models import Notice
+from evaluation.core.models import AuditEvent, Notice
 from evaluation.core.recording import recording
 from evaluation.core.transitions import who_may
 from evaluation.duty.actions import (
@@ -117,6 +117,11 @@ def test_a_wrong_list_is_corrected_after_an_objection(people: People) -> None:
     assert of(activity, "唐小溪").presence == Presence.PRESENT
     assert asked_of(people.insider) == []
     assert Notice.objects.get().user == people.deputy.user
+    logged = AuditEvent.objects.filter(action__contains="object").order_by("pk").values_list("action", "user")
+    assert list(logged) == [
+        ("duty.object_to_attendance", people.deputy.user_id),
+        ("duty.resolve_objection", people.insider.user_id),
+    ]
 
 
 def test_a_table_may_answer_yes_and_no(people: People) -> None:

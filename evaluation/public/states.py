@@ -18,7 +18,7 @@ class Part(TextChoices):
     PLAN = "plan", _("Annual deputy work plan, once published")
     SUGGESTIONS = "suggestions", _("Suggestions and replies")
     PROMISES = "promises", _("Promises made in replies and whether they were kept")
-    RESULTS = "results", _("Evaluation results, if the plan says they are announced")
+    RESULTS = "results", _("Evaluation results that were announced or published")
 
 
 OF_TERM = (Part.ATTENDED, Part.PROPOSED, Part.HONOURS)  # the columns of the public duty file

@@ -87,7 +87,8 @@ def _guarded(request: HttpRequest, file: HttpResponse) -> HttpResponse:
     question = _ask_password(request)
     if question is None:
         return file
-    vars(question)["_resource_closers"] += vars(file)["_resource_closers"]
+    if stream := getattr(file, "file_to_stream", None):  # `file.close()` would also signal the end of the request
+        stream.close()
     return question
 
 

@@ -53,9 +53,9 @@ def test_the_password_alone_opens_nothing(people: People, recovery: list[str]) -
 
 @pytest.mark.parametrize("steps", [1, 2])
 def test_the_clock_of_a_telephone_may_be_a_minute_fast(people: People, recovery: list[str], steps: int) -> None:
-    browser, key = entered(people), TOTPDevice.objects.get().key
-    assert browser.post("/sign-in/code/", {"code": code_of(key, steps)}).headers["Location"] == "/"
-    again = entered(people).post("/sign-in/code/", {"code": code_of(key, steps)}).content.decode()
+    browser, code = entered(people), code_of(TOTPDevice.objects.get().key, steps)
+    assert browser.post("/sign-in/code/", {"code": code}).headers["Location"] == "/"
+    again = entered(people).post("/sign-in/code/", {"code": code}).content.decode()
     assert again.count('role="alert"') == 1, "it is used, and the page says so once"
 
 

@@ -16,8 +16,7 @@ Each stage has a module `tests/architecture/permissions/<stage>.py` with
 A handling unit, a liaison officer and an auditor have their columns in `permissions/narrow_roles.txt`. An address
 without a line there must be closed to them, or answer them as it answers a deputy of another office.
 
-Every probe is rolled back, so lines do not disturb each other. A URL without a line fails this test, unless its
-name still stands in `permissions/not_yet.txt`; that list is empty when the product is finished.
+Every probe is rolled back, so lines do not disturb each other. A URL without a line fails this test.
 """
 
 import importlib
@@ -68,7 +67,6 @@ CLOSED = ("404", "405")
 MIGHTY = ("insider", "administrator", "nobody")  # what is closed to these is closed to all
 STAGES = sorted(path.stem for path in HERE.glob("*.py"))
 SESSIONS: dict[str | None, dict[str, Any]] = {}  # as they were saved, by key
-NOT_YET = set((HERE / "not_yet.txt").read_text().split())
 
 
 def table_of(module: ModuleType) -> dict[tuple[str, str], dict[str, str]]:
@@ -132,11 +130,9 @@ def test_every_address_has_a_name_and_a_line() -> None:
     assert [address for address, name in walked if not name] == [], "addresses without a name"
     written = {name for table in tables().values() for name, _method in table}
     names = {name for _address, name in walked}
-    assert names - written - NOT_YET == set(), "addresses without a line in a permission table"
+    assert names - written == set(), "addresses without a line in a permission table"
     assert written - names == set(), "lines for addresses that do not exist"
     assert {name for name, _method in narrow_table()} <= names, "lines in narrow_roles.txt without an address"
-    assert NOT_YET & written == set(), "these have a line now: take them off not_yet.txt"
-    assert NOT_YET - names == set(), "these are no addresses: take them off not_yet.txt"
 
 
 @pytest.fixture

@@ -21,7 +21,7 @@ class FeedbackLetter(OfDeputy):
     remarks: Annotated[tuple[str, ...], P("票面意见", "what voters wrote on the ballot, one entry each")] = ()
     withheld: Annotated[int, P("未转告条数", "comments withheld because they concern other people")] = 0
     plan_due: Annotated[date | None, P("整改方案期限", "when the rectification plan is due; may be empty")] = None
-    objection_due: Annotated[date | None, P("异议期限", "objection deadline; may be empty")] = None
+    objection_due: Annotated[date | str | None, P("异议期限", "objection deadline; may be empty")] = None
     objection_days: Annotated[int, P("异议天数", "days allowed to object to a result; 0 = no deadline")] = 0
     objection_from: date | None = None  # the day from which `objection_due` is counted
     measures_due: date | None = None  # `plan_due`, also where it had passed on `made_on`
@@ -45,6 +45,12 @@ class FeedbackLetter(OfDeputy):
             objection_due=None if is_early else self.objection_due,
             plan_due=self.measures_due if is_ahead else self.plan_due,
         )
+
+    def with_rule_as_last_day(self) -> "FeedbackLetter":
+        """For a template that knows only “于{{异议期限}}前”: without a last day it would omit the right to object."""
+        if self.objection_due or not self.objection_days:
+            return self
+        return replace(self, objection_due=f"得知结果之日起{self.objection_days}日期满")
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -9,7 +9,7 @@ from django.db.models import Max
 from documents.facts import KINDS, DispatchSheet, FeedbackLetter, Paper, StepRow, kind_of
 from documents.facts import Letter as Frame
 from documents.papers import render, title_of
-from documents.vocabulary import DEPUTY, reword
+from documents.vocabulary import reword
 from evaluation.archive.catalogue import Entry
 from evaluation.archive.finals import current_final, file_of
 from evaluation.archive.models import Letter, LetterNumber, UpwardReport
@@ -97,7 +97,7 @@ def framed(congress: Congress, facts: Paper, letter: Letter) -> Paper:
         printed_on=letter.printed_on,
         upward=kind_of(facts) in UPWARD,
     )
-    if isinstance(facts, FeedbackLetter) and facts.subjects != DEPUTY and letter.signed_on:
+    if isinstance(facts, FeedbackLetter) and letter.signed_on:
         facts = facts.as_signed_on(letter.signed_on)
     return replace(facts, letter=frame, made_on=letter.signed_on or facts.made_on)
 

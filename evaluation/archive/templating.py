@@ -5,7 +5,7 @@ from dataclasses import asdict
 from datetime import datetime
 from functools import lru_cache
 
-from documents.facts import Paper, Round, kind_of
+from documents.facts import FeedbackLetter, Paper, Round, kind_of
 from documents.finals.changes import plain
 from documents.papers import NAMES, render
 from documents.templates import InvalidTemplate, Template, default_template
@@ -22,6 +22,7 @@ from evaluation.roster.models import Congress
 
 NAMED = 6
 OTHER_BALLOT = "其他票种"
+DAYS_TO_OBJECT = "异议天数"
 
 
 def own_template(congress: Congress, kind: str) -> OwnTemplate | None:
@@ -48,7 +49,11 @@ def render_own(congress: Congress, paper: Paper) -> bytes:
     if _is_for_one_grade(paper, template):
         return render(paper)
     doubt = _doubt(congress, template, text) if has_few_placeholders(template) else None
-    return render(paper, None if doubt and doubt.is_finished else template)
+    if doubt and doubt.is_finished:
+        return render(paper)
+    if isinstance(paper, FeedbackLetter) and DAYS_TO_OBJECT not in template.used:
+        paper = paper.with_rule_as_last_day()
+    return render(paper, template)
 
 
 def _is_for_one_grade(paper: Paper, template: Template) -> bool:

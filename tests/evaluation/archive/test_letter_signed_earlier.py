@@ -1,0 +1,51 @@
+"""A deputy's feedback letter gives no last day to object that was set after it was signed."""
+
+import io
+
+import docx
+import pytest
+
+from documents.templates import default_file
+from evaluation.archive.actions import take_template
+from evaluation.archive.letters import framed
+from evaluation.archive.models import Letter
+from evaluation.archive.templating import render_own
+from evaluation.core.recording import recording
+from evaluation.plan.days import chinese_day
+from evaluation.result.actions import feed_back
+from evaluation.result.papers import feedback_letter
+from evaluation.result.queries import last_day_to_object
+from tests.evaluation.result.sheets import days_ago
+from tests.factories import make_assessment, make_plan, make_result
+from tests.golden.reading_back import lines_of
+
+
+@pytest.fixture
+def result(people):
+    assessment = make_assessment(make_plan(people.town, objection_days=5), people.deputy_mandate)
+    result = make_result(assessment, ("满意", 20), ("基本满意", 5), ("不满意", 3))
+    return feed_back(result=result, text="", by=recording(people.insider, on=days_ago(40)))
+
+
+def signed(result, day):
+    congress = result.assessment.plan.congress
+    return "".join(lines_of(render_own(congress, framed(congress, feedback_letter(result), Letter(signed_on=day)))))
+
+
+def test_a_letter_signed_before_the_entry_gives_the_days_to_object(result):
+    last_day, rule = f"可以于{chinese_day(last_day_to_object(result))}前", "得知结果之日起5日内"
+    letters = [signed(result, days_ago(days)) for days in (40, 1, 0)]
+    assert [(last_day in words, rule in words) for words in letters] == [(False, True), (False, True), (True, False)]
+
+
+def test_an_own_template_that_knows_only_a_last_day_keeps_the_right_to_object(result, people):
+    template, file = docx.Document(io.BytesIO(default_file("feedback_letter"))), io.BytesIO()
+    for paragraph in template.paragraphs:
+        if "异议天数" in paragraph.text:
+            paragraph.clear()
+    template.save(file)
+    take_template(
+        congress=people.town, kind="feedback_letter", file_name="反馈.docx", data=file.getvalue(), by=people.insider
+    )
+    assert "可以于得知结果之日起5日期满前书面提出" in signed(result, days_ago(40))
+    assert f"可以于{chinese_day(last_day_to_object(result))}前" in signed(result, days_ago(0))

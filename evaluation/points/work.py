@@ -9,9 +9,11 @@ from django.db.models import QuerySet
 from evaluation.duty.kinds import OPENING_ITEM, SIGNED, Kind
 from evaluation.duty.models import Record
 from evaluation.duty.states import Origin, RecordState
+from evaluation.points.counting import TWICE
+from evaluation.points.facts import done_in
 from evaluation.points.queries import table_of
 from evaluation.points.rules import Table
-from evaluation.roster.models import Congress
+from evaluation.roster.models import Congress, Mandate
 
 APART = (*SIGNED, Kind.HONOUR, Kind.BREACH)  # listed by themselves, or no work
 WorkRow = tuple[int, str, str, str, int]  # year, kind, item, origin, number of records
@@ -19,6 +21,14 @@ WorkRow = tuple[int, str, str, str, int]  # year, kind, item, origin, number of 
 
 def verified_records(records: QuerySet[Record]) -> QuerySet[Record]:
     return records.filter(state=RecordState.VERIFIED).exclude(item=OPENING_ITEM)
+
+
+def repeated_in_ledger(mandate: Mandate, year: int) -> set[str]:
+    """The fact keys of a ledger's rows that score nothing because they repeat what is on record already."""
+    congress = mandate.deputy.congress
+    table = table_of(congress, year)
+    entries = done_in(congress, year, [mandate.pk], table.rules)[mandate.pk].entries if table else []
+    return {entry.key for entry in entries if entry.role == TWICE}
 
 
 def work_by_year(congress: Congress, rows: Iterable[WorkRow]) -> dict[int, Counter[str]]:

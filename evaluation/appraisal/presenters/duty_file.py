@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import date
+from functools import cache, partial
 
 from django.db.models import OuterRef, QuerySet, Subquery
 from django.utils import timezone
@@ -14,12 +15,13 @@ from evaluation.appraisal.models import DeputyAppraisal
 from evaluation.appraisal.queries import outcomes_of, rows_visible_to
 from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Record
+from evaluation.duty.states import Origin
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import has_step
 from evaluation.points.queries import scores_of
 from evaluation.points.wording import number
-from evaluation.points.work import WorkRow, verified_records, work_by_year
+from evaluation.points.work import WorkRow, repeated_in_ledger, verified_records, work_by_year
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE
 from evaluation.rectification.queries import visible_to as items_visible_to
@@ -170,9 +172,12 @@ class DutyFile:
     def _records(self, years: dict[int, FileYear]) -> None:
         done = verified_records(Record.objects.filter(mandate=self.mandate, day__year__in=years)).order_by("day")
         rows: list[WorkRow] = []
-        for kind, day, title, item, origin in done.values_list("kind", "day", "title", "item", "origin"):
+        repeated = cache(partial(repeated_in_ledger, self.mandate))
+        for pk, kind, day, title, item, origin in done.values_list("pk", "kind", "day", "title", "item", "origin"):
             rows.append((day.year, kind, item, origin, 1))
-            if kind in {*PROPOSALS, Kind.HONOUR}:
+            if kind not in {*PROPOSALS, Kind.HONOUR}:
+                continue
+            if origin != Origin.LEDGER or f"record:{pk}" not in repeated(day.year):
                 (years[day.year].honours if kind == Kind.HONOUR else years[day.year].proposals).append(title)
         words = _("%(kind)s (records: %(count)s)")
         for year, counts in work_by_year(self.deputy.congress, rows).items():

@@ -8,12 +8,15 @@ from django.utils import timezone
 from evaluation.appraisal.actions import ask_for_files
 from evaluation.appraisal.models import FileKit, YearOutcome
 from evaluation.appraisal.presenters.duty_file import DutyFile, FileYear
+from evaluation.duty.models import Record
 from evaluation.duty.records import record
+from evaluation.duty.states import Origin
 from evaluation.plan.states import PlanState
 from evaluation.roster.models import Mandate
 from evaluation.roster.states import Role
 from evaluation.suggestion.models import Signer, Suggestion
 from evaluation.suggestion.states import State
+from tests.evaluation.points.office import adopt
 from tests.factories import make_assessment, make_plan, make_result
 from tests.golden.reading_back import lines_of
 from tests.people import People
@@ -80,3 +83,14 @@ def test_all_files_come_in_one_zip_for_a_change_of_term(people: People) -> None:
         names = kit.namelist()
         assert len(names) == 4
         assert "人大代表履职档案" in "\n".join(lines_of(kit.read(names[0])))
+
+
+def test_a_suggestion_in_a_ledger_and_in_the_list_is_listed_once(people: People) -> None:
+    mandate, title, year = people.deputy_mandate, "关于修路的建议", timezone.localdate().year - 1
+    mandate.term.started_on = date(year, 1, 1)
+    adopt(people, year=year)
+    record(mandate=mandate, kind="suggestion", day=date(year, 3, 20), title=title, source="suggestion:1")
+    for number, written in enumerate(("提出关于修路的建议", "提出关于养老的建议")):
+        row = record(mandate=mandate, kind="suggestion", day=date(year, 3, 1), title=written, source=f"row:{number}")
+        Record.objects.filter(pk=row.pk).update(origin=Origin.LEDGER)
+    assert year_of(mandate, people, year).proposals == ["提出关于养老的建议", title]

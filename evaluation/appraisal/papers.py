@@ -8,10 +8,10 @@ from django.utils import timezone
 from documents import zipping
 from documents.bundle import safe_name
 from documents.facts import DutyFile, FileYearRow
-from documents.papers import render
 from documents.speaking import in_chinese
 from evaluation.appraisal.presenters.duty_file import DutyFile as Page
 from evaluation.appraisal.presenters.duty_file import FileYear, Summary
+from evaluation.core import papers
 from evaluation.roster.models import Membership
 from evaluation.roster.office import facts_of_office
 from evaluation.roster.queries import mandates_visible_to
@@ -67,6 +67,6 @@ def all_files(
     for number, mandate in enumerate(people, 1):
         paper = duty_file(Page(mandate, by))
         name = safe_name(f"{number:03d}-{mandate.deputy.distinct_name}", ending="docx")
-        parts.append(zipping.pack(name, render(paper), AS_THEY_ARE))
+        parts.append(zipping.pack(name, papers.render_for(mandate.deputy.congress, paper), AS_THEY_ARE))
         progress(number, len(people))
     return zipping.join(parts)

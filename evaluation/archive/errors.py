@@ -125,6 +125,13 @@ class AlreadyReported(Refusal):
 NAMES_DEPUTIES = _("It has hardly any placeholders and names deputies: %(names)s. Every later year would print them.")
 
 
+class TakesNoTemplate(Refusal):
+    code = "archive.takes_no_template"
+    what = _("This document cannot use your own template.")
+    why = _("It belongs to work reviews, which use the standard wording.")
+    now = _("To change it, upload a final version among the documents of the review.")
+
+
 class FinishedPaper(InvalidTemplate):
     code = "archive.finished_paper"
     what = _("This file is a finished document, not a template.")

@@ -5,6 +5,7 @@ from django.urls import reverse
 from documents.facts import Paper
 from documents.papers import render
 from documents.samples import sample
+from documents.vocabulary import DEPUTY
 from evaluation.archive.catalogue import entries, meetings_of, of_meeting, of_plan
 from evaluation.archive.templating import checked_template
 from evaluation.plan.models import Plan
@@ -41,7 +42,7 @@ def is_made_up(congress: Congress, kind: str) -> bool:
 
 
 def _entry(congress: Congress, kind: str) -> Entry | None:
-    plans = Plan.objects.filter(congress=congress).order_by("-year", "-pk")[:YEARS]
+    plans = Plan.objects.filter(congress=congress, subjects=DEPUTY).order_by("-year", "-pk")[:YEARS]
     return next((entry for plan in plans for entry in entries(plan) if entry.kind == kind), None)
 
 

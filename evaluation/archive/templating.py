@@ -13,7 +13,7 @@ from documents.templates.finished import Doubt, doubt_of, has_few_placeholders
 from documents.templates.required import find_missing
 from documents.templates.sandboxed import open_template
 from documents.vocabulary import DEPUTY
-from evaluation.archive.errors import NAMES_DEPUTIES, FinishedPaper
+from evaluation.archive.errors import NAMES_DEPUTIES, FinishedPaper, TakesNoTemplate
 from evaluation.archive.models import OwnTemplate
 from evaluation.core.wording import join_words
 from evaluation.plan.models import Assessment
@@ -23,6 +23,7 @@ from evaluation.roster.models import Congress
 NAMED = 6
 OTHER_BALLOT = "其他票种"
 DAYS_TO_OBJECT = "异议天数"
+OF_REVIEWS_ONLY = frozenset({"investigation_report", "rating_rounds"})  # never about deputies, so they take no template
 
 
 def own_template(congress: Congress, kind: str) -> OwnTemplate | None:
@@ -32,7 +33,8 @@ def own_template(congress: Congress, kind: str) -> OwnTemplate | None:
 
 def own_templates(congress: Congress) -> dict[str, OwnTemplate]:
     """The congress's own templates that stand, by their kind."""
-    return {own.kind: own for own in OwnTemplate.objects.filter(congress=congress, given_up_at=None).order_by("pk")}
+    standing = OwnTemplate.objects.filter(congress=congress, given_up_at=None).exclude(kind__in=OF_REVIEWS_ONLY)
+    return {own.kind: own for own in standing.order_by("pk")}
 
 
 def render_own(congress: Congress, paper: Paper) -> bytes:
@@ -63,7 +65,9 @@ def _is_for_one_grade(paper: Paper, template: Template) -> bool:
 
 
 def checked_template(congress: Congress, kind: str, data: bytes) -> Template:
-    """An uploaded template. Raises NotATemplate, FinishedPaper or InvalidTemplate."""
+    """An uploaded template. Raises TakesNoTemplate, NotATemplate, FinishedPaper or InvalidTemplate."""
+    if kind in OF_REVIEWS_ONLY:
+        raise TakesNoTemplate
     template, text = _opened(kind, data, is_new=True)
     doubt = _doubt(congress, template, text)
     if not template.used:

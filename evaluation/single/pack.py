@@ -38,7 +38,8 @@ class PackPaper:
 def papers_of(meeting: Meeting, kinds: tuple[str, ...]) -> list[PackPaper]:
     """Those of these kinds that can be made now."""
     entries = {entry.kind: entry for entry in of_meeting(meeting)}
-    own, finals = own_templates(meeting.plan.congress), current_finals(meeting.plan)
+    own = own_templates(meeting.plan.congress) if meeting.plan.is_about_deputies else {}
+    finals = current_finals(meeting.plan)
     issued = Letter.objects.filter(plan=meeting.plan, number__isnull=False, withdrawn_because="")
     kept = {*finals, *issued.values_list("key", flat=True)}
     return [

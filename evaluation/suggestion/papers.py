@@ -24,7 +24,7 @@ from documents.facts import (
     SuggestionSheet,
 )
 from documents.names import distinct_names
-from documents.papers import render
+from evaluation.core import papers as core_papers
 from evaluation.roster.models import Congress
 from evaluation.roster.office import facts_of_office, staff_office_of
 from evaluation.suggestion.deadlines import due_on
@@ -150,7 +150,9 @@ def hand_over_files(congress: Congress, suggestions: Iterable[Suggestion]) -> by
         papers: dict[str, Paper] = {"00-交办清单": hand_over_list(congress, its)}
         papers |= {f"{one.number:03d}-{one.title}": suggestion_sheet(one) for one in its}
         parts += [
-            zipping.pack(f"{folder}/{safe_name(name, ending='docx')}", render(paper), AS_THEY_ARE)
+            zipping.pack(
+                f"{folder}/{safe_name(name, ending='docx')}", core_papers.render_for(congress, paper), AS_THEY_ARE
+            )
             for name, paper in papers.items()
         ]
     return zipping.join(parts)

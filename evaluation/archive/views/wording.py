@@ -17,7 +17,13 @@ from evaluation.archive import actions
 from evaluation.archive.forms import TemplateForm
 from evaluation.archive.previews import final_version_page, is_made_up, preview
 from evaluation.archive.tables import TemplatesTable
-from evaluation.archive.templating import checked_template, doubted_templates, own_template, own_templates
+from evaluation.archive.templating import (
+    OF_REVIEWS_ONLY,
+    checked_template,
+    doubted_templates,
+    own_template,
+    own_templates,
+)
 from evaluation.archive.transitions import TAKE_TEMPLATE
 from evaluation.core.papers import WORD, send_word
 from evaluation.core.tables import render_list
@@ -37,6 +43,7 @@ def _facts(request: MemberRequest, kind: str) -> dict[str, object]:
     return {
         "kind": kind,
         "name": NAMES[kind],
+        "takes_template": kind not in OF_REVIEWS_ONLY,
         "own": own_template(request.membership.congress, kind),
         "placeholders": placeholders(kind),
         "doubted_templates": doubted_templates(request.membership.congress, [kind]),
@@ -50,7 +57,7 @@ def list_templates(request: MemberRequest) -> HttpResponse:
     TAKE_TEMPLATE.check(request.membership, congress)
     own = own_templates(congress)
     rows = [{"kind": kind, "paper": NAMES[kind], "own": template} for kind, template in own.items()]
-    standard = [(kind, name) for kind, name in NAMES.items() if kind not in own]
+    standard = [(kind, name) for kind, name in NAMES.items() if kind not in own and kind not in OF_REVIEWS_ONLY]
     context = {"standard": standard, "doubted_templates": doubted_templates(congress, own)}
     return render_list(request, TemplatesTable(rows), "archive/list_templates.html", context, excel=False)
 

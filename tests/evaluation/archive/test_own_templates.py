@@ -12,7 +12,7 @@ from documents.papers import NAMES
 from documents.templates import InvalidTemplate, default_file
 from evaluation.archive.actions import give_up_template, take_template
 from evaluation.archive.models import OwnTemplate
-from evaluation.archive.templating import render_own
+from evaluation.archive.templating import OF_REVIEWS_ONLY, render_own
 from evaluation.plan.papers import mobilisation_notice
 from evaluation.roster.errors import NotAllowed
 from evaluation.roster.models import Membership
@@ -73,7 +73,7 @@ def test_only_the_office_changes_the_wording(people: People) -> None:
 def test_the_pages(people: People, signed_in: SignIn) -> None:
     browser = signed_in(people.insider)
     page = browser.get(reverse("list_templates")).content.decode()
-    assert all(name in page for name in NAMES.values())
+    assert all(name in page for kind, name in NAMES.items() if kind not in OF_REVIEWS_ONLY)
     for kind in NAMES:
         assert browser.get(reverse("template", args=[kind])).status_code == 200
     assert browser.get(reverse("template", args=["nothing"])).status_code == 404

@@ -19,13 +19,13 @@ _MAX_NAME = 60
 
 def render(paper: Paper, template: Template | None = None) -> bytes:
     """The Word file (.docx) of a paper. The same facts and template give the same bytes."""
-    return (template or default_template(kind_of(paper), paper.subjects)).fill(paper)
+    return (template or default_template(kind_of(paper), paper.vocabulary)).fill(paper)
 
 
 def file_name(paper: Paper) -> str:
     """For example 反馈意见书（沈望舒）.docx."""
     about = _INVALID_IN_NAMES.sub("", paper.about)[:_MAX_NAME]
-    return reword(NAMES[kind_of(paper)], paper.subjects, NAME_OF_PAPER) + (f"（{about}）" if about else "") + ".docx"
+    return reword(NAMES[kind_of(paper)], paper.vocabulary, NAME_OF_PAPER) + (f"（{about}）" if about else "") + ".docx"
 
 
 def title_of(word: bytes) -> str:

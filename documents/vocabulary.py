@@ -12,6 +12,7 @@ from typing import Any, Final
 DEPUTY: Final = "deputy"
 PEOPLE: Final = (DEPUTY, "official")
 MIXED: Final = "mixed"  # for a list with the subjects of several plans
+DECISION: Final = "decision"  # for the papers of a 票决, in place of "matter"
 NAME_OF_PAPER: Final = "names"  # in place of a kind of paper, for what papers are called
 PRIVATE_USE: Final = "-x-"  # in a language tag (RFC 5646), before subtags of up to eight letters
 _PLACEHOLDER = r"\{\{[^{}]*\}\}|%\(\w+\)[sd]|\{\w+\}"
@@ -25,7 +26,7 @@ def _tables() -> dict[str, Any]:
 
 def other_subjects() -> list[str]:
     """The kinds that have words of their own."""
-    return list(_tables()["words"])
+    return [*_tables()["words"], DECISION]
 
 
 def variant_for(subjects: str) -> str:
@@ -41,12 +42,18 @@ def word_for(slot: str, subjects: str) -> str:
 @cache
 def _phrases(subjects: str, paper: str) -> tuple[re.Pattern[str], dict[str, str]]:
     tables = _tables()
+    if subjects == DECISION:
+        return _pattern(tables[DECISION]), tables[DECISION]
     phrases = {kept: kept for kept in tables["kept"]} | tables["all"] | tables["only"].get(subjects, {})
     phrases |= tables["papers"].get(paper, {})
     phrases = {old: _SLOT.sub(lambda slot: word_for(slot[1], subjects), new) for old, new in phrases.items()}
     phrases |= {_capital(old): _capital(new) for old, new in phrases.items() if old[0].islower()}
+    return _pattern(phrases), phrases
+
+
+def _pattern(phrases: dict[str, str]) -> re.Pattern[str]:
     longest_first = map(re.escape, sorted(phrases, key=len, reverse=True))
-    return re.compile("|".join([*longest_first, _PLACEHOLDER])), phrases
+    return re.compile("|".join([*longest_first, _PLACEHOLDER]))
 
 
 def _capital(phrase: str) -> str:
@@ -58,5 +65,7 @@ def reword(text: str, subjects: str, paper: str = "") -> str:
     """A fixed text of the product, for a plan with these subjects. `paper`: the kind of paper in which it stands."""
     if subjects == DEPUTY:
         return text
+    if subjects == DECISION:
+        text = reword(text, "matter", paper)
     pattern, phrases = _phrases(subjects, paper)
     return pattern.sub(lambda match: phrases.get(match[0], match[0]), text)

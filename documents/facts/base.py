@@ -11,7 +11,7 @@ from functools import cache
 from typing import Annotated, Any, get_args, get_origin, get_type_hints
 
 from documents.moved import former_arguments
-from documents.vocabulary import DEPUTY, PEOPLE
+from documents.vocabulary import DECISION, DEPUTY, PEOPLE
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,6 +85,10 @@ class Round(Office):
     in_groups: bool = True  # those who report belong to deputies' groups
 
     @property
+    def vocabulary(self) -> str:
+        return DECISION if self.decides else self.subjects
+
+    @property
     def run_by_groups(self) -> Annotated[bool, P("小组承办", "deputies' groups keep the papers; otherwise the office")]:
         return self.in_groups and not self.by_committee
 
@@ -136,8 +140,13 @@ class Paper:
 
     @property
     def subjects(self) -> str:
-        """What is evaluated, which chooses the vocabulary."""
+        """What is evaluated."""
         return self.round.subjects if isinstance(self.round, Round) else DEPUTY
+
+    @property
+    def vocabulary(self) -> str:
+        """The words of its fixed text (`documents.vocabulary`)."""
+        return self.round.vocabulary if isinstance(self.round, Round) else DEPUTY
 
     @property
     def lists_people(self) -> bool:

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from documents.facts import ResultSheet
 from documents.pictures.drawing import INK, PAGE, RED, SOFT, Drawing, width_of, wrapped
+from documents.vocabulary import reword
 
 WIDTH, EDGE = PAGE[1], 18  # mm: A4 on its side, and longer where the names need it
 INNER = WIDTH - 2 * EDGE
@@ -15,7 +16,7 @@ BAND = "#f7f1e4"
 
 def results_picture(sheet: ResultSheet) -> str:
     on, y = Drawing(WIDTH, 0), 26.0
-    heading = "票决结果" if sheet.round.decides else "民主测评结果"
+    heading = reword("民主测评结果", sheet.vocabulary)
     on.rect(0, 0, WIDTH, 5, RED)
     for line in (*wrapped(sheet.full_title, INNER / TITLE), heading):
         on.text(WIDTH / 2, y, line, TITLE, bold=True, song=True, colour=RED, anchor="middle")
@@ -24,9 +25,9 @@ def results_picture(sheet: ResultSheet) -> str:
         on.text(WIDTH / 2, y - 3, line, NOTE, colour=SOFT, anchor="middle")
         y += NOTE * 1.45
     y = _table(on, _cells(sheet), y - 3) + 10
-    totals = sheet.totals
+    totals, ballots = sheet.totals, reword("测评票", sheet.vocabulary)
     counted = (
-        f"应到{totals.due}人，实到{totals.present}人。发出测评票{totals.issued}张，收回{totals.returned}张，"
+        f"应到{totals.due}人，实到{totals.present}人。发出{ballots}{totals.issued}张，收回{totals.returned}张，"
         f"其中有效票{totals.valid}张，无效票{totals.invalid}张。"
     )
     for note in (counted, sheet.way + sheet.recorded, sheet.rule, sheet.correction):
@@ -38,13 +39,14 @@ def results_picture(sheet: ResultSheet) -> str:
 
 def _cells(sheet: ResultSheet) -> list[list[str]]:
     """The headings, then a row a name."""
+    subject = reword("测评对象", sheet.vocabulary)
     if (grid := sheet.grid).rows:
         rows = [[row.name, row.number, *row.criterion, *row.cells] for row in grid.rows]
-        table = [["测评对象", grid.first, *grid.criterion, *grid.columns], *rows]
+        table = [[subject, grid.first, *grid.criterion, *grid.columns], *rows]
         return [[name, *rest] for name, _number, *rest in table] if grid.first == "序号" else table
     graded = sheet.grade_heading
     return [
-        ["测评对象", *sheet.round.grades, "弃权", "无效", *graded],
+        [subject, *sheet.round.grades, "弃权", "无效", *graded],
         *(
             [
                 row.name,
@@ -68,7 +70,7 @@ def _table(on: Drawing, table: Sequence[Sequence[str]], y: float) -> float:
             on.rect(EDGE, y, INNER, height, BAND if index else RED)
         for heading, lines, em in zip(table[0], cells, ems, strict=True):
             width, top = INNER * (em + PADDING) / whole, y + (height - size * 1.3 * len(lines)) / 2
-            bold = not index or heading in {"测评对象", "测评结果"}
+            bold = not index or heading in {table[0][0], "测评结果", "票决结果"}
             for at, line in enumerate(lines):
                 base, colour = top + size * (1 + 1.3 * at), INK if index else "#fff"
                 on.text(x + width / 2, base, line, size, bold=bold, colour=colour, anchor="middle")

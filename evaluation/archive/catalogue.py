@@ -14,6 +14,7 @@ from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.paper_registry import Entry as Entry  # noqa: PLC0414 - released under this path
 from evaluation.plan.paper_registry import deferred_papers, deputy_papers, meeting_papers, plan_papers
+from evaluation.plan.papers import vocabulary_of
 from evaluation.plan.states import Participation, Stage
 
 
@@ -58,7 +59,8 @@ def _worded(plan: Plan, entry: Entry) -> Entry:
     """In the words for the plan's subjects, also where no page asks for it."""
     if plan.is_about_deputies:
         return entry
-    return replace(entry, subjects=plan.subjects, facts=speaking_of(plan.subjects)(partial(entry.facts)))
+    vocabulary = vocabulary_of(plan)
+    return replace(entry, subjects=vocabulary, facts=speaking_of(vocabulary)(partial(entry.facts)))
 
 
 def _covering(plan: Plan, notice: Entry) -> Paper:

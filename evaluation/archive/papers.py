@@ -10,6 +10,7 @@ from django.utils import timezone
 from documents.facts import PresidiumReport, ResultBulletin
 from documents.facts.upward import DeferredRow, ObjectionRow, OpenRow, ReplacedRow
 from documents.speaking import in_chinese
+from documents.vocabulary import reword
 from evaluation.archive.models import Bundle, UpwardReport
 from evaluation.archive.queries import without_result
 from evaluation.archive.year_results import year_results
@@ -22,7 +23,7 @@ from evaluation.plan.addressee import upward_addressee
 from evaluation.plan.days import chinese_day, day_of
 from evaluation.plan.models import Plan
 from evaluation.plan.on_paper import stages_on_paper
-from evaluation.plan.papers import CHANNEL_WORDS
+from evaluation.plan.papers import CHANNEL_WORDS, vocabulary_of
 from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.rectification.models import Item
@@ -96,13 +97,13 @@ def presidium_report(plan: Plan) -> PresidiumReport:
 def _rated_again(plan: Plan) -> str:
     """The further ratings of a review, in their order."""
     further = Result.objects.filter(assessment__repeats__plan=plan).exclude(assessment__plan__state=PlanState.CANCELLED)
-    sentences = []
+    sentences, vote = [], reword("测评", vocabulary_of(plan))
     for result in further.select_related("assessment__plan").prefetch_related("grades").order_by("pk"):
         meeting, name = meeting_of(result.assessment), result.assessment.subject.name
         day = f"{chinese_day(timezone.localdate(meeting.starts_at))}，" if meeting else ""
-        grade = f"测评结果为“{result.grade}”，" if result.grade else ""
+        grade = f"{vote}结果为“{result.grade}”，" if result.grade else ""
         standing = "未通过" if is_poor_result(result, rules_of(result.assessment.plan)) else "已通过"
-        sentences.append(f"{day}对{name}再次进行测评，{grade}{standing}。")
+        sentences.append(f"{day}对{name}再次进行{vote}，{grade}{standing}。")
     return "".join(sentences)
 
 

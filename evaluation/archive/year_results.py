@@ -17,7 +17,7 @@ from evaluation.meeting.recorded_words import system_way
 from evaluation.meeting.spelling import deputy_note
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Plan
-from evaluation.plan.papers import post_words, round_of
+from evaluation.plan.papers import post_words, round_of, vocabulary_of
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Delivery
 from evaluation.rectification.models import Item
@@ -54,7 +54,7 @@ def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
         ),
         "grid": results_grid(named_standings(rated), in_order=True),
         "counted_by_hand": len({result.tally_id for result in rated} - {None}),
-        "way": _ways(rated),
+        "way": reword(_ways(rated), vocabulary_of(plan)),
         "title": (meetings[0] if meetings else plan).title if plan.is_single_meeting else "",
         "correction": deputy_note(*(result.assessment for result in rated)),
     }

@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from documents.facts.grid import Grid, GridRow
 from documents.speaking import in_chinese
+from documents.vocabulary import DEPUTY, reword
 from evaluation.meeting.standing_words import Named, StandingsTable, counts_table, results_table
 from evaluation.plan.parameters import Rules
 
@@ -47,11 +48,11 @@ def counting_grid(rules: Rules, names: Sequence[str]) -> Grid:
     return _empty(names, (*(f"{each.name}分数合计" for each in spec.criteria), *dropped, *OTHERS))
 
 
-def blank_results_grid(rules: Rules, names: Sequence[str]) -> Grid:
+def blank_results_grid(rules: Rules, names: Sequence[str], vocabulary: str = DEPUTY) -> Grid:
     spec = rules.ballot
     votes = OTHERS if spec.is_scored else (*rules.scale, *OTHERS)
     decides = rules.grading or spec.bands or spec.seats or spec.last or spec.majority
-    last = [("得分", spec.has_score), ("名次", spec.has_ranks), ("测评结果", decides)]
+    last = [("得分", spec.has_score), ("名次", spec.has_ranks), (reword("测评结果", vocabulary), decides)]
     return _empty(names, (*votes, *(heading for heading, is_asked in last if is_asked)), _criteria(rules))
 
 

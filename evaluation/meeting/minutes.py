@@ -15,6 +15,7 @@ from evaluation.meeting.recorded_minutes import as_recorded
 from evaluation.meeting.recorded_words import last_day_told, signers_words, way_words
 from evaluation.meeting.spelling import correction_note, respelling
 from evaluation.meeting.states import RemarkKind
+from evaluation.plan.papers import vocabulary_of
 
 
 def _invitation(meeting: Meeting) -> dict[str, Any]:
@@ -64,7 +65,7 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
                 _spoken(remark, meeting, respell) for remark in remarks if remark.kind != RemarkKind.LEADERSHIP
             ),
             "leaders": tuple(respell(remark.text) for remark in remarks if remark.kind == RemarkKind.LEADERSHIP),
-            "way": way_words(poll_of(meeting)),
+            "way": way_words(poll_of(meeting), vocabulary_of(meeting.plan)),
             "issued": issued,
             "returned": returned,
             "valid": valid,

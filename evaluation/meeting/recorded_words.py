@@ -4,9 +4,10 @@ from datetime import date
 
 from django.utils import timezone
 
-from documents.vocabulary import reword
+from documents.vocabulary import DEPUTY, reword
 from evaluation.meeting.recorded import WAYS, signers_of
 from evaluation.meeting.tally_models import RecordedTally
+from evaluation.plan.papers import vocabulary_of
 from evaluation.plan.parameters import Rules
 from voting.models import Poll
 from voting.queries.results import certified_tally
@@ -24,12 +25,13 @@ def system_way(*, by_phone: int, by_paper: int) -> str:
     return "纸质投票，录入后由系统计票" if by_paper else "手机扫码投票，系统计票"
 
 
-def way_words(poll: Poll | None) -> str:
+def way_words(poll: Poll | None, vocabulary: str = DEPUTY) -> str:
     """As a sentence; "" until the count is signed."""
     if poll is None or poll.state not in SIGNED:
         return ""
     returned = {channel.name: channel.returned for channel in certified_tally(poll).channels}
-    return f"本次测评为{system_way(by_phone=returned.get(Channel.SLIP, 0), by_paper=returned.get(Channel.PAPER, 0))}。"
+    way = system_way(by_phone=returned.get(Channel.SLIP, 0), by_paper=returned.get(Channel.PAPER, 0))
+    return reword(f"本次测评为{way}。", vocabulary)
 
 
 def last_day_told(tally: RecordedTally) -> date:
@@ -47,7 +49,8 @@ def recorded_words(tally: RecordedTally | None, corrections: list[RecordedTally]
     """How the figures came about; "" for a poll. `corrections`: those to name, if not all."""
     if tally is None:
         return ""
-    words = f"本次测评为{WAYS[tally.times_typed]}。" + ("此前在系统中进行的投票已作废。" if tally.voided_poll else "")
+    words = reword(f"本次测评为{WAYS[tally.times_typed]}。", vocabulary_of(tally.meeting.plan))
+    words += "此前在系统中进行的投票已作废。" if tally.voided_poll else ""
     for correction in corrections_of(tally) if corrections is None else corrections:
         day = _day(timezone.localdate(correction.recorded_at))
         words += f"录入内容已于{day}更正，原因：{correction.reason.rstrip('。.')}。"
@@ -58,13 +61,14 @@ def announcement_words(tally: RecordedTally | None, deputy: str = "代表") -> s
     """Whether and when the results were made known; "" for a poll. `deputy`: what the paper calls them."""
     if tally is None:
         return ""
+    results = reword("测评结果", vocabulary_of(tally.meeting.plan))
     if tally.announced_at_meeting:
-        return "测评结果已当场宣布。"
+        return f"{results}已当场宣布。"
     public = Rules.of(tally.meeting.plan.parameters).announce == "on_the_spot"
     if tally.notified_on is None:
-        return "测评结果未在会上宣布。"
+        return f"{results}未在会上宣布。"
     told = reword(f"向{deputy}本人反馈", tally.meeting.plan.subjects, "feedback_letter")
-    return f"测评结果未在会上宣布，已于{_day(tally.notified_on)}{'公布' if public else told}。"
+    return f"{results}未在会上宣布，已于{_day(tally.notified_on)}{'公布' if public else told}。"
 
 
 def signers_words(tally: RecordedTally) -> str:

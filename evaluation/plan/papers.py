@@ -21,7 +21,7 @@ from documents.facts import (
     ScheduleRow,
 )
 from documents.speaking import in_chinese, speaking_of
-from documents.vocabulary import DEPUTY, reword, word_for
+from documents.vocabulary import DECISION, DEPUTY, reword, word_for
 from evaluation.plan import rule_sentences
 from evaluation.plan.ballot_words import how_to_mark, is_decision
 from evaluation.plan.days import chinese_day, day_of, span_words
@@ -94,6 +94,12 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None) -> Round:
     )
 
 
+def vocabulary_of(plan: Plan) -> str:
+    """`Round.vocabulary`, without a query."""
+    decides = not plan.is_about_deputies and is_decision(plan.subjects, rules_of(plan).ballot)
+    return DECISION if decides else plan.subjects
+
+
 def _own_or_reworded(plan: Plan, rule: str) -> str:
     """A text among the rules; its default is about deputies."""
     text: str = getattr(rules_of(plan), rule)
@@ -102,7 +108,7 @@ def _own_or_reworded(plan: Plan, rule: str) -> str:
 
 def _subjects_word(plan: Plan, levels: list[str]) -> str:
     if not plan.is_about_deputies:
-        return word_for("subject", plan.subjects)
+        return reword(word_for("subject", plan.subjects), vocabulary_of(plan))
     return ("" if plan.is_single_meeting else "、".join(levels)) + "人大代表"  # nobody has said of which level
 
 
@@ -177,7 +183,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
     reporting = tuple(replace(deputy_row(about), post=post_words(about)) for about in listed)
     of_plan = _of_plan(plan, rules, listed)
     dates = schedule_of(plan)
-    with in_chinese(), speaking_of(plan.subjects):
+    with in_chinese(), speaking_of(vocabulary_of(plan)):
         rule = how_decided(rules) + warnings_words(rules.warnings)
         own_line = own_line_words(rules) if rules.own_line != "filled" else ""
     drafting = dates.get(Stage.DRAFTING)
@@ -199,17 +205,17 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         selection=rule_sentences.selection(rules, has_groups=of_plan["by_groups"]),
         voters_about=rules.voters_about if rules.voters_about > rules.voters_minimum else 0,
         invited=rules.invited,
-        quorum=rule_sentences.attendance(rules),
+        quorum=reword(rule_sentences.attendance(rules), shared.vocabulary),
         rule=rule,
         own_line=own_line,
         use_of_result=rules.use_of_result,
         report_due=chinese_day(drafting[1]) if drafting else "",
         report_to=reviewer_words(plan, rules),
         open_items=open_items,
-        procedure=reword(rule_sentences.procedure(rules), plan.subjects),
+        procedure=reword(rule_sentences.procedure(rules), shared.vocabulary),
         own_constituency=rules.own_constituency_only,
         published_later=rules.published_later,
-        after_poor=reword(rule_sentences.after_poor(rules), plan.subjects),
+        after_poor=reword(rule_sentences.after_poor(rules), shared.vocabulary),
         objection_days=rules.objection_days,
     )
 
@@ -222,7 +228,7 @@ def _of_plan(plan: Plan, rules: Rules, listed: list[Assessment]) -> dict[str, An
         "own_title": plan.title if plan.title != default_title(plan.year) or own_scheme(plan) else "",
         "by_groups": any(about.group_id for about in listed) if listed else plan.congress.groups.exists(),
         "word_minimum": rules.word_minimum,
-        "delivery": reword(rule_sentences.delivery(rules, written), plan.subjects),
+        "delivery": reword(rule_sentences.delivery(rules, written), vocabulary_of(plan)),
     }
 
 
@@ -233,8 +239,8 @@ def _launched_on(plan: Plan) -> date | None:
 def schedule_row(stage: Stage, period: str, shared: Round) -> ScheduleRow:
     """What is done in a stage."""
     name, work = STAGE_WORDS[stage]
-    work = reword(work, shared.subjects).format(meeting=shared.meeting_name, channels=shared.channels)
-    return ScheduleRow(stage=reword(name, shared.subjects), period=period, work=work)
+    work = reword(work, shared.vocabulary).format(meeting=shared.meeting_name, channels=shared.channels)
+    return ScheduleRow(stage=reword(name, shared.vocabulary), period=period, work=work)
 
 
 def _status(plan: Plan) -> str:

@@ -44,7 +44,7 @@ from evaluation.meeting.standings import standing_of
 from evaluation.meeting.states import RemarkKind
 from evaluation.plan.days import day_of
 from evaluation.plan.models import Assessment
-from evaluation.plan.papers import about, round_of, votes_words
+from evaluation.plan.papers import about, round_of, vocabulary_of, votes_words
 from evaluation.plan.parameters import Rules
 from evaluation.plan.states import Delivery
 from evaluation.result.joint_results import own_figures
@@ -155,7 +155,7 @@ def tally_sheet(meeting: Meeting) -> TallySheet:
 def result_sheet(meeting: Meeting) -> ResultSheet:
     """测评结果报告单: the sheet that is signed, once there are results."""
     results = own_figures(meeting) if meeting.adds_to_id else list(results_of(meeting))
-    first, rules = results[0], rules_of(meeting)
+    first, rules, vocabulary = results[0], rules_of(meeting), vocabulary_of(meeting.plan)
     with in_chinese():
         base = base_of(results)
     poll = poll_of(meeting)
@@ -174,12 +174,12 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
         else first.book_digest,  # for the templates of offices
         round_number=first.round_number,
         warnings=tuple(f"{result.assessment.subject.name}：{result.warnings}" for result in results if result.warnings),
-        way=way_words(poll),
+        way=way_words(poll, vocabulary),
         read_out=steps.ANNOUNCE in done_steps(meeting),
         by_paper=first.by_paper,
         by_phone=first.by_phone,
         printing=printing_words(poll) if poll else "",
-        leftover=leftover_words(poll) if poll else "",
+        leftover=leftover_words(poll, vocabulary) if poll else "",
         **_signed(meeting),
     )
 
@@ -208,7 +208,8 @@ def _comments(assessment: Assessment) -> list[CommentRow]:
         for remark in remarks_about(assessment)
     ]
     written = assessment.voter_remarks.filter(state=RemarkState.PASSED_ON)
-    return remarks + [CommentRow(name=name, text=one.text, source="测评票", problem=one.is_problem) for one in written]
+    source = reword("测评票", vocabulary_of(assessment.plan))
+    return remarks + [CommentRow(name=name, text=one.text, source=source, problem=one.is_problem) for one in written]
 
 
 def _counts(result: Result) -> str:
@@ -266,12 +267,13 @@ def feedback_letter(result: Result) -> FeedbackLetter:
     entered = result.notified_entered_at if result.tally else None
     made_on, plan_due = day_of(entered) or notified, measures_due(assessment.plan, notified)
     objection_due = None if _objected_before(result, made_on) else last_day_to_object(result)
+    way = f"本次测评为{system_way(by_phone=result.by_phone, by_paper=result.by_paper)}。"
     return FeedbackLetter(
         round=round_of(assessment.plan, [assessment]),
         made_on=made_on,
         written=assessment.delivery == Delivery.WRITTEN,
         silent=meeting is not None and assessment.subject.name in silent_at(meeting),
-        way="" if result.tally_id else f"本次测评为{system_way(by_phone=result.by_phone, by_paper=result.by_paper)}。",
+        way="" if result.tally_id else reword(way, vocabulary_of(assessment.plan)),
         recorded=recorded_words(result.tally, corrections_for(result)),
         announcement=announcement_words(result.tally, "您"),
         correction=deputy_note(assessment),
@@ -303,8 +305,10 @@ def _objected_before(result: Result, day: date | None) -> bool:
 def _consequences(result: Result) -> str:
     """What the plan provides for after a poor result."""
     rules = Rules.of(result.assessment.plan.parameters)
-    subjects = result.assessment.plan.subjects
+    vocabulary = vocabulary_of(result.assessment.plan)
     follows = [
-        reword(words, subjects, "feedback_letter") for key, words in AFTER_POOR_WORDS.items() if key in rules.after_poor
+        reword(words, vocabulary, "feedback_letter")
+        for key, words in AFTER_POOR_WORDS.items()
+        if key in rules.after_poor
     ]
     return f"按照实施方案，{'，'.join(follows)}。" if follows and is_poor_result(result, rules) else ""

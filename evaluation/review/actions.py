@@ -8,6 +8,7 @@ from typing import Any
 from django.utils import timezone
 
 from documents.templates.nodes import chinese_number
+from documents.vocabulary import reword
 from evaluation.core.actions import atomic_action
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
@@ -22,6 +23,7 @@ from evaluation.plan.actions.bare_names import TypedName
 from evaluation.plan.actions.choose_subjects import list_subjects
 from evaluation.plan.errors import UnknownScheme
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.papers import vocabulary_of
 from evaluation.plan.queries import assessments, rules_of
 from evaluation.plan.schemes import review_presets
 from evaluation.plan.states import PlanState, Process
@@ -153,7 +155,8 @@ def _without_places(plan: Plan, subjects: int) -> dict[str, Any]:
 def _title(plan: Plan, failed: Sequence[Ratings]) -> str:
     numbers = {len(ratings.each) + 1 for ratings in failed}
     which = f"第{chinese_number(numbers.pop())}次" if len(numbers) == 1 else "再次"
-    return f"{plan.title.removesuffix('实施方案')[: LONGEST_TITLE - 10]}{which}测评会"
+    meeting = reword("测评会", vocabulary_of(plan))
+    return f"{plan.title.removesuffix('实施方案')[: LONGEST_TITLE - 10]}{which}{meeting}"
 
 
 def _invite(meeting: Meeting, last: Assessment, by: Membership) -> None:

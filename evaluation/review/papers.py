@@ -4,10 +4,11 @@ from datetime import date
 
 from documents.facts import InvestigationReport, RatingRounds, RoundsRow
 from documents.templates.nodes import chinese_number
+from documents.vocabulary import reword
 from evaluation.meeting.papers import standing_votes
 from evaluation.plan.days import chinese_day
 from evaluation.plan.models import Plan
-from evaluation.plan.papers import about, round_of, votes_words
+from evaluation.plan.papers import about, round_of, vocabulary_of, votes_words
 from evaluation.plan.queries import taking_part
 from evaluation.result.models import Result
 from evaluation.result.poor import told_result
@@ -38,7 +39,9 @@ def rating_rounds(plan: Plan) -> RatingRounds:
     return RatingRounds(
         round=round_of(plan),
         made_on=max(days.values(), default=None),
-        headings=tuple(f"第{chinese_number(number)}次测评" for number in range(1, most + 1)),
+        headings=tuple(
+            reword(f"第{chinese_number(number)}次测评", vocabulary_of(plan)) for number in range(1, most + 1)
+        ),
         rows=tuple(_row(ratings, days, most) for ratings in subjects),
     )
 
@@ -46,6 +49,7 @@ def rating_rounds(plan: Plan) -> RatingRounds:
 def _row(ratings: Ratings, days: dict[int, date], most: int) -> RoundsRow:
     cells = [_cell(told_result(rated), days.get(rated.pk)) for rated in ratings.each]
     standing = "未通过，不再测评" if ratings.is_waived and not ratings.has_passed else STANDINGS[ratings.has_passed]
+    standing = reword(standing, vocabulary_of(ratings.first.plan))
     return RoundsRow(name=ratings.first.subject.name, cells=(*cells, *["—"] * (most - len(cells))), standing=standing)
 
 

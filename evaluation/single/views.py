@@ -11,6 +11,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms import posted
 from documents.pictures.results import results_picture
+from documents.speaking import speaking_of
 from evaluation.core.forms import ReasonForm
 from evaluation.core.papers import send_word
 from evaluation.core.pictures import as_picture
@@ -20,6 +21,7 @@ from evaluation.meeting.presenters.changes import changes_of, printed_ballots
 from evaluation.meeting.queries import poll_of, slips_printed
 from evaluation.meeting.states import MeetingState
 from evaluation.meeting.transitions import SET_AGENDA
+from evaluation.plan.papers import vocabulary_of
 from evaluation.plan.transitions import CREATE
 from evaluation.result.papers import result_sheet
 from evaluation.roster.models import Deputy
@@ -114,7 +116,8 @@ def result_picture(request: MemberRequest, code: str) -> HttpResponse:
     meeting = _meeting(request, code)
     if not MeetingPage(meeting, request.membership).has_picture:
         raise Http404
-    return as_picture(results_picture(result_sheet(meeting)))
+    with speaking_of(vocabulary_of(meeting.plan)):
+        return as_picture(results_picture(result_sheet(meeting)))
 
 
 @require_POST

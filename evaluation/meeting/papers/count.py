@@ -12,6 +12,7 @@ from documents.facts import (
     ZeroReport,
 )
 from documents.speaking import in_chinese
+from documents.vocabulary import DEPUTY, reword
 from evaluation.meeting.ballot_papers import ballot_grid, blank_results_grid, counting_grid
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers.shared import offers_phones, on_ballot, trial_ballots, where
@@ -23,6 +24,7 @@ from evaluation.meeting.queries import (
 )
 from evaluation.meeting.spelling import correction_note
 from evaluation.meeting.states import MeetingState, VotingBy
+from evaluation.plan.papers import vocabulary_of
 from evaluation.plan.wording import how_decided
 from voting.models import Poll
 from voting.queries.figures import Printing, issued_by_channel, printings
@@ -74,7 +76,7 @@ def blank_result_sheet(meeting: Meeting) -> BlankResultSheet:
     return BlankResultSheet(
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
         rated=rated,
-        grid=blank_results_grid(rules, [row.name for row in rated]),
+        grid=blank_results_grid(rules, [row.name for row in rated], vocabulary_of(meeting.plan)),
         rule=rule,
         counting=COUNTING_WORDS.get(meeting.voting_by, ""),
         signers=blank_signers(meeting, poll_of(meeting)),
@@ -94,12 +96,12 @@ def _printing(printing: Printing) -> str:
     return f"{words}，监票人{printing.witness}在场，原因：{printing.reason}" if printing.witness else words
 
 
-def leftover_words(poll: Poll) -> str:
+def leftover_words(poll: Poll, vocabulary: str = DEPUTY) -> str:
     """印制=发出+销毁, and how many are missing for which reason."""
     paper = poll.printed_figures
     issued = sum(issued_by_channel(poll).values())
     what = "测评票" if not offers_phones(poll) else "投票码和纸质测评票" if poll.printed_paper else "投票码"
-    words = f"共印制{what}{paper.printed}张，发出{issued}张，当众销毁{paper.destroyed}张"
+    words = f"共印制{reword(what, vocabulary)}{paper.printed}张，发出{issued}张，当众销毁{paper.destroyed}张"
     return f"{words}，缺少{paper.missing}张，原因：{poll.missing_reason}。" if paper.missing else f"{words}。"
 
 

@@ -20,7 +20,7 @@ from evaluation.meeting.queries import (
 )
 from evaluation.meeting.spelling import correction_note
 from evaluation.meeting.states import VotingBy
-from evaluation.plan.papers import post_words, round_of
+from evaluation.plan.papers import post_words, round_of, vocabulary_of
 
 SEQUENCE_WORDS = {
     "report": "听取代表述职报告",
@@ -35,9 +35,10 @@ def _agenda(meeting: Meeting) -> tuple[str, ...]:
     rules = rules_of(meeting)
     outcome = "宣布测评结果" if rules.announce == "on_the_spot" else "说明测评结果会后反馈"
     words = SEQUENCE_WORDS | ({"report": "听取整改情况报告"} if meeting.plan.rates_again else {})
-    items = [reword(words[part], meeting.plan.subjects) for part in rules.sequence]
+    items = [words[part] for part in rules.sequence]
     at = items.index(SEQUENCE_WORDS["vote"]) + 1 if SEQUENCE_WORDS["vote"] in items else len(items)
-    return ("清点到会人数，通过监票人、计票人", *items[:at], outcome, *items[at:])
+    items = ["清点到会人数，通过监票人、计票人", *items[:at], outcome, *items[at:]]
+    return tuple(reword(item, vocabulary_of(meeting.plan)) for item in items)
 
 
 def meeting_notice(meeting: Meeting) -> MeetingNotice:

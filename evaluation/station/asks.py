@@ -1,11 +1,12 @@
 """Prompts about stations. Concerns are summarised in one line, however many there are."""
 
+from collections import Counter
 from collections.abc import Iterator
 from datetime import date, datetime, timedelta
 from operator import itemgetter
 from typing import Any
 
-from django.db.models import Count, F, FilteredRelation, Min, OuterRef, Q, QuerySet
+from django.db.models import Count, FilteredRelation, Min, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -17,8 +18,8 @@ from evaluation.duty.states import ActivityState
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from evaluation.station.models import Concern, Reception, Station
-from evaluation.station.naming import OF_STAFF, naming
-from evaluation.station.queries import RuleBook, deadline_in, due_on
+from evaluation.station.naming import OF_STAFF, is_named
+from evaluation.station.queries import RuleBook, deadline_in
 from evaluation.station.relations import own_stations
 from evaluation.station.states import State
 
@@ -35,14 +36,18 @@ def at_stations(who: Membership) -> Iterator[Ask]:
         yield from _at_desks(Q(congress=who.congress_id, keeper=None), book)
         yield from _about_office(who, book)
     if who.role == Role.DEPARTMENT:
-        waiting = Concern.objects.filter(department=who.department_id, state=State.PASSED_ON)
-        clocks = waiting.order_by().values_list("clock_from", "takes_longer").annotate(Count("pk"))
-        days = [
-            deadline_in(State.PASSED_ON, start, book.on(start), takes_longer=takes_longer).due_on
-            for start, takes_longer, _count in clocks
-        ]
-        if days:
-            yield _counted(_("Reply to voters' concerns"), sum(row[2] for row in clocks), min(filter(None, days)))
+        waiting = _replies_due(Concern.objects.filter(department=who.department_id), book)
+        if waiting:
+            yield _counted(_("Reply to voters' concerns"), waiting.total(), min(waiting))
+
+
+def _replies_due(concerns: QuerySet[Concern], book: RuleBook) -> Counter[date]:
+    """How many of those that were passed on are due on each day."""
+    passed_on, due = concerns.filter(state=State.PASSED_ON).order_by(), Counter[date]()
+    for start, takes_longer, count in passed_on.values_list("clock_from", "takes_longer").annotate(Count("pk")):
+        if last := deadline_in(State.PASSED_ON, start, book.on(start), takes_longer=takes_longer).due_on:
+            due[last] += count
+    return due
 
 
 def _about_office(who: Membership, book: RuleBook) -> Iterator[Ask]:
@@ -51,20 +56,24 @@ def _about_office(who: Membership, book: RuleBook) -> Iterator[Ask]:
     It also follows up what a unit has not answered in time, and what a deputy took up and never submitted.
     """
     new = Q(state=State.HEARD, station__keeper__isnull=False)
-    new &= Q(naming(F("text"), F("station__keeper__user__name"), OF_STAFF))
-    elsewhere = Q(state=State.PASSED_ON) | Q(state=State.TAKEN_UP, taken_up_as__clock_from=None)
+    unsubmitted = Q(state=State.TAKEN_UP, taken_up_as__clock_from=None)
     here = Concern.objects.filter(station__in=Station.objects.filter(congress=who.congress_id).values("pk"))
-    today, unanswered = timezone.localdate(), []
-    for concern in here.filter(new | elsewhere).select_related("station", "taken_up_as"):
-        last, page = due_on(concern, book.on(concern.clock_from)), reverse("concern", args=[concern.code])
-        if concern.state == State.HEARD:
-            yield Ask(_("Triage a concern that names the liaison officer"), page, concern.station.name, last)
-        elif last and last < today and concern.state == State.TAKEN_UP:
-            yield Ask(_("Follow up a concern whose suggestion was not submitted"), page, concern.station.name, last)
-        elif last and last < today:
-            unanswered.append(last)
-    if unanswered:
-        yield _counted(_("Follow up overdue concerns"), len(unanswered), min(unanswered))
+    concerns = here.filter(new | unsubmitted, state__in=(State.HEARD, State.TAKEN_UP))  # the states alone have an index
+    columns = ("code", "state", "text", "clock_from", "takes_longer", "station__name", "station__keeper__user__name")
+    today = timezone.localdate()
+    for code, state, text, start, takes_longer, station, keeper in concerns.values_list(*columns):
+        if state == State.TAKEN_UP:  # a draft has the time of a reply
+            last = deadline_in(State.PASSED_ON, start, book.on(start), takes_longer=takes_longer).due_on
+            if last and last < today:
+                title = _("Follow up a concern whose suggestion was not submitted")
+                yield Ask(title, reverse("concern", args=[code]), station, last)
+        elif is_named(text, keeper, OF_STAFF):
+            last = deadline_in(State.HEARD, start, book.on(start)).due_on
+            yield Ask(
+                _("Triage a concern that names the liaison officer"), reverse("concern", args=[code]), station, last
+            )
+    if late := {last: count for last, count in _replies_due(here, book).items() if last < today}:
+        yield _counted(_("Follow up overdue concerns"), sum(late.values()), min(late))
 
 
 def _at_desks(stations: Q, book: RuleBook) -> Iterator[Ask]:

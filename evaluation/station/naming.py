@@ -4,14 +4,7 @@ A surname with a title fits everybody of that surname. Keeping a concern from on
 """
 
 import re
-from collections.abc import Sequence
-from functools import reduce
-from operator import or_
-from typing import Any
-
-from django.db.models import Case, Q, TextField, Value, When
-from django.db.models.functions import Concat, Left, Replace, Right, StrIndex
-from django.db.models.lookups import GreaterThan, In
+from functools import lru_cache
 
 OF_DEPUTY = ("代表", "同志", "组长")
 OF_STAFF = ("主任", "站长", "联络员", "同志")
@@ -43,7 +36,8 @@ def titles_of_deputy(post: str) -> tuple[str, ...]:
     return (*OF_DEPUTY, *own, *(f"副{title}" for title in own if "副" in post))
 
 
-def pattern_of(name: str, titles: Sequence[str]) -> str:
+@lru_cache(maxsize=1024)
+def pattern_of(name: str, titles: tuple[str, ...]) -> str:
     """A regular expression for the ways of naming one person, which Python and the databases read alike."""
     name = "".join(name.split())
     forms = [name, *(name[:length] + title for length in SURNAME_LENGTHS for title in titles)]
@@ -53,28 +47,5 @@ def pattern_of(name: str, titles: Sequence[str]) -> str:
     return "|".join(f"[{''.join(SPACES)}]*".join(map(re.escape, form)) for form in forms)
 
 
-def is_named(text: str, name: str, titles: Sequence[str]) -> bool:
+def is_named(text: str, name: str, titles: tuple[str, ...]) -> bool:
     return bool(name.strip() and re.search(pattern_of(name, titles), text))
-
-
-def naming(text: Any, name: Any, titles: Sequence[str]) -> Q:
-    """`is_named` for a name that only the database knows; an everyday given name needs its surname.
-
-    `text` and `name` are expressions.
-    """
-    text = _without_spaces(text)
-    titled = (
-        Concat(Left(name, length), Value(title), output_field=TextField())
-        for length in SURNAME_LENGTHS
-        for title in titles
-    )
-    whole = _without_spaces(name)
-    last = Right(whole, GIVEN_LENGTH)
-    given = Case(When(In(last, EVERYDAY), then=whole), default=last, output_field=TextField())
-    return reduce(or_, (Q(GreaterThan(StrIndex(text, form), 0)) for form in (given, *titled)))
-
-
-def _without_spaces(words: Any) -> Any:
-    for space in SPACES:
-        words = Replace(words, Value(space), output_field=TextField())
-    return words

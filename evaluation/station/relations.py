@@ -11,7 +11,7 @@ from evaluation.roster.queries import deputies_behind
 from evaluation.roster.seats import not_ended, seated
 from evaluation.roster.states import Role
 from evaluation.station.models import Station
-from evaluation.station.naming import OF_DEPUTY, OF_STAFF, naming, pattern_of, titles_of_deputy
+from evaluation.station.naming import OF_DEPUTY, OF_STAFF, pattern_of, titles_of_deputy
 
 
 def own_stations(by: Membership) -> QuerySet[Station]:
@@ -63,8 +63,13 @@ def named(by: Membership) -> Q:
     as_staff = Q(text__regex=pattern_of(by.user.name, OF_STAFF))
     if by.role == Role.KEEPER:
         return as_deputy | as_staff
-    free = organisers(by.congress_id).exclude(naming(OuterRef("text"), F("user__name"), OF_STAFF + OF_DEPUTY))
-    return as_deputy | (as_staff & Q(Exists(free)))
+    each = [Q(text__regex=pattern_of(name, OF_STAFF + OF_DEPUTY)) if name else NOBODY for name in _colleagues(by)]
+    return as_deputy | (as_staff & ~Q(*each)) if each else as_deputy
+
+
+@once_per_page
+def _colleagues(by: Membership) -> list[str]:
+    return list(organisers(by.congress_id).exclude(user=by.user_id).values_list("user__name", flat=True))
 
 
 @once_per_page

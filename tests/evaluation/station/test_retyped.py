@@ -1,15 +1,14 @@
 """What a voter said stays protected when somebody types it again, or calls a deputy by another name."""
 
 import pytest
-from django.db.models import F, Value
 from django.urls import reverse
 
 from evaluation.core.personal_details import echoed, without_numbers_of
 from evaluation.public.preview import Preview
 from evaluation.roster.models import Deputy
 from evaluation.station import actions
-from evaluation.station.models import Concern, Station
-from evaluation.station.naming import OF_STAFF, is_named, naming, titles_of_deputy
+from evaluation.station.models import Station
+from evaluation.station.naming import is_named, titles_of_deputy
 from evaluation.station.queries import concerns_visible_to
 from evaluation.suggestion import actions as suggesting
 from tests.factories import make_department, make_station
@@ -77,7 +76,6 @@ def test_the_database_knows_them_too(people, station):
     for text in ("尚校长不接电话", "修采架子大", "路灯坏了"):
         actions.hear(station=station, by=people.insider, text=text)
     assert [concern.text for concern in concerns_visible_to(people.deputy)] == ["路灯坏了"]
-    assert Concern.objects.get(naming(F("text"), Value("尚修采"), OF_STAFF)).text == "修采架子大"
 
 
 def test_a_group_leader_is_told_where_the_concerns_are(people, concern, signed_in):

@@ -1,6 +1,7 @@
 """A single meeting asks for nothing but itself, and each later step is one button."""
 
 import re
+import sys
 from datetime import timedelta
 from io import BytesIO
 
@@ -194,6 +195,13 @@ def test_an_amendment_writes_the_steps_anew(town_plan, people):
     amend_plan(plan=town_plan, lock_version=town_plan.lock_version, parameters=stages, reason="从简", by=people.insider)
     assert not town_plan.steps.filter(stage="opinions").exists()
     assert play.waiting(town_plan) == ["report.draft"] * 2
+
+
+@pytest.mark.parametrize(("every", "printed"), [(1, "  Updating to-dos: plan 1 of 1\n"), (2, "")])
+def test_upgrading_many_plans_shows_progress(town_plan, monkeypatch, capsys, every, printed):
+    monkeypatch.setattr("workflows.management.upgrading.REPORT_EVERY", every)
+    refresh_todos(using="default", plan=["a migration"], stdout=sys.stdout)
+    assert capsys.readouterr().out == printed
 
 
 def test_a_plan_from_before_there_were_steps_gets_them_on_upgrading(town_plan):

@@ -1,7 +1,7 @@
 """After an upgrade the steps of plans and the stored to-dos follow the new version, without anybody acting."""
 
 from collections.abc import Sequence
-from typing import Any
+from typing import Any, TextIO
 
 from django.db import DEFAULT_DB_ALIAS, connection, transaction
 from viewflow.workflow.models import Process
@@ -14,14 +14,19 @@ from evaluation.plan.steps import write_steps
 from evaluation.roster.saving.namesakes import mark_namesakes
 from workflows.definitions import flow_of
 
+REPORT_EVERY = 100  # plans; a city's ten years take some minutes
 
-def refresh_todos(*, using: str, plan: Sequence[object] = (), **_signal: Any) -> None:
+
+def refresh_todos(*, using: str, plan: Sequence[object] = (), stdout: TextIO | None = None, **_signal: Any) -> None:
     """post_migrate handler. The rules read today's models, so it waits until every migration is applied."""
     if using != DEFAULT_DB_ALIAS or not (plan or _without_process()):
         return
     if lacks_migrations(using):
         return
-    for year in Plan.objects.all():
+    years = Plan.objects.all()
+    for number, year in enumerate(years, 1):
+        if stdout and number % REPORT_EVERY == 0:
+            stdout.write(f"  Updating to-dos: plan {number} of {len(years)}\n")
         with transaction.atomic():
             if year.published_at:
                 write_steps(year)

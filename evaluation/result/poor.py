@@ -33,7 +33,8 @@ def with_poor_result(assessments: Iterable[Assessment]) -> list[Assessment]:
     """Those whose deputy has been told of a poor result. A to-do that came earlier would give the result away."""
     told = [about for about in assessments if told_result(about)]
     prefetch_related_objects([about.result for about in told if not about.result.grade], "grades")
-    return [about for about in told if is_poor_result(about.result, rules_of(about.plan))]
+    rules = {plan: rules_of(plan) for plan in {about.plan for about in told}}
+    return [about for about in told if is_poor_result(about.result, rules[about.plan])]
 
 
 def passed_again(assessments: Iterable[Assessment]) -> set[int]:

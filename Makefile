@@ -28,7 +28,8 @@ setup: .venv/.ready assets
 .venv/.ready: $(REQUIREMENTS)
 	@test -d .venv || python3 -m venv .venv || { rm -rf .venv; \
 	  echo "Python cannot make an environment. On Debian 12: apt install make python3-venv"; exit 1; }
-	.venv/bin/pip install -q $(PIP_EXACTLY) $(PIP_SOURCE) $(REQUIREMENTS:%=-r %)
+	@echo "Installing the libraries into .venv. This takes a minute or two."
+	@.venv/bin/pip install -q $(PIP_EXACTLY) $(PIP_SOURCE) $(REQUIREMENTS:%=-r %)
 	@.venv/bin/pip check -q --disable-pip-version-check
 	@touch $@
 assets: .venv/.ready

@@ -89,6 +89,10 @@ class Round(Office):
         return DECISION if self.decides else self.subjects
 
     @property
+    def by_presidium(self) -> Annotated[bool, P("主席团评议", "the committee is a town's presidium")]:
+        return self.by_committee and self.organiser.endswith("主席团")
+
+    @property
     def run_by_groups(self) -> Annotated[bool, P("小组承办", "deputies' groups keep the papers; otherwise the office")]:
         return self.in_groups and not self.by_committee
 

@@ -16,7 +16,16 @@ from evaluation.roster.lapsing import READ_WITH_ROLES
 from evaluation.roster.states import Role
 
 ACROSS_PLANS = frozenset(
-    {"meetings", "create_meeting", "list_reports", "list_opinions", "list_results", "list_items", "list_archives"}
+    {
+        "list_plans",
+        "meetings",
+        "create_meeting",
+        "list_reports",
+        "list_opinions",
+        "list_results",
+        "list_items",
+        "list_archives",
+    }
 )
 _near = Q(congress=OuterRef("congress")) | Q(congress__parent=OuterRef("congress"))
 READ_WITH_ROLES["has_other_subjects"] = Exists(Plan.objects.filter(_near).exclude(subjects=DEPUTY))

@@ -13,7 +13,9 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms import posted
 from evaluation.core.models import Todo
+from evaluation.core.transitions import allowed
 from evaluation.core.views import answer, only_who_may
+from evaluation.meeting.transitions import CREATE as CREATE_MEETING
 from evaluation.plan.models import Assessment
 from evaluation.plan.states import PlanState
 from evaluation.plan.transitions import CREATE
@@ -67,7 +69,9 @@ def review(request: MemberRequest, code: str) -> HttpResponse:
     page = _page(request, code)
     if page.plan.state == PlanState.DRAFT:
         return redirect("plan", code)
-    return render(request, "review/review.html", {"page": page, "meetings": page.plan.meetings.all()})
+    meetings = list(page.plan.meetings.all())
+    creates = not meetings and allowed(request.membership, CREATE_MEETING, page.plan)
+    return render(request, "review/review.html", {"page": page, "meetings": meetings, "creates_meeting": creates})
 
 
 @require_http_methods(["GET", "POST"])

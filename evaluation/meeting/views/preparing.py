@@ -72,6 +72,8 @@ def create_meeting(request: MemberRequest) -> HttpResponse:
     member = request.membership
     CREATE.permit_role(member)
     plans = CREATE.open_to(member).exclude(process=Process.MEETING)
+    if "plan" in request.GET:
+        plans = plans.filter(code=request.GET["plan"]) or plans
     return answer(
         request,
         actions.create_meeting,

@@ -33,6 +33,7 @@ from tests.evaluation.review.reviews import UNITS, announced, rate, running_revi
 from tests.evaluation.review.test_reviews import again, asked, failed_review
 from tests.evaluation.review.words import about_deputies, main_of
 from tests.evaluation.single.typed import paper
+from tests.factories import make_plan
 from tests.golden.reading_back import lines_of
 from workflows.overview.inbox import lines
 
@@ -63,6 +64,24 @@ def test_an_english_page_about_units_is_english_throughout(insider, signed_in):
     assert '<html lang="en"' in page.text
     assert 'name="language" value="zh-hans"' in page.text
     assert "Work report" in main_of(page.text)
+
+
+def test_the_page_of_a_review_leads_to_its_own_new_meeting(insider, signed_in):
+    make_plan(insider.congress)
+    plan, client = running_review(insider), signed_in(insider)
+    address = reverse("create_meeting", query={"plan": plan.code})
+    assert f'href="{address}"' in client.get(reverse("review", args=[plan.code])).text
+    proposed = client.get(address).context["form"].initial
+    assert (proposed["plan"], bool(proposed["starts_at"])) == (plan, True)
+
+
+@pytest.mark.parametrize(
+    ("organiser", "greeted"), [("青禾镇人大主席团", "各位主席团成员"), ("云岚县人大常委会", "各位主任、各位委员")]
+)
+def test_the_chair_greets_the_body_that_evaluates(organiser, greeted):
+    script = sample("host_script")
+    script = replace(script, round=replace(script.round, organiser=organiser, by_committee=True))
+    assert f"{greeted}，各位代表，同志们：" in "\n".join(lines_of(render(script)))
 
 
 def test_the_bundle_of_a_unit_has_no_folder_of_duty_reports(insider):

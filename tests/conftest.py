@@ -26,10 +26,12 @@ FIRST = (
     {"test_whole_year", "test_memory", "test_file_storage", "test_killed_worker", "test_kill", "test_linkage"},
 )
 
-# These visit everything, so they say little about what is checked, and tracing would add minutes: no coverage.
+# These visit every page, action or state, so they say little about what is checked, and tracing would add minutes:
+# no coverage.
 CRAWLS = {
     "test_every_page", "test_private_facts", "test_valid_forms", "test_closed_years", "test_random_walks",
-    "test_permissions", "test_upgrade",
+    "test_permissions", "test_upgrade", "test_recordable", "test_report_transitions", "test_state_chart",
+    "test_recount", "test_large_congress", "test_own_case", "test_asked_may",
 }  # fmt: skip
 
 # a slow machine is no fault; what a failing example was is printed so that it can be tried again

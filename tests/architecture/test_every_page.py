@@ -6,9 +6,8 @@ from collections.abc import Callable, Iterator
 from functools import cache
 
 import pytest
-from django.db import connection, reset_queries
+from django.db import connection
 from django.test import Client
-from django.test.utils import CaptureQueriesContext
 from django.urls import NoReverseMatch, Resolver404, get_resolver, resolve, reverse
 
 from documents.libreoffice import LibreOfficeMissing, to_pdf
@@ -53,9 +52,7 @@ def _walk(client: Client, language: str, in_data: InData, alike: Counter[str], *
         alike[name := _name(path)] += 1
         if alike[name] > most:
             continue
-        reset_queries()  # the log of a whole walk would overflow
-        with CaptureQueriesContext(connection) as queries:
-            answer = client.get(path)
+        answer, queries = _visit(client, path)
         assert answer.status_code < 500, path
         if came_from and answer.status_code in CLOSED:
             yield f"{came_from} leads to {path}, which answers {answer.status_code}"
@@ -64,16 +61,28 @@ def _walk(client: Client, language: str, in_data: InData, alike: Counter[str], *
         elif answer.streaming:
             for close in vars(answer)["_resource_closers"]:  # close() itself would close the test's database too
                 close()
-        elif answer.get("Content-Type") == MEDIA_TYPE and len(queries) > OF_A_YEAR.get(name, QUERIES):
-            yield f"{path}: {len(queries)} queries"
+        elif answer.get("Content-Type") == MEDIA_TYPE and queries > OF_A_YEAR.get(name, QUERIES):
+            yield f"{path}: {queries} queries"
         elif answer.get("Content-Type", "").startswith("text/html"):
             text = answer.content.decode()
             if "<html" in text:
                 page = Page(path, text)
                 # without LibreOffice a paper is gathered before a page refuses its PDF; papers have no such limit
-                counted = 0 if "pdf" in path and answer.status_code == LibreOfficeMissing.status else len(queries)
+                counted = 0 if "pdf" in path and answer.status_code == LibreOfficeMissing.status else queries
                 yield from (f"{path}: {fault}" for fault in _faults(page, text, counted, in_data))
                 _wait(waiting, seen, page.links(), path)
+
+
+def _visit(client, path):
+    """The answer, and how many queries it took. Django's log of queries would quote every value as well."""
+    sent = []
+
+    def count(execute, sql, *more):
+        sent.append(sql)
+        return execute(sql, *more)
+
+    with connection.execute_wrapper(count):
+        return client.get(path), len(sent)
 
 
 @cache
@@ -87,6 +96,11 @@ def _name(path: str) -> str:
 
 def _wait(waiting: dict[str, str], seen: set[str], paths: set[str], came_from: str) -> None:
     waiting.update({path: came_from for path in paths - seen if path.startswith("/") and path not in waiting})
+
+
+@pytest.fixture(autouse=True)
+def _no_copies_of_contexts(monkeypatch):
+    monkeypatch.setattr("django.test.client.store_rendered_templates", lambda *_args, **_more: None)
 
 
 @pytest.fixture
@@ -124,6 +138,18 @@ def test_every_page_of_every_role(rehearsed: Callable[[str], Year], signed_in: C
 @pytest.mark.parametrize("language", ["zh-hans", "en"])
 def test_every_page_of_a_passer_by(language: str) -> None:
     assert not list(_walk(Client(), language, lambda _words: False, Counter()))
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("language", ["zh-hans", "en"])
+def test_every_guide(language):
+    """A walk reads two of them, whichever it meets first."""
+    client = Client(headers={"accept-language": language})
+    paths = [path for path in Page("/help/", client.get("/help/").text).links() if _name(path) == "guide"]
+    assert len(paths) > 30
+    texts = {path: client.get(path).text for path in paths}
+    faults = {path: list(_faults(Page(path, text), text, 0, lambda _words: False)) for path, text in texts.items()}
+    assert {path: found for path, found in faults.items() if found} == {}
 
 
 def _faults(page: Page, text: str, queries: int, in_data: InData) -> Iterator[str]:

@@ -15,6 +15,7 @@ from tests.bench.budgets import TENFOLD
 from tests.bench.pages import set_up
 
 DEPUTIES, UNITS, SIZES = 300, 40, (100, 1000)
+WARM_UP = 300  # rows that are not counted: the first import compiles templates and makes the units
 
 
 def seconds_for(clerk, names, count):
@@ -57,6 +58,7 @@ def main() -> int:
         names = [f"甄{chr(0x5B80 + n)}{chr(0x6C40 + n)}" for n in range(DEPUTIES)]
         for name in names:
             make_deputy(people.town, people.term, name)
+        seconds_for(sign_in(people.insider), names, WARM_UP)
         few, many = (seconds_for(sign_in(people.insider), names, count) for count in SIZES)
     sys.stdout.write(f"{many / few:.1f} times (budget: {TENFOLD})\n")
     return 0 if many <= few * TENFOLD else 1

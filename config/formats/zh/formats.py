@@ -1,3 +1,3 @@
 """The variants of Chinese for other subjects (`documents.speaking`) write dates and numbers as Chinese does."""
 
-from django.conf.locale.zh_Hans.formats import *  # noqa: F403
+from django.conf.locale.zh_Hans.formats import *  # type: ignore[import-untyped]  # noqa: F403

@@ -1,6 +1,7 @@
 # Everything goes through these targets; `make run` and `make test` are the two that a newcomer needs.
 #   make run [PORT=8000] [HOST=127.0.0.1] [DATA_DIR=var]     start the site with its background work
-#   make test [INSTALL=no]                                   everything that CI runs; installs programs where it may
+#   make test                                                style, types, contracts and the tests on SQLite, in minutes
+#   make test ALL=yes [INSTALL=no]                           everything that CI runs; installs programs where it may
 #   make quick PART=evaluation/report                        style, types and the tests of one part, in a minute
 #   make setup [WHEELS=folder]                               environment and assets only (offline: from wheels)
 #   make folder PYTHON=python-3.11.9-embed-amd64.zip         a folder for an office's Windows laptop, to start there
@@ -48,11 +49,21 @@ FOLDER ?= dist/$(if $(filter %.zip,$(PYTHON)),windows,linux)
 folder: setup  # everything in one folder to carry to an office's computer
 	@$(PY) -m config.portable_folder $(PYTHON) $(FOLDER) $(if $(WHEELS),--wheels $(WHEELS))
 
+# Markers decide where a test runs (pyproject.toml).
+ON_SQLITE := not e2e and not services and not faults
+ifeq ($(ALL),yes)
 # Two parts run at a time, so that no core idles while a test waits for a server or a page; each prints when it ends.
 test: tools lint contracts
 	@$(MAKE) --no-print-directory -o setup -j2 --output-sync TOGETHER=yes test-sqlite types migrations e2e test-services
 	@$(PY) -m tests.coverage_floor .coverage.json
 	@$(PY) -m tests.tools report
+else
+test: setup
+	@$(MAKE) --no-print-directory -o setup -j2 --output-sync types lint contracts
+	CI= $(PYTEST) -q -m "$(ON_SQLITE) and not needs and not sweep and not slow"
+	@echo "make test: what ran ended well. Left out, and run by 'make test ALL=yes': slow tests, sweeps, tests that need" \
+	  "other programs (a browser, LibreOffice, PostgreSQL, Redis and others), the checks of migrations, and coverage."
+endif
 ifdef TOGETHER
 test-services: test-sqlite
 # browsers get half as many workers, and come first when the cores are busy
@@ -68,7 +79,7 @@ tools:  # the programs that tests run: tests/tools.py
 quick: setup  # style, types and the tests of the part that you edit: make quick PART=evaluation/report
 	.venv/bin/ruff check . && .venv/bin/ruff format --check -q .
 	.venv/bin/mypy --no-error-summary config workflows evaluation voting documents
-	$(PYTEST) -q -x --ignore=tests/e2e -m "not services and not faults" tests/$(PART)
+	$(PYTEST) -q -x -m "$(ON_SQLITE)" tests/$(PART)
 
 lint: setup
 	.venv/bin/ruff check .
@@ -90,9 +101,9 @@ migrations: setup
 	    --ignore-name 0001_initial 0003_subjects 0005_bare_names 0002_terms_and_objections --include-apps $(OWN_APPS)
 
 test-sqlite: setup  # also measures branch coverage, into .coverage.json
-	$(PYTEST) --ignore=tests/e2e -m "not services and not faults" --cov --cov-report=json:.coverage.json
+	$(PYTEST) -m "$(ON_SQLITE)" --cov --cov-report=json:.coverage.json
 test-services: setup  # every test to which the database or the broker could make a difference
-	$(PY) -m tests.with_services $(PYTEST) --ignore=tests/e2e -m "not once and not faults"
+	$(PY) -m tests.with_services $(PYTEST) -m "not e2e and not once and not faults"
 e2e: setup
 	$(PYTEST) -m e2e tests/e2e
 webkit: setup  # casts a ballot in WebKitGTK; wants webkit2gtk-driver, xvfb and xauth

@@ -19,21 +19,6 @@ from config.catalogues import compile_all
 # the day of the run; the people and a rehearsed year are fixtures of every test
 pytest_plugins = ["tests.clock.plugin", "tests.skipping", "tests.people", "tests.year"]
 
-
-# Modules that take minutes, or wait for programs, open the two halves of a run: at its end a core would be idle.
-FIRST = (
-    {"test_every_page", "test_serve", "test_windows", "test_rehearse", "test_move_data", "test_private_facts"},
-    {"test_whole_year", "test_memory", "test_file_storage", "test_killed_worker", "test_kill", "test_linkage"},
-)
-
-# These visit every page, action or state, so they say little about what is checked, and tracing would add minutes:
-# no coverage.
-CRAWLS = {
-    "test_every_page", "test_private_facts", "test_valid_forms", "test_closed_years", "test_random_walks",
-    "test_permissions", "test_upgrade", "test_recordable", "test_report_transitions", "test_state_chart",
-    "test_recount", "test_large_congress", "test_own_case", "test_asked_may",
-}  # fmt: skip
-
 # a slow machine is no fault; what a failing example was is printed so that it can be tried again
 hypothesis.settings.register_profile("house", deadline=None, print_blob=True)
 hypothesis.settings.load_profile("house")
@@ -43,22 +28,24 @@ hypothesis.settings.load_profile("house")
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """A test that says the same on every database runs once.
 
-    That is one that asks for none and starts no server, and one of pages: `test_every_page.py` opens all of them on
-    both databases.
+    That is one that asks for none and starts no server, and one marked `pages`: `test_every_page.py` opens all of them
+    on both databases. A sweep says little about what is checked, and tracing it would add minutes: no coverage.
     """
     for item in items:
         asks = {"db", "transactional_db"} & set(getattr(item, "fixturenames", ()))
-        of_pages = item.path.stem.endswith(("_page", "_pages", "_views")) and item.path.stem != "test_every_page"
-        if of_pages or not (asks or item.get_closest_marker("django_db") or item.get_closest_marker("services")):
+        marks = {marker.name for marker in item.iter_markers()}
+        if "pages" in marks or not (asks or marks & {"django_db", "services"}):
             item.add_marker(pytest.mark.once)
-        if item.path.stem in CRAWLS and item.config.getoption("cov_source"):
+        if "sweep" in marks and item.config.getoption("cov_source"):
             item.add_marker(pytest.mark.no_cover)
 
 
 @pytest.hookimpl(trylast=True, specname="pytest_collection_modifyitems")
 def pytest_longest_first(items: list[pytest.Item]) -> None:
-    one, other = ([item for item in items if item.path.stem in names] for names in FIRST)
-    rest = [item for item in items if not any(item.path.stem in names for names in FIRST)]
+    """Modules marked `first` open the two halves of a run in turn: at its end a core would be idle beside them."""
+    modules = sorted({item.path for item in items if item.get_closest_marker("first")})
+    one, other = ([item for item in items if item.path in paths] for paths in (modules[::2], modules[1::2]))
+    rest = [item for item in items if item.path not in modules]
     half = max(len(items) // 2 - len(one), 0)
     items[:] = [*one, *rest[:half], *other, *rest[half:]]
 

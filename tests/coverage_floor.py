@@ -2,7 +2,7 @@
 
     python -m tests.coverage_floor .coverage.json
 
-Not measured: browser tests, the programs that tests start, and the crawls (`CRAWLS` in tests/conftest.py).
+Not measured: browser tests, the programs that tests start, and those marked `sweep`.
 """
 
 import json

@@ -1,7 +1,7 @@
 """The programs that tests need beside Python, and the packages that bring them.
 
 python3 -m tests.tools install     installs what is missing, as root or by a sudo that asks for no password
-python3 -m tests.tools report      the last line of `make test`
+python3 -m tests.tools report      the last line of `make test ALL=yes`
 
 With CI=true both fail if anything is missing. Only the standard library is used: this runs before `make setup`.
 """

@@ -34,6 +34,7 @@ from tests.people import People
 from tests.walker.walker import writes
 from voting.states import Role
 
+pytestmark = pytest.mark.sweep
 STAGES = ("plan", "report", "opinion", "meeting", "result", "rectification", "archive")
 OF_THE_CONGRESS = {"HostWords", "OwnTemplate"}
 CLOSED = (PlanState.CANCELLED, PlanState.SEALED, PlanState.FINISHED)

@@ -16,6 +16,7 @@ from evaluation.roster.models import Membership
 from tests.architecture.reading import Page, everything_in_the_database
 from tests.year import Year
 
+pytestmark = [pytest.mark.sweep, pytest.mark.first]
 LARGEST = 100 * 1024  # bytes of HTML
 QUERIES = 25  # a page with a query for each row has more in the rehearsed year
 # Excel files that sum up a whole year; a worker makes those of a large one

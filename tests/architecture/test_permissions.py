@@ -45,6 +45,7 @@ from evaluation.roster.models import Department, Membership
 from evaluation.roster.states import Role
 from tests.people import People, join, make_user
 
+pytestmark = pytest.mark.sweep
 HERE = Path(__file__).parent / "permissions"
 COLUMNS = (
     "insider",

@@ -30,6 +30,7 @@ from tests.people import make_user
 from workflows.notices import mail
 from workflows.rehearsal.clock import made_up_time
 
+pytestmark = [pytest.mark.sweep, pytest.mark.first]
 REFERENCE = Path(__file__).resolve().parents[2] / "docs" / "reference"
 ALL, OWN, NONE = "●", "○", "–"
 # these have nothing of their own, so they ask only where their colleague has found something

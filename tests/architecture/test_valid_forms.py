@@ -26,6 +26,7 @@ from tests.architecture.test_permissions import (
 )
 from tests.walker.walker import writes
 
+pytestmark = pytest.mark.sweep
 CLOSED = {*REFUSED, "in"}
 NO_CHANGE = ('"account_session"', '"axes_')  # a visit alone may write these
 # addresses with a form that works; fewer would mean that the filling has gone wrong

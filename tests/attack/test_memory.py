@@ -24,6 +24,7 @@ from tests.voting.views.phones import form
 from voting import workers
 from voting.codes import new_tracker
 
+pytestmark = [pytest.mark.slow, pytest.mark.first]
 VOTERS = 8
 PAPER = 5
 UNUSED = bytes(2**16)  # most of the memory: stacks of threads, and what is kept in reserve

@@ -27,7 +27,7 @@ from tests.once import with_tables
 from tests.people import People
 from tests.throwaway import Storage, free_port
 
-pytestmark = pytest.mark.services
+pytestmark = [pytest.mark.services, pytest.mark.slow, pytest.mark.first]
 
 
 @pytest.fixture(scope="module")

@@ -18,6 +18,7 @@ from django.core.management import CommandError, call_command
 from tests.once import with_tables
 from tests.throwaway import Postgres
 
+pytestmark = [pytest.mark.slow, pytest.mark.first]
 ROOT = Path(__file__).resolve().parents[2]
 
 LIVED_IN = """

@@ -28,6 +28,7 @@ from evaluation.roster.models import Congress
 from tests.once import with_tables
 from tests.throwaway import answers, children, free_port
 
+pytestmark = [pytest.mark.slow, pytest.mark.first]
 ROOT = Path(__file__).resolve().parents[2]
 WITHIN = 240  # seconds; a slow machine starts slowly
 

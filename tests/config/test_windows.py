@@ -17,6 +17,7 @@ from tests.once import with_tables
 from tests.throwaway import answers, free_port
 from voting import workers
 
+pytestmark = [pytest.mark.slow, pytest.mark.first]
 ROOT = Path(__file__).resolve().parents[2]
 WINDOWS = {"PYTHONPATH": str(ROOT / "tests" / "windows")}
 

@@ -4,7 +4,6 @@ import os
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from functools import partial
-from pathlib import Path
 from typing import Any, Protocol
 
 import pytest
@@ -17,9 +16,6 @@ from tests.e2e.browser import ARGUMENTS, CHROMIUM, COUNTS, Visitor, WithoutBarri
 from tests.e2e.profiles import Profiles
 from tests.once import once
 
-# Playwright's loop runs in the thread of the test, which prepares its data with the ORM in the same thread
-os.environ.setdefault("DJANGO_ALLOW_ASYNC_UNSAFE", "true")
-
 DESK: dict[str, Any] = {"viewport": {"width": 1280, "height": 900}}
 PHONE: dict[str, Any] = {
     "viewport": {"width": 360, "height": 740},
@@ -27,7 +23,6 @@ PHONE: dict[str, Any] = {
     "is_mobile": True,
     "has_touch": True,
 }
-HERE = Path(__file__).parent
 # the most that a page is waited for, not how fast it must be: two end-to-end tests share two cores with their servers
 expect.set_options(timeout=30_000)
 
@@ -48,15 +43,18 @@ class Opens(Protocol):
     ) -> Visitor: ...
 
 
+@pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
-        if HERE in item.path.parents:
+        if "chromium" in getattr(item, "fixturenames", ()) or item.get_closest_marker("e2e"):
             item.add_marker(pytest.mark.e2e)
             item.add_marker(pytest.mark.journey)
 
 
 @pytest.fixture(scope="session")
 def chromium() -> Iterator[Browser]:
+    # Playwright's loop runs in the thread of the test, which prepares its data with the ORM in the same thread
+    os.environ.setdefault("DJANGO_ALLOW_ASYNC_UNSAFE", "true")
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=CHROMIUM, args=ARGUMENTS)
         yield browser
@@ -79,7 +77,9 @@ def window(
     live_server: LiveServer,
     signed_in: Callable[[Membership], Client],
     without_barriers: WithoutBarriers,
+    request: pytest.FixtureRequest,
 ) -> Iterator[Callable[..., Visitor]]:
+    assert request.node.get_closest_marker("e2e"), "mark a test that asks for its window by getfixturevalue `e2e`"
     opened: list[Visitor] = []
     closing = ExitStack()
 

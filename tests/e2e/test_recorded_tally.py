@@ -10,6 +10,7 @@ from tests.factories import make_assessment, make_plan
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
+@pytest.mark.e2e
 @pytest.mark.parametrize("screen", ["desk", "phone"])
 def test_a_sheet_is_copied_mended_and_corrected(screen, request, people):
     plan = make_plan(people.town, "county", own_line="recused")

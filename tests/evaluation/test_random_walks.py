@@ -26,6 +26,7 @@ from tests.walker.race import Race, close_connections
 from tests.walker.walker import Sweep, Walker, actions_by_model, all_transitions, name_of, states_of, transition_of
 from tests.walker.world import World
 
+pytestmark = pytest.mark.sweep
 MODELS = sorted(actions_by_model(), key=lambda model: model.__name__)
 SEED = os.environ.get("WALK_SEED", "0")
 # transitions that no `@action` has, and where they are tried

@@ -35,6 +35,8 @@ from tests.walker.walker import (
 )
 from tests.walker.world import World
 
+pytestmark = pytest.mark.sweep
+
 # Secret ballots and the officers' PIN steps are no transitions: `voting` knows neither accounts nor recordings.
 NOT_RECORDED = {
     "duty.sign_in": "it says that the deputy's own phone was at the door; the office records attendance instead",

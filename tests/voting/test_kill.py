@@ -16,6 +16,7 @@ import pytest
 from tests.throwaway import Postgres
 from tests.voting.installation import TIMEOUT, Installation, Vote, Web, cast_all, prepare
 
+pytestmark = [pytest.mark.slow, pytest.mark.first]
 VOTERS, FEW_VOTERS = 40, 12
 POINTS = [
     "closing._open_box",  # before an envelope is opened

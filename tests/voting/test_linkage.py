@@ -8,6 +8,8 @@ from tests.throwaway import run_with_children
 from tests.voting.linkage.figures import detectable, quantile, tail
 from tests.voting.linkage.leaks import LEAKS
 
+pytestmark = [pytest.mark.slow, pytest.mark.first]
+
 
 def attack(leak: str, meetings: int, *, postgres: bool) -> tuple[int, str]:
     command = [sys.executable, "-m", "tests.voting.linkage", "--leak", leak, "--meetings", str(meetings)]

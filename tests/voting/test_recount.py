@@ -15,6 +15,7 @@ from voting.queries.results import book_bytes, certified_tally, totals_bytes
 from voting.rules import BASES, GradingRule, bases_of, count, grade
 from voting.verify import verify
 
+pytestmark = pytest.mark.sweep
 SCALE = ["优秀", "称职", "基本称职", "不称职", "差"]
 SHARES = ["1/2", "2/3", "4/5", "1/3", "3/10", "1/1"]
 COUNTS, A_RULE = 100_000, 20

@@ -22,6 +22,8 @@ from voting.queries.results import OPENED
 from voting.specs import Actor, QuestionSpec, RollSpec, SecondOfficer, VoteRules
 from voting.states import CHART, Attendance, Role, Rule, State
 
+pytestmark = pytest.mark.sweep
+
 
 def all_actions() -> dict[str, Callable[..., Any]]:
     modules = [import_module(f"voting.actions.{found.name}") for found in pkgutil.iter_modules(actions.__path__)]

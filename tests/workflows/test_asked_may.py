@@ -25,6 +25,8 @@ from workflows.kinds import kinds
 from workflows.nodes import Step
 from workflows.overview.inbox import todos_of
 
+pytestmark = pytest.mark.sweep
+
 
 class Deed(NamedTuple):
     """How far the deputy's year is, and the form that answers the to-do: its address, on what, with what."""

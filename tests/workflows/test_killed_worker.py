@@ -19,6 +19,7 @@ from config.supervisor import Process
 from tests.once import with_tables
 from tests.throwaway import Postgres, Redis
 
+pytestmark = [pytest.mark.slow, pytest.mark.first]
 ROOT = Path(__file__).resolve().parents[2]
 JOBS = 12
 

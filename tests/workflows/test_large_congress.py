@@ -20,6 +20,7 @@ from tests.people import People
 from workflows.overview.reminding import remind_people
 from workflows.overview.subordinates import progress_of_subordinates
 
+pytestmark = pytest.mark.sweep
 MOST_QUERIES, MOST_ROWS, MOST_BYTES = 20, 4_000, 100_000
 PAGES = (
     "my_todos",

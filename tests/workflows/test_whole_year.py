@@ -50,7 +50,7 @@ from workflows.processes import cycle_of
 from workflows.rehearsal import names
 from workflows.rehearsal.year import NONE, play_year
 
-pytestmark = pytest.mark.once  # test_every_page.py plays a year on the second database
+pytestmark = [pytest.mark.once, pytest.mark.first]  # test_every_page.py plays a year on the second database
 
 
 @dataclass

@@ -7,6 +7,8 @@ from evaluation.meeting.actions import open_vote
 from tests.evaluation.meeting.hall import Hall
 from tests.people import People, sign_in
 
+pytestmark = pytest.mark.pages
+
 
 @pytest.mark.parametrize(
     ("address", "views", "reader"), [("/wall/{}/", "wall", "_meeting"), ("/meetings/{}/run/", "common", "meeting_of")]

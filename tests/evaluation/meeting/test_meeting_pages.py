@@ -16,6 +16,7 @@ from tests.evaluation.meeting.hall import PIN
 from tests.evaluation.meeting.views import Make, SignedIn, address
 from tests.people import People
 
+pytestmark = pytest.mark.pages
 READING = ("meeting",)
 STAFF = ("run_sheet", "run_sheet_now", "desk", "type_in_sheet", "minutes")
 LEADING = ("set_agenda", "attendees", "invitations", "set_hall_address")

@@ -26,6 +26,8 @@ from voting.specs import Actor
 from voting.states import CHART
 from voting.states import Role as Office
 
+pytestmark = pytest.mark.sweep
+
 
 def roles_of_the_evaluated(here: Hall) -> list[Membership]:
     """The group's leader stands on the agenda: as leader, as organiser, and with a second account."""

@@ -7,7 +7,7 @@ from documents.preview import preview_of
 from tests.evaluation.archive.signed import PDF, upload
 from tests.evaluation.meeting.views import Make
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.pages]
 
 
 def test_the_page_shows_every_word_of_the_word_ballot(hall: Make, signed_in) -> None:

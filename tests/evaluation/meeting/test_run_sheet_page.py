@@ -4,6 +4,7 @@ from collections.abc import Callable
 from datetime import timedelta
 from html.parser import HTMLParser
 
+import pytest
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -17,6 +18,7 @@ from voting.actions.print_slips import print_slips
 from voting.actions.update_roll import update_roll
 from voting.models import Officer, PollEvent, RollEntry
 
+pytestmark = pytest.mark.pages
 Make = Callable[..., Hall]
 SignedIn = Callable[..., Client]
 

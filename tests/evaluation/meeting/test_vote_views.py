@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+import pytest
 from django.test import Client
 from django.urls import reverse
 
@@ -14,6 +15,8 @@ from tests.evaluation.meeting.hall import ORGANISER, PIN
 from tests.evaluation.meeting.views import Make, SignedIn, address
 from tests.people import People
 from voting.actions.update_roll import update_roll
+
+pytestmark = pytest.mark.pages
 
 
 def test_the_wall_says_what_happens_and_nothing_more(hall: Make) -> None:

@@ -20,6 +20,7 @@ from evaluation.roster.queries import system_membership
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 
+pytestmark = pytest.mark.pages
 SignIn = Callable[[Membership], Client]
 
 

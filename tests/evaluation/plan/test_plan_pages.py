@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from datetime import date, timedelta
 
+import pytest
 from django.test import Client
 from django.utils import timezone
 
@@ -15,6 +16,7 @@ from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.roster.models import Mandate, Membership, PriorReport
 from tests.people import People
 
+pytestmark = pytest.mark.pages
 SignedIn = Callable[[Membership], Client]
 
 

@@ -19,6 +19,7 @@ from evaluation.roster.models import Membership
 from tests.evaluation.plan.test_plan_pages import as_typed
 from tests.people import People
 
+pytestmark = pytest.mark.pages
 SignedIn = Callable[[Membership], Client]
 TODAY = date(2026, 12, 17)
 spans = st.tuples(st.integers(0, 300), st.integers(0, 60)).map(

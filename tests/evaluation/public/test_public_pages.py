@@ -37,6 +37,7 @@ from tests.factories import (
 )
 from tests.people import People
 
+pytestmark = pytest.mark.pages
 MOST_QUERIES = 5
 PAGES = {
     "public_home": (), "public_deputies": (Part.DEPUTIES,), "public_deputy": (Part.DEPUTIES,),

@@ -16,6 +16,7 @@ from evaluation.rectification.models import Item
 from evaluation.roster.models import Membership
 from tests.people import People
 
+pytestmark = pytest.mark.pages
 SignIn = Callable[[Membership], Client]
 
 

@@ -15,6 +15,7 @@ from tests.factories import make_assessment, make_plan
 from tests.people import People
 from tests.replay import replayed
 
+pytestmark = pytest.mark.pages
 SignIn = Callable[[Membership], Client]
 
 

@@ -18,6 +18,7 @@ from evaluation.roster.models import Congress, Membership, PersonalLink, Term, U
 from evaluation.roster.states import ROLE_SENTENCES, GroupRole, Role
 from tests.people import PASSWORD, People, join, make_deputy
 
+pytestmark = pytest.mark.pages
 SignedIn = Callable[[Membership], Client]
 
 FOUNDING = [

@@ -21,6 +21,7 @@ from evaluation.single.outline import outline_of
 from tests.evaluation.single.typed import NAMES, answers, day, hold, pack, revise
 from voting.models import Poll
 
+pytestmark = pytest.mark.pages
 BALLOT = "本票不记名"
 
 

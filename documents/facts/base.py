@@ -4,12 +4,14 @@
 meaning. The templates and the page that explains the placeholders use these annotations.
 """
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass, fields, is_dataclass, replace
 from datetime import date
 from functools import cache
 from typing import Annotated, Any, get_args, get_origin, get_type_hints
 
+from documents.facts.parties import Electorate, Voters
 from documents.moved import former_arguments
 from documents.vocabulary import DECISION, DEPUTY, PEOPLE
 
@@ -58,7 +60,7 @@ class Round(Office):
 
     deputies: Annotated[str, P("代表称谓", "which deputies report (市人大代表 / 区、镇人大代表)")]
     audience: Annotated[str, P("评议主体", "who evaluates (县人大常委会组成人员 / 选民代表)")]
-    by_committee: Annotated[bool, P("常委会评议", "a committee evaluates; otherwise voters do")]
+    by_committee: Annotated[bool, P("常委会评议", "a standing committee or a presidium evaluates")]
     announced: Annotated[bool, P("当场宣布", "announced on the spot; otherwise fed back afterwards")]
     notified_by: Annotated[str, P("反馈人", "who gives the deputy the result (代表工作机构 / 代表小组组长)")]
     grades: Annotated[tuple[str, ...], P("测评等次", "grades, best first")]
@@ -83,6 +85,34 @@ class Round(Office):
     rates_again: Annotated[bool, P("再次测评", "a further rating, after rectification")] = False
     decides: Annotated[bool, P("票决", "projects are chosen or voted for, not rated")] = False
     in_groups: bool = True  # those who report belong to deputies' groups
+    named_voters: Voters | None = None  # None: a committee or voters, by `by_committee`
+    joint_voters: Voters | None = None  # of all weighted groups, in the papers of one group's meeting
+
+    @property
+    def voters(self) -> Voters:
+        """Who votes at the paper's meeting, or in the whole plan if the paper is about no meeting."""
+        usual = Electorate.PRESIDIUM if self.by_presidium else Electorate.COMMITTEE
+        return self.named_voters or Voters(usual if self.by_committee else Electorate.VOTERS, self.audience)
+
+    @property
+    def all_voters(self) -> Voters:
+        """Whose votes make the result."""
+        return self.joint_voters or self.voters
+
+    @property
+    def voters_called(self) -> Annotated[str, P("参评人员", "who votes, in short (组成人员 / 选民代表 / 人大代表)")]:
+        return self.voters.called
+
+    @property
+    def by_voters(self) -> Annotated[bool, P("选民评议", "the constituency's voters evaluate")]:
+        return self.voters.kind == Electorate.VOTERS
+
+    def occasion(self, title: str) -> str:
+        """A meeting's name, after that of its body unless it names one. Deputies meet as the congress."""
+        if title.startswith(self.organiser[:2]) or re.search("人大(?!代表)|人民代表大会|常委会|主席团", title):
+            return title
+        body = "(常务委员会|常委会|主席团)$" if self.voters.kind == Electorate.DEPUTIES else "主席团$"
+        return re.sub(body, "", self.organiser) + title
 
     @property
     def vocabulary(self) -> str:
@@ -94,7 +124,7 @@ class Round(Office):
 
     @property
     def run_by_groups(self) -> Annotated[bool, P("小组承办", "deputies' groups keep the papers; otherwise the office")]:
-        return self.in_groups and not self.by_committee
+        return self.in_groups and self.by_voters
 
     @property
     def grades_text(self) -> Annotated[str, P("等次列举", "the grades in a sentence: “满意”“基本满意”“不满意”")]:

@@ -21,9 +21,7 @@ class OfMeeting(OfRound):
 
     @property
     def full_title(self) -> Annotated[str, P("会议全称", "meeting name with the convening body")]:
-        organiser = self.round.organiser
-        named = self.title.startswith(organiser[:2])  # 云岭镇第一代表小组… needs no second 云岭镇
-        return self.title if named else organiser.removesuffix("主席团") + self.title
+        return self.round.occasion(self.title)
 
     @property
     def short_title(self) -> Annotated[str, P("会议简称", "meeting name without the convening body")]:

@@ -39,7 +39,7 @@ def _round_voted() -> Q:
     places = AgendaItem.objects.filter(assessment__plan=OuterRef("plan"), meeting__practice_of=None)
     voted = places.filter(~Q(meeting__poll_code="") | Q(meeting__tallies__isnull=False))
     of_group = voted.alias(round=Coalesce("assessment__group", 0)).filter(round=Coalesce(OuterRef("group"), 0))
-    return Q(Exists(of_group)) | Q(Exists(voted), plan__parameters__evaluators__value="committee")
+    return Q(Exists(of_group)) | Q(Exists(voted)) & ~Q(plan__parameters__evaluators__value="voters")
 
 
 def add_conditions() -> None:

@@ -4,11 +4,13 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from django.db.models import Q
+from django.utils import timezone
 
 from evaluation.meeting.departures import unseated_deputies
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.meeting.queries import agenda_of, rated_on, rules_of
 from evaluation.plan.models import Assessment
+from evaluation.plan.parties import seated_deputies
 from evaluation.roster.models import Deputy, StandingMember, VoterRep
 
 LISTS = ("member", "voter", "deputy")  # on which lists of the roster a person may stand
@@ -36,7 +38,8 @@ class Invitee:
 
 def named_by_plan(meeting: Meeting) -> list[Invitee]:
     """Those who vote and their guests, then the deputies on the agenda."""
-    electorate = _committee(meeting) if rules_of(meeting).evaluators == "committee" else _voters(meeting)
+    on_roster = {"committee": _committee, "voters": _voters, "deputies": _deputies}.get(rules_of(meeting).evaluators)
+    electorate = list(on_roster(meeting)) if on_roster else []
     return [*electorate, *reporting(meeting)]
 
 
@@ -62,6 +65,11 @@ def _committee(meeting: Meeting) -> Iterator[Invitee]:
     members = StandingMember.objects.filter(congress_id=meeting.plan.congress_id, is_active=True)
     for member in members.exclude(deputy__in=unseated_deputies(meeting)).select_related("deputy"):
         yield Invitee(member.name, member.title, votes=member.votes, member=member, deputy=member.deputy)
+
+
+def _deputies(meeting: Meeting) -> Iterator[Invitee]:
+    for deputy in seated_deputies(meeting.plan.congress, timezone.localdate(meeting.starts_at)):
+        yield Invitee(deputy.name, deputy.employer_title, votes=True, deputy=deputy)
 
 
 def _voters(meeting: Meeting) -> Iterator[Invitee]:

@@ -16,6 +16,7 @@ from evaluation.meeting.recorded_words import last_day_told, signers_words, way_
 from evaluation.meeting.spelling import correction_note, respelling
 from evaluation.meeting.states import RemarkKind
 from evaluation.plan.papers import vocabulary_of
+from evaluation.plan.parties import voters_of
 
 
 def _invitation(meeting: Meeting) -> dict[str, Any]:
@@ -23,9 +24,10 @@ def _invitation(meeting: Meeting) -> dict[str, Any]:
 
 
 def invitation(meeting: Meeting) -> Invitation:
-    """邀请函 to the voters; where a committee evaluates, to those who attend without a vote."""
+    """邀请函 to the voters; where they hold office, to those who attend without a vote."""
     rules = rules_of(meeting)
-    people = meeting.attendees.filter(votes=rules.evaluators == "voters", staff=False).exclude(on_agenda())
+    voters = voters_of(meeting.plan.congress, rules, meeting.voter_group)
+    people = meeting.attendees.filter(votes=not voters.hold_office, staff=False).exclude(on_agenda())
     return Invitation(
         **_invitation(meeting),
         invited=tuple(person.name for person in people.order_by("order", "pk") if not person.is_numbered),
@@ -80,7 +82,7 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
 
 
 def _spoken(remark: Remark, meeting: Meeting, respell: Callable[[str], str]) -> SpokenRow:
-    somebody = "组成人员" if rules_of(meeting).evaluators == "committee" else "选民代表"
+    somebody = voters_of(meeting.plan.congress, rules_of(meeting), meeting.voter_group).called
     return SpokenRow(
         name=remark.agenda_item.subject.name,
         speaker=respell(remark.raised_by) or somebody,

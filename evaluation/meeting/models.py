@@ -20,6 +20,7 @@ from evaluation.meeting.states import (
 )
 from evaluation.meeting.tally_models import RecordedRow, RecordedTally  # noqa: F401 - Django looks for models here
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.parties import own_word_for_voters
 from evaluation.plan.states import Delivery
 from evaluation.plan.subjects import Subject, named_by_roster
 from evaluation.roster.models import Congress, Deputy, DeputyGroup, Membership, StandingMember, VoterRep
@@ -81,8 +82,13 @@ class Meeting(models.Model):
     @property
     def voting_capacity(self) -> Capacity:
         """In what capacity people vote here: the plan names the electorate."""
-        committee = self.plan.parameters["evaluators"]["value"] == "committee"
-        return Capacity.MEMBER if committee else Capacity.VOTER
+        evaluators = self.plan.parameters["evaluators"]["value"]
+        return {"committee": Capacity.MEMBER, "voters": Capacity.VOTER}.get(evaluators) or Capacity(evaluators)
+
+    @property
+    def voters_called(self) -> str:
+        """That capacity in words: the office's own, or the name of the weighted group that votes here."""
+        return own_word_for_voters(self.plan.parameters, self.voter_group) or str(self.voting_capacity.label)
 
 
 class StillOnAgenda(models.Manager["AgendaItem"]):
@@ -221,11 +227,11 @@ class Attendee(models.Model):
     def capacity(self) -> str:
         """In what capacity the person attends; a member who reports is both."""
         found = [
-            capacity.label
+            capacity
             for capacity, holds in (
-                (self.meeting.voting_capacity, self.votes),
-                (Capacity.DEPUTY, self.reports),
-                (Capacity.STAFF, self.staff),
+                (self.meeting.voters_called, self.votes),
+                (Capacity.DEPUTY.label, self.reports),
+                (Capacity.STAFF.label, self.staff),
             )
             if holds
         ]

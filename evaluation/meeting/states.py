@@ -29,6 +29,10 @@ class Capacity(TextChoices):
 
     MEMBER = "member", _("Committee member")
     VOTER = "voter", _("Voter representative")
+    DEPUTIES = "deputies", _("Congress member")
+    COLLEAGUES = "colleagues", _("Colleague")
+    PUBLIC = "public", _("Member of the public")
+    OTHERS = "others", _("Evaluator")
     DEPUTY = "deputy", _("Reporting deputy")
     STAFF = "staff", _("Staff")
     GUEST = "guest", _("Non-voting guest")

@@ -3,7 +3,6 @@
 `round_of(plan)` is what every paper of the year shares; later stages build their own papers on it.
 """
 
-import re
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, replace
@@ -20,9 +19,10 @@ from documents.facts import (
     Round,
     ScheduleRow,
 )
+from documents.facts.parties import Electorate
 from documents.speaking import in_chinese, speaking_of
 from documents.vocabulary import DECISION, DEPUTY, reword, word_for
-from evaluation.plan import rule_sentences
+from evaluation.plan import parties, rule_sentences
 from evaluation.plan.ballot_words import how_to_mark, is_decision
 from evaluation.plan.days import chinese_day, day_of, span_words
 from evaluation.plan.models import Assessment, Plan
@@ -35,15 +35,9 @@ from evaluation.plan.states import Delivery, Participation, PlanState, Stage
 from evaluation.plan.steps import listed_stages
 from evaluation.plan.wording import default_title, how_decided, own_line_words, warnings_words
 from evaluation.roster.office import facts_of_office, organiser_of, staff_office_of
-from evaluation.roster.states import Level, Role
+from evaluation.roster.states import Role
 
-LEVEL_WORDS = {
-    Level.PROVINCE: "省",
-    Level.CITY: "市",
-    Level.DISTRICT: "区",
-    Level.COUNTY: "县",
-    Level.TOWN: "镇",
-}
+LEVEL_WORDS = parties.LEVEL_WORDS
 STAGE_WORDS = {
     Stage.DEPLOYMENT: ("动员部署", "制定并印发方案，部署述职工作。"),
     Stage.INVESTIGATION: ("调查研究", "组织调查，形成调查报告。"),
@@ -62,12 +56,15 @@ STAGE_WORDS = {
 CHANNEL_WORDS = {"visit": "走访", "forum": "座谈", "station": "联络站接待", "telephone": "电话", "web": "网上填写"}
 
 
-def round_of(plan: Plan, about: Iterable[Assessment] | None = None) -> Round:
-    """What every paper of this plan has in common. `about`: the deputies of a paper that is not about all."""
+def round_of(plan: Plan, about: Iterable[Assessment] | None = None, voter_group: str | None = None) -> Round:
+    """What every paper of this plan has in common.
+
+    `about`: the deputies of a paper that is not about all. `voter_group`: that of the meeting which it is about.
+    """
     rules = rules_of(plan)
     levels = [level_word(level, plan) for level in rules.reporting_level]
-    committee = rules.evaluators == "committee"
     congress, stages = plan.congress, listed_stages(plan)
+    voters, everybody = parties.voters_of(congress, rules, voter_group), parties.voters_of(congress, rules)
     office = facts_of_office(congress, plan.year)
     return Round(
         **asdict(office),
@@ -76,8 +73,10 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None) -> Round:
         rates_again=plan.rates_again,
         decides=is_decision(plan.subjects, rules.ballot),
         has_plan=not plan.is_single_meeting,
-        audience=f"{office.organiser}组成人员" if committee else "选民代表",
-        by_committee=committee,
+        audience=voters.name,
+        by_committee=voters.kind in {Electorate.COMMITTEE, Electorate.PRESIDIUM},
+        named_voters=voters if voters.own_word or rules.evaluators not in {"committee", "voters"} else None,
+        joint_voters=everybody if everybody != voters else None,
         in_groups=plan.assessments.exclude(group=None).exists(),
         announced=rules.announce == "on_the_spot",
         notified_by=reviewer_words(plan, rules, about),
@@ -120,10 +119,7 @@ def ballot_facts(rules: Rules) -> dict[str, Any]:
 
 
 def level_word(level: str, plan: Plan) -> str:
-    """A 乡 and a 镇 are of one level: the congress's name tells which it is."""
-    if level == Level.TOWN and re.search(r"乡(?:人大|人民代表大会|$)", plan.congress.name):
-        return "乡"
-    return LEVEL_WORDS[Level(level)]
+    return parties.level_word(level, plan.congress)
 
 
 def period_words(rules: Rules, year: int, subjects: str = DEPUTY) -> str:

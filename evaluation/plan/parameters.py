@@ -23,16 +23,26 @@ from voting.rules import GradingRule, Threshold
 class Rules:
     """All plan rules, typed. The only place that declares each rule's name, default and page section."""
 
-    evaluators: Literal["committee", "voters"] = rule(
+    evaluators: Literal["committee", "voters", "deputies", "colleagues", "public", "others"] = rule(
         Kind.ONE_OF,
         Section.MEETING,
         _("Who evaluates"),
         choices={
-            "committee": _("Standing committee members"),
+            "committee": _("Standing committee members (in a town, the presidium)"),
             "voters": _("Constituency voter representatives"),
+            "deputies": _("The congress's deputies"),
+            "colleagues": _("Colleagues"),
+            "public": _("Members of the public"),
+            "others": _("Other people, named below"),
         },
         frozen=True,
-        edited=False,
+    )
+    voters_name: str = rule(
+        Kind.TEXT,
+        Section.MEETING,
+        _("What those who vote are called"),
+        _("Printed as entered, for example “服务对象代表”. Leave blank for the usual name."),
+        default="",
     )
     reporting_level: tuple[str, ...] = rule(
         Kind.SOME_OF,

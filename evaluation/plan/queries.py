@@ -188,9 +188,9 @@ def frozen_facts(plan: Plan) -> dict[str, Any]:
 
 
 def heard_with(case: Assessment) -> Q:
-    """Those who are evaluated together with a deputy: everybody where a committee votes, else the group."""
+    """Those who are evaluated together with a deputy: the group where voters vote, else everybody."""
     together = Q(plan=case.plan_id)
-    return together if rules_of(case.plan).evaluators == "committee" else together & Q(group=case.group_id)
+    return together if rules_of(case.plan).evaluators != "voters" else together & Q(group=case.group_id)
 
 
 def reviewers(congress: Congress) -> QuerySet[Membership]:

@@ -3,6 +3,7 @@
 from documents.facts import DutyReport as DutyReportPaper
 from evaluation.plan.days import day_of
 from evaluation.plan.papers import about, period_words, round_of
+from evaluation.plan.parties import voters_of
 from evaluation.plan.queries import rules_of
 from evaluation.report.models import DutyReport
 
@@ -18,6 +19,6 @@ def duty_report(report: DutyReport) -> DutyReportPaper:
         **about(assessment),
         period=period_words(rules, assessment.plan.year, assessment.plan.subjects),
         text=version.text if version else report.text,
-        greeting="主任、各位副主任、各位委员" if rules.evaluators == "committee" else "各位选民代表",
+        greeting=voters_of(assessment.plan.congress, rules).greeting,
         words=version.words_high if version else 0,
     )

@@ -1,5 +1,7 @@
 """The office's names for documents, derived from its settings. Missing values are never invented."""
 
+import re
+
 from documents.facts import Office
 from evaluation.roster.models import Congress
 from evaluation.roster.states import Level, SigningBody
@@ -24,8 +26,21 @@ def organiser_of(congress: Congress) -> str:
     by_presidium = congress.signed_by == SigningBody.PRESIDIUM or (
         congress.signed_by != SigningBody.COMMITTEE and congress.level == Level.TOWN
     )
-    committee = "常务委员会" if congress.name.endswith("人民代表大会") else "常委会"
-    return congress.name + ("主席团" if by_presidium else committee)
+    return presidium_of(congress) if by_presidium else committee_of(congress)
+
+
+def congress_itself(congress: Congress) -> str:
+    """Its name without that of a body, which an office may have typed with it."""
+    return re.sub(f"(?:{'|'.join(_BODIES)})$", "", congress.name)
+
+
+def committee_of(congress: Congress) -> str:
+    name = congress_itself(congress)
+    return name + ("常务委员会" if name.endswith("人民代表大会") else "常委会")
+
+
+def presidium_of(congress: Congress) -> str:
+    return f"{congress_itself(congress)}主席团"
 
 
 def signature_of(congress: Congress) -> str:

@@ -43,7 +43,7 @@ def _agenda(meeting: Meeting) -> tuple[str, ...]:
 
 def meeting_notice(meeting: Meeting) -> MeetingNotice:
     """会议通知."""
-    facts = round_of(meeting.plan, [item.assessment for item in agenda_of(meeting)])
+    facts = round_of(meeting.plan, [item.assessment for item in agenda_of(meeting)], meeting.voter_group)
     figures = attendance_of(meeting)
     return MeetingNotice(
         **(where(meeting) | {"made_on": None}),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
@@ -68,10 +68,11 @@ def _has_groups(meeting: Meeting) -> bool:
 def _addressee(meeting: Meeting, facts: Round) -> str:
     """Everybody whom the notice asks for something."""
     rated = reword("各述职代表", facts.subjects)
-    if not facts.by_committee:
+    if facts.by_voters:
         groups = "各代表小组，" if _has_groups(meeting) else ""
-        return (f"{meeting.group.name}，" if meeting.group else groups) + f"各选民代表、{rated}"
-    return f"{facts.organiser}各组成人员，{rated}" + ("，各列席单位" if guests_words(meeting) else "")
+        return (f"{meeting.group.name}，" if meeting.group else groups) + f"各{facts.voters_called}、{rated}"
+    voters = f"{facts.organiser}各组成人员" if facts.voters_called == "组成人员" else f"各位{facts.voters_called}"
+    return f"{voters}，{rated}" + ("，各列席单位" if guests_words(meeting) else "")
 
 
 def agenda(meeting: Meeting) -> Agenda:
@@ -94,7 +95,7 @@ def sign_in_sheet(meeting: Meeting) -> SignInSheet:
     figures = attendance_of(meeting)
     with in_chinese():
         unnamed = figures.due - sum(person.votes for person in listed)
-        people = (AttendeeRow(name="", kind=str(meeting.voting_capacity.label)),) * unnamed + tuple(
+        people = (AttendeeRow(name="", kind=meeting.voters_called),) * unnamed + tuple(
             AttendeeRow(
                 name="" if person.is_numbered else person.name,
                 post=person.title or posts.get(person, ""),

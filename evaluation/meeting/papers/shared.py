@@ -36,7 +36,7 @@ def clock_words(meeting: Meeting) -> str:
 def where(meeting: Meeting) -> dict[str, object]:
     """The fields that every paper of a meeting begins with."""
     on = timezone.localtime(meeting.starts_at).date()
-    shared = round_of(meeting.plan, [item.assessment for item in agenda_of(meeting)])
+    shared = round_of(meeting.plan, [item.assessment for item in agenda_of(meeting)], meeting.voter_group)
     if meeting.adds_to_id:
         rules, is_group = rules_of(meeting), bool(meeting.voter_group)
         shared = replace(shared, **ballot_facts(rules), announced=rules.announce == "on_the_spot", is_part=is_group)

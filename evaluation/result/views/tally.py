@@ -25,6 +25,7 @@ from evaluation.meeting.transitions import CREATE
 from evaluation.meeting.views.common import meeting_of
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
+from evaluation.plan.parties import deputies_who_vote
 from evaluation.plan.queries import rules_of
 from evaluation.plan.relations import leader, office
 from evaluation.plan.states import Process, Stage
@@ -37,7 +38,7 @@ from evaluation.result.tally_cells import Cells
 from evaluation.result.tally_check import check_so_far
 from evaluation.result.tally_form import AWAY, CAME, TallyForm
 from evaluation.result.tally_transitions import CORRECT_TALLY, RECORD_TALLY
-from evaluation.roster.models import Membership, StandingMember, VoterRep
+from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 
@@ -196,7 +197,5 @@ def _voters(meeting: Meeting) -> dict[int, str]:
         planned = meeting.plan.assessments.select_related("mandate__deputy")
         lines = {about.pk: line_of(about, listed) for about in planned}
         return {pk: AWAY if person.presence in away else CAME for pk, person in lines.items() if person}
-    roster = StandingMember if rules_of(meeting.plan).evaluators == "committee" else VoterRep
-    voting = roster.objects.filter(congress=meeting.plan.congress_id, is_active=True, votes=True).exclude(deputy=None)
-    rated = meeting.plan.assessments.filter(mandate__deputy__in=voting.values("deputy"))
+    rated = meeting.plan.assessments.filter(mandate__deputy__in=deputies_who_vote(meeting.plan))
     return dict.fromkeys(rated.values_list("pk", flat=True), CAME)

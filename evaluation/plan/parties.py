@@ -1,0 +1,146 @@
+"""The parties of a plan's papers: who votes, who signs, and to whom they write. No name is made up."""
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from django.db.models import QuerySet
+
+from documents.facts.parties import Electorate, Voters
+from evaluation.plan.models import Plan
+from evaluation.plan.parameters import Rules
+from evaluation.roster.models import Congress, Deputy, Mandate, StandingMember, VoterRep
+from evaluation.roster.office import (
+    committee_of,
+    congress_itself,
+    organiser_of,
+    presidium_of,
+    signature_of,
+    staff_office_of,
+)
+from evaluation.roster.seats import seated
+from evaluation.roster.states import Level
+
+LEVEL_WORDS = {Level.PROVINCE: "省", Level.CITY: "市", Level.DISTRICT: "区", Level.COUNTY: "县", Level.TOWN: "镇"}
+USUAL_NAMES = {
+    Electorate.VOTERS: "选民代表",
+    Electorate.DEPUTIES: "人大代表",
+    Electorate.COLLEAGUES: "干部职工",
+    Electorate.PUBLIC: "群众代表",
+    Electorate.OTHERS: "参评人员",
+}
+_OTHER_NAMES: dict[str, str] = {Level.TOWN: "乡", Level.COUNTY: "[市旗]", Level.CITY: "州"}
+
+
+def level_word(level: str, congress: Congress) -> str:
+    """A 乡 is of the level of a 镇 and a 县级市 of that of a 县: the name of the congress, or of one above, tells."""
+    other = _OTHER_NAMES.get(level)
+    named: Congress | None = congress
+    while other and named and level not in (named.level, Level.TOWN):
+        named = named.parent
+    match = re.search(f"({other})(?:人大|人民代表大会|$)", named.name) if named and other else None
+    return match[1] if match else LEVEL_WORDS[Level(level)]
+
+
+def usual_evaluators(level: str, *, about_deputies: bool, decides: bool = False) -> str:
+    """Deputies choose projects. A town has no standing committee: its deputies hear the government's reports."""
+    if decides or (level == Level.TOWN and not about_deputies):
+        return Electorate.DEPUTIES.value
+    return Electorate.VOTERS.value if level == Level.TOWN else Electorate.COMMITTEE.value
+
+
+def seated_deputies(congress: Congress, day: date | None = None) -> QuerySet[Deputy]:
+    """Who votes at a session of this congress. Its roster may hold deputies of other levels too."""
+    seats = Mandate.objects.filter(seated(day), deputy__congress=congress, level=congress.level)
+    return Deputy.objects.filter(pk__in=seats.values("deputy"))
+
+
+def deputies_who_vote(plan: Plan) -> QuerySet[Deputy]:
+    """The deputies whom the roster lists among the plan's voters."""
+    evaluators = Rules.of(plan.parameters).evaluators
+    if evaluators == "deputies":
+        return seated_deputies(plan.congress)
+    if evaluators not in {"committee", "voters"}:
+        return Deputy.objects.none()
+    roster = StandingMember if evaluators == "committee" else VoterRep
+    voting = roster.objects.filter(congress=plan.congress_id, is_active=True, votes=True)
+    return Deputy.objects.filter(pk__in=voting.values("deputy"))
+
+
+def voters_of(congress: Congress, rules: Rules, group: str | None = None) -> Voters:
+    """Everybody who votes. With `group`, a meeting's `voter_group`: those who vote at that meeting."""
+    if weighted := [each.name for each in rules.voter_groups if each.weight]:
+        if group is None:
+            return Voters(Electorate.GROUPS, "、".join(weighted), own_word=True)
+        return Voters(Electorate.OTHERS, group or weighted[0], own_word=True)
+    kind, organiser = Electorate(rules.evaluators), organiser_of(congress)
+    if kind == Electorate.COMMITTEE and organiser.endswith("主席团"):
+        kind, name = Electorate.PRESIDIUM, f"{organiser}成员"
+    elif kind == Electorate.COMMITTEE:
+        name = f"{organiser}组成人员"
+    else:
+        name = (level_word(congress.level, congress) if kind == Electorate.DEPUTIES else "") + USUAL_NAMES[kind]
+    return Voters(kind, rules.voters_name or name, own_word=bool(rules.voters_name))
+
+
+def own_word_for_voters(parameters: Mapping[str, Any], group: str) -> str:
+    """What the office calls those who vote at a meeting; empty if it has no word of its own. Cheap, for lists."""
+    groups = parameters.get("voter_groups", {}).get("value")
+    if groups and groups[0]["weight"] != "0":
+        return group or str(groups[0]["name"])
+    return str(parameters.get("voters_name", {}).get("value", ""))
+
+
+@dataclass(frozen=True, slots=True)
+class UpwardParties:
+    """Who reports on a plan, and to whom. An empty `addressee` is not known."""
+
+    sender: str
+    addressee: str
+
+
+def upward_parties(plan: Plan, addressee: str = "") -> UpwardParties:
+    """`addressee`: as the office gave it when it issued or sent the report."""
+    congress, rules = plan.congress, Rules.of(plan.parameters)
+    addressee = addressee or rules.report_to_name or _body_reported_to(congress, rules)
+    if not _is_own_body(addressee, congress):
+        return UpwardParties(signature_of(congress), addressee)
+    return UpwardParties(_reports_to_own_body(plan, rules), addressee)
+
+
+def _body_reported_to(congress: Congress, rules: Rules) -> str:
+    if rules.report_to == "named":
+        return ""
+    if rules.report_to == "presidium":
+        return presidium_of(congress)
+    if rules.report_to == "committee" and congress.level != Level.TOWN:  # a town has no standing committee
+        return committee_of(congress)
+    above = congress.parent
+    higher = [level for level in LEVEL_WORDS if level in rules.reporting_level and level != congress.level]
+    if rules.report_to == "own_congress" and higher:
+        while above is not None and above.level != higher[0]:
+            above = above.parent
+        return committee_of(above) if above else f"{LEVEL_WORDS[higher[0]]}人大常委会"
+    return committee_of(above) if above else ""
+
+
+def _same_body(name: str) -> str:
+    return name.replace("人民代表大会", "人大").replace("常务委员会", "常委会")
+
+
+def _is_own_body(name: str, congress: Congress) -> bool:
+    own = organiser_of(congress), congress_itself(congress), committee_of(congress), presidium_of(congress)
+    return _same_body(name) in map(_same_body, own)
+
+
+def _reports_to_own_body(plan: Plan, rules: Rules) -> str:
+    """The staff office. A town that has named none: the groups that held the meetings, else its congress's office."""
+    congress = plan.congress
+    if not _is_own_body(office := staff_office_of(congress), congress):
+        return office
+    groups = set(plan.assessments.exclude(group=None).values_list("group__name", flat=True))
+    if groups and rules.evaluators == Electorate.VOTERS and not plan.is_single_meeting:
+        return _same_body(congress_itself(congress)) + (groups.pop() if len(groups) == 1 else "各代表小组")
+    return f"{_same_body(congress_itself(congress))}办公室"

@@ -13,6 +13,7 @@ from typing import Annotated, Any, get_args, get_origin, get_type_hints
 
 from documents.facts.parties import Electorate, Voters
 from documents.moved import former_arguments
+from documents.statements.ballot import ONE_GRADE, BallotForm, on_the_ballot
 from documents.vocabulary import DECISION, DEPUTY, PEOPLE
 
 
@@ -81,6 +82,7 @@ class Round(Office):
         False
     )
     marking: Annotated[str, P("填写办法", "how such a ballot is marked; otherwise empty")] = ""
+    ballot_form: BallotForm = ONE_GRADE
     is_part: Annotated[bool, P("合并计票", "this meeting's votes are counted with those of another")] = False
     rates_again: Annotated[bool, P("再次测评", "a further rating, after rectification")] = False
     decides: Annotated[bool, P("票决", "projects are chosen or voted for, not rated")] = False
@@ -129,6 +131,14 @@ class Round(Office):
     @property
     def grades_text(self) -> Annotated[str, P("等次列举", "the grades in a sentence: “满意”“基本满意”“不满意”")]:
         return "".join(f"“{grade}”" for grade in self.grades)
+
+    @property
+    def asked(self) -> Annotated[str, P("票面内容", "what the ballot asks, as a clause")]:
+        return on_the_ballot(self)
+
+    @property
+    def has_long_names(self) -> Annotated[bool, P("名称较长", "the subjects are units or things, with long names")]:
+        return self.subjects not in PEOPLE
 
     @property
     def grade_count(self) -> Annotated[int, P("等次数", "number of grades")]:

@@ -21,6 +21,7 @@ from documents.facts import (
 )
 from documents.facts.parties import Electorate
 from documents.speaking import in_chinese, speaking_of
+from documents.statements.ballot import BallotForm
 from documents.vocabulary import DECISION, DEPUTY, reword, word_for
 from evaluation.plan import parties, rule_sentences
 from evaluation.plan.ballot_words import how_to_mark, is_decision
@@ -115,7 +116,9 @@ def ballot_facts(rules: Rules) -> dict[str, Any]:
     """The fields of a `Round` that describe the ballot."""
     with in_chinese():
         marking = "" if rules.is_plain_vote else how_to_mark(rules)
-    return {"grades": rules.scale, "other_ballot": not rules.is_plain_vote, "marking": marking}
+    spec = rules.ballot
+    form = BallotForm(spec.kind, tuple((each.name, each.maximum) for each in spec.criteria), spec.seats)
+    return {"grades": rules.scale, "other_ballot": not rules.is_plain_vote, "marking": marking, "ballot_form": form}
 
 
 def level_word(level: str, plan: Plan) -> str:

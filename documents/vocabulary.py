@@ -11,6 +11,7 @@ from typing import Any, Final
 
 DEPUTY: Final = "deputy"
 PEOPLE: Final = (DEPUTY, "official")
+MATTER: Final = "matter"
 MIXED: Final = "mixed"  # for a list with the subjects of several plans
 DECISION: Final = "decision"  # for the papers of a 票决, in place of "matter"
 NAME_OF_PAPER: Final = "names"  # in place of a kind of paper, for what papers are called
@@ -26,7 +27,7 @@ def _tables() -> dict[str, Any]:
 
 def other_subjects() -> list[str]:
     """The kinds that have words of their own."""
-    return [*_tables()["words"], DECISION]
+    return [subjects for subjects in _tables()["words"] if subjects != DEPUTY]
 
 
 def variant_for(subjects: str) -> str:
@@ -35,8 +36,9 @@ def variant_for(subjects: str) -> str:
 
 
 def word_for(slot: str, subjects: str) -> str:
-    """One word of a kind other than deputies, such as its "subject" or its "review"."""
-    return str(_tables()["words"][subjects][slot])
+    """One word of a kind, such as its "subject" or its "review". A kind lists those that differ from its `like`."""
+    words = _tables()["words"][subjects]
+    return str(words[slot]) if slot in words else word_for(slot, words["like"])
 
 
 @cache
@@ -66,6 +68,6 @@ def reword(text: str, subjects: str, paper: str = "") -> str:
     if subjects == DEPUTY:
         return text
     if subjects == DECISION:
-        text = reword(text, "matter", paper)
+        text = reword(text, MATTER, paper)
     pattern, phrases = _phrases(subjects, paper)
     return pattern.sub(lambda match: phrases.get(match[0], match[0]), text)

@@ -12,17 +12,11 @@ from functools import cache
 from typing import Annotated, Any, get_args, get_origin, get_type_hints
 
 from documents.facts.parties import Electorate, Voters
+from documents.facts.placeholder import P as P  # noqa: PLC0414 - the other facts import it from here
+from documents.facts.words import Words, words_of
 from documents.moved import former_arguments
 from documents.statements.ballot import ONE_GRADE, BallotForm, on_the_ballot
-from documents.vocabulary import DECISION, DEPUTY, PEOPLE
-
-
-@dataclass(frozen=True, slots=True)
-class P:
-    """A placeholder: its name in a template (Chinese) and its meaning (English)."""
-
-    name: str
-    meaning: str
+from documents.vocabulary import DECISION, DEPUTY, MATTER, PEOPLE
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +83,19 @@ class Round(Office):
     in_groups: bool = True  # those who report belong to deputies' groups
     named_voters: Voters | None = None  # None: a committee or voters, by `by_committee`
     joint_voters: Voters | None = None  # of all weighted groups, in the papers of one group's meeting
+    own_name: str = ""  # what the office calls the evaluation
+
+    @property
+    def words(self) -> Words:
+        return words_of(self.vocabulary, self.own_name)
+
+    @property
+    def about_deputies(self) -> Annotated[bool, P("评议代表", "deputies are evaluated, not units or other subjects")]:
+        return self.subjects == DEPUTY
+
+    @property
+    def scope(self) -> Annotated[str, P("评议全称", "the evaluation in a title (市人大代表述职评议 / 部门工作评议)")]:
+        return self.deputies + self.words.review if self.about_deputies and not self.own_name else self.words.scope
 
     @property
     def voters(self) -> Voters:
@@ -129,6 +136,22 @@ class Round(Office):
         return self.in_groups and self.by_voters
 
     @property
+    def handled_by(self) -> Annotated[str, P("经办方", "who keeps the papers: the groups or the office")]:
+        return "代表小组" if self.run_by_groups else self.work_office
+
+    @property
+    def received_by(self) -> Annotated[str, P("收件方", "who receives records and rectification plans")]:
+        return self.notified_by if self.by_voters else self.work_office
+
+    @property
+    def approver(self) -> Annotated[str, P("审批机关", "the organiser in short (常委会 / 主席团)")]:
+        return "主席团" if self.organiser.endswith("主席团") else "常委会"
+
+    @property
+    def work(self) -> Annotated[str, P("评议工作", "the evaluation as a task (市人大代表述职评议工作)")]:
+        return self.scope if "工作" in self.scope else f"{self.scope}工作"
+
+    @property
     def grades_text(self) -> Annotated[str, P("等次列举", "the grades in a sentence: “满意”“基本满意”“不满意”")]:
         return "".join(f"“{grade}”" for grade in self.grades)
 
@@ -160,6 +183,7 @@ class Letter:
 
 
 NOT_ISSUED = Letter()
+BLANK_NAME = "＿" * 10
 BLANK_DATE = "　　　　年　　月　　日"
 
 
@@ -253,6 +277,22 @@ class OfDeputy(OfRound):
     def about(self) -> str:
         return self.deputy
 
+    @property
+    def group_heading(self) -> Annotated[str, P("小组栏名", "heading for the group (代表小组 / 所在代表团)")]:
+        return ("代表小组" if self.round.by_voters else "所在代表团") if self.group else "备注"
+
+    @property
+    def titled(self) -> Annotated[str, P("姓名称谓", "name with its title (沈望舒代表 / 镇水利站)")]:
+        return self.deputy + self.round.words.title
+
+    @property
+    def salutation(self) -> Annotated[str, P("受文人", "to whom a letter about this subject goes")]:
+        return (self.post or BLANK_NAME) if self.round.subjects == MATTER else self.titled
+
+    @property
+    def signature(self) -> Annotated[str, P("本人署名", "signature of who answers for this subject (述职人：沈望舒)")]:
+        return f"{self.round.words.signer}：{self.salutation if self.round.subjects == MATTER else self.deputy}"
+
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ByDeputy(OfDeputy):
@@ -288,6 +328,8 @@ def slots_of(kind: type) -> dict[str, Slot]:
     for path, hint, marker in _annotated(kind):
         rows = get_args(hint)[0] if get_origin(hint) is tuple else None
         slots[marker.name] = Slot(marker.name, marker.meaning, path, rows, hint is bool)
+    if issubclass(kind, Round):
+        slots |= {name: replace(slot, path=f"words.{slot.path}") for name, slot in slots_of(Words).items()}
     return slots
 
 

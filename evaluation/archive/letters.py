@@ -9,7 +9,6 @@ from django.db.models import Max
 from documents.facts import KINDS, DispatchSheet, FeedbackLetter, Paper, StepRow, kind_of
 from documents.facts import Letter as Frame
 from documents.papers import render, title_of
-from documents.vocabulary import reword
 from evaluation.archive.catalogue import Entry
 from evaluation.archive.finals import current_final, file_of
 from evaluation.archive.models import Letter, LetterNumber, UpwardReport
@@ -114,7 +113,7 @@ def dispatch_sheet(congress: Congress, facts: Paper, letter: Letter) -> Dispatch
         made_on=letter.signed_on,
         letter=paper.letter,
         subject=title_of(render(facts)),
-        addressee=getattr(facts, "addressee", "") or reword("{name}代表", facts.subjects).format(name=facts.about),
+        addressee=getattr(facts, "addressee", "") or getattr(facts, "salutation", ""),
         steps=(
             StepRow(step="签发", name=letter.signed_by, on=letter.signed_on),
             StepRow(step="会签", name=letter.countersigned_by, on=letter.countersigned_on),

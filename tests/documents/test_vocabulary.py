@@ -76,8 +76,6 @@ def entries():
     return [entry for file in catalogues() for entry in polib.pofile(str(file))]
 
 
-def test_every_table_that_is_widened_for_long_names_is_still_there():
-    papers = "".join(map(wording, OF_A_PLAN))
-    widths = [phrase for only in _tables()["only"].values() for phrase in only if phrase.startswith("[table")]
-    assert widths
-    assert [phrase for phrase in widths if phrase not in papers] == []
+def test_a_table_has_wider_columns_for_long_names():
+    assert "[table 9 25 66" in "".join(map(wording, OF_A_PLAN))
+    assert "[table 9 25 66" not in "".join(wording(kind, "department") for kind in OF_A_PLAN)

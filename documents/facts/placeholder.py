@@ -1,0 +1,9 @@
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class P:
+    """A placeholder: its name in a template (Chinese) and its meaning (English)."""
+
+    name: str
+    meaning: str

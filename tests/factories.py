@@ -10,6 +10,8 @@ from django.utils import timezone
 from evaluation.cases.models import Case
 from evaluation.duty.actions import plan_activity
 from evaluation.duty.models import Activity
+from evaluation.opinion.models import Opinion
+from evaluation.opinion.states import OpinionState
 from evaluation.plan.actions import publish_plan, record_approval
 from evaluation.plan.known_rules import KNOWN
 from evaluation.plan.models import Assessment, ContentItem, Plan, ScheduleEntry
@@ -57,6 +59,13 @@ def publish(*, plan: Plan, by: Membership, **facts: Any) -> Plan:
     """The plan, approved today and published."""
     record_approval(plan=plan, body="青禾镇人大主席团", number=5, decided_on=timezone.localdate(), by=by)
     return publish_plan(plan=plan, by=by, **facts)
+
+
+def released(opinion: Opinion) -> Opinion:
+    """The opinion as it is after the office has read it and changed nothing."""
+    opinion.state = OpinionState.KEPT
+    opinion.save(update_fields=["state"])
+    return opinion
 
 
 def make_assessment(plan: Plan, mandate: Mandate) -> Assessment:

@@ -4,8 +4,9 @@ Numbers are certain enough to be masked always. Names and addresses are only pro
 """
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from itertools import groupby
+from typing import Literal, NamedTuple
 
 MASK = "×××"
 Span = tuple[int, int]
@@ -48,6 +49,36 @@ HEALTH = (
 )
 # Numbers that may be a telephone, a bank card or a licence plate, but may as well be a sum or a file number.
 OTHER_NUMBERS = (re.compile(r"(?<![\d.])\d{7,}(?![\d.元万亿米吨亩人平])|[\u4e00-\u9fff][A-Z][·\s]?[A-Z0-9]{5,6}"),)
+# How voters name themselves and their neighbours. Too bold for the prose of an office.
+_KIN = f"{_RELATIVE}|侄[子女]|外甥|亲戚|媳妇|老婆|老公|小舅子|孩子"
+_TITLE = "主任|书记|支书|[村组队校站所科局镇]长|会计|老师|医生|大夫|经理|老板|大娘|大?[叔婶伯嫂哥姐]|婆婆|老汉"
+_ENDS_NAME = rf"(?![\u4e00-\u9fff])|{_AFTER_NAME}|电话|手机|[住在是把被讲占打收不没也都就又还想要]|建议|希望|认为"
+_SPOKEN = rf"(?P<it>{_SURNAME}(?:(?!{_AFTER_NAME})[\u4e00-\u9fff]){{1,2}}?)"
+_LONG_NAME = rf"(?P<it>{_SURNAME}(?:(?!{_AFTER_NAME})[\u4e00-\u9fff]){{2}})"
+_INTRODUCES = (
+    r"本人|我是[\u4e00-\u9fff\d]{1,12}?的|[一二三四五六七八九十\d][组队社室楼栋]的?|隔壁的?|名?叫|[低五]保户|贫困户|党员|"
+    rf"(?:反映|投诉|举报|建议)人|举报|{_TITLE}|{_KIN}|—"
+)
+SPOKEN_NAMES = (
+    re.compile(r"(?:我叫|姓名[:：]|联系人[:：])\s?(?P<it>[\u4e00-\u9fff]{2,3})(?![\u4e00-\u9fff])"),
+    re.compile(rf"(?=(?:{_INTRODUCES})[:： ]?{_SPOKEN}(?={_ENDS_NAME}))"),
+    re.compile(
+        rf"(?<![\u4e00-\u9fff]){_SPOKEN}(?=[（(]|说|讲|提出|认为|建议|家(?![长庭属电具乡])|[\s，,:：]*(?:电话|手机|1[3-9]\d))"
+    ),
+    re.compile(rf"(?={_LONG_NAME}(?:家(?![长庭属电具乡])|的?(?:{_KIN})|[（(]))"),
+    re.compile(rf"[。！，\s]{_LONG_NAME}\s*$"),  # a signature
+    re.compile(rf"{_SURNAME}(?:{_TITLE})|[老小]{_SURNAME}(?=家|说|头)"),
+)
+# Everyday words that begin like a surname.
+_NO_NAME = re.compile(
+    "马[路上桶虎]|高[峰空速中考温压层兴龄铁度额标低血价楼效]|方[便面案向式法言]|白[天色白菜]|常[年常见用来住去]|周[边围末到一二三四五六日转]|"
+    "任[何务由凭]|许多|严[重格禁查管]|程[序度]|范围|文[化明件体艺物]|金[额融]|康[复养]|万[一元分]|黄[泥土色昏线]|石[头子板桥灰]|江[边水堤]|"
+    "田[里地间埂边]|林[地业木子]|[董理]事|何[时况必]|余[下额]|于是|向[上下前来]|易[燃发]|钱[没不都也还]|谢谢|曾经|顾[不客虑]|夏[天季]|"
+    "段[时路]|毛[病坯]|雷[雨电]|龙头|付[款费钱出]|张[贴罗]|陈[旧年]|孙[子女]|钟[头点]|史上|叶子|胡[同乱]|贺卡|戴[口头]|武装|"
+    "罗列|韩国|汤水|[向于任常付][^\\W\\d]?(?:主任|书记|支书|村长|老师|医生)|.[了着过得们]|..[了着过们]"
+)
+_HOME = re.compile(r"\d{3}|\d[室房]|\d号(?![楼院])")  # one household; a whole building is nobody's address
+_LIVES_AT = re.compile(r"(?:我是|我家|住|本人)[^，。；！？,;!?]{0,12}$")
 _CLAUSE = re.compile(r"[^\s，。；！？,;!?]{4,}")
 _PASSAGE = re.compile(r"[^\s，。；！？,;!?×]{3,}")
 _LONG_ECHO = 6  # characters in a row that two texts hardly share by chance
@@ -110,3 +141,49 @@ def masked(text: str, passages: Iterable[str] = ()) -> str:
 def without_numbers(text: str) -> str:
     """Replace each telephone number, identity card number and email address with ×××."""
     return masked(text)
+
+
+class Mark(NamedTuple):
+    """A passage that may tell who a person is."""
+
+    start: int
+    end: int
+    kind: Literal["number", "name", "address", "health"]
+
+
+def marks_in(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) -> list[Mark]:
+    """What the office looks at before a voter's words go further, or before a voter reads somebody else's.
+
+    names  people who are known to be near, marked wherever they stand
+    spare  names that give nothing away, such as that of the deputy whom the text is about
+    """
+    spared, known = list(places_of(text, spare)), [name for name in names if name in text]
+    guessed = (span for span in spans_of(text, (*NAMES, *SPOKEN_NAMES)) if not _NO_NAME.match(text, *span))
+    people = [
+        (start, end)
+        for start, end in (*guessed, *places_of(text, known))
+        if not any(first <= start < last and (end <= last or text[start:end] not in known) for first, last in spared)
+    ]
+    homes = [
+        (start, end)
+        for start, end in spans_of(text, ADDRESSES)
+        if _HOME.search(text, start, end) or _LIVES_AT.search(text, max(0, start - 16), start)
+    ]
+    return sorted(
+        {
+            *(Mark(*span, "number") for span in spans_of(text, (*NUMBERS, *OTHER_NUMBERS))),
+            *(Mark(*span, "name") for span in people),
+            *(Mark(*span, "address") for span in homes),
+            *(Mark(*span, "health") for span in spans_of(text, HEALTH)),
+        }
+    )
+
+
+def without_marks(text: str, marks: Iterable[Mark]) -> str:
+    spans = [(mark.start, mark.end) for mark in marks]
+    return "".join(MASK if is_inside else run for run, is_inside in pieces(text, spans)) if spans else text
+
+
+def without_details(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) -> str:
+    """Replace all that `marks_in` marks with ×××."""
+    return without_marks(text, marks_in(text, names, spare))

@@ -40,11 +40,11 @@ def check_channel(assessment: Assessment, channel: str) -> None:
         raise ChannelNotInPlan(channel=known)
 
 
-def clean_text(text: str) -> str:
+def clean_text(text: str, longest: int = LONGEST) -> str:
     """The text without surrounding space. Raises EmptyText when empty, TooLong when it is a paper."""
     plain = text.replace("\r\n", "\n").strip()
     if not plain:
         raise EmptyText
-    if len(plain) > LONGEST:
-        raise TooLong(length=len(plain), limit=LONGEST)
+    if len(plain) > longest:
+        raise TooLong(length=len(plain), limit=longest)
     return plain

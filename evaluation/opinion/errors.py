@@ -84,3 +84,19 @@ class UnknownCode(Refusal):
     what = _("No opinion matches this code.")
     why = _("The look-up code is incorrect or has expired.")
     now = _("Enter the code exactly as shown when you submitted your opinion. No one else can look it up.")
+
+
+class BodyMissing(Refusal):
+    code = "opinion.body_missing"
+    status = 422
+    what = _("The opinion was not referred.")
+    why = _("The voter is told which body has it, and none was entered.")
+    now = _("Enter the name of the body, such as the discipline inspection commission.")
+
+
+class TitleMissing(Refusal):
+    code = "opinion.title_missing"
+    status = 422
+    what = _("Nothing was saved.")
+    why = _("A group has no title, and its title is what the deputy reads.")
+    now = _("Enter one sentence that says what its opinions have in common.")

@@ -86,5 +86,5 @@ class OpinionsImporter(Importer):
             for link in links
             if link.auto_created and not link.concrete
         )
-        if is_cited or made.exclude(state=OpinionState.KEPT, topic=None).exists():
+        if is_cited or made.exclude(state=OpinionState.UNREAD, topic=None, is_checked=False).exists():
             raise ImportBuiltOn

@@ -2,9 +2,9 @@ from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.codes import CodeField
-from evaluation.opinion.states import Channel, OpinionState
+from evaluation.opinion.states import TO_BE_READ, Channel, OpinionState
 from evaluation.plan.models import Assessment, Closing, Plan
-from evaluation.roster.models import Constituency, Membership
+from evaluation.roster.models import Congress, Constituency, Membership
 
 
 class CollectionClosing(Closing):
@@ -19,6 +19,8 @@ class OpinionTopic(models.Model):
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="topics")
     title = models.CharField(_("title"), max_length=200)
     order = models.PositiveSmallIntegerField(default=0)
+    # the entry of the list of topics that proposed it; later opinions on that entry are proposed for this line
+    listed_as = models.CharField(max_length=200, blank=True, default="", db_default="")
 
     class Meta:
         ordering = ["order", "pk"]
@@ -28,17 +30,26 @@ class OpinionTopic(models.Model):
 
 
 class Opinion(models.Model):
-    """One opinion about one deputy. It has no raiser: only whoever wrote it down, and perhaps a private code."""
+    """One opinion about one deputy. It has no raiser: only whoever wrote it down, and perhaps a private code.
+
+    It waits until the office releases it. Whoever is not the office reads it through `queries.released`.
+    """
 
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="opinions", db_index=False)
     channel = models.CharField(_("channel"), max_length=10, choices=Channel)
     heard_on = models.DateField(_("date"))
     place = models.CharField(_("place"), max_length=80, blank=True)
-    text = models.TextField(_("opinion"))
+    text = models.TextField(_("opinion"))  # as it is passed on
+    original = models.TextField(
+        blank=True, default="", db_default=""
+    )  # as it came in, if the office has changed `text`
+    is_checked = models.BooleanField(default=False, db_default=False)  # the office has looked at what is marked in it
     tags = models.JSONField(_("tags"), default=list)
     is_problem = models.BooleanField(_("raises a problem"), default=False)
+    is_praise = models.BooleanField(null=True, blank=True)  # None: the office has not said what it is
+    stands_alone = models.BooleanField(default=False, db_default=False)  # the office took it out of a group
     state = models.CharField(max_length=12, choices=OpinionState, default=OpinionState.KEPT)
-    state_reason = models.CharField(max_length=200, blank=True)
+    state_reason = models.CharField(max_length=200, blank=True)  # why it is held or set aside; to whom it is referred
     topic = models.ForeignKey(OpinionTopic, models.SET_NULL, null=True, blank=True, related_name="opinions")
     collector = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
     # SHA-256 of the private code with which the raiser looks later; the code itself is shown once and not kept
@@ -53,6 +64,34 @@ class Opinion(models.Model):
 
     def __str__(self) -> str:
         return self.text[:30]
+
+    @property
+    def own_words(self) -> str:
+        """For the office and for whoever holds the private code."""
+        return self.original or self.text
+
+    @property
+    def is_waiting(self) -> bool:
+        return self.state in TO_BE_READ
+
+    @property
+    def referred_to(self) -> str:
+        return self.state_reason if self.state == OpinionState.REFERRED else ""
+
+
+class OwnTopic(models.Model):
+    """An office's addition to the list of topics: a new topic, or more words for a usual one of the same title."""
+
+    congress = models.ForeignKey(Congress, models.PROTECT, related_name="+", db_index=False)
+    title = models.CharField(max_length=200)
+    words = models.TextField()  # parted by spaces
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [models.UniqueConstraint(fields=["congress", "title"], name="own_topic_once")]
+
+    def __str__(self) -> str:
+        return self.title
 
 
 class OpinionPoster(models.Model):

@@ -6,9 +6,10 @@ from typing import TYPE_CHECKING
 
 from documents.facts import ChannelRow, ForumRecord, OpinionForm, OpinionSummary, SpeechRow, TopicRow, VisitRecord
 from documents.speaking import in_chinese
+from evaluation.core.personal_details import without_details
 from evaluation.opinion.models import CollectionClosing, Opinion
-from evaluation.opinion.queries import counted_opinions, topics
-from evaluation.opinion.states import Channel, OpinionState
+from evaluation.opinion.queries import counted_opinions, released, topics
+from evaluation.opinion.states import Channel
 from evaluation.plan.days import day_of, span_words
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers import about, reviewer_words, round_of
@@ -77,7 +78,7 @@ def visit_records(assessment: Assessment) -> list[VisitRecord]:
             made_on=statements[0].heard_on,
             **about(assessment),
             on=statements[0].heard_on,
-            place=place,
+            place=without_details(place),
             collector=collector.user.name,
             visited="选民",
             opinions=tuple(opinion.text for opinion in statements),
@@ -91,9 +92,8 @@ def forum_records(plan: Plan) -> list[ForumRecord]:
 
     Who presided and how many came is nobody's entry: both are left open for the pen.
     """
-    at_forums = Opinion.objects.filter(
-        assessment__plan=plan, state=OpinionState.KEPT, channel=Channel.FORUM, collector__isnull=False
-    ).select_related("assessment__mandate__deputy", "collector__user")
+    at_forums = released().filter(assessment__plan=plan, channel=Channel.FORUM, collector__isnull=False)
+    at_forums = at_forums.select_related("assessment__mandate__deputy", "collector__user")
     forums: dict[tuple[date, str, Membership], list[Opinion]] = {}
     for opinion in at_forums.order_by("heard_on", "place", "pk"):
         if opinion.collector is not None:
@@ -108,7 +108,7 @@ def _forum(plan: Plan, day: date, place: str, recorder: str, statements: list[Op
         round=round_of(plan),
         made_on=day,
         on=day,
-        place=place,
+        place=without_details(place),
         recorder=recorder,
         concerning="、".join(dict.fromkeys(names)),
         speeches=tuple(

@@ -36,7 +36,7 @@ class OpinionsPage:
 
     @property
     def quarantined(self) -> list[Opinion]:
-        return [opinion for opinion in self.opinions if opinion.state == OpinionState.QUARANTINED]
+        return [opinion for opinion in self.opinions if opinion.is_waiting]
 
     @property
     def set_aside(self) -> list[Opinion]:

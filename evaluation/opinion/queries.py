@@ -10,11 +10,11 @@ from evaluation.core.per_page import once_per_page
 from evaluation.core.tables import number_of
 from evaluation.core.transitions import NOBODY, through
 from evaluation.opinion.models import CollectionClosing, Opinion, OpinionPoster, OpinionTopic
-from evaluation.opinion.states import OpinionState
+from evaluation.opinion.states import TO_BE_READ, OpinionState
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import current_closing
-from evaluation.plan.relations import interested, office, reviewer
+from evaluation.plan.relations import interested, is_no_subject, of, office, oneself, reviewer
 from evaluation.plan.states import PlanState, Stage
 from evaluation.plan.steps import with_step
 from evaluation.plan.transitions import in_open_year
@@ -28,13 +28,28 @@ def opinions() -> QuerySet[Opinion]:
     return lines.defer("assessment__plan__parameters")
 
 
+def released() -> QuerySet[Opinion]:
+    """The gate: all that a deputy, a unit, a paper or rectification learns of. Their `text` is the released wording."""
+    return Opinion.objects.filter(state=OpinionState.KEPT)
+
+
+def waiting() -> QuerySet[Opinion]:
+    """What the office has still to read."""
+    return Opinion.objects.filter(state__in=TO_BE_READ)
+
+
 def visible_to(by: Membership, plan: Plan | None = None) -> QuerySet[Opinion]:
     """The office sees all of its congress, a reviewer what is said of the own deputies, a collector the own notes.
 
-    Deputies do not come here: they see the summary table, without channel, date and collector.
+    Deputies do not come here, in whatever role: they see the summary table, without channel, date and collector.
+    Of those who are evaluated with them, they see what is released.
     """
     inside = opinions().filter(assessment__plan__congress_id=by.congress_id)
     inside = inside.filter(assessment__plan=plan) if plan else inside
+    if not is_no_subject(by):
+        inside = inside.filter(
+            ~of(oneself)(by), Q(state=OpinionState.KEPT) | Q(collector_id=by.pk) | ~of(interested)(by)
+        )
     match by.role:
         case Role.ORGANISER:
             return inside
@@ -59,8 +74,8 @@ def _moderator(by: Membership) -> Q:
 
 
 def counted_opinions(assessment: Assessment) -> QuerySet[Opinion]:
-    """What counts for a deputy: neither held nor set aside."""
-    return assessment.opinions.filter(state=OpinionState.KEPT)
+    """What counts for a deputy: what the office has released."""
+    return assessment.opinions.all() & released()
 
 
 def summary(assessment: Assessment) -> list[tuple[str, int]]:
@@ -70,7 +85,7 @@ def summary(assessment: Assessment) -> list[tuple[str, int]]:
 
 def summaries(assessments: Collection[Assessment]) -> dict[Assessment, list[tuple[str, int]]]:
     """The same for several, in one query. A deputy may read it: it has no channel, date, collector or code."""
-    found = Opinion.objects.filter(assessment__in=assessments, state=OpinionState.KEPT)
+    found = released().filter(assessment__in=assessments)
     found = found.order_by(F("topic__order").asc(nulls_last=True), "topic_id", "pk")
     columns = "assessment", "topic", "topic__title", "pk", "text"
     counted = Counter(
@@ -88,7 +103,7 @@ def topics(assessment: Assessment) -> QuerySet[OpinionTopic]:
     return (
         OpinionTopic.objects.filter(assessment=assessment, opinions__state=OpinionState.KEPT)
         .distinct()
-        .prefetch_related(Prefetch("opinions", Opinion.objects.filter(state=OpinionState.KEPT)))
+        .prefetch_related(Prefetch("opinions", released()))
     )
 
 
@@ -156,7 +171,7 @@ def open_about(poster: OpinionPoster) -> list[Assessment]:
 
 def with_heard(assessments: QuerySet[Assessment]) -> QuerySet[Assessment]:
     """Each with `heard`: how many opinions count for the deputy."""
-    return assessments.annotate(heard=number_of(Opinion.objects.filter(state=OpinionState.KEPT), "assessment"))
+    return assessments.annotate(heard=number_of(released(), "assessment"))
 
 
 def open_poster(code: str) -> OpinionPoster | None:

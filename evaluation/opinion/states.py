@@ -14,5 +14,18 @@ class Channel(TextChoices):
 
 class OpinionState(TextChoices):
     QUARANTINED = "quarantined", _("Held for review")
-    KEPT = "kept", pgettext_lazy("opinion", "Counted")
+    KEPT = "kept", pgettext_lazy("opinion", "Released")
     SET_ASIDE = "set_aside", _("Set aside")
+    UNREAD = "unread", _("Not read yet")
+    REFERRED = "referred", pgettext_lazy("opinion", "Referred")
+
+
+TO_BE_READ = (OpinionState.UNREAD, OpinionState.QUARANTINED)
+
+
+class Nature(TextChoices):
+    """What an opinion is, the weightiest first. A group is what the weightiest of its opinions is."""
+
+    PROBLEM = "problem", pgettext_lazy("opinion", "Problem")
+    OTHER = "other", pgettext_lazy("opinion", "General opinion")
+    PRAISE = "praise", pgettext_lazy("opinion", "Praise")

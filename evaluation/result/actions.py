@@ -8,6 +8,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
+from evaluation.core.personal_details import marks_in
 from evaluation.core.recording import check_not_before, entry_of, happened_at, happened_on
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
@@ -68,14 +69,14 @@ def take_over_remarks(meeting: Meeting, poll: Poll, asked: dict[int, Assessment]
     VoterRemark.objects.filter(assessment__in=asked.values()).delete()
     names = set(meeting.attendees.values_list("name", flat=True))
     VoterRemark.objects.bulk_create(
-        VoterRemark(assessment=about, text=text, state=_state(text, names - {about.subject.plain_name}))
+        VoterRemark(assessment=about, text=text, state=_state(text, names, about.subject.plain_name))
         for number, about in asked.items()
         for text in sorted(by_question.get(number, ()))  # an order that says nothing about who wrote them
     )
 
 
-def _state(text: str, names: Iterable[str]) -> RemarkState:
-    telling = NUMBER_OF_A_PERSON.search(text) or any(name in text for name in names)
+def _state(text: str, names: Iterable[str], about: str) -> RemarkState:
+    telling = NUMBER_OF_A_PERSON.search(text) or marks_in(text, names, [about])
     return RemarkState.QUARANTINED if telling else RemarkState.UNREAD
 
 

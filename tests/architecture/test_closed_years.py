@@ -21,7 +21,8 @@ from django.utils import timezone
 from documents.errors import Refusal
 from evaluation.meeting.actions import AgreedOfficer, Invitee, OfficerPin, SheetRow
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting, Remark
-from evaluation.opinion.actions import OpinionRow, make_poster, post_opinion
+from evaluation.opinion.actions import OpinionRow, Placing, make_poster, post_opinion
+from evaluation.opinion.states import Nature
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import PlanState
 from evaluation.rectification.models import Item
@@ -130,7 +131,7 @@ def given(people: People) -> dict[str, Any]:
         "content_items": ["x"], "schedule": {}, "body": "x", "decided_on": day, "mine": "x", "chosen": "x",
         "names": [("县水利局", "")], "quote": "x", "files": [("x.docx", b"x")],
         "batch": ReportBatch.objects.create(plan=plan, by=people.insider), "hand_in": False, "opened": True, "page": 1,
-        "place": "x", "words": {}, "paper": None, "passed_on": [], "problems": [],
+        "place": "x", "words": {}, "paper": None, "passed_on": [], "problems": [], "placings": [],
     }  # fmt: skip
 
 
@@ -146,6 +147,7 @@ def told(stage: str, name: str, action: Callable[..., object], known: dict[str, 
         "type_in_sheet": {"rows": [SheetRow("卢采风")]},
         "take_batch": {"chosen": {}},
         "remove_remark": {"remark": 0},
+        "arrange_opinions": {"placings": [Placing([known["opinion"].pk], Nature.PROBLEM, "路灯")]},
         "import_opinions": {"rows": [OpinionRow(2, "唐小溪", "visit", date(2026, 11, 8), "路灯坏了")]},
     }
     return facts | fitting.get(name, {}) if stage else facts

@@ -12,7 +12,7 @@ from evaluation.report.models import DutyReport
 from evaluation.result.models import Result
 from evaluation.result.states import ResultState
 from tests.e2e.browser import Visitor
-from tests.factories import make_assessment, make_plan, make_result
+from tests.factories import make_assessment, make_plan, make_result, released
 from tests.people import People
 
 PARAGRAPH = "一年来，我走访选民四十二户，参加视察三次，提出关于村道照明的建议两件，均已答复。"
@@ -37,14 +37,16 @@ def report_handed_in(people: People) -> Assessment:
 
 
 def opinion_heard(assessment: Assessment, people: People, text: str = "走访外出务工的家庭偏少") -> None:
-    add_opinion(
-        assessment=assessment,
-        channel="visit",
-        heard_on=date(2026, 11, 8),
-        text=text,
-        tags=["走访"],
-        is_problem=True,
-        by=people.collector,
+    released(
+        add_opinion(
+            assessment=assessment,
+            channel="visit",
+            heard_on=date(2026, 11, 8),
+            text=text,
+            tags=["走访"],
+            is_problem=True,
+            by=people.collector,
+        )
     )
 
 

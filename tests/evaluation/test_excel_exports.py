@@ -22,7 +22,7 @@ from evaluation.result.presenters.result import totals_of
 from evaluation.roster.actions import make_personal_link
 from evaluation.roster.models import Membership, UploadedTable
 from evaluation.roster.presenters.preview import SHOWN
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, released
 from tests.people import People
 from tests.tables import DEPUTY_HEADER, TOWN_ROSTER, workbook
 
@@ -35,7 +35,11 @@ def rows(browser: Client, name: str, *of: str) -> list[tuple[Any, ...]]:
 def test_lists_as_excel_tables(people: People, signed_in: Callable[[Membership], Client]) -> None:
     assessment = make_assessment(make_plan(people.town), people.deputy_mandate)
     open_report(assessment=assessment, by=people.insider)
-    add_opinion(assessment=assessment, channel="visit", heard_on=date(2026, 11, 8), text="=1+1", by=people.collector)
+    released(
+        add_opinion(
+            assessment=assessment, channel="visit", heard_on=date(2026, 11, 8), text="=1+1", by=people.collector
+        )
+    )
     add_item(assessment=assessment, source="question", problem="走访偏少", by=people.insider)
     browser = signed_in(people.insider)
     (report,) = rows(browser, "list_reports")
@@ -127,7 +131,11 @@ def test_all_of_a_preview_not_only_the_lines_that_the_page_shows(
 def test_the_tables_of_a_plan_and_of_its_result(people: People, signed_in: Callable[[Membership], Client]) -> None:
     plan = make_plan(people.town)
     assessment = make_assessment(plan, people.deputy_mandate)
-    add_opinion(assessment=assessment, channel="visit", heard_on=date(2026, 11, 8), text="=1+1", by=people.collector)
+    released(
+        add_opinion(
+            assessment=assessment, channel="visit", heard_on=date(2026, 11, 8), text="=1+1", by=people.collector
+        )
+    )
     browser = signed_in(people.insider)
     rules = rows(browser, "export_rules", plan.code)
     assert any(isinstance(line[1], int) for line in rules)

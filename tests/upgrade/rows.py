@@ -11,6 +11,7 @@ CHANGED = {
     "cases_step.words": "a merger names the other suggestion's number instead of its title",
     "station_stationyear.solved": "“resolved” with a reissued code is counted apart",
     "suggestion_suggestion.state": "“resolved” becomes “handling completed” where the reply solved nothing",
+    "opinion_opinion.state": "an opinion that counted without anybody having read it waits for the office",
     "core_todo.due_on": "derived anew after migrating: a sign-off is not due before the last day of its items",
 }
 

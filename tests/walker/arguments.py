@@ -19,6 +19,7 @@ from evaluation.library import actions as library
 from evaluation.meeting import actions as meeting
 from evaluation.meeting.models import AgendaItem, Attendee, Remark
 from evaluation.opinion import actions as opinion
+from evaluation.opinion.states import Nature
 from evaluation.plan import actions as plan
 from evaluation.plan.actions.bare_names import TypedName
 from evaluation.plan.matching import bare_names, free_mandates
@@ -164,6 +165,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         notices.add_group_chat: {
             "address": "https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=693a91f6-7000-4bc4-97a0-0ec2aaaa5aaa"
         },
+        opinion.arrange_opinions: {"placings": [opinion.Placing([], Nature.PROBLEM, "路灯")]},
         opinion.import_opinions: {"rows": []},
         plan.add_step: {"name": "report_upward"},
         plan.amend_plan: {"parameters": {"objection_days": {"value": 9}}},

@@ -29,7 +29,7 @@ from evaluation.roster.reported import reported_years
 from tests.architecture.reading import Page
 from tests.evaluation.meeting.hall import Hall
 from tests.evaluation.result.sheets import signed_sheet
-from tests.factories import publish
+from tests.factories import publish, released
 from tests.golden.reading_back import lines_of
 from tests.people import join, make_deputy, make_user
 
@@ -125,7 +125,7 @@ def test_names_alone_go_from_the_plan_to_the_sealed_archive(db, committed, signe
         with committed():
             report = save_draft(report=about.report, text="一年来，我走访选民三十户。", lock_version=0, by=clerk)
             accept_report(report=submit_report(report=report, by=for_them), by=clerk)
-            add_opinion(assessment=about, channel="visit", heard_on=today, text="走访偏少", by=clerk)
+            released(add_opinion(assessment=about, channel="visit", heard_on=today, text="走访偏少", by=clerk))
             close_collection(assessment=about, by=clerk)
     with committed():
         meeting = vote_by_phone(plan, names[:2], clerk, browser)

@@ -7,7 +7,7 @@ from evaluation.archive.actions import issue_letter
 from evaluation.archive.letters import proposed_number
 from evaluation.core.calendar import working_days_from
 from evaluation.meeting.actions import make_ready
-from evaluation.opinion.actions import add_opinion
+from evaluation.opinion.actions import add_opinion, release_opinions
 from evaluation.plan.actions import publish_plan, record_approval
 from evaluation.plan.actions.bare_names import TypedName
 from evaluation.plan.papers import approving_body
@@ -91,6 +91,7 @@ def _pass_on(world: World, todo: OpenTodo) -> None:
         add_opinion(
             assessment=about, channel=channel, heard_on=today, text=text, is_problem=is_problem, by=world.organiser
         )
+    release_opinions(assessment=about, opinions=list(about.opinions.all()), by=world.organiser)
     _record(world, todo, Step.OPINIONS)
 
 

@@ -1,15 +1,27 @@
 from evaluation.opinion.actions.add_opinion import add_opinion
+from evaluation.opinion.actions.arrange_opinions import Placing, arrange_opinions
 from evaluation.opinion.actions.close_collection import close_collection, reopen_collection
 from evaluation.opinion.actions.import_opinions import OpinionRow, import_opinions
 from evaluation.opinion.actions.look_up import look_up
 from evaluation.opinion.actions.make_poster import close_poster, make_poster
-from evaluation.opinion.actions.moderate_opinion import gather_topic, keep_opinion, set_aside_opinion
+from evaluation.opinion.actions.moderate_opinion import (
+    gather_topic,
+    keep_opinion,
+    put_back_opinion,
+    refer_opinion,
+    release_opinions,
+    restore_opinion,
+    reword_opinion,
+    set_aside_opinion,
+)
 from evaluation.opinion.actions.post_opinion import Posted, post_opinion
 
 __all__ = [
     "OpinionRow",
+    "Placing",
     "Posted",
     "add_opinion",
+    "arrange_opinions",
     "close_collection",
     "close_poster",
     "gather_topic",
@@ -18,6 +30,11 @@ __all__ = [
     "look_up",
     "make_poster",
     "post_opinion",
+    "put_back_opinion",
+    "refer_opinion",
+    "release_opinions",
     "reopen_collection",
+    "restore_opinion",
+    "reword_opinion",
     "set_aside_opinion",
 ]

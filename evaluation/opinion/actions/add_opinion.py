@@ -8,6 +8,7 @@ from evaluation.core.recording import (
 from evaluation.core.transitions import Logged, action
 from evaluation.opinion.checks import check_channel, check_collected, clean_text
 from evaluation.opinion.models import Opinion
+from evaluation.opinion.states import OpinionState
 from evaluation.opinion.transitions import ADD
 from evaluation.plan.models import Assessment
 from evaluation.roster.models import Membership
@@ -25,7 +26,7 @@ def add_opinion(
     is_problem: bool = False,
     place: str = "",
 ) -> Logged[Opinion]:
-    """Write down what was heard about a deputy. No raiser's name is asked for or kept.
+    """Write down what was heard about a deputy. No raiser's name is asked for. It waits until it is released.
 
     Raises NotCollected, CollectionClosed, ChannelNotInPlan, EmptyText, TooLong.
     """
@@ -39,6 +40,7 @@ def add_opinion(
         tags=[tag.strip() for tag in tags if tag.strip()],
         is_problem=is_problem,
         place=place.strip(),
+        state=OpinionState.UNREAD,
         collector_id=(owner_of(by) or THE_OFFICE).member_id or by.pk,
     )
     return Logged(opinion, {"channel": channel}, opinion)

@@ -14,7 +14,8 @@ from evaluation.opinion.checks import check_open, clean_text
 from evaluation.opinion.errors import ChannelNotInPlan, RowErrors
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import within_reach
-from evaluation.opinion.states import Channel
+from evaluation.opinion.rules import LONGEST_CELL
+from evaluation.opinion.states import Channel, OpinionState
 from evaluation.opinion.transitions import IMPORT
 from evaluation.plan.actions.common import lock_assessments
 from evaluation.plan.models import Assessment, Plan
@@ -48,7 +49,9 @@ def import_opinions(*, plan: Plan, rows: Sequence[OpinionRow], by: Membership) -
     found = [_read(plan, row, homes, by, errors) for row in rows]
     if errors:
         raise RowErrors(errors)
-    made = [opinion for opinion in found if opinion is not None and not _known(opinion)]
+    stored = Opinion.objects.filter(assessment__in={opinion.assessment_id for opinion in found if opinion})
+    known = {_identity(opinion) for opinion in stored.only("assessment", "heard_on", "text", "original")}
+    made = [opinion for opinion in found if opinion is not None and _identity(opinion) not in known]
     Opinion.objects.bulk_create(made)
     return Logged(made, {"rows": len(rows), "made": len(made)})
 
@@ -71,7 +74,7 @@ def _read(
         "代表": _refusal_of(check_open, assessment) if assessment else _not_reporting(row.deputy, homes, by),
         "方式": _wrong_channel(plan, row.channel),
         "日期": _wrong_day(row.heard_on),
-        "意见": _refusal_of(clean_text, row.text),
+        "意见": _refusal_of(_whole, row.text),
     }
     errors += [(row.row, column, reason) for column, reason in reasons.items() if reason]
     if assessment is None or row.heard_on is None or any(reasons.values()):
@@ -80,11 +83,17 @@ def _read(
         assessment=assessment,
         channel=row.channel,
         heard_on=row.heard_on,
-        text=clean_text(row.text),
+        text=_whole(row.text),
         place=row.place,
         is_problem=row.is_problem,
         collector=by,
+        state=OpinionState.UNREAD,
     )
+
+
+def _whole(text: str) -> str:
+    """One long opinion does not hold up a list."""
+    return clean_text(text, LONGEST_CELL)
 
 
 def _refusal_of(check: Callable[[Any], object], value: object) -> str:
@@ -121,5 +130,5 @@ def _wrong_day(day: date | None) -> str:
     return _("This date has not been reached yet.") if day > timezone.localdate() else ""
 
 
-def _known(opinion: Opinion) -> bool:
-    return Opinion.objects.filter(assessment=opinion.assessment, heard_on=opinion.heard_on, text=opinion.text).exists()
+def _identity(opinion: Opinion) -> tuple[int, date, str]:
+    return opinion.assessment_id, opinion.heard_on, opinion.own_words

@@ -1,25 +1,88 @@
-"""Holding back and letting through, gathering what is alike: actions on opinions that are already there."""
+"""The gate: releasing, rewording, referring and setting aside, and the way back from each."""
 
 from collections.abc import Sequence
 
+from evaluation.core.personal_details import without_numbers
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
+from evaluation.opinion import checks
+from evaluation.opinion.errors import BodyMissing
+from evaluation.opinion.marking import Marker
 from evaluation.opinion.models import Opinion, OpinionTopic
-from evaluation.opinion.transitions import GATHER, KEEP, SET_ASIDE
+from evaluation.opinion.queries import waiting
+from evaluation.opinion.rules import LONGEST_CELL
+from evaluation.opinion.states import OpinionState
+from evaluation.opinion.transitions import GATHER, KEEP, PUT_BACK, REFER, RELEASE, RESTORE, REWORD, SET_ASIDE
 from evaluation.plan.models import Assessment
 from evaluation.roster.models import Membership
 
 
 @action(KEEP)
 def keep_opinion(*, opinion: Opinion, by: Membership) -> Logged[Opinion]:
-    """Let a held opinion, or one set aside by mistake, count."""
+    """Release one opinion. What is marked in it is masked, unless the office has worded it already."""
+    if not opinion.is_checked:
+        _word(opinion, Marker(opinion.assessment)(opinion.text).wording)
+    return Logged(_because(opinion, ""))
+
+
+@action(RELEASE)
+def release_opinions(*, assessment: Assessment, opinions: Sequence[Opinion], by: Membership) -> Logged[list[Opinion]]:
+    """Release those of them that wait, and return them. One with marks that nobody has looked at goes on waiting."""
+    marker, chosen = Marker(assessment), {opinion.pk for opinion in opinions}
+    clear = [row for row in waiting().filter(assessment=assessment) if row.pk in chosen and not marker.holds(row)]
+    Opinion.objects.filter(pk__in=[row.pk for row in clear]).update(state=OpinionState.KEPT, state_reason="")
+    for row in clear:
+        row.state, row.state_reason = OpinionState.KEPT, ""
+    return Logged(clear, {"opinions": len(clear)} if clear else None)
+
+
+@action(REWORD)
+def reword_opinion(*, opinion: Opinion, text: str, by: Membership) -> Logged[Opinion]:
+    """Say in which words it is passed on. People's numbers are masked even so. Raises EmptyText, TooLong."""
+    _word(opinion, checks.clean_text(text, LONGEST_CELL))
+    return Logged(opinion)
+
+
+def _word(opinion: Opinion, text: str) -> None:
+    own_words, opinion.text = opinion.own_words, without_numbers(text)
+    opinion.original = "" if opinion.text == own_words else own_words
+    opinion.is_checked = True
+    opinion.save(update_fields=["text", "original", "is_checked"])
+
+
+@action(RESTORE)
+def restore_opinion(*, opinion: Opinion, by: Membership) -> Logged[Opinion]:
+    """Take a rewording back. The voter's own words wait again, with their marks."""
+    opinion.text, opinion.original, opinion.is_checked = opinion.own_words, "", False
+    opinion.save(update_fields=["text", "original", "is_checked"])
+    return Logged(_because(opinion, ""))
+
+
+@action(REFER)
+def refer_opinion(*, opinion: Opinion, body: str, by: Membership) -> Logged[Opinion]:
+    """Record that it went to another body, which its code then names. The deputy learns nothing. Raises BodyMissing."""
+    if not body.strip():
+        raise BodyMissing
+    return Logged(_because(_out_of_topic(opinion), body))
+
+
+@action(PUT_BACK)
+def put_back_opinion(*, opinion: Opinion, by: Membership) -> Logged[Opinion]:
+    """Take back a release, a referral or a setting aside: it waits again."""
     return Logged(_because(opinion, ""))
 
 
 @action(SET_ASIDE)
 def set_aside_opinion(*, opinion: Opinion, reason: str, by: Membership) -> Logged[Opinion]:
     """Set an opinion aside with a reason: it stays on record and does not count."""
-    return Logged(_because(opinion, reason))
+    return Logged(_because(_out_of_topic(opinion), reason))
+
+
+def _out_of_topic(opinion: Opinion) -> Opinion:
+    """Its code must not show what becomes of the others."""
+    opinion.topic = None
+    opinion.save(update_fields=["topic"])
+    return opinion
 
 
 def _because(opinion: Opinion, reason: str) -> Opinion:

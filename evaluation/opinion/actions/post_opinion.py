@@ -38,7 +38,7 @@ def post_opinion(
     """Keep an opinion from the anonymous web form; `by` is the system's own membership.
 
     The row is the only record: an audit line would tell the time of day, and so, with a server's log, the person.
-    What looks like spam or comes in a flood is held for a look; nothing sincere is dropped.
+    It waits until it is released. What looks like spam or comes in a flood is flagged; nothing sincere is dropped.
     Raises NotCollected, CollectionClosed, EmptyText, TooLong.
     """
     if poster.closed_at is not None or poster.plan_id != assessment.plan_id:
@@ -54,7 +54,7 @@ def post_opinion(
         heard_on=today,
         text=clean_text(text),
         is_problem=is_problem,
-        state=OpinionState.QUARANTINED if why else OpinionState.KEPT,
+        state=OpinionState.QUARANTINED if why else OpinionState.UNREAD,
         state_reason=why,
         code_digest=digest_of(code),
     )

@@ -36,7 +36,7 @@ from evaluation.rectification.actions import confirm_resolved
 from evaluation.roster.errors import NotAllowed, NotYourself
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import system_membership
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, released
 from tests.people import People
 
 DAY = date(2026, 11, 8)
@@ -59,7 +59,7 @@ def system(people: People) -> Membership:
 
 
 def heard(assessment: Assessment, by: Membership, text: str = "村口路灯坏了没人修", channel: str = "visit") -> Opinion:
-    return add_opinion(assessment=assessment, channel=channel, heard_on=DAY, text=text, by=by)
+    return released(add_opinion(assessment=assessment, channel=channel, heard_on=DAY, text=text, by=by))
 
 
 def test_a_collector_writes_down_what_was_heard(assessment: Assessment, people: People) -> None:
@@ -140,7 +140,7 @@ def test_a_flood_is_held_from_the_limit_on(poster: OpinionPoster, assessment: As
     )
     last_free = post_opinion(poster=poster, assessment=assessment, text="第六十条", by=system)
     first_held = post_opinion(poster=poster, assessment=assessment, text="第六十一条", by=system)
-    assert (last_free.opinion.state, first_held.opinion.state) == (OpinionState.KEPT, OpinionState.QUARANTINED)
+    assert (last_free.opinion.state, first_held.opinion.state) == (OpinionState.UNREAD, OpinionState.QUARANTINED)
 
 
 def test_a_poster_that_came_down_takes_nothing(

@@ -17,7 +17,7 @@ from evaluation.plan.models import Assessment
 from evaluation.rectification.actions import add_item, hand_in_item, plan_item, return_item
 from evaluation.roster.models import Membership, TableImport
 from evaluation.roster.queries import system_membership
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, released
 from tests.people import People
 
 pytestmark = pytest.mark.pages
@@ -30,7 +30,7 @@ def assessment(people: People) -> Assessment:
 
 
 def heard(assessment: Assessment, by: Membership, text: str) -> Opinion:
-    return add_opinion(assessment=assessment, channel="visit", heard_on=date(2026, 11, 8), text=text, by=by)
+    return released(add_opinion(assessment=assessment, channel="visit", heard_on=date(2026, 11, 8), text=text, by=by))
 
 
 def test_a_collector_writes_one_after_another(assessment: Assessment, people: People, signed_in: SignIn) -> None:
@@ -152,7 +152,7 @@ def test_whoever_comes_back_reads_every_step_and_reason(assessment: Assessment, 
     set_aside_opinion(opinion=bus.opinion, reason="已转教育局办理", by=people.insider)
     assert "已转教育局办理" in looked_up(bus.private_code)
 
-    item = add_item(assessment=assessment, problem="路灯坏了", raised=lamps.opinion, by=people.insider)
+    item = add_item(assessment=assessment, problem="路灯坏了", raised=released(lamps.opinion), by=people.insider)
     plan_item(
         item=item, measure="联系供电所更换", responsible="唐小溪", due_on=localdate() + timedelta(days=9),
         lock_version=0, by=people.deputy,
@@ -273,7 +273,7 @@ def test_the_place_stays_whole_for_the_next_opinion(assessment: Assessment, peop
 
 def test_an_imported_list_is_undone_until_somebody_works_with_it(assessment, people, signed_in):
     browser = signed_in(people.collector)
-    for state, status, left in (("kept", 302, 0), ("set_aside", 409, 1)):
+    for state, status, left in (("unread", 302, 0), ("kept", 409, 1)):
         browser.post(reverse("import_opinions"), {"file": sheet(["唐小溪", "走访", "20261108", "路灯坏了"])})
         Opinion.objects.update(state=state)
         undone = browser.post(reverse("undo_table_import", args=[TableImport.objects.first().pk]))

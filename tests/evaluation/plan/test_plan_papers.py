@@ -20,7 +20,7 @@ from evaluation.rectification.actions import add_item
 from evaluation.rectification.papers import open_items_before, rectify_notice, rectify_plan, rectify_report
 from evaluation.report.actions import open_report, save_draft
 from evaluation.report.papers import duty_report
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_assessment, make_plan, released
 from tests.golden.reading_back import lines_of
 from tests.people import People
 
@@ -102,14 +102,16 @@ def test_the_papers_of_the_opening_render(people: People, scheme: str) -> None:
 def test_the_papers_about_one_deputy_render(people: People) -> None:
     assessment = make_assessment(make_plan(people.town), people.deputy_mandate)
     heard = [
-        add_opinion(
-            assessment=assessment,
-            channel=channel,
-            heard_on=date(2026, 11, 8),
-            text=f"路灯{channel}",
-            place="柳湾村",
-            is_problem=True,
-            by=people.collector,
+        released(
+            add_opinion(
+                assessment=assessment,
+                channel=channel,
+                heard_on=date(2026, 11, 8),
+                text=f"路灯{channel}",
+                place="柳湾村",
+                is_problem=True,
+                by=people.collector,
+            )
         )
         for channel in ("visit", "forum")
     ]
@@ -136,12 +138,20 @@ def test_a_forum_has_its_record_about_all_of_whom_people_spoke(people: People) -
     assessments = [make_assessment(plan, mandate) for mandate in (people.deputy_mandate, people.leader_mandate)]
     said = (("路灯亮了", assessments[0], 8), ("走访偏少", assessments[1], 8), ("水渠要修", assessments[0], 9))
     for text, assessment, day in said:
+        released(
+            add_opinion(
+                assessment=assessment,
+                channel="forum",
+                heard_on=date(2026, 11, day),
+                text=text,
+                place="柳湾村",
+                by=people.collector,
+            )
+        )
+    released(
         add_opinion(
-            assessment=assessment, channel="forum", heard_on=date(2026, 11, day), text=text, place="柳湾村",
-            by=people.collector,
-        )  # fmt: skip
-    add_opinion(
-        assessment=assessments[0], channel="visit", heard_on=date(2026, 11, 8), text="常来", by=people.collector
+            assessment=assessments[0], channel="visit", heard_on=date(2026, 11, 8), text="常来", by=people.collector
+        )
     )
     first, second = forum_records(plan)
     assert (first.place, first.recorder, first.concerning) == ("柳湾村", "卢采风", "唐小溪、苏映荷")

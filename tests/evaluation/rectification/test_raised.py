@@ -17,7 +17,7 @@ from evaluation.rectification.actions import add_item, carry_over_items, confirm
 from evaluation.rectification.models import Item
 from evaluation.rectification.raised import candidates
 from evaluation.roster.models import Membership
-from tests.factories import make_assessment, make_plan, make_result
+from tests.factories import make_assessment, make_plan, make_result, released
 from tests.people import People
 
 SignedIn = Callable[[Membership], Client]
@@ -32,10 +32,17 @@ def assessment(people: People) -> Assessment:
 
 
 def heard(assessment: Assessment, text: str, people: People) -> Opinion:
-    return add_opinion(
-        assessment=assessment, channel="visit", heard_on=date(2026, 11, 8), text=text, place="柳湾村",
-        is_problem=True, by=people.collector,
-    )  # fmt: skip
+    return released(
+        add_opinion(
+            assessment=assessment,
+            channel="visit",
+            heard_on=date(2026, 11, 8),
+            text=text,
+            place="柳湾村",
+            is_problem=True,
+            by=people.collector,
+        )
+    )
 
 
 def test_an_item_in_other_words_is_found_from_every_opinion_that_was_gathered_later(

@@ -14,6 +14,7 @@ from evaluation.opinion.actions import add_opinion
 from evaluation.plan.models import Assessment
 from evaluation.rectification.models import Item
 from evaluation.roster.models import Membership
+from tests.factories import released
 from tests.people import People
 
 pytestmark = pytest.mark.pages
@@ -21,13 +22,15 @@ SignIn = Callable[[Membership], Client]
 
 
 def test_from_an_opinion_to_the_sign_off(assessment: Assessment, people: People, signed_in: SignIn) -> None:
-    opinion = add_opinion(
-        assessment=assessment,
-        channel="visit",
-        heard_on=date(2026, 11, 8),
-        text="走访偏少",
-        is_problem=True,
-        by=people.collector,
+    opinion = released(
+        add_opinion(
+            assessment=assessment,
+            channel="visit",
+            heard_on=date(2026, 11, 8),
+            text="走访偏少",
+            is_problem=True,
+            by=people.collector,
+        )
     )
     leader, deputy = signed_in(people.colleague), signed_in(people.deputy)
     list_url = reverse("list_of_items", args=[assessment.code])
@@ -95,10 +98,16 @@ def test_others_see_nothing(assessment: Assessment, people: People, signed_in: S
 
 def test_what_a_deputy_takes_over_keeps_its_source(assessment: Assessment, people: People, signed_in: SignIn) -> None:
     """From the opinions, from the meeting, and of the own accord, each by the button of the page."""
-    opinion = add_opinion(
-        assessment=assessment, channel="visit", heard_on=date(2026, 11, 8), text="路灯不亮", is_problem=True,
-        by=people.collector,
-    )  # fmt: skip
+    opinion = released(
+        add_opinion(
+            assessment=assessment,
+            channel="visit",
+            heard_on=date(2026, 11, 8),
+            text="路灯不亮",
+            is_problem=True,
+            by=people.collector,
+        )
+    )
     meeting = Meeting.objects.create(plan=assessment.plan, title="述职大会", starts_at=timezone.now())
     place = AgendaItem.objects.create(meeting=meeting, assessment=assessment, order=1)
     remark = Remark.objects.create(agenda_item=place, kind=RemarkKind.COMMENT, text="走访偏少", by=people.insider)

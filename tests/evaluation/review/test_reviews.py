@@ -34,7 +34,7 @@ from tests.evaluation.result.sheets import days_ago
 from tests.evaluation.review.reviews import UNITS, announced, rate, running_review
 from tests.evaluation.review.words import about_deputies, main_of
 from tests.evaluation.single.typed import confirming, hold
-from tests.factories import make_department
+from tests.factories import make_department, released
 from tests.golden.reading_back import lines_of
 from tests.people import join, make_user
 
@@ -185,8 +185,10 @@ def test_a_unit_reads_only_its_own(insider, signed_in):
     own, other = (
         make_department(insider, name, f"联络{number}") for number, (name, _head) in zip("甲乙", UNITS, strict=True)
     )
-    add_opinion(
-        assessment=about, channel="visit", heard_on=days_ago(0), text="QZ-opinion", place="QZ-place", by=insider
+    released(
+        add_opinion(
+            assessment=about, channel="visit", heard_on=days_ago(0), text="QZ-opinion", place="QZ-place", by=insider
+        )
     )
     record_step(assessment=about, step="investigation", day=days_ago(0), text="QZ-inquiry", by=insider)
     subject = reverse("review_subject", args=[about.code])

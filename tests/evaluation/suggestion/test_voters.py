@@ -14,7 +14,7 @@ from evaluation.roster.queries import system_membership
 from evaluation.suggestion import actions
 from evaluation.suggestion.presenters import public_history
 from evaluation.suggestion.states import State
-from tests.factories import hand_over, make_assessment, make_department, make_plan, make_suggestion
+from tests.factories import hand_over, make_assessment, make_department, make_plan, make_suggestion, released
 from tests.people import People
 
 
@@ -25,7 +25,7 @@ def test_the_voter_sees_every_step_and_can_say_not_solved(
     about = make_assessment(plan, people.deputy_mandate)
     poster = make_poster(plan=plan, assessment=about, by=people.insider)
     posted = post_opinion(poster=poster, assessment=about, text="路灯坏了", by=system_membership(people.town))
-    item = add_item(assessment=about, problem="路灯坏了", raised=posted.opinion, by=people.insider)
+    item = add_item(assessment=about, problem="路灯坏了", raised=released(posted.opinion), by=people.insider)
     suggestion = suggest_item(item=item, title="关于修复路灯的建议", proposal="请更换路灯。", by=people.deputy)
     roads = make_department(people.insider)
     suggestion = hand_over(actions.submit(suggestion=suggestion, by=people.deputy), people.insider, roads)

@@ -1,0 +1,68 @@
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from evaluation.core.personal_details import without_numbers
+from evaluation.core.texts import clean_text
+from evaluation.core.transitions import Logged, action
+from evaluation.opinion.errors import TitleMissing
+from evaluation.opinion.models import OpinionTopic
+from evaluation.opinion.rules import LONGEST_TITLE
+from evaluation.opinion.states import Nature, OpinionState
+from evaluation.opinion.transitions import ARRANGE
+from evaluation.plan.models import Assessment
+from evaluation.roster.models import Membership
+
+
+@dataclass(frozen=True, slots=True)
+class Placing:
+    """Where some opinions stand in the summary, and what they are.
+
+    title    None: they stay where they are
+    topic    the id of the line that gets the title; None: a new one
+    """
+
+    opinions: Sequence[int]
+    nature: Nature
+    title: str | None = None
+    topic: int | None = None
+    listed_as: str = ""
+    stand_alone: bool = False
+
+
+@action(ARRANGE)
+def arrange_opinions(
+    *, assessment: Assessment, placings: Sequence[Placing], by: Membership
+) -> Logged[list[int | None]]:
+    """Group, move, merge and title opinions, and say what they are. It releases none. Returns each placing's topic.
+
+    A topic that loses all its opinions stays stored, and no list shows it. Raises TitleMissing, TextTooLong.
+    """
+    topics = {topic.pk: topic for topic in assessment.topics.all()}
+    movable = assessment.opinions.exclude(state__in=[OpinionState.SET_ASIDE, OpinionState.REFERRED])
+    homes: list[int | None] = []
+    for placing in placings:
+        values: dict[str, object] = {
+            "is_problem": placing.nature == Nature.PROBLEM,
+            "is_praise": placing.nature == Nature.PRAISE,
+        }
+        topic = None
+        if placing.title is not None:
+            topic = topics.get(placing.topic or 0) or OpinionTopic(
+                assessment=assessment, order=len(topics) + 1, listed_as=placing.listed_as
+            )
+            _entitle(topic, placing.title)
+            topics[topic.pk] = topic
+        if topic or placing.stand_alone:
+            values |= {"topic": topic, "stands_alone": topic is None}
+        movable.filter(pk__in=placing.opinions).update(**values)
+        homes.append(topic.pk if topic else None)
+    return Logged(homes, {"opinions": sum(len(placing.opinions) for placing in placings)} if placings else None)
+
+
+def _entitle(topic: OpinionTopic, typed: str) -> None:
+    title = without_numbers(clean_text(typed, LONGEST_TITLE))
+    if not title:
+        raise TitleMissing
+    if title != topic.title:
+        topic.title = title
+        topic.save()

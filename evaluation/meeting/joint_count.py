@@ -4,7 +4,7 @@ The first meeting is that of the plan's first group. It alone has results; the o
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.own_rules import rules_at
@@ -42,11 +42,15 @@ class Tie:
 
 @dataclass(frozen=True, slots=True)
 class JointCount:
-    """`counts`: of each group. `sources`: names every signed count that went in, run-offs too."""
+    """`counts`: of each group. `sources`: names every signed count that went in, run-offs too.
+
+    `counted`: of each subject, in all groups together.
+    """
 
     standings: Standings
     counts: list[CertifiedTally]
     sources: str
+    counted: dict[str, SubjectCount] = field(default_factory=dict)
 
 
 def signed_count(meeting: Meeting) -> CertifiedTally | None:
@@ -83,7 +87,9 @@ def joint_count(first: Meeting) -> JointCount | None:
         return None
     codes = _codes(first, counts[0])
     by_group = {group.group.name: _of(count, codes) for group, count in zip(groups, counts, strict=True)}
-    if groups[0].group.weight:
+    if rules.is_plain_vote:  # nothing depends on other subjects or boxes, so the signed grades stand
+        outcomes = [subject.outcome for subject in counts[0].subjects if subject.ref in codes]
+    elif groups[0].group.weight:
         weights = {group.name: group.weight for group in rules.voter_groups}
         outcomes = weigh(rules.ballot, by_group, weights, k=rules.smallest_group)
     else:
@@ -96,7 +102,8 @@ def joint_count(first: Meeting) -> JointCount | None:
         if tie and (chosen := own_standings(meeting)) and chosen.keys() == set(tie.codes):
             standings |= {code: _after(standings[code], chosen[code], tie) for code in tie.codes}
             used.append(meeting)
-    return JointCount(standings, counts, " ".join(map(_source, used)))
+    counted = {code: outcome.count for code, outcome in zip(codes, outcomes, strict=True)}
+    return JointCount(standings, counts, " ".join(map(_source, used)), counted)
 
 
 def own_standings(meeting: Meeting) -> Standings:

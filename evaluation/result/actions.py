@@ -18,7 +18,7 @@ from evaluation.meeting.actions.roll import organiser
 from evaluation.meeting.errors import OthersNotCounted
 from evaluation.meeting.joint_count import added_to, group_counts
 from evaluation.meeting.models import Meeting
-from evaluation.meeting.queries import agenda_of, open_step, poll_of, rules_of
+from evaluation.meeting.queries import open_step, poll_of, rules_of
 from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment
@@ -32,7 +32,6 @@ from evaluation.result.errors import (
     PracticeHasNoResult,
 )
 from evaluation.result.joint_results import from_joint_count
-from evaluation.result.making import from_poll, from_tally
 from evaluation.result.models import Objection, RemarkState, Result, VoterRemark
 from evaluation.result.queries import last_day_to_object, meeting_of, results_of
 from evaluation.result.states import ResultState
@@ -51,7 +50,7 @@ from evaluation.roster.models import Membership
 from voting.actions.certify_poll import announce_result, check_result, keep_result_private
 from voting.errors import NotPublished
 from voting.models import Poll
-from voting.queries.results import certified_tally, remarks
+from voting.queries.results import remarks
 from voting.states import SIGNED, State
 
 NUMBER_OF_A_PERSON = re.compile(r"\d{7,}")
@@ -101,47 +100,29 @@ def sort_remarks(
 def make_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
     """Turn the certified or the recorded tally into results by the plan's rule, in the order of the agenda.
 
-    Asked again it changes nothing; after a new round it replaces results that nobody was told.
+    Asked again it changes nothing; after a new round it replaces results that nobody was told. A meeting that adds
+    to another makes that one's results, once every group is counted.
     Raises NotCertified, PracticeHasNoResult, AlreadyNotified, ResultAltered.
     """
     if meeting.practice:
         raise PracticeHasNoResult
-    if not rules_of(meeting).is_plain_vote:
-        return _joint_results(meeting, by)
-    if recorded := tally_of(meeting):
-        made = from_tally(recorded, rules_of(meeting), by)
-        facts = {"results": len(made), "tally": recorded.pk} if any(fresh for _result, fresh in made) else None
-        return Logged([result for result, _fresh in made], facts)
-    poll = poll_of(meeting)
-    if poll is None or poll.state not in SIGNED:
-        raise NotCertified
-    check_result(poll)
-    tally = certified_tally(poll)
-    rules, places = rules_of(meeting), {p.assessment.code: p.assessment for p in agenda_of(meeting)}
-    made = [from_poll(places[asked.ref], tally, asked, rules) for asked in tally.questions if asked.ref in places]
-    results = [result for result, _fresh in made]
-    if not any(fresh for _result, fresh in made):
-        return Logged(results, facts=None)
-    take_over_remarks(meeting, poll, {q.number: places[q.ref] for q in tally.questions if q.ref in places})
-    return Logged(results, {"results": len(made), "poll": tally.code, "round": tally.round})
-
-
-def _joint_results(meeting: Meeting, by: Membership) -> Logged[list[Result]]:
-    """Those of the meeting that it adds to, if it does; none while a group is not counted."""
-    first, poll = meeting.adds_to or meeting, poll_of(meeting)
-    if tally_of(meeting) is None and (poll is None or poll.state not in SIGNED):
+    first, poll, tally = meeting.adds_to or meeting, poll_of(meeting), tally_of(meeting)
+    if tally is None and (poll is None or poll.state not in SIGNED):
         raise NotCertified
     for voted in filter(None, map(poll_of, [first, *added_to(first)])):
         if voted.state in SIGNED:
             check_result(voted)
-    had_results = results_of(first).exists()
+    had_results = results_of(first).filter(poll_code=first.poll_code).exists()
     made = from_joint_count(meeting, by)
     results = [result for result, _fresh in made]
-    if results and not had_results and (own := poll_of(first)):
+    if not any(fresh for _result, fresh in made):
+        return Logged(results, facts=None)
+    if not had_results and (own := poll_of(first)):
         places = {result.assessment.code: result.assessment for result in results}
         numbered = enumerate((subject.ref for subject in own.subjects()), start=1)
         take_over_remarks(first, own, {number: places[ref] for number, ref in numbered if ref in places})
-    return Logged(results, {"results": len(made)} if any(fresh for _result, fresh in made) else None)
+    source = {"poll": poll.code, "round": poll.round} if poll else {"tally": tally.pk if tally else 0}
+    return Logged(results, {"results": len(made), **source})
 
 
 def _results_to_tell(meeting: Meeting, by: Membership) -> list[Result]:

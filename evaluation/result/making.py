@@ -1,5 +1,6 @@
-"""From a signed count to the rows of results: that of a poll, or a recorded tally."""
+"""From a signed count to the rows of results: one way for every ballot, by a poll or a recorded tally."""
 
+from dataclasses import replace
 from datetime import datetime, time
 from itertools import pairwise
 from typing import Any
@@ -10,51 +11,78 @@ from django.utils.translation import gettext_noop
 
 from documents.speaking import in_chinese
 from evaluation.core.notices import announce
+from evaluation.meeting.joint_count import JointCount
 from evaluation.meeting.recorded import graded, rows_of
+from evaluation.meeting.standings import Standing, standing_of
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
-from evaluation.plan.wording import rule_words, warnings_words
+from evaluation.plan.wording import how_decided, warnings_words
 from evaluation.result.errors import AlreadyNotified
 from evaluation.result.models import GradeCount, Result
 from evaluation.result.queries import IN_PUBLIC
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Membership
 from voting.errors import ResultAltered
+from voting.outcomes import SubjectCount
 from voting.specs import CertifiedTally, QuestionTally
 from voting.states import Channel
 
 CORRECTED = gettext_noop("Your result for %(year)s was corrected. Read it again: your time to object starts anew.")
 WITHDRAWN = gettext_noop("Your result for %(year)s was entered by mistake and has been withdrawn.")
+SUMMED = ("due", "present", "issued", "returned", "valid", "invalid", "by_paper", "by_phone")
+Entries = tuple[RecordedTally | None, RecordedTally | None]  # of the first meeting, and the one that has come in
+
+
+def make_result(
+    assessment: Assessment, joint: JointCount, rules: Rules, entries: Entries, by: Membership | None
+) -> tuple[Result, bool]:
+    """The result, and whether it is new. Whoever knew other figures is told again, in the name of `by`.
+
+    Raises AlreadyNotified, ResultAltered.
+    """
+    standing, (tally, entered) = joint.standings[assessment.code], entries
+    figures = figures_of(joint.counts, standing, rules)
+    known = Result.objects.select_for_update().filter(assessment=assessment).first()
+    if known is not None and _counts_used(known) == joint.sources:
+        return _as_signed(assessment, figures, standing), False
+    notified = known is not None and known.state != ResultState.GRADED
+    if known is not None and notified and known.poll_code != figures["poll_code"]:
+        raise AlreadyNotified
+    is_changed = known is not None and not _holds(known, figures | {"signed_by": known.signed_by}, standing)
+    words = _words(standing, joint.counted[assessment.code], rules)
+    stored, _made = Result.objects.update_or_create(
+        assessment=assessment, defaults={**figures, **words, "tally": tally, "counts_used": joint.sources}
+    )
+    store_counts(stored, standing.counts)
+    result = _as_signed(assessment, figures, standing)
+    if by and tally and (known is None or known.tally_id != tally.pk):
+        follow_tally(result, tally, rules, by, notified=notified)
+    if by and notified and is_changed and entered and entered.corrects_id:
+        notify_again(result, entered, rules, by)
+    return result, True
 
 
 def from_poll(assessment: Assessment, count: CertifiedTally, asked: QuestionTally, rules: Rules) -> tuple[Result, bool]:
-    """The result, and whether it is new. Raises AlreadyNotified, ResultAltered."""
-    known = Result.objects.select_for_update().filter(assessment=assessment).first()
-    if known is not None and known.poll_code == count.code:
-        return _as_signed(assessment, count, asked), False
-    if known is not None and known.state != ResultState.GRADED:
-        raise AlreadyNotified
-    return _store(assessment, count, asked, rules, None), True
+    """`make_result` for one question of a lone poll."""
+    signed = replace(count, subjects=tuple(subject for subject in count.subjects if subject.ref == asked.ref))
+    return make_result(assessment, _alone(signed, rules, f"poll:{count.code}"), rules, (None, None), None)
 
 
 def from_tally(tally: RecordedTally, rules: Rules, by: Membership) -> list[tuple[Result, bool]]:
-    """The same for each row. Whoever knew other figures is told again. Raises AlreadyNotified, ResultAltered."""
-    count, made = graded(tally), []
-    for row, asked in zip(rows_of(tally), count.questions, strict=True):
-        known = Result.objects.select_for_update().filter(assessment=row.assessment).first()
-        if known is not None and known.tally_id == tally.pk:
-            made.append((_as_signed(row.assessment, count, asked), False))
-            continue
-        notified = known is not None and known.state != ResultState.GRADED
-        if known is not None and notified and known.tally_id is None:
-            raise AlreadyNotified
-        result = _store(row.assessment, count, asked, rules, tally)
-        follow_tally(result, tally, rules, by, notified=notified)
-        if notified and tally.corrects and figures_in(tally.corrects, asked.ref) != figures_in(tally, asked.ref):
-            notify_again(result, tally, rules, by)
-        made.append((result, True))
-    return made
+    """`make_result` for each row of a lone recorded tally."""
+    joint = _alone(graded(tally), rules, f"tally:{tally.pk}")
+    return [make_result(row.assessment, joint, rules, (tally, tally), by) for row in rows_of(tally)]
+
+
+def _alone(count: CertifiedTally, rules: Rules, source: str) -> JointCount:
+    standings = {subject.ref: standing_of(subject.outcome, rules) for subject in count.subjects}
+    return JointCount(standings, [count], source, {subject.ref: subject.outcome.count for subject in count.subjects})
+
+
+def _counts_used(result: Result) -> str:
+    """Earlier releases kept none for one plain grade."""
+    return result.counts_used or (f"tally:{result.tally_id}" if result.tally_id else f"poll:{result.poll_code}")
 
 
 def follow_tally(result: Result, tally: RecordedTally, rules: Rules, by: Membership, *, notified: bool) -> None:
@@ -122,17 +150,6 @@ def notify_again(result: Result, tally: RecordedTally, rules: Rules, by: Members
     notify_deputy(result.assessment, f"result.corrected:{tally.pk}", CORRECTED, link)
 
 
-def _store(
-    assessment: Assessment, count: CertifiedTally, asked: QuestionTally, rules: Rules, tally: RecordedTally | None
-) -> Result:
-    counts = dict(zip(count.scale, asked.grades, strict=True))
-    result, _made = Result.objects.update_or_create(
-        assessment=assessment, defaults={**_figures(count, asked), **_words(counts, asked, rules), "tally": tally}
-    )
-    store_counts(result, counts)
-    return _as_signed(assessment, count, asked)
-
-
 def store_counts(result: Result, counts: dict[str, int]) -> None:
     result.grades.all().delete()
     GradeCount.objects.bulk_create(
@@ -141,19 +158,32 @@ def store_counts(result: Result, counts: dict[str, int]) -> None:
     )
 
 
-def _as_signed(assessment: Assessment, count: CertifiedTally, asked: QuestionTally) -> Result:
+def _as_signed(assessment: Assessment, figures: dict[str, Any], standing: Standing) -> Result:
     """The result as the database holds it now. Raises ResultAltered if that is not what was signed."""
-    result = Result.objects.filter(assessment=assessment, **_figures(count, asked)).first()
-    counts = list(zip(count.scale, asked.grades, strict=True))
-    if result is None or list(result.grades.values_list("grade", "count")) != counts:
+    result = Result.objects.filter(assessment=assessment).first()
+    if result is None or not _holds(result, figures, standing):
         raise ResultAltered
     result.assessment = assessment
     return result
 
 
-def _figures(count: CertifiedTally, asked: QuestionTally) -> dict[str, str | int]:
-    own = {"base": asked.base, "grade": asked.grade, "abstained": asked.abstain, "invalid_rows": asked.invalid}
-    return ballot_figures(count) | own
+def _holds(result: Result, figures: dict[str, Any], standing: Standing) -> bool:
+    has_votes = list(result.grades.values_list("grade", "count")) == list(standing.counts.items())
+    return has_votes and all(getattr(result, name) == figure for name, figure in figures.items())
+
+
+def figures_of(counts: list[CertifiedTally], standing: Standing, rules: Rules) -> dict[str, Any]:
+    """The fields of a result that follow from the signed counts. One plain grade needs no standing."""
+    ballots, line = [ballot_figures(count) for count in counts], standing.deciding
+    return {
+        **ballots[0],
+        **{name: sum(each[name] for each in ballots) for name in SUMMED},
+        "base": line.base,
+        "abstained": line.abstained,
+        "invalid_rows": line.invalid,
+        "grade": standing.grade,
+        "standing_json": None if rules.is_plain_vote else standing.as_json(),
+    }
 
 
 def ballot_figures(count: CertifiedTally) -> dict[str, Any]:
@@ -175,13 +205,13 @@ def ballot_figures(count: CertifiedTally) -> dict[str, Any]:
     }
 
 
-def _words(counts: dict[str, int], asked: QuestionTally, rules: Rules) -> dict[str, str]:
-    """The rule as applied, and what the plan says beside such votes.
+def _words(standing: Standing, counted: SubjectCount, rules: Rules) -> dict[str, str]:
+    """The rule as applied, and what the plan says beside such votes; in Chinese, whoever presses the button.
 
-    What goes on a paper is in the office's language, whoever presses the button.
+    Without an overall grade all criteria count together, so each person counts once for each.
     """
+    lines = counted.bases[-1:] if rules.ballot.overall else counted.bases
+    bases = {base: sum(line[base] for line in lines) for base in (lines[0] if lines else ())}
     with in_chinese():
-        return {
-            "rule_text": rule_words(rules.grading) if rules.grading else "",
-            "warnings": warnings_words([each for each in rules.warnings if each.applies(counts, asked.bases)]),
-        }
+        warnings = warnings_words([each for each in rules.warnings if bases and each.applies(standing.counts, bases)])
+        return {"rule_text": how_decided(rules), "warnings": warnings}

@@ -77,7 +77,7 @@ class Result(models.Model):
     rule_text = models.TextField(blank=True)  # the rule and its base in words, as applied
     warnings = models.TextField(blank=True)  # what the plan says beside such votes; nothing follows by itself
     standing_json = models.JSONField(null=True, blank=True)  # see `standing`
-    counts_used = models.TextField(blank=True, default="", db_default="")  # with a standing: `JointCount.sources`
+    counts_used = models.TextField(blank=True, default="", db_default="")  # `JointCount.sources`
     made_at = models.DateTimeField(auto_now_add=True)
     notified_at = models.DateTimeField(null=True, blank=True)  # announced or fed back
     # when that was entered, if later; or when the deputy was told of a correction. The time to object runs from it

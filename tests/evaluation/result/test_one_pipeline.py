@@ -1,0 +1,50 @@
+"""One plain grade becomes a result in the same way as every other ballot."""
+
+from dataclasses import replace
+
+import pytest
+
+from evaluation.meeting.joint_count import joint_count, signed_count
+from evaluation.meeting.queries import rules_of
+from evaluation.plan.kinds import ResultWarning
+from evaluation.result.actions import make_results
+from evaluation.result.making import from_poll, from_tally, make_result
+from evaluation.result.models import Result
+from tests.evaluation.ballots.counted import hold_with, record
+from tests.evaluation.single.conftest import clerk
+from voting.errors import ResultAltered
+from voting.rules import Threshold
+
+__all__ = ["clerk"]
+
+
+def test_a_result_stored_without_its_sources_is_checked_and_kept(clerk, people):
+    meeting = hold_with(clerk, "", 1)
+    record(clerk, meeting, 30, (20, 7, 3))
+    Result.objects.update(counts_used="", rule_text="原有规则")
+    (result,) = make_results(meeting=meeting, by=people.insider)
+    assert (result.rule_text, result.standing, result.counts_used) == ("原有规则", None, "")
+    assert from_tally(result.tally, rules_of(meeting), people.insider) == [(result, False)]
+    result.grades.filter(order=1).update(count=21)
+    with pytest.raises(ResultAltered):
+        make_results(meeting=meeting, by=people.insider)
+
+
+@pytest.mark.django_db
+def test_the_result_of_a_poll_is_the_same_by_the_released_function(hall):
+    here = hall("county").to_certified(*["00"] * 6)
+    meeting = here.fresh()
+    result, count = make_results(meeting=meeting, by=here.by)[1], signed_count(meeting)
+    assert from_poll(result.assessment, count, count.questions[1], rules_of(meeting)) == (result, False)
+
+
+def test_a_warning_leaves_out_of_its_base_whoever_was_recused(clerk, people):
+    meeting = hold_with(clerk, "ranked_grades", 1)
+    record(clerk, meeting, 30, (15, 0, 15))
+    joint, assessment = joint_count(meeting), Result.objects.get().assessment
+    counted = joint.counted[assessment.code]
+    without_one = replace(counted, bases=({**counted.bases[0], "due": 29},))
+    joint = replace(joint, sources="another", counted={assessment.code: without_one})
+    most = Threshold.of({"op": ">", "share": "1/2", "base": "due"})
+    rules = replace(rules_of(meeting), warnings=(ResultWarning(counts=("不满意",), threshold=most, words="予以告诫"),))
+    assert "予以告诫" in make_result(assessment, joint, rules, (None, None), people.insider)[0].warnings

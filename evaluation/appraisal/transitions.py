@@ -10,6 +10,7 @@ from evaluation.appraisal.queries import SHOWN, objections_visible_to
 from evaluation.appraisal.states import AppraisalState
 from evaluation.core.recording import Owner, Recordable
 from evaluation.core.transitions import Condition, Transition
+from evaluation.core.way_back import NO_CHANGE, REPEAT, Correction, Undo
 from evaluation.duty.recording import recorder
 from evaluation.duty.relations import oneself, own
 from evaluation.roster.models import Congress
@@ -26,17 +27,23 @@ of_appraisal = partial(
 )
 
 BEGIN = of_congress("appraisal.begin")
-TAKE_EARLIER = of_congress("appraisal.take_earlier_years")
-END_ACCOUNTS = of_congress("appraisal.end_old_accounts")
-MAKE_FILES = of_congress("appraisal.make_duty_files")
-TAKE_RATINGS = of_appraisal("appraisal.take_ratings")
-WORK_OUT = of_appraisal("appraisal.work_out")
-FINALISE = of_appraisal("appraisal.finalise", to=AppraisalState.FINAL)
-EDIT_SCHEME = of_appraisal("appraisal.edit_scheme")
-ASK_TO_CHECK = of_appraisal("appraisal.ask_to_check")
-END_CHECK = of_appraisal("appraisal.end_check")
-WITHDRAW_CHECK = of_appraisal("appraisal.withdraw_check")
-REOPEN = of_appraisal("appraisal.reopen", within={AppraisalState.FINAL}, not_now=NotFinal, to=AppraisalState.OPEN)
+TAKE_EARLIER = of_congress("appraisal.take_earlier_years", back=Undo("roster.undo_table_import"))
+END_ACCOUNTS = of_congress("appraisal.end_old_accounts", back=Correction("roster.grant_role"))
+MAKE_FILES = of_congress("appraisal.make_duty_files", back=NO_CHANGE)
+TAKE_RATINGS = of_appraisal("appraisal.take_ratings", back=REPEAT)
+WORK_OUT = of_appraisal("appraisal.work_out", back=NO_CHANGE)
+FINALISE = of_appraisal("appraisal.finalise", to=AppraisalState.FINAL, back=Correction("appraisal.reopen"))
+EDIT_SCHEME = of_appraisal("appraisal.edit_scheme", back=REPEAT)
+ASK_TO_CHECK = of_appraisal("appraisal.ask_to_check", back=Undo("appraisal.withdraw_check"))
+END_CHECK = of_appraisal("appraisal.end_check", back=Correction("appraisal.ask_to_check"))
+WITHDRAW_CHECK = of_appraisal("appraisal.withdraw_check", back=Correction("appraisal.ask_to_check"))
+REOPEN = of_appraisal(
+    "appraisal.reopen",
+    within={AppraisalState.FINAL},
+    not_now=NotFinal,
+    to=AppraisalState.OPEN,
+    back=Correction("appraisal.finalise"),
+)
 
 OFFICE = staff(Role.ORGANISER, congress="appraisal__congress")
 WAITING = AppraisalObjection.objects.filter(appraisal=OuterRef("appraisal"), mandate=OuterRef("mandate"), reply="")
@@ -47,7 +54,7 @@ of_row = partial(
 
 EXEMPT = of_row(
     "appraisal.set_exemption", who=OFFICE, never=oneself,
-    needs=[Condition(Q(appraisal__state=AppraisalState.OPEN), AlreadyFinal)],
+    needs=[Condition(Q(appraisal__state=AppraisalState.OPEN), AlreadyFinal)], back=REPEAT,
 )  # fmt: skip
 OBJECT = of_row(
     "appraisal.object", who=own, needs=[Condition(SHOWN, NotShown), Condition(~Q(Exists(WAITING)), ObjectionWaiting)],

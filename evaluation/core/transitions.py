@@ -20,7 +20,7 @@ from django.db import connection, transaction
 from django.db.models import BooleanField, ExpressionWrapper, Model, Q, QuerySet
 from django.utils import timezone
 
-from evaluation.core import recording
+from evaluation.core import recording, way_back
 from evaluation.core.audit import log_event
 from evaluation.core.errors import DeletedMeanwhile, NotAllowed, NotRecordable, NotYourself
 
@@ -80,6 +80,7 @@ class Transition(Generic[M]):
     needs     further preconditions
     locks     related rows to lock as well, from the plan down; other actions that lock them will wait
     recorded  who may enter it for its owner, or later with its real day (`recording.py`); None: nobody
+    back      how a mistake is put right (`way_back.py`); a test requires it of every transition of the product
     """
 
     name: str
@@ -93,10 +94,13 @@ class Transition(Generic[M]):
     needs: Sequence[Condition] = ()
     locks: Sequence[str] = ()
     recorded: recording.Recordable | None = None
+    back: way_back.WayBack | None = None
 
     def __post_init__(self) -> None:
         if self.recorded:
             recording.RECORDABLE[self.name] = self.recorded
+        if isinstance(self.back, way_back.Irreversible):
+            way_back.IRREVERSIBLE[self.name] = self.back
 
     def also_needs(self, condition: Condition) -> None:
         """For a later module, when Django starts: a precondition on rows that this one cannot import."""

@@ -13,6 +13,7 @@ from evaluation.core.recording import (
     happened_on,
 )
 from evaluation.core.transitions import Condition, Facts, Transition
+from evaluation.core.way_back import NO_CHANGE, REPEAT, Correction
 from evaluation.duty import recording
 from evaluation.duty.errors import (
     AlreadyStarted,
@@ -72,17 +73,19 @@ class BeforeStart(Transition[Attendance]):
 of_held = partial(Transition, rows=activities, who=holder, not_now=NotNow)
 
 PLAN = Transition("duty.plan_activity", rows=Congress.objects.all, who=planner)
-SET_RULES = Transition("duty.set_rules", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
+SET_RULES = Transition(
+    "duty.set_rules", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"), back=REPEAT
+)
 PUBLISH = Transition("duty.publish_work_plan", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
-EDIT = of_held("duty.edit_activity", within={PLANNED})
-REMIND = of_held("duty.remind_invited", within={PLANNED})
+EDIT = of_held("duty.edit_activity", within={PLANNED}, back=REPEAT)
+REMIND = of_held("duty.remind_invited", within={PLANNED}, back=NO_CHANGE)
 CANCEL = of_held("duty.cancel_activity", within={PLANNED}, to=CANCELLED)
-RECORD_ATTENDANCE = of_held("duty.record_attendance", within={PLANNED, HELD})
+RECORD_ATTENDANCE = of_held("duty.record_attendance", within={PLANNED, HELD}, back=REPEAT)
 MARK_HELD = of_held("duty.mark_held", within={PLANNED}, to=HELD)  # once everyone's attendance is recorded
-SIGN_IN = of_held("duty.sign_in", within={PLANNED}, who=deputy_of_congress)
+SIGN_IN = of_held("duty.sign_in", within={PLANNED}, who=deputy_of_congress, back=Correction("duty.record_attendance"))
 
 # Attendance changes log no audit events, because there are millions of rows.
-ANSWER = BeforeStart("duty.answer_invitation", rows=attendances, who=own, recorded=recording.FOR_INVITED)
+ANSWER = BeforeStart("duty.answer_invitation", rows=attendances, who=own, recorded=recording.FOR_INVITED, back=REPEAT)
 DECIDE_LEAVE = Transition(
     "duty.decide_leave", rows=attendances, who=of_activity(holder), never=oneself,
     needs=[Condition(Q(answer=Answer.LEAVE_ASKED), NoLeaveAsked)],
@@ -94,10 +97,11 @@ OBJECT_TO_LIST = Transition(
     who=own,
     needs=[Condition(Q(activity__state=HELD), AttendanceNotRecorded)],
     recorded=recording.FOR_INVITED,
+    back=Correction("duty.resolve_objection"),
 )
 RESOLVE_OBJECTION = Transition(
     "duty.resolve_objection", rows=attendances, who=of_activity(holder), never=oneself,
-    needs=[Condition(~Q(objection=""), NothingObjected)],
+    needs=[Condition(~Q(objection=""), NothingObjected)], back=Correction("duty.record_attendance"),
 )  # fmt: skip
 
 

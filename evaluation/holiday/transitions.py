@@ -3,6 +3,7 @@
 from django.db.models import Q
 
 from evaluation.core.transitions import NOBODY, Transition
+from evaluation.core.way_back import REPEAT
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Role
 
@@ -11,4 +12,4 @@ def highest_administrator(by: Membership) -> Q:
     return Q(pk=by.congress_id) if by.role == Role.ADMINISTRATOR and by.congress.parent_id is None else NOBODY
 
 
-ENTER = Transition("holiday.enter_holidays", rows=Congress.objects.all, who=highest_administrator)
+ENTER = Transition("holiday.enter_holidays", rows=Congress.objects.all, who=highest_administrator, back=REPEAT)

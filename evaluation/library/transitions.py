@@ -8,6 +8,7 @@ from evaluation.core.recording import (
     Recordable,
 )
 from evaluation.core.transitions import NOBODY, Transition
+from evaluation.core.way_back import Correction, Undo
 from evaluation.library.models import Text
 from evaluation.roster.models import Congress, Deputy, Mandate, Membership
 from evaluation.roster.queries import deputies_behind
@@ -34,8 +35,18 @@ def _other_deputies(_text: Text, by: Membership) -> list[Owner]:
     return [Owner(marked(name, mark), deputy_id=pk) for pk, name, mark in names]
 
 
-ADD = Transition("library.add_text", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
-REMOVE = Transition("library.remove_text", rows=Text.objects.select_related("congress").all, who=staff(Role.ORGANISER))
+ADD = Transition(
+    "library.add_text",
+    rows=Congress.objects.all,
+    who=staff(Role.ORGANISER, congress="pk"),
+    back=Undo("library.remove_text"),
+)
+REMOVE = Transition(
+    "library.remove_text",
+    rows=Text.objects.select_related("congress").all,
+    who=staff(Role.ORGANISER),
+    back=Correction("library.add_text"),
+)
 READ = Transition(
     "library.read_text",
     rows=Text.objects.select_related("congress").all,

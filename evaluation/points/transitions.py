@@ -5,6 +5,7 @@ from functools import partial
 from django.db.models import Q
 
 from evaluation.core.transitions import Transition
+from evaluation.core.way_back import NO_CHANGE, REPEAT, Correction, Undo
 from evaluation.points.errors import NotADraft, QuarterPublished
 from evaluation.points.models import PointsTable, Quarter
 from evaluation.points.states import QuarterState, TableState
@@ -32,9 +33,9 @@ of_quarter = partial(
     not_now=QuarterPublished,
 )
 
-DRAW_UP = of_congress("points.draw_up_table")
-EDIT = of_table("points.edit_table")
-DISCARD = of_table("points.discard_table", to=TableState.DISCARDED)
+DRAW_UP = of_congress("points.draw_up_table", back=Undo("points.discard_table"))
+EDIT = of_table("points.edit_table", back=REPEAT)
+DISCARD = of_table("points.discard_table", to=TableState.DISCARDED, back=Correction("points.draw_up_table"))
 ADOPT = of_table("points.adopt_table", to=TableState.ADOPTED)
 
 ENTER = Transition(
@@ -43,9 +44,9 @@ ENTER = Transition(
     who=staff(Role.ORGANISER, congress="deputy__congress"),
     never=lambda by: Q(deputy__in=deputies_behind(by.user)),
 )
-IMPORT_LEDGER = of_congress("points.import_ledger")
+IMPORT_LEDGER = of_congress("points.import_ledger", back=Correction("roster.undo_table_import"))
 
-COUNT = of_congress("points.count_now")
+COUNT = of_congress("points.count_now", back=NO_CHANGE)
 SHOW = of_congress("points.show_quarter")
 ASK_TO_PUBLISH = of_quarter("points.ask_to_publish")  # counting comes first, and may take some minutes
 PUBLISH = of_quarter("points.publish_quarter", to=QuarterState.PUBLISHED)

@@ -3,6 +3,7 @@
 from django.db.models import Q
 
 from evaluation.core.transitions import NOBODY, Condition, Transition
+from evaluation.core.way_back import REPEAT, Correction
 from evaluation.public.errors import NotPublishable
 from evaluation.public.models import Article
 from evaluation.roster.models import Congress, Deputy, Membership
@@ -19,11 +20,27 @@ def oneself_or_office(by: Membership) -> Q:
     return staff(Role.ORGANISER)(by) if by.role == Role.ORGANISER else NOBODY
 
 
-SWITCH = Transition("public.switch_parts", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
-WRITE = Transition("public.write_article", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
-EDIT = Transition("public.edit_article", rows=Article.objects.select_related("congress").all, who=staff(Role.ORGANISER))
-AGREE = Transition("public.save_profile", rows=Deputy.objects.select_related("congress").all, who=oneself_or_office)
-APPROVE = Transition(
-    "public.approve_suggestion", rows=suggestions, who=staff(Role.ORGANISER), needs=[Condition(PUBLIC, NotPublishable)]
+SWITCH = Transition(
+    "public.switch_parts", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"), back=REPEAT
 )
-WITHHOLD = Transition("public.withhold_suggestion", rows=suggestions, who=APPROVE.who, needs=APPROVE.needs)
+WRITE = Transition("public.write_article", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
+EDIT = Transition(
+    "public.edit_article", rows=Article.objects.select_related("congress").all, who=staff(Role.ORGANISER), back=REPEAT
+)
+AGREE = Transition(
+    "public.save_profile", rows=Deputy.objects.select_related("congress").all, who=oneself_or_office, back=REPEAT
+)
+APPROVE = Transition(
+    "public.approve_suggestion",
+    rows=suggestions,
+    who=staff(Role.ORGANISER),
+    needs=[Condition(PUBLIC, NotPublishable)],
+    back=Correction("public.withhold_suggestion"),
+)
+WITHHOLD = Transition(
+    "public.withhold_suggestion",
+    rows=suggestions,
+    who=APPROVE.who,
+    needs=APPROVE.needs,
+    back=Correction("public.approve_suggestion"),
+)

@@ -10,6 +10,7 @@ from evaluation.core.recording import (
     entry_of,
 )
 from evaluation.core.transitions import Condition, Facts, Transition
+from evaluation.core.way_back import REPEAT, Correction
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
@@ -31,17 +32,21 @@ def stations() -> QuerySet[Station]:
 
 
 ADD = of_congress("station.add_station")
-SET_RULES = of_congress("station.set_rules")
-EDIT = Transition("station.edit_station", rows=stations, who=office)
+SET_RULES = of_congress("station.set_rules", back=REPEAT)
+EDIT = Transition("station.edit_station", rows=stations, who=office, back=REPEAT)
 
 # -- the desk
 of_desk = partial(Transition, rows=stations, who=at_station(Role.KEEPER, field="pk"))
 PLAN_ROTA = of_desk("station.plan_rota")
 ANNOUNCE = of_desk("station.announce_rota")
-EQUIP = of_desk("station.declare_equipment")
-CLOSE_DAY = of_desk("station.close_day")
+EQUIP = of_desk("station.declare_equipment", back=REPEAT)
+CLOSE_DAY = of_desk("station.close_day", back=Correction("duty.record_attendance"))
 HEAR = Transition(
-    "station.hear", rows=stations, who=at_station(Role.KEEPER, Role.DEPUTY, field="pk"), recorded=recording.FOR_DESK
+    "station.hear",
+    rows=stations,
+    who=at_station(Role.KEEPER, Role.DEPUTY, field="pk"),
+    recorded=recording.FOR_DESK,
+    back=Correction("station.set_aside"),
 )
 
 
@@ -93,7 +98,7 @@ LENGTHEN = of(
     needs=[Condition(Q(takes_longer=False), NotNow)],
     recorded=recording.FOR_HANDLER,
 )
-NEW_SLIP = of("station.new_slip", who=at_station(Role.KEEPER), recorded=None)
+NEW_SLIP = of("station.new_slip", who=at_station(Role.KEEPER), recorded=None, back=REPEAT)
 
 # -- the voter, who has a look-up code but no account
 CONFIRM = of(

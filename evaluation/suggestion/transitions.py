@@ -12,6 +12,7 @@ from evaluation.core.recording import (
     entry_of,
 )
 from evaluation.core.transitions import Condition, Transition
+from evaluation.core.way_back import REPEAT, Undo
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
@@ -87,7 +88,7 @@ WRITE = Transition(
     who=writer,
     recorded=recording.FOR_AUTHOR,
 )
-EDIT = by_first_signer("suggestion.edit", within={DRAFT})
+EDIT = by_first_signer("suggestion.edit", within={DRAFT}, back=REPEAT)
 SIGN = of("suggestion.sign", who=asked_to_sign, within={DRAFT}, recorded=recording.FOR_ASKED_SIGNER)
 SIGN_AS_DELEGATION = of(
     "suggestion.sign_as_delegation", who=delegation_leader, within={DRAFT}, recorded=recording.FOR_DELEGATION,
@@ -133,8 +134,15 @@ HANDLE_AGAIN = by_office("suggestion.handle_again", within={NOT_SATISFIED, PROMI
 POSTPONE = by_office("suggestion.postpone", within=FOLLOWING_PROMISE, needs=[has_promise])
 REFUSE_POSTPONEMENT = by_office("suggestion.refuse_postponement", within=FOLLOWING_PROMISE, needs=[asks_postponement])
 EXPLAIN = by_office("suggestion.explain", within={NOT_SATISFIED}, to=EXPLAINED)
-IMPORT = Transition("suggestion.import_list", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
-SET_RULES = Transition("suggestion.set_rules", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
+IMPORT = Transition(
+    "suggestion.import_list",
+    rows=Congress.objects.all,
+    who=staff(Role.ORGANISER, congress="pk"),
+    back=Undo("roster.undo_table_import"),
+)
+SET_RULES = Transition(
+    "suggestion.set_rules", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"), back=REPEAT
+)
 
 # -- motions: the presidium decides and the office records it
 REGISTER = by_office(

@@ -86,12 +86,12 @@ def exists(name):
     return True
 
 
-def record(name, checkout="."):
-    source, target = Path(checkout).resolve(), Path(__file__).parent / "releases" / name / "offered.txt"
+def record(name, checkout=".", script=__file__):
+    source, target = Path(checkout).resolve(), Path(__file__).parent / "releases" / name / f"{Path(script).stem}.txt"
     own = source / ".venv/bin/python"
     with TemporaryDirectory() as data:
         environment = {"PYTHONPATH": str(source), "DJANGO_SETTINGS_MODULE": "config.settings", "DATA_DIR": data}
-        command = [own if own.exists() else sys.executable, "-P", __file__, "--here"]
+        command = [own if own.exists() else sys.executable, "-P", script, "--here"]
         lines = subprocess.check_output(command, cwd=source, env=os.environ | environment)
     target.parent.mkdir(exist_ok=True)
     target.write_bytes(lines)

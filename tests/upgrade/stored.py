@@ -5,6 +5,7 @@ migrations.json     the digest of each migration that it shipped
 FOLDER.tar.xz       data/ as it left it, the same rows as postgresql.sql, and known.json: what write.py printed
 backup-DATABASE.age  what its `back_up` made of BACKED_UP, and in backup.txt the key
 offered.txt         its routes, commands, flags, settings and documented names: offered.py
+signatures.txt      its public functions, classes and methods with their arguments: signatures.py
 """
 
 from hashlib import sha256
@@ -12,7 +13,11 @@ from pathlib import Path
 
 RELEASES = Path(__file__).parent / "releases"
 FIRST = "23196a0"  # its data is converted (config/format_one), that of later releases migrated
-FOLDERS = {FIRST: ("years", "vote_left_open"), "bc00de12": ("demonstration", "sealed_year", "vote_left_open")}
+FOLDERS = {
+    FIRST: ("years", "vote_left_open"),
+    "bc00de12": ("demonstration", "sealed_year", "vote_left_open"),
+    "0.3.0": ("meetings", "sealed_year", "vote_left_open"),
+}
 BACKED_UP = "vote_left_open"
 PACKED = ".tar.xz"
 

@@ -14,7 +14,7 @@ from tests.upgrade.stored import FIRST
 from voting.book import verifier
 from voting.verify import verify
 
-SEALED = {FIRST: "years", "bc00de12": "sealed_year"}
+SEALED = {FIRST: "years", "bc00de12": "sealed_year", "0.3.0": "sealed_year"}
 
 
 @pytest.fixture(scope="module", params=SEALED)
@@ -39,7 +39,7 @@ def signed(bundles):
 def test_bundles_and_books_verify(bundles, signed):
     assert not any(map(verify_bundle, bundles))
     for book, sheet in signed:
-        assert json.loads(book)["format"] == "ballot-book/1"
+        assert json.loads(book)["format"] in {"ballot-book/1", "ballot-book/2"}
         assert verify(book) == verify(book, sheet) == []
 
 
@@ -65,7 +65,7 @@ def test_the_verifier_in_one_file_reads_them(signed, tmp_path):
         lambda sheet: sheet.update(present=0),
         lambda sheet: sheet.update(round=9),
         lambda sheet: sheet.update(book_sha256="0" * 64),
-        lambda sheet: sheet.update(format="totals/2"),
+        lambda sheet: sheet.update(format="totals/2" if sheet["format"] == "totals/1" else "totals/1"),
         lambda sheet: sheet.update(breaches=["one"], discrepancies=["one"]),
     ],
 )

@@ -11,19 +11,24 @@ from django.test import Client, RequestFactory
 
 from documents.bundle.verify import verify as verify_bundle
 from documents.samples import sample
-from evaluation.archive.actions import report_upward
+from evaluation.archive.actions import file_papers, report_upward, seal_bundle
+from evaluation.archive.finals import current_final
 from evaluation.archive.models import OwnTemplate
 from evaluation.archive.templating import render_own
 from evaluation.core.todos import todos_in
 from evaluation.meeting.actions import OfficerPin, certify_vote, count_vote, do_step, end_vote
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import open_step, poll_of
+from evaluation.opinion.models import Opinion
+from evaluation.opinion.queries import counted_opinions
+from evaluation.plan.actions import add_step
 from evaluation.plan.models import Plan
 from evaluation.plan.todos import period_of
 from evaluation.rectification.actions import hand_in_item, sign_off_item
 from evaluation.rectification.models import Item
 from evaluation.result.actions import announce_results, keep_results_private
 from evaluation.result.models import Result
+from evaluation.result.queries import results_of
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from voting.queries.results import book_bytes, totals_bytes
@@ -31,6 +36,7 @@ from voting.verify import verify as verify_book
 from workflows.management.commands.demo import PASSWORD
 from workflows.processes import cycle_of
 from workflows.rehearsal import ballots
+from workflows.rehearsal.departments import FAILS
 from workflows.rehearsal.play import play
 from workflows.rehearsal.world import Office, World
 from workflows.rehearsal.year import PLAYERS  # noqa: F401 - importing them registers who answers what
@@ -87,6 +93,30 @@ def sealed_year(known, clock, out):
     assert {item.state for item in poor.assessment.items.all()} == {"closed"}
 
 
+def meetings(known, clock, out):
+    """Results and the final version stand as they were, the review is sealed, and an opinion nobody read waits."""
+    review, single, joint = (known[name] for name in ("review", "single", "joint"))
+    single, joint = Meeting.objects.get(code=single), Meeting.objects.get(code=joint)
+    assert [result.summary for result in results_of(single)] == ["满意", "不满意"]
+    assert [result.standing.score for result in results_of(joint)][::11] == ["88.20", "82.15"]
+    final = current_final(single.plan.congress, single.plan, f"result_sheet-{single.code}")
+    assert final.files.get().file.read().startswith(b"PK")
+
+    county = _world("yunlan", clock, out, code=review)
+    failed = county.plan.assessments.get(name=FAILS)
+    assert Result.objects.filter(assessment__repeats=failed).count() == 1
+    for plan in (single.plan, joint.plan):
+        add_step(plan=plan, name="archive", by=county.organiser)
+    for plan in (county.plan, single.plan, joint.plan):
+        file_papers(plan=plan, by=county.organiser, pdf=False)
+        assert not (errors := verify_bundle(Path(seal_bundle(plan=plan, by=county.organiser).file.path))), errors
+
+    opinions = {name: Opinion.objects.get(pk=pk) for name, pk in known["opinions"].items()}
+    assert list(counted_opinions(opinions["unread"].assessment)) == [opinions["grouped"]]
+    assert opinions["unread"].is_waiting
+    assert opinions["set_aside"].state == "set_aside"
+
+
 def vote_left_open(known, clock, out):
     """The slips in pockets cast, a used one does not, and the count holds the old ballots and the new ones."""
     world, meeting = _world("yunlan", clock, out), Meeting.objects.get(code=known["meeting"])
@@ -129,10 +159,10 @@ def vote_left_open(known, clock, out):
     assert "cycle.meeting" not in _asked(world.plan), "the stored process still waits for the meeting"
 
 
-def _world(code, clock, out):
-    plan = Plan.objects.get(congress__code=code)
+def _world(office_code, clock, out, **which):
+    plan = Plan.objects.get(congress__code=office_code, **which)
     congress, members = plan.congress, Membership.objects.filter(congress=plan.congress)
-    office = Office("county" if congress.level == "county" else "town", code, congress.name, congress.level)
+    office = Office("county" if congress.level == "county" else "town", office_code, congress.name, congress.level)
     world = World(office, clock, Random(1), out, congress, members.get(role=Role.ORGANISER))  # noqa: S311 - no secret
     world.plan = plan
     world._deputies.update({member.deputy_id: member for member in members.filter(role=Role.DEPUTY)})

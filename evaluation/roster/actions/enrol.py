@@ -23,13 +23,13 @@ from evaluation.roster.transitions import ADD_DEPARTMENTS, ENROL_DEPUTIES, ENROL
 
 
 @action(ENROL_DEPUTIES)
-def enrol_deputies(*, congress: Congress, by: Membership) -> Logged[list[Membership]]:
+def enrol_deputies(*, congress: Congress, by: Membership, group: DeputyGroup | None = None) -> Logged[list[Membership]]:
     """Give every deputy whose mandate runs an account and the role of a deputy, and every leader that of a leader.
 
     Whoever has them already keeps them; the accounts have no password, so that people come by their card until
-    they get one. Returns the new memberships.
+    they get one. With `group`, only its deputies. Returns the new memberships.
     """
-    mandates = Mandate.objects.filter(not_ended(), deputy__congress=congress)
+    mandates = Mandate.objects.filter(not_ended(), deputy__congress=congress, **({"group": group} if group else {}))
     running = list(mandates.select_related("deputy", "group").order_by("pk"))
     here = Membership.objects.filter(congress=congress, ended_at=None)
     known = here.exclude(deputy=None).select_related("user")

@@ -112,6 +112,12 @@ class CardsForm(forms.Form):
         help_text=_("The date this year's work ends, including rectification and archiving. It can be next year."),
     )
 
+    enrol = forms.BooleanField(
+        label=_("Open accounts for deputies who have none yet"),
+        required=False,
+        initial=True,
+        help_text=_("A card needs an account. This applies to cards for deputies and group leaders."),
+    )
     anew = forms.BooleanField(
         label=_("Also replace cards that are still valid"),
         required=False,

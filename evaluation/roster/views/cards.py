@@ -1,5 +1,6 @@
 """Views of the personal cards."""
 
+from collections.abc import Iterator
 from datetime import datetime
 from functools import partial
 
@@ -27,6 +28,7 @@ from evaluation.roster.states import Role
 from evaluation.roster.tables import PersonalLinksTable
 
 ASK_FOR_CARDS = "roster/make_personal_links.html"
+OF_DEPUTIES = (Role.DEPUTY, Role.GROUP_LEADER)
 A_SHEET = 200  # maximum cards per request; print more group by group
 
 
@@ -57,9 +59,12 @@ def _make_cards(
     group: DeputyGroup | None,
     until: datetime,
     anew: bool,
+    enrol: bool,
     by: Membership,
 ) -> HttpResponse:
     """The sheet, or first the question whether cards that are still valid are to end."""
+    if enrol and role in OF_DEPUTIES:
+        actions.enrol_deputies(congress=by.congress, group=group, by=by)
     people = _people(by, role, group)
     valid = {
         link.user_id: link
@@ -72,7 +77,25 @@ def _make_cards(
     asked = ",".join(str(link.pk) for link in holders)  # whose cards were named: another choice is asked about again
     if anew and request.POST.get("sure", "") != asked:
         return render(request, ASK_FOR_CARDS, {"form": form, "ending": _names(holders), "asked": asked})
-    return _sheet(request, wanted[:A_SHEET], until, holders, anew=anew)
+    left_out = [*_left_out(by, role, group, people), *_beyond_the_sheet(wanted)]
+    return _sheet(request, wanted[:A_SHEET], until, holders, anew=anew, left_out=left_out)
+
+
+def _left_out(by: Membership, role: str, group: DeputyGroup | None, people: list[User]) -> Iterator[str]:
+    """Who was meant and gets no card, and why."""
+    if barred := _roles(by, role, group).exclude(user__in=people).select_related("user"):
+        names = join_words(dict.fromkeys(member.user.name for member in barred))
+        yield _("They sign in with a password, because of another role: %(names)s") % {"names": names}
+    if role == Role.DEPUTY:
+        seats = Mandate.objects.filter(not_ended(), deputy__congress=by.congress, **({"group": group} if group else {}))
+        if lacking := seats.exclude(deputy__in=_roles(by, role, None).exclude(deputy=None).values("deputy")):
+            names = join_words(dict.fromkeys(seat.deputy.distinct_name for seat in lacking.select_related("deputy")))
+            yield _("They have no account that can sign in: %(names)s") % {"names": names}
+
+
+def _beyond_the_sheet(wanted: list[User]) -> Iterator[str]:
+    if len(wanted) > A_SHEET:
+        yield _("This sheet is full. People who still need a card: %(count)s") % {"count": len(wanted) - A_SHEET}
 
 
 def _nobody(holders: list[PersonalLink], by: Membership, role: str, group: DeputyGroup | None) -> str:
@@ -94,7 +117,13 @@ def _names(links: list[PersonalLink]) -> str:
 
 
 def _sheet(
-    request: MemberRequest, people: list[User], until: datetime, holders: list[PersonalLink], *, anew: bool
+    request: MemberRequest,
+    people: list[User],
+    until: datetime,
+    holders: list[PersonalLink],
+    *,
+    anew: bool,
+    left_out: list[str],
 ) -> HttpResponse:
     """Make the cards and show them; whose earlier card ended with it, or goes on, is named."""
     by = request.membership
@@ -108,7 +137,11 @@ def _sheet(
         if anew
         else {"unchanged": _names(holders)}
     )
-    return render(request, "roster/cards.html", {"cards": cards, "until": until, "entrance": entrance, **message})
+    return render(
+        request,
+        "roster/cards.html",
+        {"cards": cards, "until": until, "entrance": entrance, "left_out": left_out, **message},
+    )
 
 
 @require_POST

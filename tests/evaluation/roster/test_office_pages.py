@@ -161,6 +161,15 @@ def test_a_sheet_of_cards_lets_everybody_in(people: People, signed_in: SignedIn,
     assert client.post("/enter/", {"code": secrets[0]}).headers["Location"] == "/"
 
 
+@pytest.mark.parametrize("enrol", [True, False])
+def test_a_deputy_without_an_account_gets_one_with_the_card_or_is_named(people, signed_in, enrol):
+    make_deputy(people.town, people.deputy_mandate.term, "无账号", group=people.first_group)
+    posted = {"role": "deputy", "group": people.first_group.pk, "until": "2099-01-01", "enrol": enrol}
+    page = signed_in(people.insider).post("/cards/make/", posted)
+    assert ("无账号" in [card.name for card in page.context["cards"]]) is enrol
+    assert ("还没有可以登录的账号：无账号" in page.text) is not enrol
+
+
 def test_whoever_opened_the_site_as_this_computer_is_warned_before_cards_are_made(
     people: People, signed_in: SignedIn, settings: LazySettings
 ) -> None:

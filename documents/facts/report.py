@@ -82,7 +82,7 @@ class DutyReport(ByDeputy):
 
     @property
     def closes(self) -> Annotated[bool, P("自有结语", "the report has its own closing sentence")]:
-        return bool(self._parts[1]) and bool(_CLOSING.fullmatch(self._parts[1][-1]))
+        return bool(self._parts[1]) and is_closing(self._parts[1][-1])
 
     @property
     def _parts(self) -> tuple[str, list[str]]:
@@ -100,6 +100,11 @@ class DutyReport(ByDeputy):
                 break
             rest.pop()
         return greeting, rest
+
+
+def is_closing(line: str) -> bool:
+    """Whether this is a report's last sentence, such as “以上报告，请予评议。”"""
+    return bool(_CLOSING.fullmatch(line.strip()))
 
 
 def _squeezed(line: str) -> str:

@@ -35,6 +35,14 @@ class UnderMinimum(Refusal):
     now = _("Add at least %(missing)s words and submit it again.")
 
 
+class QuestionsLeft(Refusal):
+    code = "report.questions_left"
+    status = 422
+    what = _("Questions still stand in the text (%(count)s). The first is: %(first)s")
+    why = _("The questions only help you to write. They are not part of the report.")
+    now = _("Write your answer in place of each question, or delete the question if you have nothing to say.")
+
+
 class NoTextInScan(Refusal):
     code = "report.no_text_in_scan"
     status = 422

@@ -1,14 +1,15 @@
-"""Draft a report from verified duty records: totals, then examples, for each content item.
+"""Draft a report from verified duty records: sentences with days and titles for each content item.
 
 All generated text is counted or quoted from the records; the deputy writes the rest. Pure functions.
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from evaluation.duty.kinds import Kind
+from evaluation.duty.kinds import Kind, Part
+from evaluation.report.outline import with_section
 
 ORDER: dict[str, int] = {kind: number for number, kind in enumerate(Kind)}
 LEFT_OPEN = "上年以来还没有办完的事项"  # heading
@@ -34,43 +35,72 @@ UNITS = {
     Kind.OPINION_COLLECTED: "条", Kind.SUGGESTION: "件", Kind.KEY_SUGGESTION: "件", Kind.MOTION: "件",
     Kind.STUDY_NOTE: "篇", Kind.HONOUR: "项",
 }  # fmt: skip
+# kind → what follows the day, and what stands before the number in a total.
+# Absences and reprimands are not offered, nor is what the record does not say the nature of.
+TOOK_PART = "我参加了{name}（{title}）", "参加{name}"
+DID = "我{name}（{title}）", "{name}"
+WORDS: dict[Kind, tuple[str, str]] = {
+    **{kind: TOOK_PART for kinds, _words in BELONGS for kind in kinds},
+    **dict.fromkeys((Kind.LECTURE, Kind.VISIT_VOTERS, Kind.STATION_DUTY, Kind.REPORT_TO_VOTERS), DID),
+    **dict.fromkeys((Kind.OPINION_COLLECTED, Kind.VISIT_NEEDY, Kind.HELP_SCHOOLING, Kind.COMMITTEE_SESSION), DID),
+    Kind.HONOUR: DID,
+    Kind.SESSION: ("我出席了“{title}”", "出席人代会"),
+    Kind.SPEECH: ("我在“{title}”上作了审议发言", "作审议发言"),
+    Kind.FORUM_SPEECH: ("我在“{title}”中发了言", "在活动中发言"),
+    Kind.WRITTEN_SPEECH: ("我提交了书面发言《{title}》", "提交书面发言"),
+    Kind.STUDY_NOTE: ("我写了学习心得《{title}》", "写学习心得"),
+    Kind.MOTION: ("我{jointly}提出了议案《{title}》", "提出或联名提出议案"),
+    Kind.SUGGESTION: ("我{jointly}提出了建议《{title}》", "提出或联名提出建议"),
+    Kind.KEY_SUGGESTION: ("我{jointly}提出的《{title}》被列为重点督办或优秀建议", "有重点督办或优秀建议"),
+}
 
 
 @dataclass(frozen=True, slots=True)
 class VerifiedRecord:
-    """A verified duty record. `name` is the label of its kind."""
+    """A verified duty record. `name` is the label of its kind; `opinions` were collected on this occasion."""
 
     kind: str
     name: str
     day: date
     title: str
     quantity: int = 1
+    part: str = ""
+    opinions: int = 0
+
+
+def paragraphs_by_item(items: Sequence[str], deeds: Iterable[VerifiedRecord]) -> dict[str, list[str]]:
+    """The sentences for each content item; under "" those that no item asks about."""
+    offered = sorted((deed for deed in deeds if deed.kind in WORDS), key=lambda deed: (deed.day, ORDER[deed.kind]))
+    placed: dict[str, list[VerifiedRecord]] = defaultdict(list)
+    for deed in offered:
+        placed[_item_of(deed.kind, items)].append(deed)
+    return {item: _sentences(its) for item, its in placed.items()}
 
 
 def with_records(text: str, items: Sequence[str], deeds: Iterable[VerifiedRecord]) -> str:
-    """Insert the records under their content items, skipping lines that are already in the text."""
-    found: dict[str, list[VerifiedRecord]] = defaultdict(list)
-    for deed in sorted(deeds, key=lambda deed: (deed.day, ORDER[deed.kind])):
-        if item := _item_of(deed.kind, items):
-            found[item].append(deed)
+    """Insert the records under their content items, skipping sentences that are already in the text."""
+    done = paragraphs_by_item(items, deeds)
     for item in items:
-        fresh = [line for line in _lines(found[item]) if line not in text] if found[item] else []
-        if fresh and item in text:
+        if not (fresh := "".join(sentence for sentence in done.get(item, ()) if sentence not in text)):
+            continue
+        if item in text:
             end = (text + "\n").index("\n", text.index(item))  # of the heading
-            text = "\n".join([text[:end], *fresh]) + text[end:]
-        elif fresh:
-            text = "\n\n".join(part for part in (text.rstrip(), "\n".join([item, *fresh])) if part) + "\n"
+            text = f"{text[:end]}\n{fresh}{text[end:]}"
+        else:
+            text = with_section(text, f"{item}\n{fresh}")
     return text
 
 
 def with_left_open(text: str, lines: Iterable[str]) -> str:
-    """Add last year's open points at the top, skipping lines that are already in the text."""
+    """Add last year's open points below the greeting, skipping lines that are already in the text."""
     fresh = "\n".join(line for line in lines if line not in text)
     if not fresh:
         return text
     if LEFT_OPEN in text:
         return text.replace(LEFT_OPEN, f"{LEFT_OPEN}\n{fresh}", 1)
-    return f"{LEFT_OPEN}\n{fresh}\n\n{text}" if text.strip() else f"{LEFT_OPEN}\n{fresh}\n"
+    first, _break, rest = text.partition("\n")
+    greeting, rest = (f"{first}\n", rest) if first.startswith("各位") or first.endswith("们：") else ("", text)
+    return f"{greeting}{LEFT_OPEN}\n{fresh}\n" + (f"\n{rest}" if rest.strip() else "")
 
 
 def _item_of(kind: str, items: Sequence[str]) -> str:
@@ -78,16 +108,31 @@ def _item_of(kind: str, items: Sequence[str]) -> str:
     return next((item for word in words for item in items if word in item), "")
 
 
-def _lines(deeds: list[VerifiedRecord]) -> list[str]:
-    """“走访选民3次，收集群众意见12条。” and below it the latest with their days."""
+def _sentences(deeds: list[VerifiedRecord]) -> list[str]:
+    """The latest with their days; before them the totals, if there are more than those."""
+    latest = list(dict.fromkeys(_sentence(deed) for deed in deeds[-EXAMPLES:]))
+    if len(deeds) <= len(latest):
+        return latest
     count: Counter[str] = Counter()
     for deed in deeds:
         count[deed.kind] += deed.quantity
-    names: Mapping[str, str] = {deed.kind: deed.name for deed in deeds}
+    names = {deed.kind: WORDS[Kind(deed.kind)][1].format(name=deed.name) for deed in deeds}
     figures = "，".join(f"{names[kind]}{number}{_unit(kind)}" for kind, number in count.items())
-    occasions = dict.fromkeys((deed.day, deed.title) for deed in deeds)  # one example per event
-    latest = [f"{day.month}月{day.day}日，{title}" for day, title in list(occasions)[-EXAMPLES:]]
-    return [f"{figures}。", f"其中：{'；'.join(latest)}。"]
+    return [f"我共{figures}。", *latest]
+
+
+def _sentence(deed: VerifiedRecord) -> str:
+    """“2026年5月6日，我走访选民（柳湾村），收集意见5条。”"""
+    said, counted = WORDS[Kind(deed.kind)]
+    title = deed.title.strip("《》“”。 ")
+    if not title or title == deed.name:
+        said = f"我{counted}"
+    elif (said, counted) == TOOK_PART and deed.name[-2:] in title:  # the title says what it was
+        said = "我参加了“{title}”"
+    words = said.format(name=deed.name, title=title, jointly="联名" if deed.part == Part.CO_SIGNER else "")
+    number = f"，共{deed.quantity}{_unit(deed.kind)}" if deed.quantity > 1 else ""
+    opinions = f"，收集意见{deed.opinions}条" if deed.opinions else ""
+    return f"{deed.day.year}年{deed.day.month}月{deed.day.day}日，{words}{number}{opinions}。"
 
 
 def _unit(kind: str) -> str:

@@ -8,6 +8,10 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from documents.facts.report import is_closing
+from documents.sandbox.numerals import numeral
+from evaluation.report.questions import question_under, without_questions
+
 _NOT_WORDS = re.compile(r"[^\w]+|[的和与及或其中对在是了为等所把被以地得各本该上下会]")
 COMMON = {
     *("代表", "人大", "工作", "情况", "履职", "职务", "群众", "选民", "活动", "会议", "履行", "职责"),
@@ -15,6 +19,7 @@ COMMON = {
 }
 # synonyms for the closing topics of nearly every report
 ALSO = {"不足": ("存在问题", "存在的问题", "差距", "短板", "不够"), "改进": ("打算", "努力方向", "下一步", "今后")}
+_NUMBER = re.compile(r"^[（(]?[一二三四五六七八九十\d]{1,3}[）)、.．]\s*")
 HEADING = 60  # characters; a longer paragraph is no heading
 ENOUGH = 2  # distinctive bigrams needed in one paragraph
 
@@ -34,14 +39,42 @@ def spoken_about(text: str, items: Sequence[str]) -> list[bool]:
     """For each item whether a paragraph of the text is about it. A heading with nothing below it does not count."""
     telling = _distinctive_pairs(items)
     paragraphs = _written(text, items)
-    return [_is_found(pairs, paragraphs) for pairs in telling]
+    return [
+        any(is_heading_of(paragraph.partition("\n")[0], item) for paragraph in paragraphs)
+        if any(is_heading_of(line, item) for line in text.splitlines())
+        else _is_found(pairs, paragraphs)
+        for item, pairs in zip(items, telling, strict=True)
+    ]
 
 
-def with_outline(text: str, items: Sequence[str]) -> str:
-    """Append a heading for each item that the text does not cover yet."""
-    missing = [item for item, found in zip(items, spoken_about(text, items), strict=True) if not found]
-    fresh = [item for item in missing if item not in text]
-    return "\n\n".join([text.rstrip(), *fresh]).strip() + "\n" if fresh else text
+def is_heading_of(line: str, item: str) -> bool:
+    """Whether the line is this item's own words, perhaps numbered."""
+    return item in {line.strip(), _NUMBER.sub("", line.strip()).rstrip("：:")}
+
+
+def numbered(item: str, items: Sequence[str]) -> str:
+    """The item as a heading of the first level: “三、…”."""
+    return f"{numeral(items.index(item) + 1, 'chineseCounting')}、{item}"
+
+
+def with_section(text: str, section: str) -> str:
+    """Add a heading with its lines at the end, but before the closing sentence."""
+    body, _break, last = text.rstrip().rpartition("\n")
+    parts = (body.rstrip(), section, last) if is_closing(last) else (text.rstrip(), section)
+    return "\n\n".join(filter(None, parts)) + "\n"
+
+
+def missing_headings(text: str, items: Sequence[str]) -> list[str]:
+    """The items that the text neither covers nor names."""
+    covered = zip(items, spoken_about(text, items), strict=True)
+    return [item for item, is_covered in covered if not is_covered and item not in text]
+
+
+def with_outline(text: str, items: Sequence[str], *, you: str = "您") -> str:
+    """Add a heading and its question for each item that the text does not cover yet."""
+    for item in missing_headings(text, items):
+        text = with_section(text, f"{item}\n{question_under(item, you=you)}")
+    return text
 
 
 def _distinctive_pairs(items: Sequence[str]) -> list[set[str]]:
@@ -57,15 +90,19 @@ def _pairs(text: str) -> list[str]:
 
 def _written(text: str, items: Sequence[str]) -> list[str]:
     """Paragraphs, each with the heading above it; headings alone are left out."""
-    heading, found = "", []
-    for raw in text.splitlines():
+    heading, found, is_awaited = "", [], False
+    for raw in without_questions(text).splitlines():
         line = raw.strip()
-        if not line:
+        if not line or is_closing(line):
             continue
-        if line in items or (len(line) <= HEADING and "。" not in line and not line.endswith(("！", "；", "."))):
-            heading = line
+        is_own = any(is_heading_of(line, item) for item in items)
+        is_short = len(line) <= HEADING and "。" not in line and not line.endswith(("！", "；", "."))
+        # under the plan's own heading a few words without a full stop are an answer
+        if is_own or (is_short and (not is_awaited or _NUMBER.match(line))):
+            heading, is_awaited = line, is_own
         else:
             found.append(f"{heading}\n{line}")
+            is_awaited = False
     return found
 
 

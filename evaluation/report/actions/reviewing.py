@@ -2,9 +2,12 @@
 
 from collections.abc import Sequence
 
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop
 
+from evaluation.core.notices import announce
 from evaluation.core.recording import check_not_before, happened_at, recording_of, recordings_of, withdraw_recordings
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
@@ -14,6 +17,9 @@ from evaluation.report.quotes import find_quote
 from evaluation.report.states import ReportState
 from evaluation.report.transitions import ACCEPT, REMARK, REMOVE_REMARK, RESOLVE, RETURN, TAKE_BACK
 from evaluation.roster.models import Membership
+
+WAS_ACCEPTED = gettext_noop("Your report has been accepted.")
+WAS_RETURNED = gettext_noop("Your report has been returned. Read the comments and submit it again.")
 
 
 @action(ACCEPT)
@@ -66,7 +72,17 @@ def take_back_submission(*, report: DutyReport, by: Membership) -> Logged[DutyRe
 
 def _review(version: ReportVersion, by: Membership, **decision: object) -> None:
     check_not_before(by, version.saved_at, _("That is when the report was submitted."))
-    version.reviews.create(at=happened_at(by), by=by, recording=recording_of(by), **decision)
+    review = version.reviews.create(at=happened_at(by), by=by, recording=recording_of(by), **decision)
+    if version.recording_id is None:  # who submitted on paper is told on paper
+        assessment = version.report.assessment
+        announce(
+            congress_id=assessment.plan.congress_id,
+            to=set(assessment.subject.accounts.filter(ended_at=None).values_list("user_id", flat=True)),
+            key=f"report_reviewed:{review.pk}",
+            text=WAS_ACCEPTED if review.accepted else WAS_RETURNED,
+            link=reverse("report", args=[assessment.code]),
+            outward=not review.accepted,  # good news is worth no telephone call
+        )
 
 
 def handed_in(report: DutyReport) -> ReportVersion:

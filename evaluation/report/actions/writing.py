@@ -14,8 +14,16 @@ from evaluation.core.recording import check_not_before, happened_at, recording_o
 from evaluation.core.scans import is_picture_or_pdf
 from evaluation.core.transitions import Logged, action
 from evaluation.plan.parameters import Rules
-from evaluation.report.errors import EditedElsewhere, NoTextInScan, NothingWritten, OverLimit, UnderMinimum
+from evaluation.report.errors import (
+    EditedElsewhere,
+    NoTextInScan,
+    NothingWritten,
+    OverLimit,
+    QuestionsLeft,
+    UnderMinimum,
+)
 from evaluation.report.models import DutyReport, PassageRemark, ReportReview, ReportVersion
+from evaluation.report.questions import questions_in
 from evaluation.report.transitions import SAVE, SAVE_VERSION, SUBMIT, WITHDRAW
 from evaluation.roster.models import Membership
 
@@ -147,10 +155,12 @@ def submit_report(
     """Submit the current text as a version. `covered` holds the `order` of each content item it covers.
 
     Only for whoever records it: `on_paper` submits no text at all, and `as_received` takes a text of any length.
-    Raises OverLimit, UnderMinimum, NotRecordable, DayTooEarly.
+    Raises QuestionsLeft, OverLimit, UnderMinimum, NotRecordable, DayTooEarly.
     """
     if (on_paper or as_received) and recording_of(by) is None:
         raise NotRecordable
+    if not on_paper and (unanswered := questions_left(report.text)):
+        raise unanswered
     returned = ReportReview.objects.filter(version__report=report).last() if recording_of(by) else None
     check_not_before(by, returned.at if returned else None, _("That is when the report was returned."))
     version = _paper_version(report, by) if on_paper else _submitted_version(report, by)
@@ -181,6 +191,11 @@ def _paper_version(report: DutyReport, by: Membership) -> ReportVersion:
     report.save(update_fields=["draft", "lock_version"])
     number = last.number + 1 if last else 1
     return report.versions.create(number=number, text_in_row="", words_low=0, words_high=0, saved_by=by, on_paper=True)
+
+
+def questions_left(text: str) -> QuestionsLeft | None:
+    questions = questions_in(text)
+    return QuestionsLeft(count=len(questions), first=questions[0]) if questions else None
 
 
 def wrong_length(rules: Rules, low: int, high: int) -> OverLimit | UnderMinimum | None:

@@ -19,11 +19,12 @@ from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.parameters import Rules
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.todos import last_day
-from evaluation.report.actions.writing import wrong_length
-from evaluation.report.errors import OverLimit, UnderMinimum
+from evaluation.report.actions.writing import questions_left, wrong_length
+from evaluation.report.errors import OverLimit, QuestionsLeft, UnderMinimum
 from evaluation.report.models import DutyReport, ReportReview, ReportVersion
-from evaluation.report.outline import ContentLine, spoken_about
+from evaluation.report.outline import ContentLine, missing_headings, spoken_about
 from evaluation.report.presenters.passages import Paragraph, RemarkToAnswer, paragraphs, remarks_to_answer
+from evaluation.report.start import without_answered
 from evaluation.report.states import ReportState
 from evaluation.report.transitions import ACCEPT, EXTEND, RETURN, SAVE, SUBMIT, TAKE_BACK, WITHDRAW
 from evaluation.roster.models import Membership
@@ -107,8 +108,13 @@ class ReportPage:
         return self._while_outstanding()
 
     def _while_outstanding(self) -> str:
+        if self.report.state == ReportState.RETURNED:
+            shown = _("Revise your report using the comments and submit it again.")
+            return shown if self.own else _("The report was returned for revision and has not been submitted again.")
         if self.own and self.is_awaited:
             return _("Write your report and submit it on time.")
+        if self.counted.words:
+            return _("There is a draft. It has not been submitted yet.")
         if self.recordable:
             return _("No report has been entered yet. You can record one that arrived on paper or as a file.")
         return _("No report has been entered yet.")
@@ -189,6 +195,29 @@ class ReportPage:
         return sum(line.found for line in self.checklist)
 
     @property
+    def headings(self) -> list[str]:
+        return [item.text for item in self.content_items]
+
+    @property
+    def lacks_headings(self) -> bool:
+        return bool(missing_headings(self.report.text, self.headings))
+
+    @property
+    def questions_left(self) -> QuestionsLeft | None:
+        """The refusal that submitting would raise, so the page can say so in advance."""
+        return questions_left(self.report.text)
+
+    @property
+    def has_answered_questions(self) -> bool:
+        return without_answered(self.report.text, self.headings) != self.report.text
+
+    @property
+    def length_words(self) -> str:
+        """The words of the text and its time aloud; empty for an empty text."""
+        words = _("%(count)s words") % {"count": self.counted.words_low}
+        return join_words([words, self.speech_words]) if self.counted.words else ""
+
+    @property
     def draft_key(self) -> str:
         """The browser storage key for this user's unsaved text."""
         return f"report:{self.reader.user_id}:{self.assessment.code}"
@@ -263,6 +292,7 @@ class ReportPage:
         minutes = self.rules.minutes_limit
         minimum = self.rules.word_minimum
         limits = [
+            (_("Length"), self.length_words),
             (_("Minimum length"), minimum and _("%(limit)s words") % {"limit": minimum}),
             (_("Word limit"), limit and _("%(limit)s words") % {"limit": limit}),
             (_("Time limit"), minutes and _("%(minutes)s minutes") % {"minutes": minutes}),

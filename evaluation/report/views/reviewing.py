@@ -12,6 +12,8 @@ from documents.errors import Refusal
 from documents.forms import posted
 from evaluation.core.recording_forms import FIELDS, offer_recording
 from evaluation.core.views import answer, check_form
+from evaluation.plan.states import Stage
+from evaluation.plan.todos import last_day
 from evaluation.report import actions
 from evaluation.report.forms import AcceptForm, ExtensionForm, RemarkForm, ReviewForm
 from evaluation.report.models import DutyReport
@@ -114,7 +116,7 @@ def extend_report(request: MemberRequest, code: str) -> HttpResponse:
     return answer(
         request,
         partial(actions.extend_report, report=page.report),
-        ExtensionForm(posted(request)),
+        ExtensionForm(posted(request), meetings_end=last_day(page.assessment, Stage.MEETING)),
         template="report/extend_report.html",
         facts={"page": page},
         message=_("New deadline recorded."),

@@ -1,4 +1,4 @@
-"""Verified records become a draft: figures and examples under the content items, and no sentence that nobody wrote."""
+"""Verified records become a draft: sentences under the content items, and no sentence that nobody wrote."""
 
 from datetime import date
 
@@ -18,23 +18,34 @@ OPINIONS = VerifiedRecord(Kind.OPINION_COLLECTED, "收集群众意见", date(202
 TOWN = presets()["town"].content_items
 
 
-def test_figures_stand_before_examples_under_their_item() -> None:
+def test_deeds_stand_as_sentences_with_day_and_title_under_their_item() -> None:
     text = with_records("", TOWN, [OPINIONS, SPEECH, SESSION])
     assert text.splitlines() == [
         TOWN[2],
-        "人代会1次，审议发言1次。",
-        "其中：3月27日，镇人代会。",
+        "2026年3月27日，我出席了“镇人代会”。2026年3月27日，我在“镇人代会”上作了审议发言。",
         "",
         TOWN[5],
-        "收集群众意见12条。",
-        "其中：5月6日，柳湾村意见。",
+        "2026年5月6日，我收集群众意见（柳湾村意见），共12条。",
     ]
+
+
+def test_many_deeds_are_counted_and_the_latest_are_told() -> None:
+    visits = [
+        VerifiedRecord(Kind.VISIT_VOTERS, "走访选民", date(2026, month, 1), f"{month}组") for month in range(1, 8)
+    ]
+    sentences = with_records("", TOWN, visits).splitlines()[1].split("。")
+    assert sentences[:2] == ["我共走访选民7次", "2026年3月1日，我走访选民（3组）"]
+
+
+def test_who_only_signed_a_suggestion_is_not_said_to_have_raised_it_alone() -> None:
+    signed = VerifiedRecord(Kind.SUGGESTION, "建议", date(2026, 3, 27), "关于修路的建议", part="co_signer")
+    assert "我联名提出了建议《关于修路的建议》" in with_records("", TOWN, [signed])
 
 
 def test_what_the_deputy_wrote_stays_and_nothing_is_put_in_twice() -> None:
     written = f"一、{TOWN[2]}：\n我按时参加了会议。\n"
     text = with_records(written, TOWN, [SESSION])
-    assert text == f"一、{TOWN[2]}：\n人代会1次。\n其中：3月27日，镇人代会。\n我按时参加了会议。\n"
+    assert text == f"一、{TOWN[2]}：\n2026年3月27日，我出席了“镇人代会”。\n我按时参加了会议。\n"
     assert with_records(text, TOWN, [SESSION]) == text
 
 

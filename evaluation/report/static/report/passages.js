@@ -4,16 +4,46 @@
 
   // the deputy: a remark leads to its passage in the text
   const text = document.querySelector("form.writer textarea");
+  function select(at, length) {
+    text.focus();
+    text.setSelectionRange(at, at); // the browser scrolls to where the cursor is put
+    text.blur();
+    text.focus();
+    text.setSelectionRange(at, at + length);
+  }
   for (const button of document.querySelectorAll("[data-shows]")) {
     button.hidden = false;
     button.addEventListener("click", () => {
       const at = text.value.indexOf(button.dataset.shows);
-      if (at < 0) return;
-      text.focus();
-      text.setSelectionRange(at, at); // the browser scrolls to where the cursor is put
-      text.blur();
-      text.focus();
-      text.setSelectionRange(at, at + button.dataset.shows.length);
+      if (at >= 0) select(at, button.dataset.shows.length);
+    });
+  }
+
+  // a question (questions.py) is selected as a whole, so that the answer takes its place
+  function questions() {
+    const pattern = /【请回答：(?:[^【】\n]*】|[^【】\n]*？|)/g;
+    const places = [];
+    for (let match; (match = pattern.exec(text.value)); ) places.push([match.index, match[0].length]);
+    return places;
+  }
+  if (text) {
+    const offer = () => { text.form.querySelector("[data-next-question]").hidden = !questions().length; };
+    offer();
+    let passed = 0; // where the question ends that was selected last
+    text.addEventListener("input", () => {
+      passed = text.selectionEnd;
+      offer();
+    });
+    text.form.addEventListener("click", ({ target }) => {
+      const all = questions();
+      const { selectionStart: cursor, selectionEnd: end } = text;
+      const next = target.closest("[data-next-question]") && (all.find(([at]) => at >= passed) || all[0]);
+      const tapped = target === text && cursor === end && all.find(([at, length]) => at < cursor && cursor < at + length);
+      const [at, length] = next || tapped || [];
+      if (!length) return;
+      passed = at + length;
+      if (next) select(at, length);
+      else text.setSelectionRange(at, passed);
     });
   }
 

@@ -130,8 +130,16 @@
       drafts.remove(key);
     }
     say(changed() ? "unsaved" : "saved", { at: answer.at, speech: answer.speech });
-    document.getElementById("outline").innerHTML = answer.outline;
+    for (const part of ["outline", "questions"]) renew(part, answer[part]);
     return "saved";
+  }
+
+  // not under a finger that is pressing one of its buttons, and not if it would say the same
+  const renewed = {};
+  function renew(part, html) {
+    const place = document.getElementById(part);
+    if (renewed[part] === html || place.querySelector(":active")) return;
+    place.innerHTML = renewed[part] = html;
   }
 
   function refused(state, words) {
@@ -164,8 +172,10 @@
     if (button.value === "take_file") say("reading");
     attempt.value = "";
     setTimeout(() => { // a form ignores a click while its submit event lasts
+      // saving may have replaced the button, and one that is off the page sends nothing
+      const standIn = form.appendChild(Object.assign(button.cloneNode(), { hidden: true }));
       passing = true;
-      button.click();
+      standIn.click();
       passing = false;
     });
   });

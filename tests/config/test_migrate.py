@@ -48,6 +48,7 @@ def _parts(sql: str) -> Iterator[str]:
     yield part.strip()
 
 
+@pytest.mark.slow
 def test_all_tables_at_once_are_those_that_the_migrations_make(
     tmp_path: Path, tmp_path_factory: pytest.TempPathFactory
 ) -> None:

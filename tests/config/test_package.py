@@ -33,6 +33,7 @@ print(Client().get("/help/hold-the-meeting/").text)
 """
 
 
+@pytest.mark.slow
 def test_the_wheel_works_outside_the_source_folder(tmp_path):
     subprocess.run([*PIP, "wheel", *OFFLINE, "--no-build-isolation", "--wheel-dir", tmp_path, ROOT], check=True)
     (wheel,) = tmp_path.glob("*.whl")

@@ -15,6 +15,7 @@ def connect(server: Postgres) -> psycopg.Connection:
     return psycopg.connect(server.url().replace("postgres://", "postgresql://"))
 
 
+@pytest.mark.slow
 def test_a_command_ends_with_its_children_when_its_time_is_over() -> None:
     """The grandchild holds the pipes: reading them to their end would wait for it."""
     grandchild = "subprocess.run([sys.executable, '-c', 'import time; time.sleep(60)'])"

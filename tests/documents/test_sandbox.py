@@ -76,6 +76,7 @@ def test_work_beyond_the_limit_is_ended() -> None:
     assert status < 0
 
 
+@pytest.mark.slow
 def test_what_a_program_started_ends_with_it(tmp_path: Path) -> None:
     """A grandchild keeps one end of a pipe; the pipe ends when the grandchild does.
 

@@ -93,6 +93,7 @@ def test_files_are_named_as_a_clerk_files_them() -> None:
     assert kind_of(sample("ballot")) == "ballot"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scheme", [*SCHEMES, "template"])
 def test_the_schema_of_office_finds_nothing(scheme: str, tmp_path: Path) -> None:
     """Every paper, and every template as an organiser downloads it."""

@@ -162,6 +162,7 @@ def test_entries_are_sealed_and_of_one_length(hall: Callable[..., Hall]) -> None
     assert not [s for s in sealed if b"000" in s or b"222" in s]
 
 
+@pytest.mark.slow
 @settings(max_examples=15, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(
     batch=st.lists(st.text("012-x", min_size=3, max_size=3), min_size=5, max_size=6),

@@ -4,6 +4,7 @@ import io
 import re
 from datetime import date, timedelta
 
+import pytest
 from django.urls import resolve, reverse
 from django.utils import timezone
 from openpyxl import load_workbook
@@ -107,6 +108,7 @@ def follow_up(about, clerk):
     rectifying.close_list(assessment=about, by=clerk)
 
 
+@pytest.mark.slow
 def test_names_alone_go_from_the_plan_to_the_sealed_archive(db, committed, signed_in, tmp_path):
     town, today = Congress.objects.create(code="qinghe", name="青禾镇人大", level="town"), timezone.localdate()
     clerk = join(make_user("clerk", "何清"), town, "organiser")

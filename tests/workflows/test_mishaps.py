@@ -225,6 +225,7 @@ def rectification_next_year(output, _world):
         assert f"08-整改/整改情况报告（{name}）.docx" in added.namelist()
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.usefixtures("one_account")
 @pytest.mark.parametrize(("scheme", "seed", "keys"), YEARS)

@@ -141,6 +141,7 @@ def line_of(book: dict[str, Any], question: dict[str, Any]) -> Line:
     return Line(question["title"], found["grades"], found["percent"], found["invalid"], found["grade"])
 
 
+@pytest.mark.slow
 def test_every_page_paper_and_file_shows_the_same_result(told: Told) -> None:
     assert len({sum(line.grades) for line in told.lines}) > 1, "each deputy has a base of their own"
     assert any(line.invalid > told.totals[-1] for line in told.lines)

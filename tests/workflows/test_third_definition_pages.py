@@ -57,6 +57,7 @@ def under_way(office):
     return [name for name, stage in zip(ORDER, stages, strict=True) if stage["state"] in {"now", "late"}]
 
 
+@pytest.mark.slow
 def test_a_year_follows_a_definition_that_the_product_has_never_seen(third_definition, people, signed_in, committed):
     office = signed_in(people.insider)
 

@@ -88,7 +88,7 @@ class Played:
     before: object = None  # what the same seed gave the first time
 
 
-@pytest.fixture(scope="module", params=["town", "county"])
+@pytest.fixture(scope="module", params=["town", pytest.param("county", marks=pytest.mark.slow)])
 def year(
     request: pytest.FixtureRequest,
     django_db_setup: None,

@@ -61,6 +61,7 @@ def statistics_of(world, year):
     }
 
 
+@pytest.mark.slow
 @pytest.mark.django_db
 @pytest.mark.parametrize("seed", [1, 5])
 def test_points_appraisals_and_statistics_equal_a_naive_count(seed):

@@ -134,6 +134,7 @@ def test_open_rectification_is_named_as_going_on_and_holds_up_nothing(
     assert seal_bundle(plan=finished.plan, by=people.insider, cut_off=True)
 
 
+@pytest.mark.slow
 def test_sealing_asks_before_it_cuts_off_a_running_objection_period(
     finished: Assessment, people: People, signed_in: SignIn
 ) -> None:

@@ -135,6 +135,7 @@ def test_papers_of_no_plan_accept_a_final_version_too(people):
     assert upload(office, "office", "annual_figures-0", PDF).status_code == 404
 
 
+@pytest.mark.slow
 def test_a_finished_paper_is_no_template(finished, people):
     code, office, kind = finished.plan.code, sign_in(people.insider), "presidium_report"
     paper = render(presidium_report(finished.plan))

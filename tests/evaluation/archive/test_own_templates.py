@@ -70,6 +70,7 @@ def test_only_the_office_changes_the_wording(people: People) -> None:
             take_template(congress=people.town, kind=KIND, file_name="x.docx", data=default_file(KIND), by=who)
 
 
+@pytest.mark.slow
 def test_the_pages(people: People, signed_in: SignIn) -> None:
     browser = signed_in(people.insider)
     page = browser.get(reverse("list_templates")).content.decode()

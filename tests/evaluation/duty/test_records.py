@@ -167,6 +167,7 @@ def test_checkers_are_reminded_around_the_day_until_nothing_waits(people: People
     assert Notice.objects.filter(user=people.colleague.user).count() == 3
 
 
+@pytest.mark.slow
 def test_of_1100_points_claimed_630_are_verified(people: People) -> None:
     """Shigu: the director of a community had entered her job (自评1100多分, 最终只有630分)."""
     points = 5  # of each activity

@@ -50,6 +50,7 @@ def pages_of(member, first):
         waiting += [link.replace("&amp;", "&") for link in links if codes & set(re.findall(r"\w+", link))]
 
 
+@pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
 def test_a_department_fails_rectifies_and_passes_and_is_never_called_a_deputy(tmp_path):
     wrong, dead, read = {}, set(), Counter()

@@ -44,6 +44,7 @@ def test_a_letter_gives_the_deadlines_of_the_day_on_which_it_was_signed(insider)
     assert [asks in signed(due + timedelta(days=by)) for by in (-1, 0, 1)] == [True, True, False]
 
 
+@pytest.mark.slow
 def test_further_ratings_reach_the_tables_the_summary_and_the_earlier_results(insider, signed_in):
     plan, about = failed_review(insider)
     client, codes, must = signed_in(insider), [about.code], "须再次接受测评"

@@ -178,6 +178,7 @@ def test_the_people_of_a_unit_and_an_official_are_conflicted(people):
     assert list(may.values()) == [[True, True], [False, False], [False, True]]
 
 
+@pytest.mark.slow
 def test_a_unit_reads_only_its_own(insider, signed_in):
     """Every route that takes a code is tried with every row that holds a marker."""
     plan = running_review(insider)

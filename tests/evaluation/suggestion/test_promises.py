@@ -314,6 +314,7 @@ def naive(diary, today):
     return tally
 
 
+@pytest.mark.slow
 def test_promise_figures_agree_with_a_naive_second_count(people, roads):
     diary = live(people, [roads, make_department(people.insider, "教育局", "文晓")], Random(31))  # noqa: S311 - made up
     words = ("not_due", "kept", "kept_late", "overdue", "dropped")

@@ -1,15 +1,18 @@
 """The columns of a list of opinions as a clerk keeps it in Excel."""
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
+from dataclasses import replace
 from datetime import date
 
 from evaluation.opinion.actions import OpinionRow
 from evaluation.opinion.states import Channel
+from evaluation.opinion.topic_list import topic_list
 from evaluation.roster.parsing.cells import squeezed
 from evaluation.roster.parsing.days import read_first_date
+from evaluation.roster.parsing.findings import Severity
 from evaluation.roster.parsing.layouts import Column, Layout, read_text, read_yes
-from evaluation.roster.parsing.records import ListReader, Record, read_records
+from evaluation.roster.parsing.records import ListReader, Reading, Record, read_records
 from evaluation.roster.parsing.rows import SHEET
 
 PROBLEMS = r"(?:存在|主要|反映)的?(?:主要)?(?:问题|不足)(?:[和与及]不足)?|不足(?:之处)?|批评意见"
@@ -98,6 +101,7 @@ OPINIONS = Layout(
     carried=("name", "channel", "day", "place"),
     complete=_mark_problems,
 )
+TEXTS_ALONE = Layout("opinions", (replace(OPINIONS.by_key["text"], apart=False),), people=False)
 # the released form of the columns: field of `OpinionRow` → its words
 COLUMNS = {
     {"name": "deputy", "day": "heard_on"}.get(column.field, column.field): column.words for column in OPINIONS.columns
@@ -123,3 +127,22 @@ def read_rows(data: bytes) -> list[OpinionRow] | None:
     if any(error.code.startswith(("columns_", "column_unsaid")) for error in reading.errors):
         return None
     return [row_of(Record(record.row % SHEET, record.values)) for record in reading.records]
+
+
+def read_with_topics(data: bytes, answers: Mapping[str, str] | None = None) -> Reading:
+    """The list as the import reads it, each record with the title of its `topic`, or None. Raises UnreadableFile.
+
+    Of a table that lacks other columns the texts are read. If it names no deputy, that is no error here.
+    """
+    reading = read_records(data, OPINIONS, answers)
+    if not reading.records and (texts := read_records(data, TEXTS_ALONE)).records:
+        unknown = {column.field: column.empty for column in OPINIONS.columns}
+        reading.records.extend(Record(record.row, unknown | record.values) for record in texts.records)
+        reading.findings.all[:] = [
+            replace(finding, severity=Severity.WARNING) if finding.code == "columns_missing" else finding
+            for finding in reading.findings.all
+        ]
+    for record in reading.records:
+        topic = topic_list().topic_of(str(record.values["text"] or ""))
+        record.values["topic"] = topic.title if topic else None
+    return reading

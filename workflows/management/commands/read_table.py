@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from evaluation.appraisal import schemes
 from evaluation.appraisal.table_files import EARLIER_RESULTS, ratings_layout
 from evaluation.duty.attendance_sheet import ATTENDANCE
-from evaluation.opinion.sheet import OPINIONS
+from evaluation.opinion.sheet import OPINIONS, read_with_topics
 from evaluation.points.ledger_file import ledger_layout
 from evaluation.points.schemes import presets
 from evaluation.roster.errors import UnreadableTable
@@ -56,7 +56,10 @@ class Command(BaseCommand):
     def handle(self, *_args: Any, **options: Any) -> None:
         layout = layout_of(options["kind"], options["rules"])
         try:
-            data = reading_data(read_records(options["file"].read_bytes(), layout, dict(options["answer"])))
+            table, answers = options["file"].read_bytes(), dict(options["answer"])
+            data = reading_data(
+                read_with_topics(table, answers) if layout is OPINIONS else read_records(table, layout, answers)
+            )
         except OSError:
             reason = _("The file cannot be opened: %(file)s") % {"file": options["file"]}
             data = {"rows": [], "findings": refused(reason)["findings"]}

@@ -1,0 +1,120 @@
+"""Which topic an opinion is about, told by its everyday words. Pure and offline; it only proposes."""
+
+import re
+import tomllib
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from functools import cache, lru_cache
+from pathlib import Path
+from typing import Any, NamedTuple
+
+FILE = Path(__file__).with_name("usual_topics.toml")
+READ = 500  # characters; what a longer text is about is said by then
+
+# What a sign of a topic weighs. The heaviest decides, each further one adds a little, and a tie goes to the first.
+OWN_WORD, OF_PLACE, CLEAR, FAR_APART, IN_PASSING, FURTHER = 6.0, 5.5, 4.0, 3.0, 2.0, 0.4
+
+_PLACE = re.compile(
+    "[边旁口]|门[口前外]|附近|周[边围]|对面|[后前]面|两[边侧旁]|那边|一带"
+)  # 路边的垃圾 is about no road
+_CLAUSE_END = re.compile(r"[，。；！？,;!?\n]")
+_COMPLAINT = re.compile(
+    "希望(?!继续|再接)|建议(?!办|都|提得)|请(?!继续)|但|不过|可是|就是|能不能|能否|要是|还是[没不]|没人|坏了|太[少差远大小慢]|不了了之"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Topic:
+    """An entry of the list. `usual_topics.toml` explains the fields; `own_words` are those that an office added."""
+
+    title: str
+    words: tuple[str, ...] = ()
+    things: tuple[str, ...] = ()
+    troubles: tuple[str, ...] = ()
+    own_words: tuple[str, ...] = ()
+    is_place: bool = False
+    is_praise: bool = False
+
+
+class Mention(NamedTuple):
+    word: str
+    start: int
+    end: int
+
+
+class TopicList:
+    def __init__(self, topics: Iterable[Topic], other_words: Iterable[str] = ()) -> None:
+        self.topics = list(topics)
+        self._topics_with: dict[str, list[Topic]] = {word: [] for word in other_words}
+        for topic in self.topics:
+            for word in {*topic.words, *topic.things, *topic.own_words}:
+                self._topics_with.setdefault(word, []).append(topic)
+        self._beginning_with: dict[str, list[str]] = defaultdict(list)
+        for word in sorted(self._topics_with, key=len, reverse=True):
+            self._beginning_with[word[0]].append(word)
+        self.topic_of = lru_cache(maxsize=2048)(self._topic_of)  # the screen asks again after each step
+
+    def _topic_of(self, text: str) -> Topic | None:
+        """Thanks for a matter are praise, and a wish that ends in thanks is about its matter."""
+        text = text[:READ].casefold()
+        mentions = list(self._mentions(text))
+        named = {topic.title: topic for mention in mentions for topic in self._topics_with[mention.word]}
+        ranks = {title: rank for title, topic in named.items() if (rank := _rank(topic, mentions, text))}
+        praise = next((title for title in ranks if named[title].is_praise), None)
+        if praise and not _COMPLAINT.search(text):
+            return named[praise]
+        best = max((title for title in ranks if title != praise), key=ranks.__getitem__, default=None)
+        return named[best] if best else None
+
+    def _mentions(self, text: str) -> Iterator[Mention]:
+        """The known words of the text, without those that lie inside a longer one."""
+        reached = 0
+        for start, sign in enumerate(text):
+            word = next((word for word in self._beginning_with.get(sign, ()) if text.startswith(word, start)), "")
+            if word and start + len(word) > reached:
+                reached = start + len(word)
+                yield Mention(word, start, reached)
+
+
+def _rank(topic: Topic, mentions: Iterable[Mention], text: str) -> tuple[float, int] | None:
+    signs = [(weight, -mention.start, mention.word) for mention in mentions if (weight := _weigh(topic, mention, text))]
+    if not signs:
+        return None
+    weight, place, _word = max(signs)
+    return weight + FURTHER * (len({word for _weight, _place, word in signs}) - 1), place
+
+
+def _weigh(topic: Topic, mention: Mention, text: str) -> float:
+    if mention.word in topic.own_words:
+        return OWN_WORD
+    in_passing = not topic.is_place and _PLACE.match(text, mention.end)
+    weight = CLEAR if mention.word in topic.words else 0.0
+    if mention.word in topic.things or (topic.is_place and weight):
+        before, after = _CLAUSE_END.split(text[: mention.start])[-1], _CLAUSE_END.split(text[mention.end :])[0]
+        if any(trouble in before + mention.word + after for trouble in topic.troubles):
+            weight = OF_PLACE if topic.is_place else CLEAR
+        elif any(trouble in text for trouble in topic.troubles):
+            weight = max(weight, CLEAR if topic.is_place else FAR_APART)
+    return min(weight, IN_PASSING) if in_passing else weight
+
+
+def split_words(typed: str) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(filter(None, re.split(r"[\s,，、;；]+", typed.casefold()))))
+
+
+@cache
+def _usual() -> dict[str, Any]:
+    return tomllib.loads(FILE.read_text(encoding="utf-8"))
+
+
+@lru_cache(maxsize=16)
+def topic_list(additions: tuple[tuple[str, str], ...] = ()) -> TopicList:
+    """The usual topics, with an office's additions as (title, words). Its words win over the usual ones."""
+    topics = {}
+    for entry in _usual()["topic"]:
+        lists = {key: split_words(entry[key]) for key in ("words", "things", "troubles") if key in entry}
+        topics[entry["title"]] = Topic(**entry | lists)
+    for title, words in additions:
+        topics[title] = replace(topics.get(title, Topic(title)), own_words=split_words(words))
+    return TopicList(topics.values(), split_words(_usual()["other_words"]))

@@ -10,6 +10,7 @@ from documents.facts import IssuingNotice, Paper
 from documents.speaking import speaking_of
 from evaluation.archive.papers import presidium_report, published_results, result_bulletin
 from evaluation.meeting.models import Meeting
+from evaluation.meeting.recorded import AS_RECORDED
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.paper_registry import Entry as Entry  # noqa: PLC0414 - released under this path
@@ -74,7 +75,7 @@ def of_deputy(assessment: Assessment) -> Iterator[Entry]:
     """The papers about one deputy that can be made now."""
     if assessment.participation == Participation.ACTIVE:
         offers = deputy_papers.papers(assessment)
-    elif assessment.participation == Participation.DEFERRED:
+    elif assessment.participation == Participation.DEFERRED and not _stayed_away(assessment):
         offers = deferred_papers.papers(assessment)
     else:
         return
@@ -83,6 +84,11 @@ def of_deputy(assessment: Assessment) -> Iterator[Entry]:
         yield _worded(
             assessment.plan, Entry(f"{kind}-{assessment.code}{suffix}", kind, name, make, assessment=assessment)
         )
+
+
+def _stayed_away(assessment: Assessment) -> bool:
+    """Whoever is only missing from a signed tally has asked for no deferral."""
+    return assessment.participation_reason == AS_RECORDED
 
 
 def meeting_name(meeting: Meeting) -> str:
@@ -115,3 +121,13 @@ def _entries_about(plan: Plan, code: str) -> Iterator[Entry]:
         for meeting in meetings_of(plan).filter(code=code):
             yield from of_meeting(meeting)
     yield from of_plan(plan)
+
+
+def entries_at(plan: Plan, assessment: int | None, meeting_code: str) -> Iterator[Entry]:
+    """The papers about one deputy, else one meeting, else the plan; the plan lists those of its further ratings."""
+    if assessment:
+        yield from of_deputy(deputies_of(plan).get(pk=assessment))
+    elif meeting := meetings_of(plan).filter(code=meeting_code).first():
+        yield from of_meeting(meeting)
+    else:
+        yield from of_plan(plan)

@@ -4,9 +4,10 @@ from dataclasses import asdict
 from typing import Any
 
 from documents.facts import KINDS, OfRound
-from documents.finals import Checks, Upload, changed_lines, check, lines_of_draft
+from documents.finals import Checks, Segment, Upload, changed_lines, check, lines_of_draft
 from documents.finals.changes import plain
 from evaluation.archive.catalogue import find
+from evaluation.archive.editions import edition
 from evaluation.archive.errors import NotALetter
 from evaluation.archive.finals import current_finals, lines_of_facts
 from evaluation.archive.letters import draft_of
@@ -60,7 +61,7 @@ def checks_of(final: FinalVersion) -> Checks:
 
 def is_doubtful(final: FinalVersion, entry: Entry) -> bool:
     """Whether it has a warning, or the facts have changed since it was uploaded."""
-    return bool(checks_of(final)) or lines_of_facts(entry) != final.draft_lines
+    return bool(checks_of(final)) or bool(_changes_since(final, entry))
 
 
 def doubtful_finals(plan: Plan) -> list[FinalVersion]:
@@ -70,11 +71,16 @@ def doubtful_finals(plan: Plan) -> list[FinalVersion]:
 
 def warnings_of(final: FinalVersion, entry: Entry, letter: Letter | None) -> dict[str, object]:
     """The context of `archive/final_warnings.html`."""
-    try:
-        since, _count = changed_lines(final.draft_lines, lines_of_facts(entry))
-    except NotALetter:  # a reminder of something that is no longer due
-        since = []
+    since = _changes_since(final, entry)
     return {"checks": checks_of(final), "lacks_number": _lacks_number(final, letter), "since": since}
+
+
+def _changes_since(final: FinalVersion, entry: Entry) -> list[list[Segment]]:
+    """None are known where another release worded its draft, as in a year that was finished before an upgrade."""
+    try:
+        return changed_lines(final.draft_lines, lines_of_facts(entry))[0] if final.edition == edition() else []
+    except NotALetter:  # a reminder of something that is no longer due
+        return []
 
 
 def _lacks_number(final: FinalVersion, letter: Letter | None) -> bool:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
-from django.db.models import Q, QuerySet
+from django.db.models import BooleanField, ExpressionWrapper, Q, QuerySet
 from django.utils.timezone import localdate
 
 from documents.bundle import BundleEntry, Folder, IndexRow, archive_code, safe_name
@@ -17,13 +17,16 @@ from evaluation.archive.attachments import Attachment, attachments
 from evaluation.archive.catalogue import meeting_name
 from evaluation.archive.data_tables import attendance_table, items_table, results_table
 from evaluation.archive.finals import current_finals
-from evaluation.archive.models import FinalVersion, Paper, UpwardReport
+from evaluation.archive.models import FinalVersion, KeptCopy, Paper, UpwardReport
 from evaluation.archive.register import content_of as content_of  # noqa: PLC0414 - released under this path
 from evaluation.archive.register import filed_papers, handed_out
 from evaluation.archive.retention import classes_of
 from evaluation.archive.templating import render_own
+from evaluation.archive.use import SENT_AHEAD
 from evaluation.meeting.models import Meeting
+from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Plan
+from evaluation.plan.paper_registry import Entry
 from evaluation.plan.papers import round_of
 from evaluation.plan.queries import approval_of
 from evaluation.rectification.models import Item
@@ -41,18 +44,47 @@ FROM_PAPER = "据代录内容生成，非本人原件"
 PHOTOS = (".jpg", ".png", ".bmp", ".webp", ".heic")  # one page each
 MAY_BECOME_JPEG = (".webp", ".heic")  # by losing their position
 BODY = "RD"  # 机构代码 in a 档号; a single meeting adds H and its number, a review P, a supplement B and its own
+MADE_AFTERWARDS = "未留存印发件，归档时据记录补制"
+MADE_AS_IT_STANDS = "归档时据变动后的记录补制"
+
+Place = tuple[str, int | None, str, str]  # kind, deputy, meeting, and the number among several
 
 
 def papers(plan: Plan) -> list[Paper]:
     """Kept papers in the order of the year; of several makings of one paper the last counts."""
-    last = {(paper.kind, paper.file_name): paper for paper in filed_papers(plan)}
+    last = {(paper.kind, paper.file_name): paper for paper in papers_in(filed_papers(plan))}
     kinds, meetings = list(KINDS), ["", *_meetings(plan).order_by("starts_at", "pk").values_list("code", flat=True)]
 
     def sort_key(paper: Paper) -> tuple[int, int, int, str]:
         order = paper.assessment.order if paper.assessment else 0
         return kinds.index(paper.kind), order, meetings.index(paper.meeting_code), paper.file_name
 
-    return sorted(_of_record(list(last.values())), key=sort_key)
+    sent = set(plan.copies_kept.filter(is_sent=True).values_list("paper", flat=True))
+    return sorted(_of_record(list(last.values()), sent), key=sort_key)
+
+
+def papers_in(filed: Sequence[Paper]) -> list[Paper]:
+    """Those that count among these files of one plan. A PDF counts as the Word file before it does.
+
+    Left out: what was printed and then printed anew, and what was printed for the hall of a cancelled meeting.
+    """
+    cancelled = Meeting.objects.filter(state=MeetingState.CANCELLED).values("code")
+    unused = Q(is_replaced=True) | (Q(meeting_code__in=cancelled) & ~Q(kind__in=SENT_AHEAD))
+    copies = KeptCopy.objects.filter(plan=filed[0].plan_id, is_form=False) if filed else KeptCopy.objects.none()
+    counts = list(copies.values_list("paper", ExpressionWrapper(Q(is_sent=True) | ~unused, BooleanField())))
+    gone = {number for number, _counts in counts} - {number for number, does in counts if does}
+    counting, word = list[Paper](), dict[tuple[str, str], Paper]()
+    for paper in filed:
+        if paper.file_name.endswith(".docx"):
+            word[paper.kind, _stem(paper)] = paper
+        if (paper if paper.uploaded else word.get((paper.kind, _stem(paper)), paper)).pk not in gone:
+            counting.append(paper)
+    newest = {(paper.kind, _stem(paper)): paper.pk for paper in counting if paper.file_name.endswith(".docx")}
+    return [
+        paper
+        for paper in counting
+        if paper.uploaded or paper.file_name.endswith(".docx") or paper.pk > newest.get((paper.kind, _stem(paper)), 0)
+    ]
 
 
 def _meetings(plan: Plan) -> QuerySet[Meeting]:
@@ -60,24 +92,24 @@ def _meetings(plan: Plan) -> QuerySet[Meeting]:
     return Meeting.objects.filter(Q(plan=plan) | Q(plan__in=plan.copies.single_meetings()))
 
 
-def _of_record(filed: list[Paper]) -> Iterator[Paper]:
+def _of_record(filed: list[Paper], sent: set[int | None]) -> Iterator[Paper]:
     """Without withdrawn final versions and the drafts that a final version replaced. What was issued always stays."""
-    issued = [paper for paper in filed if hasattr(paper, "letter")]
+    issued = [paper for paper in filed if hasattr(paper, "letter") or paper.pk in sent]
     issued_finals, issued_names = {paper.final_id for paper in issued}, {_stem(paper) for paper in issued}
     replaced_at = {
-        _place(paper, paper.final.draft_name): paper.made_at
+        place_of(paper): paper.made_at
         for paper in sorted(filed, key=lambda paper: paper.made_at)
         if paper.final and not paper.final.withdrawn_because and paper.kind not in KEPT_BESIDE
     }
     originals = {paper.kind for paper in filed if paper.uploaded and not paper.final}  # the office's own scheme
     for paper in filed:
-        if paper.kind in originals and not paper.uploaded:
+        if paper.kind in originals and not paper.uploaded and _stem(paper) not in issued_names:
             continue
         if paper.final:
             if not paper.final.withdrawn_because or paper.final_id in issued_finals:
                 yield paper
             continue
-        replaced = replaced_at.get(_place(paper, paper.file_name))
+        replaced = replaced_at.get(place_of(paper))
         if replaced is None or paper.made_at > replaced or paper.uploaded or _stem(paper) in issued_names:
             yield paper
 
@@ -86,9 +118,17 @@ def _stem(paper: Paper) -> str:
     return paper.file_name.rpartition(".")[0]
 
 
-def _place(paper: Paper, draft_name: str) -> tuple[object, ...]:
+def place_of(paper: Paper) -> Place:
     """Which paper of the year a file is, even after a name was corrected."""
-    return paper.kind, paper.assessment_id, paper.meeting_code, *re.findall(r"(\d+)\.\w+$", draft_name)
+    number = re.search(r"(\d*)(?:（第\d+版）)?\.\w+$", paper.final.draft_name if paper.final else paper.file_name)
+    return paper.kind, paper.assessment_id, paper.meeting_code, number[1] if number else ""
+
+
+def place_for(entry: Entry) -> Place:
+    """The place of the files that are made of it."""
+    number = entry.key.rpartition("-")[2]
+    about = entry.assessment.pk if entry.assessment else None
+    return entry.kind, about, entry.meeting_code, number if number.isdecimal() and not entry.meeting_code else ""
 
 
 def bundle_entries(plan: Plan) -> Iterator[BundleEntry]:
@@ -175,6 +215,8 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper]) -> Iterator[tuple[str, Index
     issued = plan.letters.filter(number__isnull=False, withdrawn_because="").select_related("number")
     letters = {letter.key: letter for letter in issued}
     files_of, listed = Counter(paper.final_id for paper in filed), set[int]()
+    copies = {copy.paper_id: copy for copy in plan.copies_kept.filter(is_form=False).defer("lines")}
+    left = {place_of(paper) for paper in filed if paper.pk in copies}
     for paper in filed:
         final, letter = paper.final, getattr(paper, "letter", None)
         about = paper.assessment.subject.name if paper.assessment else ""
@@ -193,9 +235,12 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper]) -> Iterator[tuple[str, Index
             beside = printed.get((paper.kind, f"{_stem(paper)}.pdf"))
             title = title_about(paper.kind, content_of(paper), about or meetings.get(paper.meeting_code, ""))
             pages = pages_of(content_of(beside)) if beside else None
-            remark = FROM_PAPER if paper.kind in OF_ITEMS and paper.assessment_id in from_paper else ""
+            has_left = letter or paper.pk in copies or paper.kind == "dispatch_sheet" or (sent and sent.paper == paper)
+            remark = "" if has_left else MADE_AS_IT_STANDS if place_of(paper) in left else MADE_AFTERWARDS
+            remark = FROM_PAPER if paper.kind in OF_ITEMS and paper.assessment_id in from_paper else remark
         else:
             continue
+        remark = "；".join(filter(None, (remark, _copy_remark(copies.get(paper.pk)))))
         if sent and paper.kind == "presidium_report":
             day, number = day or sent.reported_on, sent.document_number
         yield (
@@ -210,6 +255,16 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper]) -> Iterator[tuple[str, Index
                 remark=f"已撤回：{letter.withdrawn_because}" if letter and letter.withdrawn_because else remark,
             ),
         )
+
+
+def _copy_remark(copy: KeptCopy | None) -> str:
+    if copy is None:
+        return ""
+    if copy.is_replaced:
+        return "已另报更正件" if copy.is_sent else ""
+    if copy.is_accepted:
+        return f"发出后情况有变，不另更正：{copy.accepted_because}"
+    return "" if not copy.outdated_digest else "发出后情况有变，尚未更正" if copy.is_sent else "印出后情况有变"
 
 
 def _meeting_names(plan: Plan) -> dict[str, str]:

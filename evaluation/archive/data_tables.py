@@ -8,7 +8,8 @@ from django.db.models import Q
 from documents.bundle import table
 from documents.speaking import in_chinese
 from documents.templates.nodes import chinese_number
-from evaluation.meeting.models import Attendee, Meeting
+from documents.vocabulary import reword
+from evaluation.meeting.models import Attendee, Meeting, stayed_away
 from evaluation.meeting.papers import standing_votes
 from evaluation.meeting.recorded import WAYS, tally_of
 from evaluation.meeting.states import MeetingState, Presence
@@ -17,14 +18,16 @@ from evaluation.plan.states import PlanState
 from evaluation.rectification.models import Item
 from evaluation.rectification.papers import STATE_WORDS
 from evaluation.rectification.states import ItemState
-from evaluation.result.models import Result
+from evaluation.result.models import Objection, Result
 
+NOT_RECORDED = "未记录"
 PRESENCE_WORDS = {
-    Presence.EXPECTED: "未到",
+    Presence.EXPECTED: NOT_RECORDED,  # a meeting on paper checks nobody in
     Presence.PRESENT: "到会",
     Presence.LEAVE: "请假",
     Presence.ABSENT: "缺席",
 }
+TOOK_PART = {Presence.EXPECTED: NOT_RECORDED, Presence.PRESENT: "是", Presence.LEAVE: "否", Presence.ABSENT: "否"}
 
 
 def attendance_table(plan: Plan) -> Iterator[bytes]:
@@ -32,24 +35,25 @@ def attendance_table(plan: Plan) -> Iterator[bytes]:
     meetings = Meeting.objects.filter(Q(plan=plan) | Q(plan__in=further))
     held = meetings.filter(state__in=(MeetingState.UNDER_WAY, MeetingState.CLOSED))
     people = Attendee.objects.filter(meeting__in=held).select_related("meeting__plan")
+    away = set(people.filter(stayed_away()).values_list("pk", flat=True))
     with in_chinese():
         rows = [
             (
                 person.meeting.title,
                 person.name,
                 person.title,
-                person.capacity,
-                "是" if person.votes else "否",
+                reword("原定述职代表", person.meeting.plan.subjects) if person.pk in away else person.capacity,
+                TOOK_PART[Presence(person.presence)] if person.votes else "否",
                 PRESENCE_WORDS[Presence(person.presence)],
                 person.leave_reason,
             )
             for person in people.order_by("meeting__starts_at", "meeting", "order", "pk")
         ]
-    rows += [
-        (meeting.title, "", "", "", "", f"名单未录入；应到{tally.due}人，实到{tally.present}人", "")
-        for meeting in held.filter(attendees=None).order_by("starts_at", "pk")
-        if (tally := tally_of(meeting))
-    ]
+    for meeting in held.order_by("starts_at", "pk"):
+        listed = set(meeting.attendees.values_list("presence", flat=True))
+        if (tally := tally_of(meeting)) and (not listed or Presence.EXPECTED in listed):
+            lack = "签到未逐人记录" if listed else "名单未录入"
+            rows.append((meeting.title, "", "", "", "", f"{lack}；应到{tally.due}人，实到{tally.present}人", ""))
     return table(("会议", "姓名", "单位及职务", "参会身份", "参加测评", "到会情况", "请假事由"), rows)
 
 
@@ -65,14 +69,17 @@ def results_table(plan: Plan) -> Iterator[bytes]:
         repeated[about.repeats_id] += 1
         results.append(result)
         names.append(f"{about.subject.name}（第{chinese_number(repeated[about.repeats_id] + 1)}次测评）")
-    grades = [grade.grade for grade in results[0].grades.all()] if results else []
+    counts = [{grade.grade: grade.count for grade in result.grades.all()} for result in results]
+    grades = list(dict.fromkeys(grade for counted in counts for grade in counted))
+    disputed = set(Objection.objects.filter(result__in=results, answered_at=None).values_list("result", flat=True))
     ballots = ("应到人数", "实到人数", "发出票数", "收回票数", "有效票数", "无效票数")
     headings = ("姓名", *grades, "弃权", "无效", *ballots, "等次", "票册摘要")
-    headings += ("测评情况",) if results and results[0].standing_json else ()
+    has_standings = any(result.standing_json for result in results)
+    headings += ("测评情况",) if has_standings else ()
     rows = (
         (
             name,
-            *(grade.count for grade in result.grades.all()),
+            *(counted.get(grade, "") for grade in grades),
             result.abstained,
             result.invalid_rows,
             result.due,
@@ -81,11 +88,11 @@ def results_table(plan: Plan) -> Iterator[bytes]:
             result.returned,
             result.valid,
             result.invalid,
-            result.grade,
+            f"{result.grade}（异议待答复）" if result.pk in disputed else result.grade,
             WAYS[result.tally.times_typed] if result.tally else result.book_digest,
-            *([standing_votes(result.standing)] if result.standing else []),
+            *([standing_votes(result.standing) if result.standing else ""] if has_standings else []),
         )
-        for name, result in zip(names, results, strict=True)
+        for name, result, counted in zip(names, results, counts, strict=True)
     )
     return table(headings, rows)
 

@@ -148,3 +148,24 @@ class NotReportedYet(Refusal):
     what = _("There is nothing to correct.")
     why = _("No report to the higher level has been recorded for this year.")
     now = _("Record the report on the archive page first.")
+
+
+class NotOutdated(Refusal):
+    code = "archive.not_outdated"
+    what = _("There is nothing to decide about this copy.")
+    why = _("It was not sent, a later one has taken its place, or it matches the facts.")
+    now = _("Reload the page to see how it stands.")
+
+
+class ChangedAgain(Refusal):
+    code = "archive.changed_again"
+    what = _("The reason was not saved.")
+    why = _("The facts changed again while this page was open.")
+    now = _("Read the differences, then decide again.")
+
+
+class CopyStays(Refusal):
+    code = "archive.copy_stays"
+    what = _("This copy cannot be removed.")
+    why = _("It was sent or sealed.")
+    now = _("Send a correction, or seal a supplement.")

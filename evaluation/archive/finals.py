@@ -6,6 +6,7 @@ from pathlib import PurePath
 from django.db.models import QuerySet
 
 from documents import zipping
+from documents.facts import Paper
 from documents.finals import lines_of_draft
 from documents.papers import render
 from evaluation.archive.models import FinalVersion
@@ -45,5 +46,10 @@ def file_of(final: FinalVersion) -> tuple[str, bytes]:
 
 
 def lines_of_facts(entry: Entry) -> list[str]:
-    """What the paper's facts say now. Neither its date nor a new template is a change of facts."""
-    return list(lines_of_draft(render(replace(entry.facts(), made_on=None))))
+    """What the paper's facts say now."""
+    return lines_of(entry.facts())
+
+
+def lines_of(facts: Paper) -> list[str]:
+    """In the standard wording and undated: neither a paper's date nor a new template is a change of facts."""
+    return list(lines_of_draft(render(replace(facts, made_on=None))))

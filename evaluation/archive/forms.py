@@ -88,6 +88,11 @@ class WithdrawalForm(forms.Form):
     reason = forms.CharField(label=_("Reason"), max_length=200)
 
 
+class AcceptanceForm(forms.Form):
+    reason = forms.CharField(label=_("Reason"), max_length=200)
+    seen = forms.CharField(required=False, widget=forms.HiddenInput)
+
+
 class FinalVersionForm(forms.Form):
     uploads = FilesField(
         label=_("Word file, PDF or photos of the pages"),

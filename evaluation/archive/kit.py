@@ -6,7 +6,7 @@ from documents import zipping
 from documents.bundle import safe_name
 from documents.libreoffice import can_make_pdf, to_pdf
 from evaluation.archive.catalogue import Entry, deputies_of, of_deputy, of_meeting
-from evaluation.archive.letters import record_of
+from evaluation.archive.letters import Draft, hand_out
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import agenda_of
 
@@ -20,14 +20,19 @@ Progress = Callable[[int, int], object]  # (done, of)
 def entries_of(meeting: Meeting) -> Iterator[Entry]:
     """The papers for the hall, then the accepted reports in the order of speaking."""
     kinds = {entry.kind: entry for entry in of_meeting(meeting)}
-    yield from (kinds[kind] for kind in FOR_THE_HALL)
+    yield from (kinds[kind] for kind in FOR_THE_HALL if kind in kinds)
     for agenda_item in agenda_of(meeting):
         assessment = deputies_of(meeting.plan).get(pk=agenda_item.assessment_id)
         yield from (entry for entry in of_deputy(assessment) if entry.kind == "duty_report")
 
 
 def make_kit(meeting: Meeting, *, progress: Progress = lambda _done, _of: None) -> bytes:
-    """The zip; PDFs are left out where LibreOffice is missing. Final versions go in as they were uploaded.
+    """The zip of `kit_of`."""
+    return kit_of(meeting, progress)[0]
+
+
+def kit_of(meeting: Meeting, progress: Progress) -> tuple[bytes, list[Draft]]:
+    """The zip, and the drafts in it. PDFs are left out where LibreOffice is missing. Final versions go in as uploaded.
 
     Raises ConversionFailed.
     """
@@ -35,9 +40,10 @@ def make_kit(meeting: Meeting, *, progress: Progress = lambda _done, _of: None) 
     printed = can_make_pdf()
     of = len(wanted) * (2 if printed else 1)
     files: list[tuple[str, bytes]] = []
-    parts = []
+    parts, drafts = [], list[Draft]()
     for number, entry in enumerate(wanted, 1):
-        name, data, uploaded = record_of(meeting.plan.congress, meeting.plan, entry)
+        (name, data, uploaded), made = hand_out(meeting.plan.congress, meeting.plan, entry)
+        drafts += made
         stem, _dot, ending = f"{number:02d}-{name}".rpartition(".")
         if uploaded:
             parts.append(zipping.pack(f"定稿/{safe_name(stem, ending=ending)}", data, AS_THEY_ARE))
@@ -49,4 +55,4 @@ def make_kit(meeting: Meeting, *, progress: Progress = lambda _done, _of: None) 
         pdfs = to_pdf([data for _stem, data in files], on_progress=lambda done: progress(len(wanted) + done, of))
         for (stem, _word), data in zip(files, pdfs, strict=True):
             parts.append(zipping.pack(f"PDF/{safe_name(stem, ending='pdf')}", data, AS_THEY_ARE))
-    return zipping.join(parts)
+    return zipping.join(parts), drafts

@@ -1,5 +1,6 @@
 """Official letters: their frame, their numbers, and the file that was issued."""
 
+import hashlib
 from dataclasses import replace
 from pathlib import PurePath
 from typing import NamedTuple
@@ -12,8 +13,11 @@ from documents.papers import render, title_of
 from evaluation.archive.catalogue import Entry
 from evaluation.archive.finals import current_final, file_of
 from evaluation.archive.models import Letter, LetterNumber, UpwardReport
+from evaluation.archive.models import Paper as FiledPaper
 from evaluation.archive.register import handed_out
 from evaluation.archive.templating import render_own
+from evaluation.archive.use import BEFORE_A_MEETING, holder_of, state_of_meeting
+from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Plan
 from evaluation.plan.scheme_of_record import scheme_of_record
 from evaluation.roster.models import Congress
@@ -36,18 +40,56 @@ class Record(NamedTuple):
     uploaded: bool = False
 
 
+class Draft(NamedTuple):
+    """A Word file that was just made from the present facts."""
+
+    entry: Entry
+    facts: Paper
+    data: bytes
+
+    @property
+    def name(self) -> str:
+        return self.entry.file_name(self.facts)
+
+    def is_in(self, paper: FiledPaper) -> bool:
+        return paper.sha256 == hashlib.sha256(self.data).hexdigest()
+
+
+def make_draft(congress: Congress, entry: Entry) -> Draft:
+    facts = entry.facts()
+    return Draft(entry, facts, render_own(congress, facts))
+
+
 def record_of(congress: Congress, plan: Plan | None, entry: Entry) -> Record:
-    """The final version; else the office's scheme, or the paper as it was issued or reported; else a fresh draft."""
+    """The file that counts: `fixed_record`, or else a fresh draft."""
+    return hand_out(congress, plan, entry)[0]
+
+
+def hand_out(congress: Congress, plan: Plan | None, entry: Entry) -> tuple[Record, list[Draft]]:
+    """`record_of`, and the draft to keep if it is one."""
+    if fixed := fixed_record(congress, plan, entry):
+        return fixed, []
+    draft = make_draft(congress, entry)
+    return Record(draft.name, draft.data), [draft]
+
+
+def fixed_record(congress: Congress, plan: Plan | None, entry: Entry) -> Record | None:
+    """The final version; else the office's scheme, or the paper as it was issued, reported or used at its meeting."""
     if final := current_final(congress, plan, entry.key):
         return Record(*file_of(final), uploaded=True)
     if scheme := scheme_of(plan, entry):
         return scheme
     letter = letter_of(congress, plan, entry.key) if KINDS[entry.kind].letter else None
     sent = UpwardReport.objects.filter(plan=plan).first() if entry.kind in UPWARD else None
-    if kept := (letter.paper if letter else None) or (sent.paper if sent else None):
-        return Record(*handed_out(kept), kept.uploaded)
-    facts = entry.facts()
-    return Record(entry.file_name(facts), render_own(congress, facts))
+    kept = (letter.paper if letter else None) or (sent.paper if sent else None) or _as_used(plan, entry)
+    return Record(*handed_out(kept), kept.uploaded) if kept else None
+
+
+def _as_used(plan: Plan | None, entry: Entry) -> FiledPaper | None:
+    if not (plan and entry.kind in BEFORE_A_MEETING and state_of_meeting(entry.meeting_code) == MeetingState.CLOSED):
+        return None
+    copy = holder_of(plan).copies_kept.filter(key=entry.key, is_replaced=False).select_related("paper").last()
+    return copy.paper if copy else None
 
 
 def scheme_of(plan: Plan | None, entry: Entry) -> Record | None:

@@ -2,6 +2,7 @@ from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.archive.digest import DigestField
+from evaluation.core.codes import CodeField
 from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Assessment, Plan
 from evaluation.roster.models import Congress, Membership
@@ -18,6 +19,7 @@ class FinalVersion(models.Model):
     title = models.CharField(max_length=300)  # as the index lists it
     draft_name = models.CharField(max_length=150)  # the file name of the generated paper
     draft_lines = models.JSONField()  # what the facts said at the upload, in the standard wording
+    edition = models.CharField(max_length=12, blank=True, default="", db_default="")  # that worded `draft_lines`
     comparison = models.JSONField(null=True, blank=True)  # see `comparing.py`; None where no text was read
     uploaded_at = models.DateTimeField(auto_now_add=True)
     uploaded_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
@@ -51,6 +53,7 @@ class Paper(models.Model):
     final = models.ForeignKey(FinalVersion, models.PROTECT, null=True, blank=True, related_name="files", db_index=False)
     # filed after the year was sealed, and in no supplement or correction yet
     pending = models.BooleanField(default=False, db_default=False)
+    edition = models.CharField(max_length=12, blank=True, default="", db_default="")  # see `editions.py`
 
     class Meta:
         ordering = ["pk"]
@@ -58,6 +61,52 @@ class Paper(models.Model):
 
     def __str__(self) -> str:
         return self.file_name
+
+
+class KeptCopy(models.Model):
+    """A paper as it left the office (留存件): downloaded for printing, or sent. Slips and key cards are no papers."""
+
+    code = CodeField()
+    plan = models.ForeignKey(Plan, models.PROTECT, related_name="copies_kept", db_index=False)
+    key = models.CharField(max_length=80)  # of the paper in the catalogue
+    kind = models.CharField(max_length=40)
+    title = models.CharField(max_length=200)
+    assessment = models.ForeignKey(Assessment, models.CASCADE, null=True, blank=True, related_name="+")
+    meeting_code = models.CharField(max_length=12, blank=True)
+    paper = models.ForeignKey(Paper, models.CASCADE, null=True, blank=True, related_name="copies")
+    is_form = models.BooleanField(default=False)  # it has no file, and is only compared
+    is_sent = models.BooleanField(default=False)  # issued with a number, or reported upward
+    is_replaced = models.BooleanField(default=False)  # by a later copy, or withdrawn
+    lines = models.JSONField()  # what the facts said, in the standard wording of `edition`
+    edition = models.CharField(max_length=12)
+    at = models.DateTimeField(auto_now_add=True)
+    by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
+    outdated_digest = models.CharField(max_length=16, blank=True)  # of the text at the last comparison, if it differed
+    # the office sends no correction: for which text it has said so, and why
+    accepted_digest = models.CharField(max_length=16, blank=True)
+    accepted_because = models.CharField(max_length=200, blank=True)
+    accepted_at = models.DateTimeField(null=True, blank=True)
+    accepted_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+", db_index=False)
+
+    class Meta:
+        ordering = ["pk"]
+        indexes = [models.Index(fields=["plan", "key"], name="copy_key")]
+        constraints = [
+            models.UniqueConstraint(
+                fields=["plan", "key"], condition=models.Q(is_sent=True, is_replaced=False), name="copy_sent_once"
+            ),
+            models.CheckConstraint(
+                condition=models.Q(is_form=True, paper=None) | models.Q(is_form=False, paper__isnull=False),
+                name="copy_has_file_unless_form",
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return self.title
+
+    @property
+    def is_accepted(self) -> bool:
+        return bool(self.outdated_digest) and self.accepted_digest == self.outdated_digest
 
 
 class PrunedPapers(models.Model):

@@ -1,15 +1,32 @@
 """Gives the vote's pages the paper ballot, in the office's own wording."""
 
+from functools import partial
+
+from evaluation.archive.actions.copies import keep_printed
+from evaluation.archive.catalogue import meeting_name
 from evaluation.archive.finals import current_final, file_of
-from evaluation.archive.templating import render_own
+from evaluation.archive.letters import make_draft
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers import ballot
+from evaluation.plan.paper_registry import Entry
+from evaluation.plan.papers import vocabulary_of
+from evaluation.roster.queries import system_membership
 from voting.models import Poll
 
 
 def paper_ballot(poll: Poll) -> bytes | None:
     meeting = Meeting.objects.filter(poll_code=poll.code).select_related("plan__congress").first()
-    return render_own(meeting.plan.congress, ballot(meeting)) if meeting else None
+    if meeting is None:
+        return None
+    congress = meeting.plan.congress
+    entry = Entry(
+        f"ballot-{meeting.code}", "ballot", meeting_name(meeting), partial(ballot, meeting),
+        meeting_code=meeting.code, subjects=vocabulary_of(meeting.plan),
+    )  # fmt: skip
+    draft = make_draft(congress, entry)
+    if poll.printed_paper:  # before that it is only looked at
+        keep_printed(meeting.plan, [draft], system_membership(congress))
+    return draft.data
 
 
 def final_ballot(poll: Poll) -> tuple[str, bytes] | None:

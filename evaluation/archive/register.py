@@ -12,7 +12,7 @@ from functools import partial
 from django.core import serializers
 from django.core.files.base import ContentFile
 from django.db import transaction
-from django.db.models import Count
+from django.db.models import Count, Q
 
 from documents.stored_pictures import as_handed_out
 from evaluation.archive.models import Paper, PrunedPapers
@@ -41,7 +41,10 @@ def filed_papers(plan: Plan, **which: object) -> list[Paper]:
 
 def pending_papers(plan: Plan) -> list[Paper]:
     """What was filed after sealing and is in no bundle yet; of several makings the last."""
-    papers = plan.papers.filter(pending=True).select_related("assessment__mandate__deputy", "letter__number", "final")
+    printed_anew = plan.copies_kept.filter(is_sent=False, is_replaced=True, is_form=False).values("paper")
+    sent = plan.copies_kept.filter(is_sent=True).values("paper")
+    papers = plan.papers.filter(~Q(pk__in=printed_anew) | Q(pk__in=sent), pending=True)
+    papers = papers.select_related("assessment__mandate__deputy", "letter__number", "final")
     return list({(paper.kind, paper.file_name): paper for paper in papers}.values())
 
 
@@ -66,13 +69,13 @@ def count_papers(plans: Collection[Plan]) -> Counter[tuple[int, str]]:
 
 @transaction.atomic
 def prune_papers(plan: Plan) -> None:
-    """For a finished year. Letters and final versions stay: their rows refer to their papers."""
+    """For a finished year. Letters, final versions and kept copies stay: their rows refer to their papers."""
     lock_plan(plan)
     for obsolete in PrunedPapers.objects.filter(plan=plan, counts={}):
         obsolete.delete()
         transaction.on_commit(partial(obsolete.file.delete, save=False))
     papers = Paper.objects.filter(plan=plan, assessment__isnull=False, letter=None, final=None, pending=False)
-    if papers := papers.exclude(kind="dispatch_sheet"):
+    if papers := papers.filter(copies=None).exclude(kind="dispatch_sheet"):
         pruned = PrunedPapers(plan=plan, counts=Counter(paper.kind for paper in papers))
         rows = serializers.serialize("json", papers)
         pruned.file.save(f"{plan.code}.json.gz", ContentFile(gzip.compress(rows.encode())))

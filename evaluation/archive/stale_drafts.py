@@ -1,49 +1,77 @@
-"""After a mistake was corrected: filed drafts that tell of it go, and are made anew with the next filing."""
+"""After an action, a job compares what left the office with the facts, and drops filed drafts that differ from them."""
 
 from collections.abc import Sequence
 from uuid import uuid4
 
-from django.db.models import Model, Q
+from django.db import transaction
+from django.db.models import Exists, Model, OuterRef, Q
 
-from evaluation.archive.actions.destroying import delete_with_files
-from evaluation.archive.actions.supplements import RECTIFICATION_JOB, RECTIFICATION_PAPERS
-from evaluation.archive.models import Paper, UpwardReport
+from evaluation.archive.actions.copies import compare_copies
+from evaluation.archive.actions.filing import drop_stale_drafts
+from evaluation.archive.actions.storing import drafts
+from evaluation.archive.actions.supplements import RECTIFICATION_JOB
+from evaluation.archive.editions import edition
+from evaluation.archive.models import KeptCopy, Paper
+from evaluation.archive.outdated import OPEN, watched
 from evaluation.archive.queries import is_sealed
-from evaluation.core import jobs
+from evaluation.core import jobs, todos
+from evaluation.core.models import Job
 from evaluation.plan.models import Assessment, Plan
 from evaluation.rectification.queries import unresolved
-from evaluation.roster.models import Membership
+from evaluation.result.models import Objection
+from evaluation.roster.models import Congress, Mandate, Membership, NameCorrection, RosterImport
 
-OF_ITEMS = (*RECTIFICATION_PAPERS, "rectify_ledger", "presidium_report")
-# event → the kinds of paper that it outdates: those of the whole year, and of the deputy if it is about one
-OUTDATES = {
-    "rectification.delete_item": OF_ITEMS,
-    "rectification.correct_item": OF_ITEMS,
-    "report.take_back_submission": ("duty_report", "presidium_report"),
-    "result.take_back_feedback": ("feedback_letter", "presidium_report"),
-    "result.take_back_objection": ("objection_answer", "presidium_report"),
-    "result.delete_talk": ("presidium_report",),
-    "result.correct_talk": ("presidium_report",),
-    "result.take_back_publication": ("result_bulletin", "presidium_report"),
-    "plan.remove_assessment": ("implementation_plan", "issuing_notice", "mobilisation_notice", "presidium_report"),
-}
+COMPARE_JOB = "archive.compare_papers"
+ITEM_MENDED = frozenset({"rectification.delete_item", "rectification.correct_item"})
+OF_EVERY_PLAN = (Congress, Mandate, NameCorrection, RosterImport)  # names and seats
 
 
-def discard_stale_drafts(_by: Membership, event: str, targets: Sequence[Model]) -> None:
-    """Listens to the log. What was issued, uploaded, reported or sealed stays."""
-    for target in targets if event in OUTDATES else ():
-        about = target if isinstance(target, Assessment) else getattr(target, "assessment", None)
-        plan = about.plan if about else target
-        if not isinstance(plan, Plan):
-            continue
-        drafts = Paper.objects.filter(Q(assessment=None) | Q(assessment=about), plan=plan, kind__in=OUTDATES[event])
-        drafts = drafts.filter(uploaded=False, letter=None, final=None, pending=is_sealed(plan))
-        issued = plan.letters.exclude(paper=None).values_list("paper__file_name", flat=True)
-        reported = UpwardReport.objects.filter(plan=plan).exclude(paper=None).values_list("paper__file_name", flat=True)
-        kept = {name.rpartition(".")[0] for name in (*issued, *reported)}  # with their PDFs
-        delete_with_files(paper for paper in drafts if paper.file_name.rpartition(".")[0] not in kept)
-        if about and event.startswith("rectification."):
-            _supplement(about)
+def ask_for_comparison(by: Membership, event: str, targets: Sequence[Model]) -> None:
+    """Listens to the log. An action waits for no paper, and costs one query where nothing is kept."""
+    if event.startswith("archive."):
+        return
+    deputies = {about.pk: about for about in map(_assessment_of, targets) if about}
+    numbers = {about.plan_id for about in deputies.values()}
+    numbers |= {target.pk if isinstance(target, Plan) else getattr(target, "plan_id", 0) for target in targets}
+    if any(isinstance(target, OF_EVERY_PLAN) for target in targets):
+        plans = Plan.objects.filter(congress=by.congress_id, state__in=OPEN)
+    else:
+        plans = Plan.objects.filter(pk__in=numbers - {0, None})
+    kept = Exists(KeptCopy.objects.filter(plan=OuterRef("pk"))) | Exists(Paper.objects.filter(plan=OuterRef("pk")))
+    only = next(iter(deputies)) if len(deputies) == len(targets) == 1 else 0
+    for number, congress in plans.filter(kept).values_list("pk", "congress"):
+        _enqueue(number, congress, only)
+    for about in deputies.values() if event in ITEM_MENDED else ():
+        _supplement(about)
+
+
+def _assessment_of(target: Model) -> Assessment | None:
+    about = target.result if isinstance(target, Objection) else target
+    about = about if isinstance(about, Assessment) else getattr(about, "assessment", None)
+    return about if isinstance(about, Assessment) else None
+
+
+def _enqueue(plan: int, congress: int, assessment: int) -> None:
+    """One that waits will do: its lock keeps it from starting before this action is committed."""
+    key = f"compare:{plan}:{assessment}:"
+    waiting = Job.objects.filter(kind=COMPARE_JOB, state=Job.State.WAITING, key__startswith=key)
+    with transaction.atomic(savepoint=False):
+        if not waiting.select_for_update(skip_locked=True).first():
+            facts = {"plan": plan, "assessment": assessment}
+            jobs.enqueue(kind=COMPARE_JOB, key=key + uuid4().hex[:12], congress_id=congress, facts=facts)
+
+
+def compare_papers(plan: Plan, assessment: int = 0) -> None:
+    """`assessment`: of the deputies' papers only those about this one.
+
+    A city has too many drafts about deputies to make them after every action; they are made again before sealing.
+    """
+    in_reach = Q(assessment=None) | Q(assessment=assessment)
+    compare_copies(watched().filter(in_reach if assessment else Q(), plan=plan))
+    if asked := list(plan.copies_kept.filter(is_sent=True).exclude(outdated_digest="").values_list("pk", flat=True)):
+        with transaction.atomic():
+            todos.refresh(KeptCopy, asked)  # their meeting may have begun
+    drop_stale_drafts(plan, list(drafts().filter(in_reach, plan=plan, edition=edition())))
 
 
 def _supplement(about: Assessment) -> None:
@@ -53,3 +81,13 @@ def _supplement(about: Assessment) -> None:
         jobs.enqueue(
             kind=RECTIFICATION_JOB, key=key, congress_id=about.plan.congress_id, facts={"assessment": about.pk}
         )
+
+
+def discard_stale_drafts(_by: Membership, event: str, targets: Sequence[Model]) -> None:
+    """The released name of `ask_for_comparison`."""
+    ask_for_comparison(_by, event, targets)
+
+
+# released names of the lists that the comparison has replaced
+OF_ITEMS: tuple[str, ...] = ()
+OUTDATES: dict[str, tuple[str, ...]] = {}

@@ -4,7 +4,16 @@ from functools import partial
 
 from django.db.models import Exists, OuterRef, Q
 
-from evaluation.archive.errors import AlreadyReported, NothingToSupplement, NotReportable, NotReportedYet, Sealed
+from evaluation.archive.errors import (
+    AlreadyReported,
+    CopyStays,
+    NothingToSupplement,
+    NotOutdated,
+    NotReportable,
+    NotReportedYet,
+    Sealed,
+)
+from evaluation.archive.models import KeptCopy
 from evaluation.archive.queries import SEALED, bundles, without_result
 from evaluation.core.transitions import Condition, Transition
 from evaluation.meeting import transitions as meeting
@@ -70,3 +79,15 @@ TAKE_TEMPLATE = of_congress("archive.take_template")
 GIVE_UP_TEMPLATE = of_congress("archive.give_up_template")
 UPLOAD_FINAL = of_congress("archive.upload_final")
 WITHDRAW_FINAL = of_congress("archive.withdraw_final")
+of_copy = partial(
+    Transition, rows=lambda: KeptCopy.objects.select_related("plan__congress"), who=office, locks=["plan"]
+)
+SENT = Condition(Q(is_sent=True, is_replaced=False, plan__state__in=OUT), NotOutdated)
+ACCEPT_OUTDATED = of_copy("archive.accept_outdated", needs=[SENT])
+TAKE_BACK_ACCEPTANCE = of_copy(
+    "archive.take_back_acceptance", needs=[SENT, Condition(~Q(accepted_digest=""), NotOutdated)]
+)
+DISCARD_COPY = of_copy(
+    "archive.discard_copy",
+    needs=[Condition(Q(is_sent=False) & (Q(plan__state=PlanState.RUNNING) | Q(paper__pending=True)), CopyStays)],
+)

@@ -52,7 +52,7 @@ class UpwardEntryForm(UpwardForm):
     def __init__(self, data: Any, *, plan: Plan, initial: dict[str, Any], sent: UpwardReport | None = None) -> None:
         super().__init__(data, initial=initial)
         self.plan, self.sent = plan, sent
-        if sent and sent.paper_id:
+        if sent and (sent.paper_id or "refile" in initial or (data and "refile" in data)):
             self.fields["refile"] = forms.BooleanField(
                 label=_("File the report anew, as the records stand now"),
                 help_text=_("Leave this unticked if the filed report is the one that you sent."),

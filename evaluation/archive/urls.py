@@ -1,6 +1,6 @@
 from django.urls import path
 
-from evaluation.archive.views import finals, letters, papers, reading, sealing, wording
+from evaluation.archive.views import copies, finals, letters, papers, reading, sealing, wording
 
 urlpatterns = [
     path("templates/", wording.list_templates, name="list_templates"),
@@ -14,6 +14,10 @@ urlpatterns = [
     path("papers/<slug:code>/<slug:key>/final/", finals.final_version, name="final_version"),
     path("papers/<slug:code>/<slug:key>/final/<int:number>/", finals.final_file, name="final_file"),
     path("papers/<slug:code>/<slug:key>/final/withdraw/", finals.withdraw_final, name="withdraw_final"),
+    path("copies/<slug:code>/", copies.kept_copy, name="kept_copy"),
+    path("copies/<slug:code>/file/", copies.kept_file, name="kept_file"),
+    path("copies/<slug:code>/take-back/", copies.take_back_acceptance, name="take_back_acceptance"),
+    path("copies/<slug:code>/discard/", copies.discard_copy, name="discard_copy"),
     path("letters/", letters.letters, name="letters"),
     path("letters/<slug:code>/<slug:key>/", letters.letter, name="letter"),
     path("letters/<slug:code>/<slug:key>/sheet/", letters.letter_sheet, name="letter_sheet"),

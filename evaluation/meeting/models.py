@@ -145,6 +145,15 @@ def on_agenda() -> Exists:
     return Exists(agenda.filter(as_deputy | Q(assessment=OuterRef("assessment"))))
 
 
+def stayed_away() -> Q:
+    """Whether somebody is on the list of a meeting that is over only because they were to report at it."""
+    of_plan = Assessment.objects.filter(plan=OuterRef("meeting__plan"))
+    as_deputy = named_by_roster("") & Q(mandate__deputy=OuterRef("deputy"))
+    was_called = Exists(of_plan.filter(as_deputy | Q(pk=OuterRef("assessment"))))
+    is_over = Q(meeting__state=MeetingState.CLOSED, votes=False, staff=False)
+    return is_over & ~Q(presence=Presence.PRESENT) & Q(was_called) & ~Q(on_agenda())
+
+
 class AttendeeManager(models.Manager["Attendee"]):
     """Everybody comes with `reports`."""
 

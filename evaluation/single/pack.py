@@ -6,9 +6,9 @@ Slips and key cards are never among them. They belong to the vote, which hands t
 from dataclasses import dataclass
 
 from documents.layout.joining import join_papers
-from documents.papers import render
 from evaluation.archive.catalogue import Entry, of_meeting
 from evaluation.archive.finals import current_finals
+from evaluation.archive.letters import Draft, make_draft
 from evaluation.archive.models import Letter
 from evaluation.archive.templating import own_templates
 from evaluation.meeting.models import Meeting
@@ -59,6 +59,13 @@ def pack_of(meeting: Meeting) -> list[PackPaper]:
 
 def pack_file(meeting: Meeting) -> bytes | None:
     """With a ballot for every voter. None if every paper is printed apart."""
-    papers = [(render(paper.entry.facts()), paper.copies) for paper in pack_of(meeting) if not paper.apart]
+    return pack_with_drafts(meeting)[0]
+
+
+def pack_with_drafts(meeting: Meeting) -> tuple[bytes | None, list[Draft]]:
+    """`pack_file`, and each paper in it."""
+    joined = [paper for paper in pack_of(meeting) if not paper.apart]
+    drafts = [make_draft(meeting.plan.congress, paper.entry) for paper in joined]
+    papers = [(draft.data, paper.copies) for draft, paper in zip(drafts, joined, strict=True)]
     title, issuer = f"{meeting.title}会议材料", signature_of(meeting.plan.congress)
-    return join_papers(papers, title=title, issuer=issuer) if papers else None
+    return join_papers(papers, title=title, issuer=issuer) if papers else None, drafts

@@ -12,6 +12,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from documents.forms import posted
 from documents.pictures.results import results_picture
 from documents.speaking import speaking_of
+from evaluation.archive.actions.copies import keep_printed
 from evaluation.core.forms import ReasonForm
 from evaluation.core.papers import send_word
 from evaluation.core.pictures import as_picture
@@ -29,7 +30,7 @@ from evaluation.roster.requests import MemberRequest
 from evaluation.single import actions
 from evaluation.single.forms import OutlineForm, answers_like, answers_of, usual_answers
 from evaluation.single.outline import outline_of
-from evaluation.single.pack import pack_file
+from evaluation.single.pack import pack_with_drafts
 from evaluation.single.presenters import MeetingPage, single_meetings
 
 FORM, PAGE = "single/outline.html", "single/meeting.html"
@@ -102,13 +103,16 @@ def single_meeting(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_safe
 def meeting_pack(request: MemberRequest, code: str) -> HttpResponse:
-    """Made anew from the present facts; `?as=pdf` through LibreOffice."""
+    """Made anew from the present facts, and kept; `?as=pdf` through LibreOffice."""
     meeting = _meeting(request, code)
-    word = pack_file(meeting) if MeetingPage(meeting, request.membership).may_call_off else None
+    word, drafts = pack_with_drafts(meeting) if MeetingPage(meeting, request.membership).may_call_off else (None, [])
     if word is None:
         return redirect("single_meeting", code)
     name = f"{meeting.title}会议材料.docx".replace("/", "_")
-    return send_word(word, name, pdf=request.GET.get("as") == "pdf")
+    response = send_word(word, name, pdf=request.GET.get("as") == "pdf")
+    if request.method == "GET":
+        keep_printed(meeting.plan, drafts, request.membership)
+    return response
 
 
 @require_safe

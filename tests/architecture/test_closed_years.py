@@ -59,6 +59,8 @@ AFTERWARDS = {
     "prepare_letter": "the report upward of a sealed year is a letter",
     "issue_letter": "the report upward of a sealed year is a letter",
     "withdraw_letter": "the report upward of a sealed year is a letter",
+    "accept_outdated": "a paper that was sent may prove outdated after sealing; the bundle stays",
+    "take_back_acceptance": "so that decision may be taken back",
     "file_supplement": "a supplement stands beside what was sealed",
     "final_version": "after sealing an upload is a supplement",
     "upload_final": "after sealing an upload is a supplement",
@@ -110,12 +112,13 @@ def given(people: People) -> dict[str, Any]:
     attendee = Attendee.objects.create(meeting=meeting, name="卢采风", votes=True, order=1)
     result = make_result(about, ("优秀", 28), state="fed_back", notified_at=timezone.now())
     item = Item.objects.create(assessment=about, problem="走访偏少", source="opinion", state="under_way")
+    form = plan.copies_kept.create(key="x", kind="name_cards", is_form=True, lines=[], by=people.insider)
     key, day = OfficerPin(1, "271828"), date(2026, 11, 8)
     return {
         "congress": people.town, "membership": people.colleague, "successor": people.other_leader.user,
         "plan": plan, "assessment": about, "report": report, "poster": poster, "opinion": posted.opinion,
         "meeting": meeting, "agenda_item": place, "attendee": attendee, "other": attendee, "result": result,
-        "item": item,
+        "item": item, "copy": form,
         "remark": Remark.objects.create(agenda_item=minutes, kind="question", text="路灯？", by=people.insider),
         "assessments": [about], "opinions": [posted.opinion], "code": posted.private_code,
         "mandate": people.leader_mandate, "mandates": [people.leader_mandate], "reviewer": people.insider,

@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 
 from evaluation.meeting.models import Remark
 from tests.evaluation.meeting.hall import Hall
+from tests.evaluation.meeting.test_changed_plans import print_all
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -17,6 +18,7 @@ def test_the_clerk_is_led_through_changed_plans(settings, tmp_path, people, desk
     path = f"/meetings/{here.meeting.code}/"
     clerk = (desk if size == "desk" else phone)(people.insider)
 
+    print_all(here)
     clerk.opens(f"{path}change/").page.get_by_label("地点").fill("石桥村礼堂")
     clerk.presses("保存改动").sees("请重新印发")
     clerk.opens(reverse("end_mandate", args=[here.assessments[0].mandate_id])).page.get_by_label("理由").fill("辞职")

@@ -27,6 +27,7 @@ from evaluation.report.models import DutyReport, ReportVersion
 from evaluation.result.follow_up.actions import publish_results, record_talk
 from evaluation.result.models import Talk
 from evaluation.result.tally_actions import record_held_meeting
+from tests.evaluation.archive.kept import run_comparisons
 from tests.evaluation.result.sheets import signed_sheet, typed
 from tests.evaluation.result.test_follow_up import asked, told
 from tests.factories import make_assessment, make_plan, make_result
@@ -161,6 +162,7 @@ def test_a_deleted_item_leaves_to_dos_and_filed_drafts_unless_others_rely_on_it(
     traces = Todo.objects.filter(kind__startswith="rectification"), Paper.objects.filter(kind__startswith="rectify")
     assert (delete in clerk.get(page).text, all(rows.exists() for rows in traces)) == (True, True)
     assert "已删除" in clerk.post(delete, follow=True).text
+    run_comparisons()
     assert not any(rows.exists() for rows in (*traces, Item.objects, Scan.objects))
     assert logged("rectification.delete_item")["problem"] == "走访偏少"
     assert clerk.get(reverse("recording", args=[Recording.objects.get().code])).status_code == 200
@@ -183,6 +185,7 @@ def test_a_deputy_ticked_by_mistake_leaves_no_trace_in_the_plan(people, clerk):
     assert remove(wrong, mandate=people.leader_mandate.pk).status_code == 302
     assert listed() == [(people.leader_mandate.pk, "active", "", "drafting")]
     assert not Todo.objects.filter(subject_type="plan.assessment", subject_id=wrong.pk).exists()
+    run_comparisons()
     assert not Paper.objects.filter(kind="implementation_plan").exists()
     assert logged("plan.remove_assessment")["deputy"] == "唐小溪"
 

@@ -12,6 +12,7 @@ CHANGED = {
     "station_stationyear.solved": "“resolved” with a reissued code is counted apart",
     "suggestion_suggestion.state": "“resolved” becomes “handling completed” where the reply solved nothing",
     "opinion_opinion.state": "an opinion that counted without anybody having read it waits for the office",
+    "archive_finalversion.draft_lines": "what the facts say is worded anew, so that new words are no change of facts",
     "core_todo.due_on": "derived anew after migrating: a sign-off is not due before the last day of its items",
 }
 

@@ -11,7 +11,8 @@ from django.utils import timezone
 
 from evaluation.appraisal.actions import begin_appraisal
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal
-from evaluation.archive.models import UpwardReport
+from evaluation.archive.editions import edition
+from evaluation.archive.models import KeptCopy, Paper, UpwardReport
 from evaluation.core.models import Call, GroupChat, Job, Notice, Recording
 from evaluation.core.recording import recording as as_recorder
 from evaluation.duty import actions as duty
@@ -76,6 +77,21 @@ class World(Cycle):
         later = factories.make_plan(self.people.town, year=next(self.cast.years))
         UpwardReport.objects.create(plan=later, addressee="临江市人大", reported_on=self.today, by=self.by)
         return later
+
+    def _make_copy(self, **facts: Any) -> KeptCopy:
+        later = factories.make_plan(self.people.town, year=next(self.cast.years))
+        paper = Paper.objects.create(plan=later, kind="presidium_report", sha256="00", size=1, made_by=self.by)
+        return later.copies_kept.create(
+            key="upward", kind=paper.kind, paper=paper, lines=["旧"], edition=edition(), by=self.by, **facts
+        )
+
+    @cached_property
+    def printed_copy(self) -> KeptCopy:
+        return self._make_copy()
+
+    @cached_property
+    def outdated_copy(self) -> KeptCopy:
+        return self._make_copy(is_sent=True, outdated_digest="0", accepted_digest="0")
 
     @cached_property
     def ticked_by_mistake(self) -> Assessment:

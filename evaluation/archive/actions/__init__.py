@@ -1,3 +1,4 @@
+from evaluation.archive.actions.copies import accept_outdated, discard_copy, take_back_acceptance
 from evaluation.archive.actions.destroying import destroy_material
 from evaluation.archive.actions.filing import file_paper, file_papers, store_kit
 from evaluation.archive.actions.final_versions import store_final, upload_final, withdraw_final
@@ -8,12 +9,14 @@ from evaluation.archive.actions.supplements import file_supplement
 from evaluation.archive.actions.take_template import give_up_template, take_template
 
 __all__ = [
+    "accept_outdated",
     "ask_for_kit",
     "ask_for_papers",
     "ask_for_sealing",
     "correct_bundle",
     "correct_upward",
     "destroy_material",
+    "discard_copy",
     "file_paper",
     "file_papers",
     "file_supplement",
@@ -24,6 +27,7 @@ __all__ = [
     "seal_bundle",
     "store_final",
     "store_kit",
+    "take_back_acceptance",
     "take_template",
     "upload_final",
     "withdraw_final",

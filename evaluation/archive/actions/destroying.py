@@ -10,11 +10,13 @@ from documents.bundle.retention import may_be_destroyed_from
 from documents.facts import KINDS
 from evaluation.archive.attachments import attachments
 from evaluation.archive.errors import TooEarly, WitnessNeeded
-from evaluation.archive.models import Destruction, Kit, Paper
+from evaluation.archive.kit import FOR_THE_HALL
+from evaluation.archive.models import Destruction, KeptCopy, Kit, Paper
 from evaluation.archive.queries import supplements_of
 from evaluation.archive.register import filed_papers
 from evaluation.archive.retention import classes_of
 from evaluation.archive.transitions import DESTROY
+from evaluation.core import todos
 from evaluation.core.models import Scan
 from evaluation.core.transitions import Logged, action
 from evaluation.plan.actions.common import reason_given
@@ -50,7 +52,12 @@ def destroy_material(
     destruction = Destruction.objects.create(
         plan=plan, retention_class=retention_class, what="\n".join(what), reason=why, by=by, witnessed_by=witness
     )
-    delete_with_files([*papers, *attached])
+    copies = plan.copies_kept.filter(kind__in=kinds)
+    numbers = list(copies.values_list("pk", flat=True))
+    copies.delete()  # they hold the text too, as do the kits
+    todos.refresh(KeptCopy, numbers)
+    kits = Kit.objects.filter(meeting__plan=plan) if {*FOR_THE_HALL, "duty_report"} & {*kinds} else ()
+    delete_with_files([*papers, *attached, *kits])
     plan.final_versions.filter(kind__in=kinds).delete()  # they hold the text too
     for supplement in supplements:
         supplements_of(plan).filter(pk=supplement.pk).update(file="")

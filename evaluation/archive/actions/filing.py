@@ -4,39 +4,39 @@ import hashlib
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 from functools import partial
-from pathlib import Path
-from typing import Any
 
 from django.core.files.base import ContentFile
+from django.db import transaction
 
+from documents.bundle import Folder
 from documents.errors import Refusal
 from documents.facts import KINDS
 from documents.libreoffice import to_pdf, why_no_archival_pdf
+from evaluation.archive.actions.copies import compare_copies
 from evaluation.archive.actions.destroying import delete_with_files
 from evaluation.archive.actions.destroying import destroy_material as destroy_material  # noqa: PLC0414 - released here
-from evaluation.archive.catalogue import Entry, entries
-from evaluation.archive.contents import KEPT_BESIDE
+from evaluation.archive.actions.storing import drafts, drop_papers, free_name
+from evaluation.archive.actions.storing import store_paper as store_paper  # noqa: PLC0414 - released here
+from evaluation.archive.catalogue import Entry, entries, entries_at
+from evaluation.archive.contents import KEPT_BESIDE, Place, papers_in, place_for, place_of
 from evaluation.archive.contents import papers as papers_of_record
+from evaluation.archive.editions import edition
 from evaluation.archive.finals import current_finals
-from evaluation.archive.letters import scheme_of
+from evaluation.archive.letters import make_draft, scheme_of
 from evaluation.archive.models import Kit, Paper, UpwardReport
+from evaluation.archive.outdated import watched
 from evaluation.archive.queries import is_sealed
-from evaluation.archive.register import content_of, filed_papers
-from evaluation.archive.templating import render_own
+from evaluation.archive.register import content_of, filed_papers, lock_plan
 from evaluation.archive.transitions import FILE_PAPER, MAKE_KIT
+from evaluation.archive.use import BEFORE_A_MEETING, is_form, may_have_been_used, state_of_meeting
 from evaluation.core.transitions import Logged, action
 from evaluation.meeting.models import Meeting
+from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment, Plan
 from evaluation.roster.models import Membership
 
 BATCH = 20  # papers that LibreOffice turns into PDF at one start
-# papers that tell how things stand: one that was filed too early is made again. The others stay as they went out
-AS_THINGS_STAND = frozenset(
-    {
-        "tally_sheet", "result_sheet", "result_bulletin", "rectify_notice", "rectify_plan", "rectify_report",
-        "rectify_ledger", "presidium_report",
-    }
-)  # fmt: skip
+AS_THINGS_STAND: frozenset[str] = frozenset()  # the released name of a list that comparing has replaced
 
 Progress = Callable[[int, int], object]  # (done, of)
 
@@ -60,7 +60,8 @@ def file_paper(
     """
     facts = {"assessment": assessment, "kind": kind, "meeting_code": meeting_code}
     digest, last = hashlib.sha256(data).hexdigest(), {paper.file_name: paper for paper in filed_papers(plan, **facts)}
-    if known := next((paper for paper in last.values() if paper.sha256 == digest and not paper.final_id), None):
+    same = (paper for paper in papers_in(list(last.values())) if paper.sha256 == digest and not paper.final_id)
+    if known := next(same, None):
         return Logged(known, facts=None)
     paper = store_paper(
         data=data, file_name=file_name, by=by, plan=plan, written_on=written_on, uploaded=uploaded, **facts
@@ -68,26 +69,19 @@ def file_paper(
     return Logged(paper, {"kind": kind}, about=paper)
 
 
-def store_paper(*, data: bytes, file_name: str, by: Membership, **facts: Any) -> Paper:
-    """Keep the file with what is known of it; the caller has asked who may."""
-    digest = hashlib.sha256(data).hexdigest()
-    paper = Paper(file_name=file_name, sha256=digest, size=len(data), made_by=by, **facts)
-    paper.pending = bool(paper.plan and is_sealed(paper.plan))
-    whose = paper.plan.code if paper.plan else by.congress.code
-    paper.file.save(f"{whose}-{digest[:16]}{Path(file_name).suffix}", ContentFile(data), save=False)
-    paper.save()
-    return paper
-
-
 def file_papers(
     *, plan: Plan, by: Membership, pdf: bool = True, progress: Progress = lambda _done, _of: None
 ) -> list[Paper]:
-    """Make every paper of the year that can be made now and keep it, as Word and as PDF where that is possible.
+    """Make every paper of which no copy was kept, and file all as Word and as PDF where that is possible.
 
     Each paper is kept in a transaction of its own, so it can be stopped and started again.
     """
     with_pdf = pdf and not why_no_archival_pdf()
-    wanted = [entry for entry in entries(plan) if KINDS[entry.kind].filed]
+    wanted = [entry for entry in entries(plan) if may_have_been_used(entry)]
+    compare_copies(watched().filter(plan=plan))
+    places = {place_for(entry) for entry in wanted}
+    unwanted = [paper for paper in drafts().filter(plan=plan) if place_of(paper) not in places]
+    drop_stale_drafts(plan, unwanted)
     of = len(wanted) * (2 if with_pdf else 1)
     papers = file_drafts(plan, wanted, by, lambda done: progress(done, of))
     if with_pdf:
@@ -108,50 +102,81 @@ def file_drafts(
 ) -> list[Paper]:
     """File those that are not filed, or no longer tell how things stand; return the new rows.
 
-    A paper that was issued or reported is never made again, nor, unless `beside_finals`, one with a final version.
+    A paper that was issued or reported is never made again, nor one that was printed and is not outdated, nor, unless
+    `beside_finals`, one with a final version.
     """
-    filed = filed_papers(plan, kind__in={entry.kind for entry in wanted})
-    known = {(paper.kind, paper.file_name): paper.sha256 for paper in filed}
+    filed = papers_in(filed_papers(plan, kind__in={entry.kind for entry in wanted}))
+    known = {place_of(paper): paper for paper in filed if not paper.final and not paper.file_name.endswith(".pdf")}
+    known |= {place_of(paper): paper for paper in filed if paper.uploaded and not paper.final}
     settled = set(plan.letters.filter(paper__isnull=False, withdrawn_because="").values_list("key", flat=True))
+    copies = plan.copies_kept.filter(is_replaced=False, is_form=False)
+    outdated = watched().filter(is_sent=False).exclude(outdated_digest="")
+    settled |= set(copies.exclude(pk__in=outdated).values_list("key", flat=True))
     if not beside_finals:
         settled |= {key for key, final in current_finals(plan).items() if final.kind not in KEPT_BESIDE}
     if UpwardReport.objects.filter(plan=plan, paper__isnull=False).exists():
         settled.add("upward")
     papers = []
     for done, entry in enumerate(wanted, 1):
-        if entry.key not in settled and (paper := _file_draft(plan, entry, known, by)):
+        if entry.key not in settled and (paper := _file_draft(plan, entry, known.get(place_for(entry)), by)):
             papers.append(paper)
         progress(done)
     return papers
 
 
-def _file_draft(plan: Plan, entry: Entry, known: dict[tuple[str, str], str], by: Membership) -> Paper | None:
-    facts = entry.facts()
+def _file_draft(plan: Plan, entry: Entry, known: Paper | None, by: Membership) -> Paper | None:
     if scheme := scheme_of(plan, entry):
-        if (entry.kind, scheme.name) in known:
+        if known and known.file_name == scheme.name:
             return None
         return file_paper(
-            plan=plan, kind=entry.kind, file_name=scheme.name, data=scheme.data, written_on=facts.made_on,
+            plan=plan, kind=entry.kind, file_name=scheme.name, data=scheme.data, written_on=entry.facts().made_on,
             uploaded=True, by=by,
         )  # fmt: skip
-    name = entry.file_name(facts)
-    digest = known.get((entry.kind, name))
-    # a recorded tally may have been corrected since
-    if digest and entry.kind not in AS_THINGS_STAND and not getattr(facts, "recorded", ""):
+    if known and _is_history(plan, known):
         return None
-    data = render_own(plan.congress, facts)
-    if digest == hashlib.sha256(data).hexdigest():
+    draft = make_draft(plan.congress, entry)
+    if is_form(draft.facts) or (known and draft.is_in(known)):
         return None
-    return file_paper(
-        plan=plan,
-        kind=entry.kind,
-        file_name=name,
-        data=data,
-        assessment=entry.assessment,
-        meeting_code=entry.meeting_code,
-        written_on=facts.made_on,
-        by=by,
-    )
+    with transaction.atomic():
+        drop_papers(drafts().filter(pk=known.pk) if known else ())
+        return file_paper(
+            plan=plan,
+            kind=entry.kind,
+            file_name=free_name(plan, entry, draft.name),
+            data=draft.data,
+            assessment=entry.assessment,
+            meeting_code=entry.meeting_code,
+            written_on=draft.facts.made_on,
+            by=by,
+        )
+
+
+def _is_history(plan: Plan, paper: Paper) -> bool:
+    """A paper for a meeting that has begun; or one that another release worded and sealed, rectification aside."""
+    if _was_for_the_hall(paper):
+        return True
+    is_sealed_earlier = is_sealed(plan) and not paper.pending and paper.edition != edition()
+    return is_sealed_earlier and KINDS[paper.kind].folder != Folder.RECTIFICATION
+
+
+def _was_for_the_hall(paper: Paper) -> bool:
+    is_ahead = paper.meeting_code and paper.kind in BEFORE_A_MEETING
+    return bool(is_ahead) and state_of_meeting(paper.meeting_code) in {MeetingState.UNDER_WAY, MeetingState.CLOSED}
+
+
+def drop_stale_drafts(plan: Plan, filed: Sequence[Paper]) -> None:
+    """Delete those of these drafts that would not be made as they are. They never left the office."""
+    offered: dict[Place, Entry] = {}
+    for about, code in {(paper.assessment_id, paper.meeting_code) for paper in filed}:
+        offered |= {place_for(entry): entry for entry in entries_at(plan, about, code)}
+    for paper in filed:
+        if _was_for_the_hall(paper):
+            continue
+        entry = offered.get(place_of(paper))
+        if not (entry and may_have_been_used(entry) and make_draft(plan.congress, entry).is_in(paper)):
+            with transaction.atomic():
+                lock_plan(plan)
+                drop_papers(drafts().filter(pk=paper.pk))
 
 
 def file_pdfs(plan: Plan, papers: Iterable[Paper], by: Membership, progress: Callable[[int], object]) -> list[Paper]:

@@ -5,10 +5,11 @@ from collections.abc import Sequence
 from typing import Any
 
 from documents.finals import Upload, read_upload
-from evaluation.archive.actions.filing import store_paper
+from evaluation.archive.actions.storing import store_paper
 from evaluation.archive.actions.supplements import file_supplement
 from evaluation.archive.comparing import compare
 from evaluation.archive.contents import title_about
+from evaluation.archive.editions import edition
 from evaluation.archive.errors import FinalIssued, NoFinalVersion, NoSuchPaper, Sealed
 from evaluation.archive.finals import current_final, lines_of_facts, stem_of, versions_of
 from evaluation.archive.letters import draft_of, letter_of
@@ -63,7 +64,7 @@ def store_final(
     final = FinalVersion.objects.create(
         congress=congress, plan=plan, key=key, kind=entry.kind, number=last.number + 1 if last else 1,
         title=title_about(entry.kind, draft, entry.about)[:300], draft_name=draft_name, draft_lines=lines,
-        comparison=comparison, uploaded_by=by,
+        edition=edition(), comparison=comparison, uploaded_by=by,
     )  # fmt: skip
     about = {"assessment": entry.assessment, "meeting_code": entry.meeting_code} if plan else {}
     written_on = (letter.signed_on if letter else None) or entry.facts().made_on

@@ -7,12 +7,15 @@ from typing import Any
 
 from django.db import IntegrityError, transaction
 
-from evaluation.archive.actions.filing import file_paper, store_paper
+from evaluation.archive.actions.copies import compare_copies, keep_sent, make_way
+from evaluation.archive.actions.filing import file_paper
+from evaluation.archive.actions.storing import free_name, store_paper
 from evaluation.archive.actions.supplements import file_supplement
 from evaluation.archive.errors import GapUnexplained, LetterIssued, NotALetter, NumberTaken
 from evaluation.archive.finals import current_final, versions_of
 from evaluation.archive.letters import dispatch_sheet, framed, last_number, letter_of, sheet_name
 from evaluation.archive.models import Letter, LetterNumber
+from evaluation.archive.outdated import entry_of, watched
 from evaluation.archive.outgoing import find_letter
 from evaluation.archive.queries import is_sealed
 from evaluation.archive.register import lock_plan
@@ -65,13 +68,18 @@ def issue_letter(
         {"plan": plan, "assessment": entry.assessment, "meeting_code": entry.meeting_code} if plan else {}
     )
     store = partial(file_paper if plan else store_paper, written_on=letter.signed_on, by=by, **about)
+    if plan:
+        make_way(plan, key)
     if final := current_final(congress, plan, key):
         final.files.update(written_on=letter.signed_on)
         issued = list(final.files.all())
     else:
-        issued = [store(kind=entry.kind, file_name=entry.file_name(facts), data=render_own(congress, paper))]
+        name = free_name(plan, entry, entry.file_name(facts)) if plan else entry.file_name(facts)
+        issued = [store(kind=entry.kind, file_name=name, data=render_own(congress, paper))]
     letter.paper = issued[0]
     letter.save()
+    if plan:
+        keep_sent(plan, entry, issued[0], by)
     issued.append(store(kind="dispatch_sheet", file_name=sheet_name(letter.number), data=render_own(congress, slip)))
     if plan and is_sealed(lock_plan(plan)):
         file_supplement(plan=plan, papers=issued, reason=f"{entry.title}（{letter.number}）", by=by)
@@ -92,6 +100,11 @@ def withdraw_letter(
     letter.withdrawn_because = reason_given(reason)
     letter.save(update_fields=["withdrawn_because"])
     versions_of(congress, plan, key).filter(withdrawn_because="").update(withdrawn_because=letter.withdrawn_because)
+    if plan:  # an outdated letter is to be done until its correction is issued
+        sent = plan.copies_kept.filter(key=key, is_sent=True, is_replaced=False)
+        compare_copies(watched().filter(pk__in=sent))
+        if not any(copy.outdated_digest and entry_of(copy) for copy in sent):
+            make_way(plan, key)
     return Logged(letter, {"number": str(letter.number)}, about=letter)
 
 

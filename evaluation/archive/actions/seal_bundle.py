@@ -4,7 +4,9 @@ from datetime import date
 
 from django.utils import timezone
 
+from evaluation.archive.actions.copies import compare_copies, keep_sent, make_way
 from evaluation.archive.actions.filing import file_paper
+from evaluation.archive.actions.storing import free_name
 from evaluation.archive.bundling import write_to
 from evaluation.archive.catalogue import upward_report
 from evaluation.archive.contents import bundle_entries, index_rows
@@ -12,6 +14,7 @@ from evaluation.archive.errors import JobRunning, NotFinished, StillRunning
 from evaluation.archive.finals import current_final
 from evaluation.archive.letters import draft_of, letter_of
 from evaluation.archive.models import Bundle, UpwardReport
+from evaluation.archive.outdated import watched
 from evaluation.archive.papers import addressee_of
 from evaluation.archive.queries import is_running, job_label, last_job
 from evaluation.archive.transitions import CORRECT, CORRECT_REPORT, REPORT, SEAL
@@ -60,6 +63,7 @@ def correct_bundle(*, bundle: Bundle, reason: str, by: Membership) -> Logged[Bun
 
 
 def _write(plan: Plan, by: Membership, corrects: Bundle | None = None, reason: str = "") -> Bundle:
+    compare_copies(watched().filter(plan=plan))
     bundle = Bundle(plan=plan, corrects=corrects, reason=reason, sealed_by=by)
     write_to(bundle, plan, bundle_entries(plan), index_rows(plan), corrects=corrects.sha256 if corrects else None)
     plan.papers.filter(pending=True).update(pending=False)
@@ -82,6 +86,7 @@ def report_upward(
         by=by,
     )
     _file_report(report, by)
+    compare_copies(watched().filter(plan=plan, key="upward"))  # an issued letter may name another addressee
     return Logged(report, {"reported_on": str(report.reported_on)})
 
 
@@ -100,17 +105,25 @@ def correct_upward(
     report.save(update_fields=["addressee", "reported_on", "document_number"])
     if refile:
         _file_report(report, by)
+    compare_copies(watched().filter(plan=plan, key="upward"))
     return Logged(report, {**former, "reported_on": str(reported_on), "refile": refile})
 
 
 def _file_report(report: UpwardReport, by: Membership) -> None:
-    """Unless a final version or an issued letter stands for it."""
+    """Unless an issued letter stands for it. A final version is the file that was sent."""
     plan = report.plan
     (entry,) = upward_report(plan)
     letter = letter_of(plan.congress, plan, entry.key)
-    if not (current_final(plan.congress, plan, entry.key) or (letter and letter.number)):
-        name, data = draft_of(plan.congress, plan, entry)
-        report.paper = file_paper(
-            plan=plan, kind=entry.kind, file_name=name, data=data, written_on=report.reported_on, by=by
-        )
-        report.save(update_fields=["paper"])
+    if letter and letter.number:
+        return
+    make_way(plan, entry.key)
+    if final := current_final(plan.congress, plan, entry.key):
+        keep_sent(plan, entry, final.files.all()[0], by)
+        return
+    name, data = draft_of(plan.congress, plan, entry)
+    report.paper = file_paper(
+        plan=plan, kind=entry.kind, file_name=free_name(plan, entry, name), data=data, written_on=report.reported_on,
+        by=by,
+    )  # fmt: skip
+    report.save(update_fields=["paper"])
+    keep_sent(plan, entry, report.paper, by)

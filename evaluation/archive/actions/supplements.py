@@ -5,13 +5,15 @@ from collections.abc import Sequence
 from django.db.models import Max, Model
 
 from documents.facts import KINDS
+from evaluation.archive.actions.copies import compare_copies
 from evaluation.archive.actions.filing import Progress, file_drafts, file_pdfs
 from evaluation.archive.attachments import Attachment, attachments, of_talk
 from evaluation.archive.bundling import write_to
 from evaluation.archive.catalogue import deputies_of, of_deputy, of_plan
-from evaluation.archive.contents import supplement_entries, supplement_rows
+from evaluation.archive.contents import papers_in, supplement_entries, supplement_rows
 from evaluation.archive.errors import NothingToSupplement
 from evaluation.archive.models import Paper, Supplement
+from evaluation.archive.outdated import watched
 from evaluation.archive.queries import current_bundle, is_sealed, supplements_of
 from evaluation.archive.register import filed_papers, pending_papers
 from evaluation.archive.transitions import SUPPLEMENT
@@ -96,12 +98,13 @@ def file_rectification(
     wanted = [entry for entry in own if entry.kind in RECTIFICATION_PAPERS]
     if not Item.objects.filter(assessment__plan=plan).exclude(state__in=DONE).exists():
         wanted += [entry for entry in of_plan(plan) if entry.kind == "rectify_ledger"]
+    compare_copies(watched().filter(plan=plan, key__in=[entry.key for entry in wanted]))
     file_drafts(plan, wanted, by, beside_finals=True)
     kinds = {"kind__in": [entry.kind for entry in wanted], "uploaded": False}
 
     def filed() -> list[Paper]:
         papers = [*filed_papers(plan, assessment=assessment, **kinds), *filed_papers(plan, assessment=None, **kinds)]
-        return list({paper.file_name: paper for paper in papers}.values())
+        return list({paper.file_name: paper for paper in papers_in(papers)}.values())
 
     if plan.papers.filter(file_name__endswith=".pdf", uploaded=False).exists():
         file_pdfs(plan, filed(), by, lambda done: progress(done, len(wanted) + 1))

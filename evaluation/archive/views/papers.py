@@ -14,16 +14,19 @@ from documents.facts import KINDS
 from documents.finals import media_type
 from documents.libreoffice import can_make_pdf
 from evaluation.archive import actions
+from evaluation.archive.actions.copies import keep_printed
 from evaluation.archive.catalogue import Entry, deputies_of, of_deputy, of_meeting, of_plan
 from evaluation.archive.comparing import is_doubtful
 from evaluation.archive.finals import current_finals
-from evaluation.archive.letters import Record, draft_of, record_of, scheme_of
-from evaluation.archive.models import FinalVersion, Kit, Letter, LetterNumber
-from evaluation.archive.outgoing import WITHOUT_PLAN, find_paper
+from evaluation.archive.letters import Draft, Record, draft_of, hand_out, scheme_of
+from evaluation.archive.models import FinalVersion, KeptCopy, Kit, Letter, LetterNumber
+from evaluation.archive.outdated import outdated_among, watched
+from evaluation.archive.outgoing import INDEX, SHEET, WITHOUT_PLAN, find_paper
 from evaluation.archive.queries import last_job
 from evaluation.archive.tables import DeputiesTable
 from evaluation.archive.templating import doubted_templates
 from evaluation.archive.transitions import MAKE_KIT, OUT, PREPARE, UPLOAD_FINAL
+from evaluation.archive.use import holder_of
 from evaluation.core.papers import send_word
 from evaluation.core.tables import render_list
 from evaluation.meeting.models import Meeting
@@ -52,7 +55,7 @@ def plan_of(by: Membership, code: str) -> Plan:
     return get_object_or_404(plans_seen_by(by).filter(congress_id=by.congress_id), code=code)
 
 
-def _may_read(by: Membership, entry: Entry) -> bool:
+def _may_read(by: Membership, entry: Entry | KeptCopy) -> bool:
     """A leader makes the papers of the own group and its meetings, and never those about themselves."""
     if entry.meeting_code:
         return MAKE_KIT.open_to(by).filter(code=entry.meeting_code).exists()
@@ -66,6 +69,24 @@ def _may_read(by: Membership, entry: Entry) -> bool:
     return entry.assessment.group_id == by.group_id and not own
 
 
+def may_read_copy(by: Membership, copy: KeptCopy) -> bool:
+    """A copy has the readers of its paper, also once its meeting is cancelled."""
+    if copy.meeting_code:
+        return Meeting.objects.filter(MAKE_KIT.who(by), ~MAKE_KIT.never(by), code=copy.meeting_code).exists()
+    return _may_read(by, copy)
+
+
+def readable_copies(by: Membership, copies: Iterable[KeptCopy]) -> list[KeptCopy]:
+    return [copy for copy in copies if may_read_copy(by, copy)]
+
+
+def _copies(by: Membership, plan: Plan, **about: object) -> dict[str, object]:
+    """What left the office of the papers on one page, and which of it is outdated."""
+    kept = plan.copies_kept.filter(is_replaced=False, is_form=False, **about).defer("lines")
+    outdated = outdated_among(watched().filter(plan=plan, **about))
+    return {"copies": readable_copies(by, kept), "outdated": readable_copies(by, outdated)}
+
+
 @require_safe
 def list_papers(request: MemberRequest, code: str) -> HttpResponse:
     """The papers of the year as a whole; those of a deputy (`?about=`) or a meeting (`?meeting=`) one at a time."""
@@ -75,17 +96,18 @@ def list_papers(request: MemberRequest, code: str) -> HttpResponse:
     if about := request.GET.get("about"):
         assessment = get_object_or_404(deputies_of(plan), code=about)
         facts = _facts(by, plan, [entry for entry in of_deputy(assessment) if _may_read(by, entry)])
+        facts |= _copies(by, plan, assessment=assessment)
         return render(request, "archive/list_papers.html", {**facts, "title": assessment.subject.name})
     if meeting_code := request.GET.get("meeting"):
         meeting = get_object_or_404(meetings, code=meeting_code)
         kit = {"meeting": meeting, "kit": Kit.objects.filter(meeting=meeting).last(), "job": last_job(meeting)}
-        facts = _facts(by, plan, of_meeting(meeting))
+        facts = _facts(by, plan, of_meeting(meeting)) | _copies(by, holder_of(plan), meeting_code=meeting.code)
         return render(request, "archive/list_papers.html", {**facts, **kit, "title": meeting.title})
     deputies = deputies_of(plan)
     if by.role == Role.GROUP_LEADER:
         deputies = deputies.filter(group=by.group).exclude(mandate__deputy_id=by.deputy_id or 0)
     facts = _facts(by, plan, [entry for entry in of_plan(plan) if _may_read(by, entry)])
-    facts["meetings"] = meetings
+    facts |= {"meetings": meetings, **_copies(by, plan, assessment=None, meeting_code="")}
     return render_list(request, DeputiesTable(deputies), "archive/list_papers.html", facts, excel=False)
 
 
@@ -129,8 +151,9 @@ def _facts(by: Membership, plan: Plan, entries: Iterable[Entry]) -> dict[str, ob
 
 @require_safe
 def paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
-    """One paper: its final version if it has one. `?as=draft`: from the present facts.
+    """One paper: its final version if it has one. `?as=draft`: from the present facts, to be edited.
 
+    What the office downloads otherwise is kept as printed; a leader only reads it.
     `?as=pdf`: through LibreOffice, which is never given an upload. Raises LibreOfficeMissing where it is missing.
     """
     by, wanted = request.membership, request.GET.get("as")
@@ -138,11 +161,16 @@ def paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
     entry = find_paper(by.congress, plan, key)
     if entry is None or not _may_read(by, entry):
         raise Http404
+    drafts: list[Draft] = []
     if wanted == "draft":
         name, data, uploaded = scheme_of(plan, entry) or Record(*draft_of(by.congress, plan, entry))
     else:
-        name, data, uploaded = record_of(by.congress, plan, entry)
-    return download(data, name, media_type(name)) if uploaded else send_word(data, name, pdf=wanted == "pdf")
+        (name, data, uploaded), drafts = hand_out(by.congress, plan, entry)
+    response = download(data, name, media_type(name)) if uploaded else send_word(data, name, pdf=wanted == "pdf")
+    is_printed = request.method == "GET" and by.role == Role.ORGANISER and not (key == INDEX or key.startswith(SHEET))
+    if plan and drafts and is_printed:
+        keep_printed(plan, drafts, by)
+    return response
 
 
 def _meeting(request: MemberRequest, code: str) -> Meeting:

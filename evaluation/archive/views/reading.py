@@ -15,6 +15,7 @@ from evaluation.archive.bundling import sealed_index
 from evaluation.archive.contents import index_rows
 from evaluation.archive.forms import CorrectionForm, DestructionForm
 from evaluation.archive.models import Supplement, UpwardReport
+from evaluation.archive.outdated import outdated_in
 from evaluation.archive.queries import (
     READERS,
     bundles_visible_to,
@@ -30,6 +31,7 @@ from evaluation.archive.retention import retained_material
 from evaluation.archive.tables import ArchivesTable, RetentionTable
 from evaluation.archive.transitions import FILE_PAPER, REPORT, SEAL
 from evaluation.archive.unfinished import going_on, unfinished
+from evaluation.archive.views.papers import readable_copies
 from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.tables import as_excel, render_list, rows_as_excel
 from evaluation.core.transitions import allowed
@@ -66,7 +68,7 @@ def archive(request: MemberRequest, code: str) -> HttpResponse:
 
 def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[str, object]:
     """What the page of a year shows; `sent` holds a form that comes back."""
-    job = last_job(plan)
+    job, organises = last_job(plan), allowed(request.membership, FILE_PAPER, plan)
     bundles = list(plan.bundles.select_related("corrects", "sealed_by__user"))
     return {
         "plan": plan,
@@ -77,6 +79,7 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
         "supplements": supplements_of(plan).select_related("bundle", "sealed_by__user") if bundles else (),
         "pending": [paper for paper in pending_papers(plan) if paper.file_name.endswith(".docx")] if bundles else (),
         "going_on": going_on(plan) if bundles else (),
+        "outdated": readable_copies(request.membership, outdated_in(plan)) if organises else (),
         "job": job,
         "work": job_label(job, plan) if job else "",
         "is_running": is_running(job),
@@ -84,7 +87,7 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
         "correction": CorrectionForm(auto_id="correct_%s"),
         "destruction": DestructionForm(plan=plan, by=request.membership, auto_id="destroy_%s"),
         "destroyed": _destroyed(plan),
-        "organises": allowed(request.membership, FILE_PAPER, plan),
+        "organises": organises,
         "seals": allowed(request.membership, SEAL, plan),
         "reports": allowed(request.membership, REPORT, plan),
         **sent,

@@ -16,11 +16,13 @@ from evaluation.archive.finals import current_final
 from evaluation.archive.forms import CorrectionForm, DestructionForm, SealForm
 from evaluation.archive.letters import letter_of
 from evaluation.archive.models import UpwardReport
+from evaluation.archive.outdated import outdated_in
 from evaluation.archive.papers import addressee_of
 from evaluation.archive.queries import bundles_visible_to
 from evaluation.archive.transitions import ASK_TO_SEAL, CORRECT, CORRECT_REPORT, DESTROY, REPORT
 from evaluation.archive.unfinished import unfinished
 from evaluation.archive.upward_form import UpwardEntryForm, may_be_another_paper
+from evaluation.archive.views.papers import readable_copies
 from evaluation.archive.views.reading import archive_facts, plan_of
 from evaluation.core.views import answer, check_form
 from evaluation.roster.requests import MemberRequest
@@ -43,7 +45,12 @@ def seal_bundle(request: MemberRequest, code: str) -> HttpResponse:
         partial(actions.ask_for_sealing, plan=plan),
         SealForm(posted(request), running=left.running),
         template="archive/seal_bundle.html",
-        facts={"plan": plan, "left": left, "doubtful": doubtful_finals(plan)},
+        facts=lambda: {
+            "plan": plan,
+            "left": left,
+            "doubtful": doubtful_finals(plan),
+            "outdated": readable_copies(request.membership, outdated_in(plan)),
+        },
         message=_("The year is being sealed. This page shows the progress."),
         then=redirect("archive", code),
     )
@@ -78,12 +85,14 @@ def correct_upward(request: MemberRequest, code: str) -> HttpResponse:
     CORRECT_REPORT.check(request.membership, plan)
     sent = UpwardReport.objects.get(plan=plan)
     initial = {name: getattr(sent, name) for name in UpwardEntryForm.Meta.fields}
+    if corrects := "correct" in request.GET:
+        initial |= {"refile": True, "reported_on": timezone.localdate()}
     return answer(
         request,
         partial(actions.correct_upward, plan=plan),
         UpwardEntryForm(posted(request), plan=plan, initial=initial, sent=sent),
         template="archive/correct_upward.html",
-        facts={"plan": plan},
+        facts={"plan": plan, "corrects": corrects, "final": current_final(plan.congress, plan, "upward")},
         message=_("Correction recorded."),
         then=redirect("archive", code),
     )

@@ -8,7 +8,7 @@ from django.utils import timezone
 from documents.facts import (
     DeputyRow,
 )
-from evaluation.meeting.models import Meeting, on_agenda
+from evaluation.meeting.models import Meeting, on_agenda, stayed_away
 from evaluation.meeting.queries import (
     agenda_of,
     rated_on,
@@ -85,7 +85,7 @@ def guests_words(meeting: Meeting, *, present: bool = False) -> str:
 
     `present`: only those who have come.
     """
-    guests = meeting.attendees.filter(votes=False, staff=False).exclude(on_agenda())
+    guests = meeting.attendees.filter(votes=False, staff=False).exclude(on_agenda()).exclude(stayed_away())
     if present:
         guests = guests.filter(presence=Presence.PRESENT)
     posts = Counter(guests.values_list("title", flat=True))

@@ -1,5 +1,6 @@
 """What changed about a meeting, which papers carry it, and who should hear of it."""
 
+from collections.abc import Callable
 from dataclasses import dataclass
 
 from django.utils import timezone
@@ -10,7 +11,7 @@ from evaluation.core.wording import join_words
 from evaluation.meeting.departures import Misprint, misprint_of, unseated_members
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.people import people_words
-from evaluation.meeting.queries import attendance_of, poll_of, rules_of, slips_printed
+from evaluation.meeting.queries import attendance_of, poll_of, slips_printed
 from evaluation.meeting.states import NAMES, NOT_OVER, Changed, Presence
 from evaluation.plan.days import span_words
 from evaluation.plan.queries import schedule_of
@@ -19,23 +20,11 @@ from voting.models import Poll
 from voting.queries.figures import printings
 from voting.states import BEFORE_OPENING
 
-LETTERS = ("meeting_notice", "invitation", "reply_slip", "leave_request")
-BALLOTS = ("ballot", "tally_sheet", "blank_result_sheet")
-WITH_DEPUTIES = ("meeting_notice", "agenda", "host_script")
-WITH_NAMES = ("sign_in_sheet", "name_cards")
-# the documents in whose wording each detail stands; a test compares this with the documents themselves
-CARRIED_BY: dict[str, tuple[str, ...]] = {
-    Changed.TITLE: (*LETTERS, "agenda", "host_script", "sign_in_sheet", *BALLOTS),
-    Changed.DAY: (*LETTERS, "agenda", "host_script", "sign_in_sheet", *BALLOTS),
-    Changed.TIME: (*LETTERS, "agenda"),
-    Changed.PLACE: ("meeting_notice", "invitation", "reply_slip", "agenda", "sign_in_sheet", "blank_result_sheet"),
-    Changed.HOST: ("agenda", "host_script"),
-    Changed.AGENDA: (*WITH_DEPUTIES, *WITH_NAMES, *BALLOTS),
-    Changed.WRITTEN: WITH_DEPUTIES,
-    Changed.VOTERS: ("meeting_notice", "host_script", *WITH_NAMES),
-    Changed.DEPUTY_NAME: (*WITH_DEPUTIES, *WITH_NAMES, *BALLOTS),
-    Changed.NAME: ("invitation", *WITH_NAMES),
-}
+# set by the archive: the kinds of a meeting's papers that were handed over and would now have another text
+to_print_again: Callable[[Meeting], list[str]] = lambda _meeting: []  # noqa: E731
+# released names of the lists that this comparison has replaced
+LETTERS = BALLOTS = WITH_DEPUTIES = WITH_NAMES = ()
+CARRIED_BY: dict[str, tuple[str, ...]] = {}
 WHEN_AND_WHERE = frozenset({Changed.DAY, Changed.TIME, Changed.PLACE})
 ON_INVITATION_CARDS = frozenset({*WHEN_AND_WHERE, *NAMES, Changed.TITLE, Changed.ADDRESS})
 
@@ -89,20 +78,8 @@ def changes_of(meeting: Meeting) -> Changes | None:
     if not differences:
         return None
     kinds = {difference.what for difference in differences}
-    papers = [paper for difference in differences for paper in _papers(meeting, difference)]
     advice = [*_about_slips(meeting, kinds), *_whom_to_tell(meeting, differences)]
-    return Changes(differences, list(dict.fromkeys(papers)), advice, _outside(meeting) if Changed.DAY in kinds else "")
-
-
-def _papers(meeting: Meeting, difference: Difference) -> tuple[str, ...]:
-    papers, (before, after) = CARRIED_BY.get(difference.what, ()), difference.names
-    if difference.what == Changed.AGENDA and len(before) != len(after):
-        return (*papers, "invitation")  # it says how many report
-    if difference.what == Changed.AGENDA and set(before) == set(after):
-        return tuple(paper for paper in papers if paper not in WITH_NAMES)
-    if difference.what == Changed.WRITTEN and not rules_of(meeting).written_on_ballot:
-        return (*papers, *BALLOTS)
-    return papers
+    return Changes(differences, to_print_again(meeting), advice, _outside(meeting) if Changed.DAY in kinds else "")
 
 
 def _about_slips(meeting: Meeting, kinds: set[Changed]) -> list[str]:

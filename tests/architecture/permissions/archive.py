@@ -6,6 +6,9 @@ from typing import Any
 from django.core.files.base import ContentFile
 
 from evaluation.archive.actions import upload_final
+from evaluation.archive.actions.copies import keep_printed
+from evaluation.archive.catalogue import upward_report
+from evaluation.archive.letters import make_draft
 from evaluation.archive.models import Bundle
 from evaluation.meeting.actions import create_meeting, set_agenda
 from tests.factories import make_assessment, make_plan
@@ -25,6 +28,11 @@ final_version      GET    200     403    403    404    404   404     404    404 
 final_version      POST   422     403    403    404    404   404     404    404    404   | 404    404   404    | in
 final_file         GET    200     403    403    404    404   404     404    404    404   | 404    404   404    | in
 withdraw_final     POST   422     403    403    404    404   404     404    404    404   | 404    404   404    | in
+kept_copy          GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
+kept_copy          POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
+kept_file          GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
+take_back_acceptance POST 409     404    404    404    404   404     404    404    404   | 404    404   404    | in
+discard_copy       POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 supplement         GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
 file_supplement    POST   409     404    404    404    404   404     404    403    404   | 404    404   404    | in
 letters            GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
@@ -84,6 +92,9 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     report = {"code": plan.code, "key": "upward"}
     found |= {"final_version": report, "withdraw_final": report, "final_file": report | {"number": 1}}
     bundle.supplements.create(number=1, file=bundle.file.name, size=2, retention_classes=[], sealed_by=people.insider)
+    keep_printed(plan, [make_draft(people.town, next(upward_report(plan)))], people.insider)
+    copy = {"code": plan.copies_kept.get().code}
+    found |= dict.fromkeys(("kept_copy", "kept_file", "take_back_acceptance", "discard_copy"), copy)
     found["supplement"] = number | {"serial": 1}
     return found | {"paper": {"code": plan.code, "key": "plan"}, "bundle": number, "correct_bundle": number}
 

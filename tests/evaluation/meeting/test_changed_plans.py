@@ -11,13 +11,15 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.papers import render
+from evaluation.archive.actions.copies import keep_printed
 from evaluation.archive.catalogue import meeting_name, of_meeting
+from evaluation.archive.letters import make_draft
 from evaluation.core.models import Todo
 from evaluation.meeting import actions
 from evaluation.meeting.actions.follow import follow_seats
 from evaluation.meeting.errors import OtherConstituency, ReportsInWriting, StepUnmet, VotingBegun
 from evaluation.meeting.events import after_upgrade
-from evaluation.meeting.presenters.changes import CARRIED_BY, changes_of
+from evaluation.meeting.presenters.changes import changes_of
 from evaluation.meeting.presenters.script import sentence
 from evaluation.meeting.queries import agenda_of, open_step
 from evaluation.meeting.spelling import correction_note, deputy_note
@@ -44,6 +46,10 @@ def papers(here, *kinds):
             body = docx.Document(io.BytesIO(render(entry.facts()))).element.body
             texts[entry.kind] = re.sub(r"\s", "", "".join(body.xpath("//w:t/text()")))
     return texts
+
+
+def print_all(here):
+    keep_printed(here.plan, [make_draft(here.plan.congress, entry) for entry in of_meeting(here.fresh())], here.by)
 
 
 def names(here):
@@ -91,6 +97,7 @@ def test_one_entry_takes_a_deputy_off_everything_and_one_brings_her_back(hall):
     here = hall().prepare()
     actions.call_vote(meeting=here.meeting, by=here.by)
     leaving, staying = names(here)
+    print_all(here)
     mandate = end(here)
     assert (participation(here), names(here), on_ballot(here)) == ("withdrawn", [staying], [staying])
     assert not Todo.objects.filter(subject_type="plan.assessment", subject_id=here.assessments[0].pk)
@@ -197,14 +204,14 @@ def test_exactly_the_papers_that_carry_a_change_are_named(hall):
     later = timezone.localtime(starts).replace(hour=(timezone.localtime(starts).hour + 1) % 24)
     changes = {"title": "秋季述职会"}, {"place": "石桥村礼堂"}, {"host_name": "林溪"}, {"starts_at": later}
     for change in (*changes, {"starts_at": later + 7 * DAY}):
+        print_all(here)
         actions.change_meeting(meeting=here.meeting, by=here.by, **change)
         after = papers(here)
-        differing = {kind for kind in after if after[kind] != before[kind]} - {"half_ballot"}
+        differing = {kind for kind in after if after[kind] != before[kind]}
         assert set(changes_of(here.meeting).papers) == differing, change
         actions.settle_changes(meeting=here.meeting, by=here.by)
         before = after
     assert changes_of(here.meeting) is None
-    assert set().union(*CARRIED_BY.values()) <= set(before)
 
 
 def test_a_move_after_printing_says_whom_to_tell_and_what_the_slips_carry(hall, client):

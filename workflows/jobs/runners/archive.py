@@ -1,8 +1,10 @@
 """Long work of the archive: papers are made and the year is sealed in the background."""
 
 from evaluation.archive.actions import file_papers, seal_bundle, store_kit
+from evaluation.archive.actions.copies import keep_printed
 from evaluation.archive.actions.supplements import RECTIFICATION_JOB, file_rectification, supplement_rectification
-from evaluation.archive.kit import make_kit
+from evaluation.archive.kit import kit_of
+from evaluation.archive.stale_drafts import COMPARE_JOB, compare_papers
 from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Assessment, Plan
 from evaluation.roster.models import Membership
@@ -29,8 +31,20 @@ def kit(work: Work) -> Ending | None:
     """The papers of one meeting in one zip."""
     meeting = Meeting.objects.select_related("plan__congress", "group").get(pk=work.facts["meeting"])
     by = Membership.objects.select_related("user").get(pk=work.facts["by"])
-    data = make_kit(meeting, progress=work.progress)
-    return lambda: store_kit(meeting=meeting, data=data, by=by)
+    data, drafts = kit_of(meeting, work.progress)
+
+    def store() -> None:
+        keep_printed(meeting.plan, drafts, by)
+        store_kit(meeting=meeting, data=data, by=by)
+
+    return store
+
+
+@runner(COMPARE_JOB, style=Style.LONG, bulk=True)
+def compare(work: Work) -> None:
+    """Which papers no longer match the facts."""
+    if plan := Plan.objects.select_related("congress").filter(pk=work.facts["plan"]).first():
+        compare_papers(plan, int(work.facts["assessment"]))
 
 
 @runner("archive.seal_bundle", style=Style.LONG)

@@ -1,0 +1,188 @@
+"""Keeping a paper as it left the office, and what the office decides about a copy."""
+
+from collections.abc import Sequence
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from documents.bundle import Folder
+from evaluation.archive.actions.storing import UNSEALED, drafts, drop_papers, filed_as, free_name, store_paper
+from evaluation.archive.contents import place_of
+from evaluation.archive.editions import edition
+from evaluation.archive.errors import ChangedAgain, NotOutdated
+from evaluation.archive.finals import current_final, lines_of
+from evaluation.archive.letters import Draft
+from evaluation.archive.models import KeptCopy, Paper
+from evaluation.archive.outdated import compare_copy, digest_of, present_lines
+from evaluation.archive.queries import is_sealed
+from evaluation.archive.register import lock_plan
+from evaluation.archive.transitions import ACCEPT_OUTDATED, DISCARD_COPY, OUT, TAKE_BACK_ACCEPTANCE
+from evaluation.archive.use import BEFORE_A_MEETING, holder_of, is_form, state_of_meeting
+from evaluation.core import todos
+from evaluation.core.transitions import Logged, action
+from evaluation.meeting.states import MeetingState
+from evaluation.plan.actions.common import reason_given
+from evaluation.plan.models import Plan
+from evaluation.plan.paper_registry import Entry
+from evaluation.roster.models import Membership
+
+
+@transaction.atomic
+def keep_printed(plan: Plan, handed: Sequence[Draft], by: Membership) -> None:
+    """Keep what the office takes away to print; the caller has asked who may.
+
+    A draft plan has no archive, and in a sealed one only rectification goes on.
+    """
+    plan = lock_plan(holder_of(plan) if all(draft.entry.meeting_code for draft in handed) else plan)
+    for draft in handed if plan.state in OUT else ():
+        if not is_sealed(plan) or draft.entry.folder == Folder.RECTIFICATION:
+            _keep_printed(plan, draft, by)
+
+
+def _keep_printed(plan: Plan, draft: Draft, by: Membership) -> None:
+    entry, lines, blank = draft.entry, lines_of(draft.facts), is_form(draft.facts)
+    if blank and not entry.meeting_code:
+        return
+    state = state_of_meeting(entry.meeting_code) if blank or entry.kind in BEFORE_A_MEETING else None
+    if state == MeetingState.CLOSED:
+        return  # it is printed for the files, and was not in the hall
+    standing = plan.copies_kept.filter(key=entry.key, is_sent=False, is_replaced=False).select_related("paper")
+    same = next((copy for copy in standing if digest_of(copy.lines) == digest_of(lines)), None)
+    if same:
+        if same.paper and not draft.is_in(same.paper) and _is_unsealed(same.paper):  # another date or template
+            former, same.paper = same.paper, _store(plan, draft, same.paper.file_name, by)
+            same.save(update_fields=["paper"])
+            _drop_unused(former)
+        return
+    if state != MeetingState.UNDER_WAY:  # else both were used in the hall
+        standing.update(is_replaced=True)
+    paper = None if blank else _store(plan, draft, free_name(plan, entry, draft.name), by)
+    _add_copy(plan, entry, paper, lines, by, is_form=blank)
+
+
+def _store(plan: Plan, draft: Draft, name: str, by: Membership) -> Paper:
+    entry = draft.entry
+    paper = store_paper(
+        data=draft.data, file_name=name, by=by, plan=plan, kind=entry.kind, assessment=entry.assessment,
+        meeting_code=entry.meeting_code, written_on=draft.facts.made_on,
+    )  # fmt: skip
+    _drop_drafts_beside(plan, entry, paper)
+    return paper
+
+
+def _drop_drafts_beside(plan: Plan, entry: Entry, paper: Paper) -> None:
+    others = drafts().filter(pk__in=filed_as(plan, entry)).exclude(pk=paper.pk)
+    drop_papers([other for other in others if place_of(other) == place_of(paper)])
+
+
+def _is_unsealed(paper: Paper) -> bool:
+    return Paper.objects.filter(UNSEALED, pk=paper.pk).exists()
+
+
+def _drop_unused(paper: Paper) -> None:
+    drop_papers(drafts().filter(pk=paper.pk))
+
+
+def _add_copy(
+    plan: Plan, entry: Entry, paper: Paper | None, lines: Sequence[str], by: Membership, **flags: bool
+) -> KeptCopy:
+    about = f"（{entry.about}）" if entry.about else ""
+    return KeptCopy.objects.create(
+        plan=plan, key=entry.key, kind=entry.kind, title=f"{entry.title}{about}"[:200], assessment=entry.assessment,
+        meeting_code=entry.meeting_code, paper=paper, lines=list(lines), edition=edition(), by=by, **flags,
+    )  # fmt: skip
+
+
+def make_way(plan: Plan, key: str) -> None:
+    """Before a paper is sent: it takes the place of the copies so far. Those that were sent stay in the archive."""
+    earlier = plan.copies_kept.filter(key=key, is_replaced=False)
+    asked = list(earlier.filter(is_sent=True).values_list("pk", flat=True))
+    earlier.update(is_replaced=True)
+    if asked:
+        todos.refresh(KeptCopy, asked)
+
+
+def keep_sent(plan: Plan, entry: Entry, paper: Paper, by: Membership) -> KeptCopy:
+    """Note that this file was issued or reported. A final version says what the facts said at its upload."""
+    final = current_final(plan.congress, plan, entry.key)
+    lines = final.draft_lines if final and final.edition == edition() else lines_of(entry.facts())
+    copy = _add_copy(plan, entry, paper, lines, by, is_sent=True)
+    if final:
+        compare_copies(KeptCopy.objects.filter(pk=copy.pk))
+    else:
+        _drop_drafts_beside(plan, entry, paper)
+    return copy
+
+
+def compare_copies(copies: QuerySet[KeptCopy]) -> None:
+    """Note which are outdated, for the to-dos and for pages that cannot make so many papers."""
+    for number in list(copies.values_list("pk", flat=True)):
+        with transaction.atomic():
+            row = KeptCopy.objects.select_for_update(of=["self"], no_key=True).filter(pk=number)
+            if copy := row.select_related("plan__congress").first():
+                _note_comparison(copy)
+
+
+def _note_comparison(copy: KeptCopy) -> None:
+    was = copy.outdated_digest
+    if copy.edition != edition():
+        _follow_edition(copy)
+    else:
+        copy.outdated_digest = outdated.digest if (outdated := compare_copy(copy)) else ""
+        if copy.outdated_digest != was:
+            copy.save(update_fields=["outdated_digest"])
+    if copy.is_sent and copy.outdated_digest != was:
+        todos.refresh(KeptCopy, [copy.pk])
+
+
+def _follow_edition(copy: KeptCopy) -> None:
+    """What was right stays right in the new wording, and what was answered stays answered."""
+    lines = present_lines(copy)
+    if not copy.outdated_digest:
+        copy.lines = lines
+    else:
+        copy.accepted_digest = digest_of(lines) if copy.is_accepted else copy.accepted_digest
+        copy.outdated_digest = digest_of(lines)
+    copy.edition = edition()
+    copy.save()
+
+
+@action(ACCEPT_OUTDATED)
+def accept_outdated(*, copy: KeptCopy, reason: str, by: Membership, seen: str = "") -> Logged[KeptCopy]:
+    """Leave a paper that was sent without a correction. `seen`: the digest of the text that the office compared.
+
+    Raises NotOutdated, ChangedAgain, ReasonMissing.
+    """
+    outdated = compare_copy(copy)
+    if outdated is None:
+        raise NotOutdated
+    if seen and seen != outdated.digest:
+        raise ChangedAgain
+    copy.outdated_digest = copy.accepted_digest = outdated.digest
+    copy.accepted_because, copy.accepted_at, copy.accepted_by = reason_given(reason)[:200], timezone.now(), by
+    copy.save()
+    return Logged(copy, {"kind": copy.kind})
+
+
+@action(TAKE_BACK_ACCEPTANCE)
+def take_back_acceptance(*, copy: KeptCopy, by: Membership) -> Logged[KeptCopy]:
+    """The to-do comes back."""
+    copy.accepted_digest, copy.accepted_because, copy.accepted_at, copy.accepted_by = "", "", None, None
+    copy.save()
+    return Logged(copy, {"kind": copy.kind})
+
+
+@action(DISCARD_COPY)
+def discard_copy(*, copy: KeptCopy, by: Membership) -> Logged[None]:
+    """The paper was only looked at: its copy goes, and the one before it counts again."""
+    plan, paper = copy.plan, copy.paper
+    others = plan.copies_kept.filter(key=copy.key).exclude(pk=copy.pk)
+    before = others.last()
+    if before and not before.is_sent and not others.filter(is_replaced=False).exists():
+        others.filter(pk=before.pk).update(is_replaced=False)
+    KeptCopy.objects.filter(pk=copy.pk).delete()
+    if paper:
+        _drop_unused(paper)
+    compare_copies(others.filter(is_replaced=False))
+    return Logged(None, {"kind": copy.kind}, about=plan)

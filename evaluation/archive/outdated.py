@@ -1,0 +1,106 @@
+"""A paper that left the office is outdated when the same paper, made now, has another text; its own date aside."""
+
+import hashlib
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+
+from documents.finals import Segment, changed_lines
+from documents.finals.changes import plain
+from evaluation.archive.catalogue import find, of_meeting
+from evaluation.archive.editions import edition
+from evaluation.archive.finals import lines_of_facts
+from evaluation.archive.models import FinalVersion, KeptCopy
+from evaluation.archive.use import BEFORE_A_MEETING, holder_of
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.states import BEFORE
+from evaluation.plan.models import Plan
+from evaluation.plan.paper_registry import Entry
+from evaluation.plan.states import PlanState
+
+OPEN = (PlanState.RUNNING, PlanState.SEALED)
+COMPARED_BY_A_PAGE = 20  # of more copies a page shows what the job has found
+
+
+@dataclass(frozen=True, slots=True)
+class Outdated:
+    """`lines`: what the paper says now; empty if it can no longer be made."""
+
+    copy: KeptCopy
+    lines: Sequence[str]
+
+    @property
+    def digest(self) -> str:
+        return digest_of(self.lines)
+
+    @property
+    def changes(self) -> list[list[Segment]]:
+        return changed_lines(self.copy.lines, self.lines)[0]
+
+    @property
+    def is_accepted(self) -> bool:
+        """A reason answers the difference that was shown, and no later one."""
+        return self.copy.accepted_digest == self.digest
+
+
+def digest_of(lines: Iterable[str]) -> str:
+    return hashlib.sha256("\n".join(map(plain, lines)).encode()).hexdigest()[:16]
+
+
+def watched() -> QuerySet[KeptCopy]:
+    """The copies that can be outdated. The others are history, or a final version stands for them.
+
+    A finished year is history too, but for what was outdated when it ended.
+    """
+    to_come = Meeting.objects.filter(code=OuterRef("meeting_code"), state__in=BEFORE)
+    finals = FinalVersion.objects.filter(plan=OuterRef("plan"), key=OuterRef("key"), withdrawn_because="")
+    return KeptCopy.objects.filter(
+        Q(plan__state__in=OPEN) | Q(plan__state=PlanState.FINISHED, outdated_digest__gt=""),
+        Q(Exists(to_come)) | ~(Q(kind__in=BEFORE_A_MEETING) | Q(is_form=True, meeting_code__gt="")),
+        Q(is_sent=True) | (~Q(Exists(finals)) & (Q(is_form=False) | Q(meeting_code__gt=""))),
+        is_replaced=False,
+    )
+
+
+def entry_of(copy: KeptCopy) -> Entry | None:
+    """The same paper as it can be made now."""
+    if not copy.meeting_code:
+        return find(copy.plan, copy.key)
+    meeting = Meeting.objects.select_related("plan__congress", "group").get(code=copy.meeting_code)
+    return next((entry for entry in of_meeting(meeting) if entry.key == copy.key), None)
+
+
+def present_lines(copy: KeptCopy) -> list[str]:
+    entry = entry_of(copy)
+    return lines_of_facts(entry) if entry else []
+
+
+def compare_copy(copy: KeptCopy) -> Outdated | None:
+    """None while it is right. Another release's wording is no change of facts."""
+    if copy.edition != edition() and not copy.outdated_digest:
+        return None
+    lines = present_lines(copy)
+    return None if digest_of(lines) == digest_of(copy.lines) else Outdated(copy, lines)
+
+
+def outdated_among(copies: QuerySet[KeptCopy]) -> list[KeptCopy]:
+    """For a page, which never makes more than a few papers. Each comes with its present `outdated_digest`."""
+    copies = copies.select_related("plan__congress", "assessment__mandate__deputy")
+    few = list(copies[: COMPARED_BY_A_PAGE + 1])
+    if len(few) > COMPARED_BY_A_PAGE:
+        return list(copies.exclude(outdated_digest="").defer("lines"))
+    for copy in few:
+        outdated = compare_copy(copy)
+        copy.outdated_digest = outdated.digest if outdated else ""
+    return [copy for copy in few if copy.outdated_digest]
+
+
+def to_print_again(meeting: Meeting) -> list[str]:
+    """The kinds of the meeting's papers that were handed over and are outdated."""
+    copies = watched().filter(plan=holder_of(meeting.plan), meeting_code=meeting.code)
+    return list(dict.fromkeys(copy.kind for copy in outdated_among(copies)))
+
+
+def outdated_in(plan: Plan) -> list[KeptCopy]:
+    return outdated_among(watched().filter(plan=plan))

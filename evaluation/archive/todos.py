@@ -1,0 +1,34 @@
+"""A paper that was sent and is outdated asks the office for a correction, or for a reason why there is none."""
+
+from collections.abc import Iterator, Sequence
+
+from django.db.models import QuerySet
+from django.utils.translation import gettext_lazy as _
+
+from evaluation.archive.models import KeptCopy
+from evaluation.archive.outdated import watched
+from evaluation.archive.transitions import ACCEPT_OUTDATED, CORRECT_REPORT, ISSUE
+from evaluation.core import todos
+from evaluation.core.models import Todo
+from evaluation.core.todos import Kind, Subject, Who
+from evaluation.roster.states import Role
+
+CORRECT_SENT = Kind(
+    "archive.correct_sent",
+    _("Correct a document that was sent, or keep it"),
+    "kept_copy",
+    (ISSUE.name, CORRECT_REPORT.name, ACCEPT_OUTDATED.name),
+)
+
+
+def _read(rows: QuerySet[KeptCopy]) -> QuerySet[KeptCopy]:
+    return (rows & watched()).filter(is_sent=True).exclude(outdated_digest="").select_related("plan").defer("lines")
+
+
+def _rule(copies: Sequence[KeptCopy]) -> Iterator[Todo]:
+    for copy in copies:
+        if not copy.is_accepted:
+            yield CORRECT_SENT.ask(Who(Role.ORGANISER), copy, congress_id=copy.plan.congress_id)
+
+
+todos.derive(KeptCopy, Subject(KeptCopy.objects.all, _rule, _read))

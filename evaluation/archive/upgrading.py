@@ -1,0 +1,89 @@
+"""After an upgrade, papers that left the office are compared in the new release's wording."""
+
+import logging
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Any
+
+from django.db import DEFAULT_DB_ALIAS, connection, transaction
+from django.db.models import Q
+
+from documents.finals import check, lines_of_draft
+from evaluation.archive.actions.copies import compare_copies, keep_sent
+from evaluation.archive.comparing import CERTIFIED
+from evaluation.archive.editions import edition
+from evaluation.archive.errors import NotALetter
+from evaluation.archive.finals import lines_of_facts
+from evaluation.archive.models import FinalVersion, KeptCopy, Letter, Paper, UpwardReport
+from evaluation.archive.outdated import OPEN, watched
+from evaluation.archive.outgoing import find_paper
+from evaluation.archive.register import content_of
+from evaluation.core.schema import lacks_migrations
+from evaluation.meeting.tally_models import RecordedTally
+from evaluation.plan.models import Plan
+from evaluation.plan.paper_registry import Entry
+
+logger = logging.getLogger(__name__)
+
+
+def after_upgrade(*, using: str, **_signal: Any) -> None:
+    """`post_migrate`, also without new migrations: a release may change nothing but words."""
+    if using != DEFAULT_DB_ALIAS or KeptCopy._meta.db_table not in connection.introspection.table_names():  # noqa: SLF001 - Django documents it
+        return
+    if not (KeptCopy.objects.exists() or Paper.objects.exists()) or lacks_migrations(using):
+        return
+    try:
+        follow_release()
+    except Exception:
+        logger.exception("Papers that left the office were not all compared; the next start tries again")
+
+
+def follow_release() -> None:
+    finals = FinalVersion.objects.filter(Q(plan=None) | Q(plan__state__in=OPEN), withdrawn_because="")
+    for final in finals.exclude(edition=edition()).select_related("congress", "plan"):
+        _follow_final(final)
+    letters = Letter.objects.filter(plan__state__in=OPEN, withdrawn_because="", paper__isnull=False, paper__copies=None)
+    for letter in letters.select_related("plan__congress", "paper"):
+        _adopt(letter.plan, letter.key, letter.paper)
+    reports = UpwardReport.objects.filter(plan__state__in=OPEN).exclude(plan__copies_kept__key="upward")
+    for report in reports.select_related("plan__congress", "paper"):
+        signed = Paper.objects.filter(plan=report.plan, final__key="upward", final__withdrawn_because="")
+        _adopt(report.plan, "upward", report.paper or signed.last())
+    compare_copies(watched().exclude(edition=edition()))
+
+
+def _follow_final(final: FinalVersion) -> None:
+    entry = find_paper(final.congress, final.plan, final.key)
+    try:
+        if entry and not _has_old_figures(final.plan, entry, final.draft_lines, final.uploaded_at):
+            final.draft_lines = lines_of_facts(entry)
+    except NotALetter:  # a reminder of something that is no longer due
+        pass
+    final.edition = edition()
+    final.save(update_fields=["draft_lines", "edition"])
+
+
+@transaction.atomic
+def _adopt(plan: Plan | None, key: str, paper: Paper | None) -> None:
+    """A paper that was sent before copies were kept."""
+    entry = find_paper(plan.congress, plan, key) if plan else None
+    if not (plan and entry and paper):
+        return
+    copy = KeptCopy.objects.filter(pk=keep_sent(plan, entry, paper, paper.made_by).pk)
+    copy.update(at=paper.made_at)
+    if not paper.uploaded and _tally_corrected(plan, paper.made_at):
+        sent = lines_of_draft(content_of(paper))
+        if _has_old_figures(plan, entry, sent, paper.made_at):
+            copy.update(lines=list(sent))
+            compare_copies(copy)
+
+
+def _tally_corrected(plan: Plan, since: datetime) -> bool:
+    return RecordedTally.objects.filter(meeting__plan=plan, corrects__isnull=False, recorded_at__gt=since).exists()
+
+
+def _has_old_figures(plan: Plan | None, entry: Entry, lines: Sequence[str], made_at: datetime) -> bool:
+    """Across two wordings only this is certain: a tally was corrected since, and the figures are others."""
+    if not (plan and entry.kind in CERTIFIED and _tally_corrected(plan, made_at)):
+        return False
+    return bool(check(lines, lines_of_facts(entry), names=(), certified=True).figures)

@@ -1,0 +1,98 @@
+"""Views of a paper as it left the office: how it differs from the present facts, and what the office does about it."""
+
+from functools import partial
+
+from django.contrib import messages
+from django.forms import BaseForm
+from django.http import Http404, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from documents.downloads import download
+from documents.finals import media_type
+from documents.forms import posted
+from evaluation.archive import actions
+from evaluation.archive.finals import file_of
+from evaluation.archive.forms import AcceptanceForm
+from evaluation.archive.letters import letter_of
+from evaluation.archive.models import KeptCopy
+from evaluation.archive.outdated import compare_copy, entry_of, watched
+from evaluation.archive.register import handed_out
+from evaluation.archive.transitions import ACCEPT_OUTDATED, DISCARD_COPY
+from evaluation.archive.views.papers import may_read_copy, plan_of
+from evaluation.core.transitions import allowed
+from evaluation.core.views import answer
+from evaluation.roster.models import Membership
+from evaluation.roster.requests import MemberRequest
+
+
+def _copy(request: MemberRequest, code: str) -> KeptCopy:
+    """For those who may read its paper, or 404."""
+    copy = get_object_or_404(KeptCopy.objects.select_related("plan__congress", "paper", "by__user"), code=code)
+    plan_of(request.membership, copy.plan.code)
+    if not may_read_copy(request.membership, copy):
+        raise Http404
+    return copy
+
+
+def _page(by: Membership, copy: KeptCopy, form: BaseForm) -> dict[str, object]:
+    is_watched = watched().filter(pk=copy.pk).exists()
+    outdated = compare_copy(copy) if is_watched else None
+    if outdated:  # also after a refusal: it is this comparison that is on the page
+        form.initial["seen"] = outdated.digest
+        form.data = form.data and {"reason": form.data.get("reason", ""), "seen": outdated.digest}
+    letter = letter_of(copy.plan.congress, copy.plan, copy.key)
+    return {
+        "copy": copy,
+        "plan": copy.plan,
+        "is_watched": is_watched,
+        "outdated": outdated,
+        "is_issued": bool(letter and letter.number),
+        "was_letter": bool(copy.paper and hasattr(copy.paper, "letter")),
+        "can_be_made": bool(outdated.lines) if outdated else bool(is_watched and entry_of(copy)),
+        "decides": allowed(by, ACCEPT_OUTDATED, copy),
+        "discards": allowed(by, DISCARD_COPY, copy),
+        "others": copy.plan.copies_kept.filter(key=copy.key).exclude(pk=copy.pk).defer("lines").reverse(),
+    }
+
+
+@require_http_methods(["GET", "POST"])
+def kept_copy(request: MemberRequest, code: str) -> HttpResponse:
+    """POST keeps a paper that was sent as it is, with a reason."""
+    copy, form = _copy(request, code), AcceptanceForm(posted(request))
+    if request.method == "POST":
+        ACCEPT_OUTDATED.permit(request.membership, copy)
+    return answer(
+        request,
+        partial(actions.accept_outdated, copy=copy),
+        form,
+        template="archive/kept_copy.html",
+        facts=partial(_page, request.membership, copy, form),
+        message=_("The document is kept as it was sent."),
+        then=redirect("kept_copy", code),
+    )
+
+
+@require_safe
+def kept_file(request: MemberRequest, code: str) -> HttpResponse:
+    paper = _copy(request, code).paper
+    if paper is None:
+        raise Http404
+    name, data = file_of(paper.final) if paper.final else handed_out(paper)
+    return download(data, name, media_type(name))
+
+
+@require_POST
+def take_back_acceptance(request: MemberRequest, code: str) -> HttpResponse:
+    actions.take_back_acceptance(copy=_copy(request, code), by=request.membership)
+    messages.success(request, _("Decision taken back. The document is on the to-do list again."))
+    return redirect("kept_copy", code)
+
+
+@require_POST
+def discard_copy(request: MemberRequest, code: str) -> HttpResponse:
+    copy = _copy(request, code)
+    actions.discard_copy(copy=copy, by=request.membership)
+    messages.success(request, _("Copy removed. The document no longer counts as printed."))
+    return redirect("list_papers", copy.plan.code)

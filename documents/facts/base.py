@@ -217,6 +217,11 @@ class Paper:
         return self.round.vocabulary if isinstance(self.round, Round) else DEPUTY
 
     @property
+    def letterhead(self) -> str:
+        """The red words above it when it is issued: those of the body that signs it."""
+        return f"{self.round.issuer}文件"
+
+    @property
     def lists_people(self) -> bool:
         """Whether the names in its tables are those of people, which are set to one width."""
         return self.subjects in PEOPLE

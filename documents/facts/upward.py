@@ -150,6 +150,11 @@ class PresidiumReport(OfYear):
     ended: Annotated[int, P("终止整改数", "problems that were discontinued")] = 0
     still_open: Annotated[tuple[OpenRow, ...], P("在办代表", "deputies with open items")] = ()
     archived: Annotated[bool, P("已归档", "the year's archive is sealed")] = False
+    has_letterhead: bool = True  # who reports has one
+
+    @property
+    def letterhead(self) -> str:
+        return f"{self.reporter}文件" if self.has_letterhead else ""
 
     @property
     def to_convener(self) -> Annotated[bool, P("报本级", "the report goes to the committee that held the meeting")]:

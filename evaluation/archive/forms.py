@@ -69,8 +69,12 @@ class IssueForm(LetterForm):
         help_text=_("Only needed if earlier numbers were used outside this site."),
     )
 
-    def __init__(self, *args: object, **kwargs: object) -> None:
+    def __init__(self, *args: object, asks: bool = False, **kwargs: object) -> None:
+        """`asks`: for the addressee, which nobody has given yet."""
         super().__init__(*args, **kwargs)  # type: ignore[arg-type]  # Django's own signature
+        if asks:
+            hint = _("For example “云岭县人大常委会”. It is kept in the office's settings for later reports.")
+            self.fields["addressee"] = forms.CharField(label=_("Reported to"), max_length=80, help_text=hint)
         for name in ("signed_by", "signed_on", "printed_on"):
             self.fields[name].required = True
 
@@ -78,8 +82,8 @@ class IssueForm(LetterForm):
 class UnsignedForm(IssueForm):
     """The same fields, none of them required yet."""
 
-    def __init__(self, *args: object, **kwargs: object) -> None:
-        super().__init__(*args, **kwargs)
+    def __init__(self, *args: object, asks: bool = False, **kwargs: object) -> None:
+        super().__init__(*args, asks=asks, **kwargs)
         for field in self.fields.values():
             field.required = False
 

@@ -21,7 +21,7 @@ from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Plan
 from evaluation.plan.scheme_of_record import scheme_of_record
 from evaluation.roster.models import Congress
-from evaluation.roster.office import signature_of, staff_office_of
+from evaluation.roster.office import staff_office_of
 
 UPWARD = {"presidium_report"}  # 上行文: names who signed it beside the number
 
@@ -131,7 +131,7 @@ def framed(congress: Congress, facts: Paper, letter: Letter) -> Paper:
     """The facts of a paper as a letter, dated by the day on which it was signed (GB/T 9704-2012, 7.3.5.4)."""
     frame = Frame(
         number=str(letter.number or ""),
-        masthead=f"{signature_of(congress)}文件",
+        masthead=facts.letterhead,
         signer=letter.signed_by,
         copied_to=letter.copied_to,
         printed_by=staff_office_of(congress),

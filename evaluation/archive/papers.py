@@ -8,6 +8,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from documents.facts import PresidiumReport, ResultBulletin
+from documents.facts.base import BLANK_NAME
 from documents.facts.upward import DeferredRow, ObjectionRow, OpenRow, ReplacedRow
 from documents.speaking import in_chinese
 from documents.vocabulary import reword
@@ -19,11 +20,11 @@ from evaluation.meeting.recorded import AS_RECORDED
 from evaluation.meeting.states import RemarkKind
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.states import Channel, OpinionState
-from evaluation.plan.addressee import upward_addressee
 from evaluation.plan.days import chinese_day, day_of
 from evaluation.plan.models import Plan
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.papers import CHANNEL_WORDS, vocabulary_of
+from evaluation.plan.parties import upward_addressee, upward_parties
 from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.rectification.models import Item
@@ -35,9 +36,7 @@ from evaluation.result.models import Objection, Result, Talk
 from evaluation.result.poor import is_poor_result
 from evaluation.result.publicity import public_results
 from evaluation.result.queries import meeting_of, problems_raised
-from evaluation.roster.office import signature_of, staff_office_of
 from evaluation.roster.seats import not_ended
-from evaluation.roster.states import Level
 
 if TYPE_CHECKING:
     from datetime import date
@@ -67,7 +66,7 @@ def result_bulletin(plan: Plan) -> ResultBulletin:
 def presidium_report(plan: Plan) -> PresidiumReport:
     """The year as it is reported upward, dated by the day on which it was."""
     sent, results = UpwardReport.objects.filter(plan=plan).first(), Result.objects.filter(assessment__plan=plan)
-    sealed = plan.bundles.first()
+    sealed, parties = plan.bundles.first(), upward_parties(plan, sent.addressee if sent else "")
     questions = Remark.objects.filter(
         agenda_item__assessment__plan=plan, agenda_item__meeting__practice_of=None, kind=RemarkKind.QUESTION
     )
@@ -79,8 +78,9 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         **_opinions(plan),
         **_rectification(plan, results),
         made_on=sent.reported_on if sent else None,
-        addressee=sent.addressee if sent else addressee_of(plan),
-        reporter=_reporter(plan),
+        addressee=parties.addressee or BLANK_NAME,
+        reporter=parties.sender or BLANK_NAME,
+        has_letterhead=parties.has_letterhead,
         waiting=without_result().filter(plan=plan).count(),
         reviewed=taking_part(plan).filter(report__state=ReportState.ACCEPTED).count(),
         answered=questions.exclude(answer="").exists(),
@@ -118,19 +118,12 @@ def _reporting_again(plan: Plan, results: QuerySet[Result]) -> tuple[str, ...]:
 
 
 def addressee_of(plan: Plan) -> str:
-    """To whom the year is reported, by its proper name."""
+    """To whom the year is reported, by its proper name; empty if that is not known."""
     return upward_addressee(plan)
 
 
 def _was_sent_before(sent: UpwardReport, sealed: Bundle) -> bool:
     return sent.at < sealed.sealed_at or sent.reported_on < timezone.localdate(sealed.sealed_at)
-
-
-def _reporter(plan: Plan) -> str:
-    """The staff office reports to its own presidium or committee; to any other body the congress reports itself."""
-    rules, congress = rules_of(plan), plan.congress
-    own = rules.report_to == "presidium" or (rules.report_to == "committee" and congress.level != Level.TOWN)
-    return staff_office_of(congress) if own else signature_of(congress)
 
 
 def _missing(plan: Plan) -> dict[str, Any]:

@@ -4,7 +4,14 @@ from collections.abc import Iterator
 from functools import partial
 
 from documents.facts import HalfBallot, NamePlates
-from evaluation.meeting.minutes import invitation, leave_request, meeting_record, meeting_summary, reply_slip
+from evaluation.meeting.minutes import (
+    invitation,
+    leave_request,
+    meeting_record,
+    meeting_summary,
+    reply_slip,
+    to_be_invited,
+)
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers import (
     agenda,
@@ -35,7 +42,8 @@ def preparation(meeting: Meeting) -> Iterator[Offer]:
             yield Offer("agenda", partial(agenda, meeting))
         return
     yield Offer("meeting_notice", partial(meeting_notice, meeting))
-    yield Offer("invitation", partial(invitation, meeting))
+    if to_be_invited(meeting):
+        yield Offer("invitation", partial(invitation, meeting))
     yield Offer("reply_slip", partial(reply_slip, meeting))
     yield Offer("leave_request", partial(leave_request, meeting))
     yield Offer("agenda", partial(agenda, meeting))

@@ -23,14 +23,19 @@ def _invitation(meeting: Meeting) -> dict[str, Any]:
     return where(meeting) | {"made_on": None, "time": clock_words(meeting)}
 
 
-def invitation(meeting: Meeting) -> Invitation:
-    """邀请函 to the voters; where they hold office, to those who attend without a vote."""
-    rules = rules_of(meeting)
-    voters = voters_of(meeting.plan.congress, rules, meeting.voter_group)
+def to_be_invited(meeting: Meeting) -> tuple[str, ...]:
+    """The voters by name; where they hold office, and so get a notice, those who attend without a vote."""
+    voters = voters_of(meeting.plan.congress, rules_of(meeting), meeting.voter_group)
     people = meeting.attendees.filter(votes=not voters.hold_office, staff=False).exclude(on_agenda())
+    return tuple(person.name for person in people.order_by("order", "pk") if not person.is_numbered)
+
+
+def invitation(meeting: Meeting) -> Invitation:
+    """邀请函."""
+    rules = rules_of(meeting)
     return Invitation(
         **_invitation(meeting),
-        invited=tuple(person.name for person in people.order_by("order", "pk") if not person.is_numbered),
+        invited=to_be_invited(meeting),
         deputy_count=agenda_of(meeting).count(),
         retention_years=rules.retention["notice"],
     )

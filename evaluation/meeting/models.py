@@ -7,6 +7,7 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 
 from documents.speaking import in_chinese
+from documents.vocabulary import PEOPLE
 from evaluation.core.codes import CodeField
 from evaluation.meeting.states import (
     Capacity,
@@ -231,6 +232,11 @@ class Attendee(models.Model):
     def ref(self) -> str:
         """How the vote's own list refers to this person."""
         return f"attendee:{self.pk}"
+
+    @property
+    def is_a_unit(self) -> bool:
+        """A unit that reports is no person, and cannot be given a vote."""
+        return self.assessment_id is not None and not self.votes and self.meeting.plan.subjects not in PEOPLE
 
     @property
     def capacity(self) -> str:

@@ -124,9 +124,12 @@ class Parameter:
         return READ[self.kind](self.default if is_new else parameters[key]["value"])
 
 
-def rule(kind: Kind, section: Section, label: Promise, help_text: Promise | str = "", **facts: Any) -> Any:
-    """Declare a rule as a field of `parameters.Rules`."""
-    return field(metadata={"parameter": Parameter(kind, section, label, help_text, **facts)})
+def rule(
+    kind: Kind, section: Section, label: Promise, help_text: Promise | str = "", *, optional: bool = False, **facts: Any
+) -> Any:
+    """Declare a rule as a field of `parameters.Rules`. `optional`: a text that its constructor does not need."""
+    declared = {"parameter": Parameter(kind, section, label, help_text, **facts)}
+    return field(metadata=declared, default="", kw_only=True) if optional else field(metadata=declared)
 
 
 # parsers for stored values

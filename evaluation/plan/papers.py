@@ -73,6 +73,7 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None, voter_group:
         subjects=plan.subjects,
         rates_again=plan.rates_again,
         decides=is_decision(plan.subjects, rules.ballot),
+        own_name=rules.evaluation_name,
         has_plan=not plan.is_single_meeting,
         audience=voters.name,
         by_committee=voters.kind in {Electorate.COMMITTEE, Electorate.PRESIDIUM},
@@ -126,8 +127,11 @@ def level_word(level: str, plan: Plan) -> str:
 
 
 def period_words(rules: Rules, year: int, subjects: str = DEPUTY) -> str:
-    """The period reported on."""
-    return reword("当选代表以来", subjects) if rules.period == "since_elected" else f"{year}年度"
+    """The period reported on; empty if none is set."""
+    term = "当选代表以来" if subjects == DEPUTY else "本届以来"
+    return {"since_elected": term, "year": f"{year}年度", "since_last_year": f"{year - 1}年以来", "none": ""}[
+        rules.period
+    ]
 
 
 def deputy_row(assessment: Assessment) -> DeputyRow:

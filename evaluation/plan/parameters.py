@@ -43,6 +43,15 @@ class Rules:
         _("What those who vote are called"),
         _("Printed as entered, for example “服务对象代表”. Leave blank for the usual name."),
         default="",
+        optional=True,
+    )
+    evaluation_name: str = rule(
+        Kind.TEXT,
+        Section.WHO,
+        _("What the evaluation is called"),
+        _("For titles, for example “民生实事项目满意度测评”. Leave blank for the usual name."),
+        default="",
+        optional=True,
     )
     reporting_level: tuple[str, ...] = rule(
         Kind.SOME_OF,
@@ -77,11 +86,16 @@ class Rules:
         _("How often each deputy reports"),
         default={"every_years": 0, "once_a_term": False, "share_a_year": ""},
     )
-    period: Literal["since_elected", "year"] = rule(
+    period: Literal["since_elected", "year", "since_last_year", "none"] = rule(
         Kind.ONE_OF,
         Section.REPORT,
         _("Reporting period"),
-        choices={"since_elected": _("The term so far"), "year": _("The year")},
+        choices={
+            "since_elected": _("The term so far"),
+            "year": _("The year"),
+            "since_last_year": _("Since the start of last year"),
+            "none": _("No set period"),
+        },
         frozen=True,
     )
     word_limit: int = rule(
@@ -341,6 +355,14 @@ class Rules:
         _("Name of the body to report to"),
         _("Printed as entered at the top of the report. Leave blank to use the name from the settings."),
         default="",
+    )
+    report_from_name: str = rule(
+        Kind.TEXT,
+        Section.AFTER,
+        _("Who signs the report to that body"),
+        _("Printed as entered above the date. Leave blank to use the name from the settings."),
+        default="",
+        optional=True,
     )
     objection_days: int = rule(
         Kind.NUMBER,

@@ -21,9 +21,10 @@ from evaluation.roster.office import (
     staff_office_of,
 )
 from evaluation.roster.seats import seated
-from evaluation.roster.states import Level
+from evaluation.roster.states import Level, SigningBody
 
 LEVEL_WORDS = {Level.PROVINCE: "省", Level.CITY: "市", Level.DISTRICT: "区", Level.COUNTY: "县", Level.TOWN: "镇"}
+BY_LEVEL = {level: f"{word}人大常委会" for level, word in LEVEL_WORDS.items() if level != Level.TOWN}
 USUAL_NAMES = {
     Electorate.VOTERS: "选民代表",
     Electorate.DEPUTIES: "人大代表",
@@ -93,54 +94,71 @@ def own_word_for_voters(parameters: Mapping[str, Any], group: str) -> str:
     return str(parameters.get("voters_name", {}).get("value", ""))
 
 
+def announcing_body(congress: Congress) -> str:
+    """Who announces that a mandate has ended (代表法 art. 63): a town's congress itself, else the committee."""
+    if congress.level == Level.TOWN:
+        return congress_itself(congress)
+    return committee_of(congress) if congress.signed_by == SigningBody.OFFICE else signature_of(congress)
+
+
 @dataclass(frozen=True, slots=True)
 class UpwardParties:
-    """Who reports on a plan, and to whom. An empty `addressee` is not known."""
+    """Who reports on a plan, and to whom; empty where that is not known. Groups and a chair have no letterhead."""
 
     sender: str
     addressee: str
+    has_letterhead: bool = True
+
+
+def upward_addressee(plan: Plan) -> str:
+    """The name that the plan states, else that of the body which its rule means; empty if nobody has given it."""
+    rules = Rules.of(plan.parameters)
+    return rules.report_to_name or _body_reported_to(plan.congress, rules)
 
 
 def upward_parties(plan: Plan, addressee: str = "") -> UpwardParties:
-    """`addressee`: as the office gave it when it issued or sent the report."""
+    """`addressee`: as the office recorded it when it sent the report. No body reports to itself."""
     congress, rules = plan.congress, Rules.of(plan.parameters)
-    addressee = addressee or rules.report_to_name or _body_reported_to(congress, rules)
+    addressee, office = addressee or upward_addressee(plan), staff_office_of(congress)
+    if rules.report_from_name and _short(rules.report_from_name) != _short(addressee):
+        return UpwardParties(rules.report_from_name, addressee)
+    if _short(addressee) == _short(office) and not _is_own_body(office, congress):
+        return UpwardParties("", addressee, has_letterhead=False)
     if not _is_own_body(addressee, congress):
         return UpwardParties(signature_of(congress), addressee)
-    return UpwardParties(_reports_to_own_body(plan, rules), addressee)
+    if not _is_own_body(office, congress):
+        return UpwardParties(office, addressee)
+    return UpwardParties(
+        _short(congress_itself(congress)) + _does_the_work(plan, rules), addressee, has_letterhead=False
+    )
 
 
 def _body_reported_to(congress: Congress, rules: Rules) -> str:
-    if rules.report_to == "named":
-        return ""
     if rules.report_to == "presidium":
         return presidium_of(congress)
     if rules.report_to == "committee" and congress.level != Level.TOWN:  # a town has no standing committee
         return committee_of(congress)
     above = congress.parent
-    higher = [level for level in LEVEL_WORDS if level in rules.reporting_level and level != congress.level]
+    higher = [level for level in BY_LEVEL if level in rules.reporting_level and level != congress.level]
     if rules.report_to == "own_congress" and higher:
         while above is not None and above.level != higher[0]:
             above = above.parent
-        return committee_of(above) if above else f"{LEVEL_WORDS[higher[0]]}人大常委会"
-    return committee_of(above) if above else ""
+        return committee_of(above) if above else BY_LEVEL[higher[0]]
+    return committee_of(above) if above else congress.higher_body
 
 
-def _same_body(name: str) -> str:
+def _short(name: str) -> str:
     return name.replace("人民代表大会", "人大").replace("常务委员会", "常委会")
 
 
 def _is_own_body(name: str, congress: Congress) -> bool:
     own = organiser_of(congress), congress_itself(congress), committee_of(congress), presidium_of(congress)
-    return _same_body(name) in map(_same_body, own)
+    return _short(name) in map(_short, own)
 
 
-def _reports_to_own_body(plan: Plan, rules: Rules) -> str:
-    """The staff office. A town that has named none: the groups that held the meetings, else its congress's office."""
-    congress = plan.congress
-    if not _is_own_body(office := staff_office_of(congress), congress):
-        return office
+def _does_the_work(plan: Plan, rules: Rules) -> str:
+    """In a town without a staff office: the groups that held the meetings, else its chair (地方组织法 art. 18)."""
     groups = set(plan.assessments.exclude(group=None).values_list("group__name", flat=True))
     if groups and rules.evaluators == Electorate.VOTERS and not plan.is_single_meeting:
-        return _same_body(congress_itself(congress)) + (groups.pop() if len(groups) == 1 else "各代表小组")
-    return f"{_same_body(congress_itself(congress))}办公室"
+        return str(groups.pop()) if len(groups) == 1 else "各代表小组"
+    return "主席" if plan.congress.level == Level.TOWN else "常委会办公室"

@@ -120,7 +120,7 @@ def draft_fingerprint(plan: Plan) -> str:
 def scheme_of(plan: Plan) -> Preset | None:
     """The scheme from which the plan was drawn up: the office's own text, or one of the presets."""
     own = SchemeText.objects.filter(plan=plan).values_list("text", flat=True).first()
-    return scheme_in(own, plan.congress.level) if own else preset_named(plan.scheme)
+    return scheme_in(own, plan.congress.level) if own else preset_named(plan.scheme, plan.congress.level)
 
 
 def approval_of(plan: Plan) -> Approval | None:

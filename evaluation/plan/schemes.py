@@ -14,6 +14,7 @@ from typing import Any
 
 from evaluation.plan.parameters import PARAMETERS
 from evaluation.plan.states import Process, SubjectKind
+from evaluation.roster.states import Level
 
 PRESETS = Path(__file__).parent / "presets"
 SHARED = PRESETS / "review" / "_shared.toml"
@@ -70,14 +71,17 @@ def presets() -> dict[str, Preset]:
     return {path.stem: _preset(path) for path in sorted(PRESETS.glob("*.toml"))}
 
 
-def review_presets() -> dict[str, Preset]:
-    """The presets of reviews (工作评议) by key. Each states where it differs from the file that they share."""
+def review_presets(level: str = "") -> dict[str, Preset]:
+    """The presets of reviews (工作评议) by key. Each states where it differs from the file that they share.
+
+    For the level of a town, what the files say under `town` takes the place of the rest.
+    """
     paths = sorted(SHARED.parent.glob("[!_]*.toml"))
-    return {path.stem: _preset(path, _parsed(SHARED)) for path in paths}
+    return {path.stem: _preset(path, _parsed(SHARED), for_town=level == Level.TOWN) for path in paths}
 
 
-def preset_named(key: str) -> Preset | None:
-    return presets().get(key) or review_presets().get(key)
+def preset_named(key: str, level: str = "") -> Preset | None:
+    return presets().get(key) or review_presets(level).get(key)
 
 
 def usual_preset(level: str) -> Preset:
@@ -91,10 +95,16 @@ def _parsed(path: Path) -> dict[str, Any]:
     return tomllib.loads(path.read_text(encoding="utf-8"))
 
 
-def _preset(path: Path, shared: Mapping[str, Any] | None = None) -> Preset:
+def _preset(path: Path, shared: Mapping[str, Any] | None = None, *, for_town: bool = False) -> Preset:
     own, shared = _parsed(path), shared or {}
     raw = {**shared, **own, "parameters": {**shared.get("parameters", {}), **own["parameters"]}}
     raw = deepcopy(raw)  # a plan changes its parameters
+    if for_town:
+        raw["parameters"] |= deepcopy(shared["town"]["parameters"] | own.get("town", {}).get("parameters", {}))
+        raw["content_items"] = [item.replace("人大及其常委会", "人大") for item in raw["content_items"]]
+        for days in raw["around_meeting"].values():
+            if days["basis"]:
+                days.update(source="default", basis=shared["town"]["days_basis"])
     return Preset(
         key=raw["key"],
         name=raw["name"],

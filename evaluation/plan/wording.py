@@ -24,10 +24,10 @@ from evaluation.plan.simulation import Change
 from voting.rules import Asked, GradingRule, Threshold, Verdict
 
 
-def default_title(year: int, subjects: str = DEPUTY) -> str:
+def default_title(year: int, subjects: str = DEPUTY, own_name: str = "") -> str:
     """Always in Chinese, whatever the user's language, because it appears on every document."""
     if subjects != DEPUTY:
-        return f"{year}年{word_for('scope', subjects)}实施方案"
+        return f"{year}年{own_name or word_for('scope', subjects)}实施方案"
     with in_chinese():
         return _("Duty report and evaluation plan for %(year)s") % {"year": year}
 

@@ -25,7 +25,7 @@ from evaluation.plan.errors import UnknownScheme
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers import vocabulary_of
 from evaluation.plan.queries import assessments, rules_of
-from evaluation.plan.schemes import review_presets
+from evaluation.plan.schemes import Preset, review_presets
 from evaluation.plan.states import PlanState, Process
 from evaluation.plan.wording import default_title
 from evaluation.result.poor import told_result
@@ -37,9 +37,9 @@ from evaluation.review.ratings import Ratings, ratings_of
 from evaluation.review.states import WITH_TEXT, Step
 from evaluation.review.transitions import RECORD_STEP
 from evaluation.roster.models import Congress, Membership
-from evaluation.roster.states import Level
 
 LONGEST_TEXT, LONGEST_PEOPLE, LONGEST_TITLE = 20_000, 200, 120
+REPORTS_ON_ITS_YEAR = 7  # default: at a meeting before July too little of the year has passed
 
 
 @atomic_action
@@ -47,27 +47,31 @@ def start_review(
     *, congress: Congress, scheme: str, names: Sequence[TypedName], meeting_on: date, by: Membership, title: str = ""
 ) -> Plan:
     """A draft with its subjects, and all days counted from the meeting. Raises UnknownScheme, WrongSubjects."""
-    preset = review_presets().get(scheme)
+    preset = review_presets(congress.level).get(scheme)
     if preset is None:
         raise UnknownScheme(scheme=scheme)
-    title = title.strip() or _usual_title(congress, meeting_on.year, preset.subjects)
+    title = title.strip() or _usual_title(congress, meeting_on.year, preset)
     plan = plan_actions.create_plan(congress=congress, scheme=scheme, year=meeting_on.year, title=title, by=by)
     today = timezone.localdate()
     spans = {stage: offsets.around(meeting_on) for stage, offsets in preset.around_meeting.items()}
     schedule = {stage: (today if first < today <= last else first, last) for stage, (first, last) in spans.items()}
-    town = {"approved_by": {"value": "presidium", "source": "default"}} if congress.level == Level.TOWN else {}
-    plan = plan_actions.edit_plan(plan=plan, lock_version=plan.lock_version, parameters=town, schedule=schedule, by=by)
+    is_early = preset.parameters["period"]["value"] == "year" and meeting_on.month < REPORTS_ON_ITS_YEAR
+    period = {"period": {"value": "since_last_year", "source": "default"}} if is_early else {}
+    plan = plan_actions.edit_plan(
+        plan=plan, lock_version=plan.lock_version, parameters=period, schedule=schedule, by=by
+    )
     Plan.objects.filter(pk=plan.pk).update(steps_done=["edit_grading", "edit_plan", "edit_schedule"])
     plan_actions.choose_subjects(plan=plan, names=names, by=by)
     plan.refresh_from_db()
     return plan
 
 
-def _usual_title(congress: Congress, year: int, subjects: str) -> str:
+def _usual_title(congress: Congress, year: int, preset: Preset) -> str:
     """The second of a kind in a year is 第二批."""
-    alike = Plan.objects.filter(congress=congress, year=year, subjects=subjects, process=Process.REVIEW)
+    alike = Plan.objects.filter(congress=congress, year=year, scheme=preset.key, process=Process.REVIEW)
     before = alike.exclude(state=PlanState.CANCELLED).count()
-    return default_title(year, subjects).replace("年", f"年第{chinese_number(before + 1)}批" if before else "年", 1)
+    title = default_title(year, preset.subjects, preset.parameters["evaluation_name"]["value"])
+    return title.replace("年", f"年第{chinese_number(before + 1)}批" if before else "年", 1)
 
 
 @action(RECORD_STEP)

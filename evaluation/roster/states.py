@@ -14,6 +14,14 @@ class Level(TextChoices):
     TOWN = "town", _("Town")
 
 
+# where somebody says of which level a congress or a deputy is: a city may be of either
+EXPLAINED_LEVELS = list(
+    (
+        dict(Level.choices) | {Level.CITY: _("City with districts"), Level.COUNTY: _("County or county-level city")}
+    ).items()
+)
+
+
 class SigningBody(TextChoices):
     """The body of a congress in whose name letters go out."""
 

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator
-from datetime import datetime, time
+from datetime import date, datetime, time
 from typing import Any
 
 from django import forms
@@ -12,7 +12,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
-from documents.vocabulary import reword
+from documents.vocabulary import DEPUTY, reword
 from evaluation.core.doubts import question
 from evaluation.meeting.states import VotingBy
 from evaluation.plan.actions.bare_names import TypedName, name_errors
@@ -22,6 +22,7 @@ from evaluation.plan.forms.people import as_typed, number_in, people_in
 from evaluation.plan.forms.subjects import HELP, checked_subjects
 from evaluation.plan.known_rules import CARDS, KNOWN, OWN, VOTES_ONLY
 from evaluation.plan.parameters import PARAMETERS
+from evaluation.plan.parties import seated_deputies, usual_evaluators
 from evaluation.plan.schemes import usual_preset
 from evaluation.plan.states import SUBJECTS, SubjectKind
 from evaluation.plan.validation import LONGEST_GRADE
@@ -37,7 +38,15 @@ FEWEST_VOTERS: int = PARAMETERS["smallest_group"].default
 LONGEST_LIST = 30_000  # characters
 DAYS_AHEAD = 366
 USUAL_HOUR = time(9)
-FOLDED = ("evaluators", "minutes_limit", "blank_is", "void_scope", "leadership_remarks", "ballot_remarks")
+FOLDED = (
+    "evaluators",
+    "voters_name",
+    "minutes_limit",
+    "blank_is",
+    "void_scope",
+    "leadership_remarks",
+    "ballot_remarks",
+)
 
 
 def _label(name: str) -> Any:
@@ -58,7 +67,7 @@ class OutlineForm(BallotFields):
     host_name = forms.CharField(label=_("Chair"), max_length=60, required=False)
     subjects = forms.ChoiceField(label=_("Kind of subject"), choices=list(SUBJECTS.items()), required=False)
     reporting = LongTextField(
-        label=_("Who reports"),
+        label=_("Who reports, or what is rated"),
         help_text=_("Type or paste names in speaking order. A post may follow a name. Units and projects: one a line."),
         longest=LONGEST_LIST,
         widget=forms.Textarea(attrs={"rows": 6}),
@@ -81,17 +90,39 @@ class OutlineForm(BallotFields):
     rule = forms.ChoiceField(label=_("Grading rule"), widget=forms.RadioSelect)
     voting_by = forms.ChoiceField(label=_("Way of voting"), choices=VotingBy.choices, widget=forms.RadioSelect)
     announce = _as_in_plan("announce", forms.RadioSelect)
-    evaluators = _as_in_plan("evaluators")
+    evaluators = forms.ChoiceField(
+        label=_label("evaluators"),
+        choices=[("", _("As is usual")), *PARAMETERS["evaluators"].choices.items()],
+        help_text=_(
+            "Usual are the standing committee, and in a town voters. Deputies choose projects and rate town units."
+        ),
+        required=False,
+    )
+    voters_name = forms.CharField(
+        label=_label("voters_name"), help_text=PARAMETERS["voters_name"].help, max_length=20, required=False
+    )
     minutes_limit = forms.IntegerField(label=_label("minutes_limit"), min_value=0, max_value=120, required=False)
     blank_is = _as_in_plan("blank_is")
     void_scope = _as_in_plan("void_scope")
     leadership_remarks = forms.BooleanField(label=_label("leadership_remarks"), required=False)
     ballot_remarks = forms.BooleanField(label=_label("ballot_remarks"), required=False)
 
-    def __init__(self, *args: Any, before: Outline | None = None, printed: bool = False, **kwargs: Any) -> None:
+    def __init__(
+        self,
+        *args: Any,
+        before: Outline | None = None,
+        printed: bool = False,
+        congress: Congress | None = None,
+        **kwargs: Any,
+    ) -> None:
         """`before`: the meeting that is being changed. `printed`: its slips are."""
         super().__init__(*args, **kwargs)
-        self.before, self.printed = before, printed
+        self.before, self.printed, self.congress = before, printed, congress
+        if congress and seated_deputies(congress).exists():
+            self.fields["voters"].required = False
+            self.fields["voters"].help_text = _(
+                "A number is enough, such as 30. Or paste their names. If all deputies vote, leave it blank."
+            )
         self.fields["subjects"].disabled = before is not None
         if before and before.subjects in HELP:
             self.fields["reporting"].help_text = HELP[SubjectKind(before.subjects)]
@@ -122,6 +153,9 @@ class OutlineForm(BallotFields):
 
     def clean_voters(self) -> int | tuple[TypedName, ...]:
         typed = self.cleaned_data["voters"]
+        return self._counted(typed) if typed else ()
+
+    def _counted(self, typed: str) -> int | tuple[TypedName, ...]:
         number = number_in(typed)
         people = _checked(people_in(typed)) if number is None else ()
         count = len(people) if number is None else number
@@ -140,9 +174,15 @@ class OutlineForm(BallotFields):
             self.add_error("rule", _("This rule does not cover so many grades. Choose another rule, or none."))
         if self.errors:
             return data
-        voters = data["voters"]
+        decides = is_decision(data["subjects"], ballot.spec)
+        data["evaluators"] = data["evaluators"] or usual_evaluators(
+            self.congress.level if self.congress else "", about_deputies=data["subjects"] == DEPUTY, decides=decides
+        )
+        voters = data["voters"] or self._deputies(data["evaluators"], data["day"])
+        if not voters:
+            self.add_error("voters", _("Enter how many vote, or their names."))
+            return data
         if data["title"] == _usual_title():
-            decides = is_decision(data["subjects"], ballot.spec)
             data["title"] = data["title"].replace("代表述职评议会", "票决会") if decides else data["title"]
             data["title"] = reword(data["title"], data["subjects"])
         outline = Outline(
@@ -161,6 +201,12 @@ class OutlineForm(BallotFields):
             doubts.append(gettext("The printed slips stop working. I will destroy them and print new ones."))
         question(self, doubts)
         return {"outline": outline, "from_roster": data["from_roster"]}
+
+    def _deputies(self, evaluators: str, day: date) -> tuple[TypedName, ...]:
+        """Those who hold a seat that day, if it is they who vote and the roster has enough of them."""
+        seated = seated_deputies(self.congress, day) if self.congress and evaluators == "deputies" else ()
+        people = tuple(TypedName(deputy.distinct_name, deputy.employer_title) for deputy in seated)
+        return people if FEWEST_VOTERS <= len(people) <= MOST_VOTERS else ()
 
     def _scale(self) -> tuple[str, ...]:
         chosen, own = self.cleaned_data.get("scale", ""), self.cleaned_data.get("own_scale", "")
@@ -210,7 +256,6 @@ def usual_answers(congress: Congress) -> dict[str, Any]:
         "hour": USUAL_HOUR,
         "ballot_kind": "grade",
         "scale": "、".join(usual["scale"]["value"]),
-        "evaluators": usual["evaluators"]["value"],
         "rule": VOTES_ONLY,
         "voting_by": VotingBy.PAPER,
         "announce": "on_the_spot",

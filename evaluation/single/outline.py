@@ -17,6 +17,7 @@ from evaluation.plan.states import SubjectKind
 
 AS_IN_THE_PLAN = (
     "announce", "evaluators", "minutes_limit", "leadership_remarks", "ballot_remarks", "blank_is", "void_scope",
+    "voters_name",
 )  # fmt: skip
 NO_QUORUM = {"op": ">=", "share": "0", "base": "due"}
 
@@ -39,6 +40,7 @@ class Outline:
     ballot: ChosenBallot = field(default_factory=ChosenBallot)
     announce: str = "on_the_spot"
     evaluators: str = "voters"
+    voters_name: str = ""
     minutes_limit: int = 0
     leadership_remarks: bool = False
     ballot_remarks: bool = True
@@ -64,7 +66,16 @@ class Outline:
 
     def has_vote_of(self, other: "Outline") -> bool:
         """Whether slips that were printed for the other are right for this one."""
-        return replace(other, starts_at=self.starts_at, place=self.place, host_name=self.host_name) == self
+        return (
+            replace(
+                other,
+                starts_at=self.starts_at,
+                place=self.place,
+                host_name=self.host_name,
+                voters_name=self.voters_name,
+            )
+            == self
+        )
 
 
 def outline_of(meeting: Meeting) -> Outline:

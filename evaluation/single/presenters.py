@@ -200,6 +200,7 @@ class MeetingPage:
         grading, has_grades = meeting.plan.parameters["grading"]["value"], rules.has_grades
         pairs = [
             (_("Chair"), meeting.host_name),
+            (PARAMETERS["evaluators"].label, meeting.voters_called),
             (_("People expected"), attendance_of(meeting).due),
             (_("Not rated here"), join_words(about.subject.name for about in left_out_of(meeting))),
             (_("Way of voting"), meeting.get_voting_by_display()),

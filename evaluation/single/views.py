@@ -51,7 +51,8 @@ def hold_meeting(request: MemberRequest) -> HttpResponse:
     """`?like=`: filled in as that meeting was."""
     by = request.membership
     like = _meeting(request, request.GET["like"]) if request.GET.get("like") else None
-    form = OutlineForm(posted(request), initial=answers_like(outline_of(like)) if like else usual_answers(by.congress))
+    initial = answers_like(outline_of(like)) if like else usual_answers(by.congress)
+    form = OutlineForm(posted(request), initial=initial, congress=by.congress)
     last = single_meetings(by).filter(adds_to=None).exclude(state=MeetingState.CANCELLED).first()
 
     def made(meeting: Meeting) -> HttpResponse:
@@ -68,7 +69,13 @@ def revise_meeting(request: MemberRequest, code: str) -> HttpResponse:
     meeting = _meeting(request, code)
     check_form(request, SET_AGENDA, meeting)
     before, printed = outline_of(meeting), slips_printed(meeting)
-    form = OutlineForm(posted(request), initial=answers_of(before), before=before, printed=printed)
+    form = OutlineForm(
+        posted(request),
+        initial=answers_of(before),
+        before=before,
+        printed=printed,
+        congress=request.membership.congress,
+    )
 
     def revised(meeting: Meeting) -> HttpResponse:
         if printed and not slips_printed(meeting):

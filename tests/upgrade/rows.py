@@ -6,6 +6,7 @@ from django.db import connection
 
 # What migrations change on purpose: "table.column" or "table", and why nothing is lost by it.
 CHANGED = {
+    "plan_plan.parameters": "an open review of a town cites the law that covers towns",
     "core_notice.facts": "a notice refers to the title of a suggestion or a concern instead of copying it",
     "duty_record.title": "the record of a confidential suggestion names its number instead of its title",
     "cases_step.words": "a merger names the other suggestion's number instead of its title",

@@ -20,7 +20,7 @@ from evaluation.archive.comparing import warnings_of
 from evaluation.archive.contents import content_of
 from evaluation.archive.finals import current_final, file_of
 from evaluation.archive.forms import NUMBER, IssueForm, LetterForm, UnsignedForm, WithdrawalForm
-from evaluation.archive.letters import dispatch_sheet, letter_of, proposed_number, sheet_name
+from evaluation.archive.letters import UPWARD, dispatch_sheet, letter_of, proposed_number, sheet_name
 from evaluation.archive.models import Letter, LetterNumber, Paper
 from evaluation.archive.outgoing import SHEET, SUGGESTIONS, find_letter
 from evaluation.archive.tables import LetterNumbersTable
@@ -32,6 +32,8 @@ from evaluation.core.tables import render_list
 from evaluation.core.transitions import Transition
 from evaluation.core.views import answer
 from evaluation.plan.models import Plan
+from evaluation.plan.parties import upward_addressee, upward_parties
+from evaluation.roster.actions import set_office
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.requests import MemberRequest
 
@@ -44,9 +46,17 @@ class Draft(NamedTuple):
     entry: Entry
     letter: Letter
 
+    @property
+    def lacks_addressee(self) -> bool:
+        """A final version names its own."""
+        if self.plan is None or self.entry.kind not in UPWARD or upward_addressee(self.plan):
+            return False
+        return current_final(self.letter.congress, self.plan, self.entry.key) is None
+
     def page(self) -> dict[str, object]:
         final = current_final(self.letter.congress, self.plan, self.entry.key)
         page = {**self._asdict(), "withdrawal": WithdrawalForm(), "final": final, "sheet_key": SHEET + self.entry.key}
+        page["upward"] = upward_parties(self.plan) if self.plan and self.entry.kind in UPWARD and not final else None
         return page | (warnings_of(final, self.entry, self.letter) if final else {})
 
 
@@ -63,6 +73,14 @@ def _draft(request: MemberRequest, code: str, key: str, transition: Transition[C
     return Draft(code, plan, entry, begun)
 
 
+def _keep_addressee(draft: Draft, addressee: object, by: Membership) -> None:
+    """It is asked once: from now on it stands in the office's settings."""
+    if addressee and draft.plan:
+        draft.plan.congress.higher_body = set_office(
+            congress=by.congress, higher_body=str(addressee), by=by
+        ).higher_body
+
+
 @require_http_methods(["GET", "POST"])
 def letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
     """The way of one letter; what is known of it is saved until it is issued."""
@@ -72,14 +90,17 @@ def letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
         proposed, number = proposed_number(request.membership.congress, year)
         known = {"code": proposed, "number": number, "year": year}
         known |= {name: request.GET[name] for name in NUMBER if name in request.GET}
-        form = None if draft.letter.number else IssueForm(instance=draft.letter, initial=known)
+        form = (
+            None if draft.letter.number else IssueForm(instance=draft.letter, initial=known, asks=draft.lacks_addressee)
+        )
         return render(request, "archive/letter.html", {**draft.page(), "form": form})
 
     def save(*, by: Membership, **cleaned: str | date | None) -> None:
         sheet = {name: cleaned[name] for name in LetterForm.Meta.fields}
+        _keep_addressee(draft, cleaned.get("addressee"), by)
         actions.prepare_letter(congress=by.congress, plan=draft.plan, key=key, sheet=sheet, by=by)
 
-    form = UnsignedForm(request.POST, instance=draft.letter)
+    form = UnsignedForm(request.POST, instance=draft.letter, asks=draft.lacks_addressee)
     # a number is taken only when the letter is issued; until then what was typed for it travels in the address
     typed = urlencode({name: request.POST[name] for name in NUMBER if request.POST.get(name)})
     page = "final_version" if "upload" in request.POST else "letter"
@@ -94,13 +115,16 @@ def issue_letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
     draft = _draft(request, code, key, ISSUE)
 
     def issue(*, by: Membership, code: str, year: int, number: int, between: str, **sheet: str | date | None) -> None:
+        _keep_addressee(draft, sheet.pop("addressee", ""), by)
         actions.issue_letter(
             congress=by.congress, plan=draft.plan, key=key, code=code, year=year, number=number, between=between,
             sheet=sheet, by=by,
         )  # fmt: skip
 
     message = _("Letter issued. Future downloads will be the filed copy.")
-    return _answer(request, issue, IssueForm(request.POST, instance=draft.letter), draft, message)
+    return _answer(
+        request, issue, IssueForm(request.POST, instance=draft.letter, asks=draft.lacks_addressee), draft, message
+    )
 
 
 @require_POST

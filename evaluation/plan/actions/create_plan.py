@@ -1,6 +1,8 @@
 """A new plan: from a scheme, or from another year's."""
 
+from collections.abc import Mapping
 from datetime import date
+from typing import Any
 
 from evaluation.core.transitions import Logged, action
 from evaluation.plan.actions.common import replace_items, replace_schedule
@@ -8,6 +10,7 @@ from evaluation.plan.errors import UnknownScheme
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import open_term, schedule_of
 from evaluation.plan.schemes import preset_named
+from evaluation.plan.states import Source
 from evaluation.plan.transitions import COPY, CREATE
 from evaluation.plan.wording import default_title
 from evaluation.roster.models import Congress, Membership
@@ -16,7 +19,7 @@ from evaluation.roster.models import Congress, Membership
 @action(CREATE)
 def create_plan(*, congress: Congress, scheme: str, year: int, by: Membership, title: str = "") -> Logged[Plan]:
     """A draft with every parameter, content item and date of the scheme `scheme`. Raises UnknownScheme."""
-    preset = preset_named(scheme)
+    preset = preset_named(scheme, congress.level)
     if preset is None:
         raise UnknownScheme(scheme=scheme)
     plan = Plan.objects.create(
@@ -26,7 +29,7 @@ def create_plan(*, congress: Congress, scheme: str, year: int, by: Membership, t
         scheme=scheme,
         process=preset.process,
         subjects=preset.subjects,
-        title=title.strip() or default_title(year, preset.subjects),
+        title=title.strip() or default_title(year, preset.subjects, preset.parameters["evaluation_name"]["value"]),
         parameters=dict(preset.parameters),
     )
     replace_items(plan, list(preset.content_items))
@@ -40,7 +43,8 @@ def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
 
     Deputies are not copied. What last year left open follows when the new plan is published.
     """
-    preset = preset_named(plan.scheme)
+    preset = preset_named(plan.scheme, plan.congress.level)
+    usual = preset.parameters if preset else {}
     copy = Plan.objects.create(
         congress=plan.congress,
         term=open_term(plan.congress),
@@ -50,7 +54,7 @@ def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
         subjects=plan.subjects,
         title=plan.title.replace(str(plan.year), str(year)),
         # the scheme's values for parameters that were added to the product after `plan` was drawn up
-        parameters={**(preset.parameters if preset else {}), **plan.parameters},
+        parameters={**usual, **plan.parameters, **_cited_anew(plan, usual)},
         steps_done=["edit_grading", "edit_plan", "edit_schedule"],
         copied_from=plan,
     )
@@ -59,6 +63,16 @@ def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
     days = schedule_of(plan).items()
     replace_schedule(copy, {stage: (_moved(first, later), _moved(last, later)) for stage, (first, last) in days})
     return Logged(copy, {"copied_from": plan.pk, "year": year}, about=copy)
+
+
+def _cited_anew(plan: Plan, usual: Mapping[str, Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:
+    """A review takes the law and the sources that its preset gives now, where the office has not given its own."""
+    ours = {key: entry for key, entry in plan.parameters.items() if plan.is_review and entry["source"] != Source.LOCAL}
+    return {
+        key: usual[key]
+        for key in ours.keys() & usual
+        if key == "legal_basis" or usual[key]["value"] == ours[key]["value"]
+    }
 
 
 def _moved(day: date, years: int) -> date:

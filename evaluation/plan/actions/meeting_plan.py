@@ -12,12 +12,12 @@ from evaluation.plan.actions.publish_plan import digest
 from evaluation.plan.errors import InvalidPlan, VoteFixesRules
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import FROZEN, PARAMETERS, with_defaults
+from evaluation.plan.parties import usual_evaluators
 from evaluation.plan.queries import open_term, taking_part
 from evaluation.plan.states import PlanState, Process, Source, Stage, SubjectKind
 from evaluation.plan.transitions import CREATE_FOR_MEETING, REVISE_FOR_MEETING
 from evaluation.plan.validation import find_errors
 from evaluation.roster.models import Congress, Membership
-from evaluation.roster.states import Level
 from voting.models import Poll
 from voting.states import State
 
@@ -46,7 +46,7 @@ def create_meeting_plan(
         process=Process.MEETING,
         subjects=SubjectKind(subjects).value,
         title=clean_text(title, LONGEST_TITLE),
-        parameters=_checked(_usual_rules(congress), rules or {}, day),
+        parameters=_checked(_usual_rules(congress, subjects), rules or {}, day),
     )
     replace_schedule(plan, {Stage.MEETING: (day, day)})
     return Logged(plan, {"day": day.isoformat()}, about=plan)
@@ -71,10 +71,10 @@ def revise_meeting_plan(
     return Logged(plan, {"day": day.isoformat(), "rules": " ".join(changed), "digest": plan.frozen_digest})
 
 
-def _usual_rules(congress: Congress) -> Parameters:
+def _usual_rules(congress: Congress, subjects: str) -> Parameters:
     """With values for the rules that a scheme would state, since a single meeting has none."""
     values = {
-        "evaluators": "voters" if congress.level == Level.TOWN else "committee",
+        "evaluators": usual_evaluators(congress.level, about_deputies=subjects == SubjectKind.DEPUTY),
         "reporting_level": [str(congress.level)],
         "period": "since_elected",
         "sequence": ["report", "questions", "vote"],

@@ -10,12 +10,13 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.plan.ballot_words import KIND_NAMES
+from evaluation.plan.ballot_words import KIND_NAMES, is_decision
 from evaluation.plan.forms import ballot_lines as lines
 from evaluation.plan.forms.rules import VersionForm
 from evaluation.plan.kinds import BASES, VoterGroup
 from evaluation.plan.known_ballots import KNOWN_BALLOTS
 from evaluation.plan.parameters import PARAMETERS, Rules
+from evaluation.plan.states import Source
 from evaluation.plan.validation import group_errors
 from voting.kinds import CHOSEN_OR_NOT, FOR_AGAINST, KINDS, MAX_SUBJECTS, PLAIN_BALLOT, BallotSpec
 from voting.rules import Threshold
@@ -176,7 +177,10 @@ class BallotForm(BallotFields, VersionForm):
 
     basis = forms.CharField(label=_("Basis (if set by the office)"), required=False, max_length=120)
 
-    def __init__(self, data: Any, *, parameters: Mapping[str, Mapping[str, Any]], lock_version: int) -> None:
+    def __init__(
+        self, data: Any, *, parameters: Mapping[str, Mapping[str, Any]], lock_version: int, subjects: str = ""
+    ) -> None:
+        self.subjects, self.has_usual_voters = subjects, parameters["evaluators"]["source"] == Source.DEFAULT
         self.rules = Rules.of(parameters)
         known = {"lock_version": lock_version, "basis": parameters.get("ballot", {}).get("basis", "")}
         super().__init__(data, initial=ChosenBallot(self.rules.ballot, self.rules.voter_groups).typed | known)
@@ -193,4 +197,6 @@ class BallotForm(BallotFields, VersionForm):
         if chosen.has_own_grades or scale != self.rules.scale:
             values |= {key: PARAMETERS[key].default for key in ("grading", "warnings") if getattr(self.rules, key)}
         parameters = {key: {"value": value, "basis": self.cleaned_data["basis"]} for key, value in values.items()}
+        if self.has_usual_voters and is_decision(self.subjects, chosen.spec):
+            parameters["evaluators"] = {"value": "deputies", "source": Source.DEFAULT.value, "basis": ""}
         return {"lock_version": self.cleaned_data["lock_version"], "parameters": parameters}

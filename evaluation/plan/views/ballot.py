@@ -22,7 +22,12 @@ def edit_ballot(request: MemberRequest, code: str) -> HttpResponse:
     return answer(
         request,
         partial(actions.edit_plan, plan=page.plan),
-        BallotForm(posted(request), parameters=page.plan.parameters, lock_version=page.plan.lock_version),
+        BallotForm(
+            posted(request),
+            parameters=page.plan.parameters,
+            lock_version=page.plan.lock_version,
+            subjects=page.plan.subjects,
+        ),
         template="plan/edit_ballot.html",
         facts={"page": page},
         message=_("Ballot saved."),

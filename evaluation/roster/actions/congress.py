@@ -42,7 +42,13 @@ def create_congress(
 
 @action(SET_OFFICE)
 def set_office(*, congress: Congress, by: Membership, **office: str) -> Logged[Congress]:
-    """Set the office's contact details and the names used on its documents and pages."""
+    """Set the office's contact details and the names used on its documents and pages.
+
+    With another `level` the mandates follow, if all of them are of the former one.
+    """
+    mandates = Mandate.objects.filter(term__congress=congress)
+    if office.get("level", congress.level) != congress.level and not mandates.exclude(level=congress.level).exists():
+        mandates.update(level=office["level"])
     for name, value in office.items():
         setattr(congress, name, value)
     congress.save(update_fields=list(office))

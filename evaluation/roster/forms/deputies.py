@@ -6,7 +6,7 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.roster.models import Congress, Constituency, Deputy, DeputyGroup
 from evaluation.roster.parsing.cells import read_month, read_name
-from evaluation.roster.states import GroupRole, Level
+from evaluation.roster.states import EXPLAINED_LEVELS, GroupRole, Level
 
 DATE = forms.DateInput(format="%Y-%m-%d", attrs={"type": "date"})  # what browsers read, in every language
 
@@ -42,7 +42,7 @@ class DeputyForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
 
 class AddDeputyForm(forms.Form):
     name = forms.CharField(label=_("Name"), max_length=60)
-    level = forms.TypedChoiceField(label=_("Level"), choices=Level.choices, coerce=Level)
+    level = forms.TypedChoiceField(label=_("Level"), choices=EXPLAINED_LEVELS, coerce=Level)
     started_on = forms.DateField(label=_("Elected on"), widget=DATE)
     namesake = forms.BooleanField(
         label=_("Different person with the same name"),

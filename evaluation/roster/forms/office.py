@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.roster.models import Deputy, DeputyGroup, Membership
 from evaluation.roster.queries import deputies_visible_to, groups_visible_to
 from evaluation.roster.relations import roles_reserved_from
-from evaluation.roster.states import ROLE_SENTENCES, Level, Role
+from evaluation.roster.states import EXPLAINED_LEVELS, ROLE_SENTENCES, Level, Role
 
 DATE = forms.DateInput(format="%Y-%m-%d", attrs={"type": "date"})  # what browsers read, in every language
 
@@ -145,7 +145,7 @@ class CongressForm(forms.Form):
         label=_("Code"), max_length=30, help_text=_("Keep it short. Use letters, numbers and hyphens.")
     )
     name = forms.CharField(label=_("Full name"), max_length=80)
-    level = forms.TypedChoiceField(label=_("Level"), choices=Level.choices, coerce=Level, initial=Level.COUNTY)
+    level = forms.TypedChoiceField(label=_("Level"), choices=EXPLAINED_LEVELS, coerce=Level, initial=Level.COUNTY)
     term = forms.IntegerField(label=_("Current term number"), min_value=1, max_value=99)
     since = forms.DateField(label=_("Term start date"), widget=DATE)
     username = forms.CharField(

@@ -9,7 +9,7 @@ from evaluation.roster.forms.office import CongressForm
 from evaluation.roster.forms.signing import PASSWORD_RULES
 from evaluation.roster.models import User
 from evaluation.roster.pinyin import initials_of
-from evaluation.roster.states import Level
+from evaluation.roster.states import EXPLAINED_LEVELS, Level
 
 # a 市 may be of either level, so its name does not tell
 LEVEL_BY_NAME = {"乡": Level.TOWN, "镇": Level.TOWN, "县": Level.COUNTY, "区": Level.DISTRICT, "省": Level.PROVINCE}
@@ -37,7 +37,7 @@ class SetUpForm(CongressForm):
         for name in ("level", "term", "since"):
             self.fields[name].required = False
         level: Any = self.fields["level"]
-        level.choices, level.initial = [("", _("As the name says")), *Level.choices], ""
+        level.choices, level.initial = [("", _("As the name says")), *EXPLAINED_LEVELS], ""
 
     def clean(self) -> dict[str, Any]:
         facts = self.cleaned_data

@@ -1,9 +1,15 @@
 """The settings of an office: what its papers call it."""
 
+import re
+from typing import Any
+
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.roster.models import Congress
+from evaluation.roster.states import EXPLAINED_LEVELS, Level
+
+OF_A_CITY = (Level.CITY, Level.COUNTY)
 
 
 class OfficeForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class takes no argument when it runs
@@ -16,6 +22,7 @@ class OfficeForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
             "signed_by",
             "seal_name",
             "short_name",
+            "higher_body",
             "letter_code",
             "copied_to",
             "fonds_number",
@@ -28,7 +35,19 @@ class OfficeForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
             ),
             "seal_name": _("Appears above the date on letters, for example “青禾镇人民代表大会主席团”."),
             "short_name": _("For example, “青禾镇人大主席团”."),
+            "higher_body": _("The addressee of reports to the higher level, for example “云岭县人大常委会”."),
             "letter_code": _("The characters before the year, for example “青人发” in “青人发〔2026〕3号”."),
             "copied_to": _("Separate recipients with “、”."),
             "fonds_number": _("Issued by the archives bureau. Reference codes in the archive index start with it."),
         }
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        """A city's name does not tell its level, so a wrong choice can be put right."""
+        super().__init__(*args, **kwargs)
+        if self.instance.level in OF_A_CITY and re.search("市(?:人大|人民代表大会|$)", self.instance.name):
+            self.fields["level"] = forms.ChoiceField(
+                label=_("Level"),
+                choices=[choice for choice in EXPLAINED_LEVELS if choice[0] in OF_A_CITY],
+                initial=self.instance.level,
+                help_text=_("If the roster holds deputies of one level only, their level changes with it."),
+            )

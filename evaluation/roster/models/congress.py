@@ -24,6 +24,7 @@ class Congress(models.Model):
     short_name = models.CharField(_("Short name in body text"), max_length=80, blank=True)
     # 联工委, 代工委, 人大街道工委: named differently everywhere (代表法 art. 12)
     staff_office = models.CharField(_("Responsible office"), max_length=80, blank=True)
+    higher_body = models.CharField(_("Body that you report to"), max_length=80, blank=True, default="", db_default="")
     contact = models.CharField(_("Contact person"), max_length=40, blank=True)
     phone = models.CharField(_("Office phone number"), max_length=40, blank=True)
     letter_code = models.CharField(_("Document number prefix"), max_length=20, blank=True)  # 机关代字

@@ -9,10 +9,10 @@ from django.utils import timezone
 
 from documents.papers import render
 from evaluation.plan.actions import amend_plan, choose_deputies, copy_plan, edit_plan, read_plan, set_delivery
-from evaluation.plan.addressee import upward_addressee
 from evaluation.plan.models import Assessment, Plan, SchemeText
 from evaluation.plan.papers import deferral, implementation_plan, issuing_notice, mobilisation_notice
 from evaluation.plan.parameters import Rules
+from evaluation.plan.parties import upward_addressee
 from evaluation.plan.poor_results import is_poor
 from evaluation.plan.proposal import proposed_mandates
 from evaluation.plan.queries import approval_of, rules_of, schedule_of
@@ -171,7 +171,7 @@ def test_the_report_goes_to_the_body_that_the_rule_means(people):
     assert addressee(people.town, report_to="higher") == "云岚区人民代表大会常务委员会"
     assert addressee(people.town, report_to="own_congress") == "云岚区人民代表大会常务委员会"
     assert addressee(people.district, scheme="county", report_to="own_congress") == "市人大常委会"
-    assert addressee(people.district, report_to="higher") == "上一级人大常委会"
+    assert addressee(people.district, report_to="higher") == ""
     assert addressee(people.district, report_to="named", report_to_name="中共云岚区委") == "中共云岚区委"
     assert rules_of(make_plan(people.town, voters_minimum=30, voters_share="1/50")).fewest_voters(1501) == 31
 

@@ -5,6 +5,7 @@ from typing import Annotated
 
 from documents.facts.base import P
 from documents.facts.meeting import OfMeeting
+from documents.statements.notices import invited_to
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -21,6 +22,18 @@ class Invitation(OfInvitation):
     invited: Annotated[tuple[str, ...], P("受邀人员", "names, one letter each")]
     deputy_count: Annotated[int, P("代表人数", "number of reporting deputies")]
     retention_years: Annotated[int, P("保存年限", "years the list of people is kept; 0 = permanently")]
+
+    @property
+    def reason(self) -> Annotated[str, P("邀请事由", "what the meeting is for and what the guest does there")]:
+        return invited_to(self)
+
+    @property
+    def to_voters(self) -> Annotated[bool, P("受邀人投票", "those who are invited vote")]:
+        return not self.round.voters.hold_office
+
+    @property
+    def details_used(self) -> Annotated[str, P("所用信息", "which personal details are used")]:
+        return "姓名、身份、所在村（社区）" if self.round.by_voters else "姓名、单位职务"
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

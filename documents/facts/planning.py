@@ -6,6 +6,8 @@ from typing import Annotated
 
 from documents.facts.base import DeputyRow, OfDeputy, OfRound, P, ReportingDeputies
 from documents.facts.meeting import OfMeeting, OralAndWritten, Written
+from documents.statements import notices
+from documents.statements import plan as laid_down
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -37,7 +39,7 @@ class OfPlan(OfRound):
 
     @property
     def plan_title(self) -> Annotated[str, P("方案名称", "title of the plan")]:
-        return self.own_title or f"{self.round.year}年{self.round.deputies}述职评议工作实施方案"
+        return self.own_title or f"{self.round.year}年{self.round.work}实施方案"
 
     @property
     def cited_title(self) -> Annotated[str, P("方案引称", "title of the plan in title marks")]:
@@ -74,6 +76,57 @@ class ImplementationPlan(OfPlan, ReportingDeputies):
     published_later: Annotated[bool, P("会后公布", "results are published after the meeting")] = False
     after_poor: Annotated[str, P("较差结果处理", "what follows a poor result; may be empty")] = ""
     objection_days: Annotated[int, P("异议天数", "days allowed to object to a result; 0 = no deadline")] = 0
+    says_what_is_void: bool = True  # False where the office's own scheme is silent on it
+
+    @property
+    def purpose(self) -> Annotated[str, P("制定目的", "the plan's purpose, as a clause")]:
+        return laid_down.purpose(self.round)
+
+    @property
+    def so_many(self) -> Annotated[str, P("对象数量", "how many are evaluated, as a clause")]:
+        return laid_down.how_many(self.round, self.deputy_count)
+
+    @property
+    def topic(self) -> Annotated[str, P("报告事项", "what the reports are about (本届以来的履职情况)")]:
+        return laid_down.reported_on(self.round, self.period)
+
+    @property
+    def who_meets(self) -> Annotated[str, P("会议组织", "who holds the meeting and who votes")]:
+        return laid_down.who_meets(self)
+
+    @property
+    def how_to_vote(self) -> Annotated[str, P("投票办法", "how ballots are marked")]:
+        return laid_down.how_to_vote(self)
+
+    @property
+    def telling(self) -> Annotated[str, P("公布办法", "how results are told, and objections")]:
+        return laid_down.how_results_are_told(self)
+
+    @property
+    def preparing(self) -> Annotated[str, P("准备要求", "what is asked of a report")]:
+        return laid_down.how_to_prepare(self)
+
+    @property
+    def organising(self) -> Annotated[str, P("组织分工", "who does the work")]:
+        return laid_down.who_organises(self)
+
+    @property
+    def opinions(self) -> Annotated[str, P("征求意见安排", "how opinions will be collected")]:
+        return laid_down.opinions_beforehand(self.round)
+
+    @property
+    def using(self) -> Annotated[str, P("结果运用要求", "what follows from the results")]:
+        return laid_down.use_of_results(self)
+
+    @property
+    def list_title(self) -> Annotated[str, P("名单名称", "title of the attached list")]:
+        return f"{self.round.year}年{'述职' if self.round.about_deputies else ''}{self.round.deputies}名单"
+
+    @property
+    def last_heading(self) -> Annotated[str, P("名单末栏", "heading of the list's last column")]:
+        if not self.round.about_deputies:
+            return "备注"
+        return ("代表小组" if self.by_groups else "备注") if self.round.by_voters else "类别"
 
     @property
     def item_count(self) -> Annotated[int, P("内容项数", "number of content items")]:
@@ -104,6 +157,30 @@ class MobilisationNotice(OfPlan, ReportingDeputies):
     collecting: Annotated[str, P("征求意见时间", "when opinions are collected, in words; may be empty")] = ""
 
     @property
+    def so_many(self) -> Annotated[str, P("对象数量", "how many are evaluated, as a clause")]:
+        return laid_down.how_many(self.round, self.deputy_count)
+
+    @property
+    def topic(self) -> Annotated[str, P("报告事项", "what the reports are about (本届以来的履职情况)")]:
+        return laid_down.reported_on(self.round, self.period)
+
+    @property
+    def each_party(self) -> Annotated[str, P("各责任方", "all who report (各位述职代表 / 各责任单位)")]:
+        return laid_down.each_party(self.round)
+
+    @property
+    def writing(self) -> Annotated[str, P("撰写要求", "what is asked of a report")]:
+        return laid_down.how_to_write(self)
+
+    @property
+    def opinions(self) -> Annotated[str, P("征求意见安排", "how opinions will be collected")]:
+        return laid_down.opinions_ahead(self)
+
+    @property
+    def meeting(self) -> Annotated[str, P("会议安排", "when the meeting is planned and who votes")]:
+        return laid_down.meeting_ahead(self)
+
+    @property
     def item_count(self) -> Annotated[int, P("内容项数", "number of content items")]:
         return len(self.items)
 
@@ -123,6 +200,26 @@ class MeetingNotice(OfMeeting, OralAndWritten):
     has_groups: Annotated[bool, P("设代表小组", "the congress has deputy groups")] = True
     by_phone: Annotated[bool, P("手机投票", "voters are asked to bring their phones")] = False
     paper_too: Annotated[bool, P("另有纸质票", "voters can take a paper ballot instead")] = False
+
+    @property
+    def business(self) -> Annotated[str, P("会议事由", "what the meeting is for, as a clause")]:
+        return notices.business(self)
+
+    @property
+    def listed(self) -> Annotated[str, P("对象名单", "who or what is on the agenda, in a sentence")]:
+        return notices.listed(self)
+
+    @property
+    def attendance(self) -> Annotated[str, P("参会要求", "what is asked of those who vote")]:
+        return notices.attendance(self)
+
+    @property
+    def phones(self) -> Annotated[str, P("手机投票提示", "the note on voting by phone")]:
+        return notices.phones(self)
+
+    @property
+    def to_speakers(self) -> Annotated[str, P("发言要求", "what is asked of those who speak")]:
+        return notices.speaking(self)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -8,6 +8,7 @@ from documents.facts.base import OfRound, P
 from documents.facts.count import GradeCell, grade_column
 from documents.facts.grid import NO_GRID, Grid
 from documents.facts.recorded import Way
+from documents.statements import upward
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -151,6 +152,24 @@ class PresidiumReport(OfYear):
     still_open: Annotated[tuple[OpenRow, ...], P("在办代表", "deputies with open items")] = ()
     archived: Annotated[bool, P("已归档", "the year's archive is sealed")] = False
     has_letterhead: bool = True  # who reports has one
+
+    @property
+    def opening(self) -> Annotated[str, P("会议概况", "meetings, voters and ballots, in words")]:
+        return upward.meetings_held(self)
+
+    @property
+    def course(self) -> Annotated[str, P("评议经过", "from the opinions to the results, in words")]:
+        return upward.course(self)
+
+    @property
+    def exceptions(
+        self,
+    ) -> Annotated[str, P("其他情况", "further ratings, changes to the list and objections; may be empty")]:
+        return upward.exceptions(self)
+
+    @property
+    def table_title(self) -> Annotated[str, P("附表名称", "title of the attached table")]:
+        return upward.table_title(self)
 
     @property
     def letterhead(self) -> str:

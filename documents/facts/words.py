@@ -33,7 +33,7 @@ class Words:
     title: str  # after a name: 代表, 同志
     signer: str  # before a signature
     hearing: str  # the item of an agenda: 代表述职
-    oral: str  # after 口头 and 书面
+    oral: Annotated[str, P("汇报用语", "their speech, in a word (述职 / 汇报)")]
 
 
 @lru_cache(maxsize=256)

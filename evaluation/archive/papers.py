@@ -11,7 +11,7 @@ from documents.facts import PresidiumReport, ResultBulletin
 from documents.facts.base import BLANK_NAME
 from documents.facts.upward import DeferredRow, ObjectionRow, OpenRow, ReplacedRow
 from documents.speaking import in_chinese
-from documents.vocabulary import reword
+from documents.vocabulary import word_for
 from evaluation.archive.models import Bundle, UpwardReport
 from evaluation.archive.queries import without_result
 from evaluation.archive.year_results import year_results
@@ -97,7 +97,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
 def _rated_again(plan: Plan) -> str:
     """The further ratings of a review, in their order."""
     further = Result.objects.filter(assessment__repeats__plan=plan).exclude(assessment__plan__state=PlanState.CANCELLED)
-    sentences, vote = [], reword("测评", vocabulary_of(plan))
+    sentences, vote = [], word_for("vote", vocabulary_of(plan))
     for result in further.select_related("assessment__plan").prefetch_related("grades").order_by("pk"):
         meeting, name = meeting_of(result.assessment), result.assessment.subject.name
         day = f"{chinese_day(timezone.localdate(meeting.starts_at))}，" if meeting else ""

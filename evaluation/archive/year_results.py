@@ -39,9 +39,9 @@ def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
     days = [timezone.localdate(meeting.starts_at) for meeting in meetings]
     graded = Counter(result.grade for result in rated)
     groups = {meeting.group_id for meeting in meetings}  # of a recorded tally, only inferred from its deputies
-    so_many = reword("的{count}人", plan.subjects).format
+    shared = round_of(plan)
     return {
-        "round": round_of(plan),
+        "round": shared,
         "meetings": len(meetings),
         "first_on": min(days, default=None),
         "last_on": max(days, default=None),
@@ -50,7 +50,7 @@ def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
         **_deliveries(plan, meetings, rated),
         "results": _rows(plan, rated),
         "grade_summary": "，".join(
-            f"“{grade}”{so_many(count=graded[grade])}" for grade in rules_of(plan).scale if graded[grade]
+            f"“{grade}”的{graded[grade]}{shared.words.counted}" for grade in rules_of(plan).scale if graded[grade]
         ),
         "grid": results_grid(named_standings(rated), in_order=True),
         "counted_by_hand": len({result.tally_id for result in rated} - {None}),

@@ -20,19 +20,22 @@ from documents.facts import (
     ScheduleRow,
 )
 from documents.facts.parties import Electorate
+from documents.facts.planning import OfPlan
+from documents.facts.words import words_of
 from documents.speaking import in_chinese, speaking_of
 from documents.statements.ballot import BallotForm
-from documents.vocabulary import DECISION, DEPUTY, reword, word_for
+from documents.statements.plan import concerned
+from documents.vocabulary import DECISION, DEPUTY, word_for
 from evaluation.plan import parties, rule_sentences
 from evaluation.plan.ballot_words import how_to_mark, is_decision
 from evaluation.plan.days import chinese_day, day_of, span_words
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
-from evaluation.plan.parameters import PARAMETERS, Rules
+from evaluation.plan.parameters import PARAMETERS, Rules, with_defaults
 from evaluation.plan.queries import approval_of, due_on, list_fingerprint, rules_of, schedule_of, taking_part
 from evaluation.plan.reviewing import Reviewing
 from evaluation.plan.scheme_of_record import own_scheme
-from evaluation.plan.states import Delivery, Participation, PlanState, Stage
+from evaluation.plan.states import Delivery, Participation, PlanState, Source, Stage
 from evaluation.plan.steps import listed_stages
 from evaluation.plan.wording import default_title, how_decided, own_line_words, warnings_words
 from evaluation.roster.office import facts_of_office, organiser_of, staff_office_of
@@ -40,18 +43,18 @@ from evaluation.roster.states import Role
 
 LEVEL_WORDS = parties.LEVEL_WORDS
 STAGE_WORDS = {
-    Stage.DEPLOYMENT: ("动员部署", "制定并印发方案，部署述职工作。"),
+    Stage.DEPLOYMENT: ("动员部署", "制定并印发方案，部署{w.review}有关工作。"),
     Stage.INVESTIGATION: ("调查研究", "组织调查，形成调查报告。"),
-    Stage.DRAFTING: ("撰写报告", "述职代表撰写书面述职报告并按时上交。"),
-    Stage.REVIEW: ("审核报告", "审核述职报告，提出修改意见。"),
-    Stage.OPINIONS: ("征求意见", "通过{channels}等形式征求选区选民意见建议。"),
-    Stage.CIRCULATION: ("印发报告", "将述职报告发给参加评议的人员。"),
-    Stage.MEETING: ("述职评议", "召开{meeting}，听取述职，提问评议，进行无记名测评。"),
-    Stage.FEEDBACK: ("反馈结果", "向代表本人反馈测评结果和评议意见。"),
+    Stage.DRAFTING: ("撰写报告", "{w.party}撰写书面{w.report}并按时上交。"),
+    Stage.REVIEW: ("审核报告", "审核{w.report}，提出修改意见。"),
+    Stage.OPINIONS: ("征求意见", "通过{channels}等形式征求{asked}意见建议。"),
+    Stage.CIRCULATION: ("印发报告", "将{w.report}发给参会人员。"),
+    Stage.MEETING: ("{w.review}", "召开{meeting}，听取{w.oral}，提问评议，进行无记名{w.vote}。"),
+    Stage.FEEDBACK: ("反馈结果", "向{concerned}反馈{w.vote}结果和评议意见。"),
     Stage.RECTIFICATION: ("整改提高", "针对问题制定措施，逐项整改销号。"),
-    Stage.RATING_AGAIN: ("再次测评", "对测评未通过的，听取整改情况报告，再次进行测评。"),
-    Stage.ARCHIVE: ("整理归档", "收集述职评议材料，整理归档。"),
-    Stage.REPORTING: ("总结上报", "汇总测评结果和评议情况，形成报告上报。"),
+    Stage.RATING_AGAIN: ("再次{w.vote}", "对{w.vote}未通过的，听取整改情况报告，再次进行{w.vote}。"),
+    Stage.ARCHIVE: ("整理归档", "收集{w.review}材料，整理归档。"),
+    Stage.REPORTING: ("总结上报", "汇总{w.vote}结果和评议情况，形成报告上报。"),
 }
 
 CHANNEL_WORDS = {"visit": "走访", "forum": "座谈", "station": "联络站接待", "telephone": "电话", "web": "网上填写"}
@@ -90,7 +93,7 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None, voter_group:
         leader_remarks=rules.leadership_remarks,
         blank_abstains=rules.blank_is == "abstain",
         void_ballot=rules.void_scope == "ballot",
-        meeting_name=_own_or_reworded(plan, "meeting_name"),
+        meeting_name=_meeting_name(plan, rules),
         channels="、".join(CHANNEL_WORDS[channel] for channel in rules.channels) or CHANNEL_WORDS["visit"],
     )
 
@@ -101,15 +104,17 @@ def vocabulary_of(plan: Plan) -> str:
     return DECISION if decides else plan.subjects
 
 
-def _own_or_reworded(plan: Plan, rule: str) -> str:
-    """A text among the rules; its default is about deputies."""
-    text: str = getattr(rules_of(plan), rule)
-    return reword(text, plan.subjects) if text == PARAMETERS[rule].default else text
+def _meeting_name(plan: Plan, rules: Rules) -> str:
+    """Its default is about deputies, and a preset's is about rating."""
+    vocabulary, entry = vocabulary_of(plan), with_defaults(plan.parameters)["meeting_name"]
+    is_ours = entry["source"] == Source.DEFAULT and vocabulary == DECISION
+    is_usual = is_ours or rules.meeting_name == PARAMETERS["meeting_name"].default
+    return f"{word_for('review', vocabulary)}会" if is_usual else rules.meeting_name
 
 
 def _subjects_word(plan: Plan, levels: list[str]) -> str:
     if not plan.is_about_deputies:
-        return reword(word_for("subject", plan.subjects), vocabulary_of(plan))
+        return word_for("subject", vocabulary_of(plan))
     return ("" if plan.is_single_meeting else "、".join(levels)) + "人大代表"  # nobody has said of which level
 
 
@@ -147,7 +152,7 @@ def deputy_row(assessment: Assessment) -> DeputyRow:
 def mandate_words(assessment: Assessment) -> str:
     """What the deputy was elected to: 市人大代表, or 人大代表 where no roster says so."""
     if not assessment.plan.is_about_deputies:
-        return word_for("scope", assessment.plan.subjects)
+        return words_of(vocabulary_of(assessment.plan), rules_of(assessment.plan).evaluation_name).scope
     level = assessment.subject.level
     return f"{level_word(level, assessment.plan) if level else ''}人大代表"
 
@@ -208,19 +213,25 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         selection=rule_sentences.selection(rules, has_groups=of_plan["by_groups"]),
         voters_about=rules.voters_about if rules.voters_about > rules.voters_minimum else 0,
         invited=rules.invited,
-        quorum=reword(rule_sentences.attendance(rules), shared.vocabulary),
+        quorum=rule_sentences.attendance(rules, shared.words, with_quorum=_is_stated(plan, "quorum")),
         rule=rule,
         own_line=own_line,
         use_of_result=rules.use_of_result,
         report_due=chinese_day(drafting[1]) if drafting else "",
         report_to=reviewer_words(plan, rules),
         open_items=open_items,
-        procedure=reword(rule_sentences.procedure(rules), shared.vocabulary),
+        procedure=rule_sentences.procedure(rules, shared.words),
         own_constituency=rules.own_constituency_only,
         published_later=rules.published_later,
-        after_poor=reword(rule_sentences.after_poor(rules), shared.vocabulary),
-        objection_days=rules.objection_days,
+        after_poor=rule_sentences.after_poor(rules, shared.words),
+        objection_days=rules.objection_days if _is_stated(plan, "objection_days") else 0,
+        says_what_is_void=_is_stated(plan, "blank_is") or _is_stated(plan, "void_scope"),
     )
+
+
+def _is_stated(plan: Plan, rule: str) -> bool:
+    """A plan that was drawn up here lays down all its rules. One that retells the office's scheme adds none of ours."""
+    return own_scheme(plan) is None or with_defaults(plan.parameters)[rule]["source"] != Source.DEFAULT
 
 
 def _of_plan(plan: Plan, rules: Rules, listed: list[Assessment]) -> dict[str, Any]:
@@ -231,7 +242,7 @@ def _of_plan(plan: Plan, rules: Rules, listed: list[Assessment]) -> dict[str, An
         "own_title": plan.title if plan.title != default_title(plan.year) or own_scheme(plan) else "",
         "by_groups": any(about.group_id for about in listed) if listed else plan.congress.groups.exists(),
         "word_minimum": rules.word_minimum,
-        "delivery": reword(rule_sentences.delivery(rules, written), vocabulary_of(plan)),
+        "delivery": rule_sentences.delivery(rules, written, words_of(vocabulary_of(plan))),
     }
 
 
@@ -241,9 +252,10 @@ def _launched_on(plan: Plan) -> date | None:
 
 def schedule_row(stage: Stage, period: str, shared: Round) -> ScheduleRow:
     """What is done in a stage."""
-    name, work = STAGE_WORDS[stage]
-    work = reword(work, shared.vocabulary).format(meeting=shared.meeting_name, channels=shared.channels)
-    return ScheduleRow(stage=reword(name, shared.vocabulary), period=period, work=work)
+    filled = {"w": shared.words, "meeting": shared.meeting_name, "channels": shared.channels}
+    filled |= {"asked": "选区选民" if shared.about_deputies else "各方面", "concerned": concerned(shared)}
+    name, work = (text.format(**filled) for text in STAGE_WORDS[stage])
+    return ScheduleRow(stage=name, period=period, work=work)
 
 
 def _status(plan: Plan) -> str:
@@ -264,20 +276,22 @@ def issuing_notice(plan: Plan, open_items: tuple[OpenItem, ...] = (), *, attache
     """印发通知, with the plan behind it, unless that is the office's own file (`attached_apart`, or its scheme)."""
     attached = implementation_plan(plan, open_items)
     approval = approval_of(plan)
-    committee = rules_of(plan).evaluators == "committee"
-    readers = reword("组成人员、各述职代表", plan.subjects)
+    shared = attached.round
+    voters = f"各{shared.audience}" if not shared.by_committee else shared.audience
     return IssuingNotice(
-        round=round_of(plan),
+        round=shared,
         made_on=attached.made_on,
-        addressee=f"{organiser_of(plan.congress)}{readers}" if committee else _deputies(attached.by_groups),
+        addressee=f"{voters}、{_readers(attached)}" if shared.voters.hold_office else _readers(attached),
         approved=approval.meeting if approval else "",
         plan=attached,
         attached_apart=attached_apart or own_scheme(plan) is not None,
     )
 
 
-def _deputies(by_groups: bool) -> str:  # noqa: FBT001 - a field of the facts
-    return "各代表小组、各述职代表" if by_groups else "各述职代表"
+def _readers(paper: OfPlan) -> str:
+    """Who works by the plan."""
+    by_groups = paper.by_groups and paper.round.by_voters and paper.round.about_deputies
+    return f"{'各代表小组、' if by_groups else ''}各{paper.round.words.party}"
 
 
 def approving_body(plan: Plan) -> str:
@@ -314,10 +328,11 @@ def mobilisation_notice(plan: Plan) -> MobilisationNotice:
     meeting = dates.get(Stage.MEETING)
     listed = list(taking_part(plan))
     of_plan = _of_plan(plan, rules, listed)
+    shared = round_of(plan)
     return MobilisationNotice(
-        round=round_of(plan),
+        round=shared,
         **of_plan,
-        addressee=reword(_deputies(rules.evaluators == "voters" and of_plan["by_groups"]), plan.subjects),
+        addressee=_readers(OfPlan(round=shared, **of_plan)),
         period=period_words(rules, plan.year, plan.subjects),
         items=tuple(plan.content_items.values_list("text", flat=True)),
         reporting=tuple(deputy_row(assessment) for assessment in listed),

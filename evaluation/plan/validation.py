@@ -133,6 +133,8 @@ def _other_errors(rules: Rules) -> list[str]:
     errors = []
     if 0 < rules.word_limit < rules.word_minimum:
         errors.append(_("The minimum length of a report is above its word limit."))
+    if len(rules.voters_name) > LONGEST_GROUP:
+        errors.append(_("Shorten what those who vote are called to %(most)s characters.") % {"most": LONGEST_GROUP})
     if rules.report_to == "named" and not rules.report_to_name:
         errors.append(_("Enter the name of the body to report to."))
     errors += _threshold(_("Votes for those grades that make a result poor"), rules.poor_votes)

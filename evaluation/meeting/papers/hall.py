@@ -67,7 +67,7 @@ def _has_groups(meeting: Meeting) -> bool:
 
 def _addressee(meeting: Meeting, facts: Round) -> str:
     """Everybody whom the notice asks for something."""
-    rated = reword("各述职代表", facts.subjects)
+    rated = f"各{facts.words.party}"
     if facts.by_voters:
         groups = "各代表小组，" if _has_groups(meeting) else ""
         return (f"{meeting.group.name}，" if meeting.group else groups) + f"各{facts.voters_called}、{rated}"

@@ -1,0 +1,172 @@
+"""What a plan and the notice that launches it lay down."""
+
+from typing import TYPE_CHECKING
+
+from documents.statements.ballot import on_the_ballot
+
+if TYPE_CHECKING:
+    from documents.facts import ImplementationPlan, MobilisationNotice, Round
+
+
+def purpose(shared: "Round") -> str:
+    if shared.decides:
+        return "为发扬民主，使确定的项目符合群众意愿"
+    if not shared.about_deputies:
+        return "为加强和改进人大监督工作，促进依法履职"
+    electors = "原选区选民" if shared.by_voters else "原选举单位和人民群众"
+    return f"为进一步增强人大代表履职意识和自觉接受监督意识，密切代表同{electors}的联系"
+
+
+def how_many(shared: "Round", count: int) -> str:
+    """As a clause."""
+    if shared.about_deputies:
+        return f"{shared.year}年参加述职的{shared.deputies}共{count}名"
+    return f"本次{shared.words.subject}共{count}{shared.words.measure}"
+
+
+def reported_on(shared: "Round", period: str) -> str:
+    """What a report is about."""
+    if shared.decides:
+        return "项目情况"
+    return f"{period}的{shared.words.duty}情况" if period else f"有关{shared.words.duty}情况"
+
+
+def limits(shared: "Round", fewest: int, text: str) -> str:
+    """Of a report's length and of speaking time. `text`: what the paper calls the report."""
+    return (
+        (f"{text}不少于{fewest}字。" if fewest else "")
+        + (f"{text}不超过{shared.word_limit}字。" if shared.word_limit else "")
+        + (f"会上{shared.words.oral}不超过{shared.minutes}分钟。" if shared.minutes else "")
+    )
+
+
+def who_meets(plan: "ImplementationPlan") -> str:
+    """Who holds the meeting, who votes at it, and who else attends."""
+    shared, words = plan.round, plan.round.words
+    guests = f"同时邀请{plan.invited}列席，列席人员不参加{words.vote}。" if plan.invited else ""
+    if not shared.by_voters:
+        voters = "全体组成人员" if shared.voters_called == "组成人员" else shared.voters.name
+        way, part = "采取会议述职的方式，" if shared.about_deputies else "", "" if shared.decides else "评议和"
+        return f"{way}由{shared.organiser}召开专题会议，{voters}参加{part}{words.vote}。{guests}"
+    voters, groups = shared.voters_called, "由各代表小组" if plan.by_groups and shared.about_deputies else ""
+    held = f"{groups}在相应选区召开{shared.meeting_name}，"
+    held += "代表向选民述职，" if shared.about_deputies else ""
+    held += f"{voters}当面提出意见建议并进行{words.vote}。"
+    if plan.voters_about:
+        held += f"每场参加{words.vote}的{voters}一般为{plan.voters_about}人左右，"
+        held += "人选应当兼顾村居、行业、年龄和性别，体现广泛性。"
+    return held + (f"{voters}只对本选区的代表进行{words.vote}。" if plan.own_constituency else "") + guests
+
+
+def how_to_vote(plan: "ImplementationPlan") -> str:
+    shared, words = plan.round, plan.round.words
+    if shared.other_ballot:
+        return f"{words.vote}采用无记名方式。{shared.marking}"
+    one = f"{words.vote}采用无记名方式，{on_the_ballot(shared)}，对每{words.measure}{words.subject}只能选择一个等次。"
+    row = f"对{words.it}的{words.vote}无效"
+    blank, spoilt = (
+        "视为弃权" if shared.blank_abstains else row,
+        f"整张{words.ballot}无效" if shared.void_ballot else row,
+    )
+    return one + (f"未选择等次的，{blank}；选择两个以上等次的，{spoilt}。" if plan.says_what_is_void else "")
+
+
+def how_results_are_told(plan: "ImplementationPlan") -> str:
+    shared, vote = plan.round, plan.round.words.vote
+    if shared.announced:
+        told = f"{vote}结果经监票人签字确认后，由主持人当场宣布。" + ("会后另行公布。" if plan.published_later else "")
+    else:
+        told = f"{vote}结果不在现场公布，会后由{shared.notified_by}向{concerned(shared)}反馈"
+        told += "，并予以公布。" if plan.published_later else "。"
+    if not plan.objection_days:
+        return told
+    who = "代表" if shared.about_deputies else ""
+    return f"{told}{who}对{vote}结果有异议的，可以在得知结果之日起{plan.objection_days}日内提出。"
+
+
+def concerned(shared: "Round") -> str:
+    """Who is told a result."""
+    return "代表本人" if shared.about_deputies else shared.words.party
+
+
+def how_to_prepare(plan: "ImplementationPlan") -> str:
+    shared, words = plan.round, plan.round.words
+    if shared.decides:
+        asked = f"{words.party}应当如实说明项目情况。"
+    else:
+        asked = f"{words.party}应当全面总结{reported_on(shared, plan.period)}，既总结成绩，又查找不足，明确今后努力方向"
+        asked += "，不得以本职工作代替代表履职。" if shared.about_deputies else "。"
+    asked += limits(shared, plan.word_minimum, f"书面{words.report}" if shared.about_deputies else words.report)
+    return asked + (f"{words.report}于{plan.report_due}前送{plan.report_to}。" if plan.report_due else "")
+
+
+def who_organises(plan: "ImplementationPlan") -> str:
+    """An office without staff of its own does not work under itself."""
+    shared, words = plan.round, plan.round.words
+    has_staff = shared.work_office not in {shared.organiser, shared.congress}
+    office = f"在{shared.organiser}领导下，由{shared.work_office}" if has_staff else f"由{shared.organiser}"
+    if shared.by_voters and shared.about_deputies:
+        groups = "统筹协调，各代表小组" if plan.by_groups else ""
+        work = f"负责指导撰写、确定{shared.voters_called}、召开{shared.meeting_name}"
+        return f"{office}{groups}{work}，如实记录选民意见，确保{words.review}不走过场。"
+    record = "" if shared.decides else "如实记录评议意见，"
+    return f"{office}负责会务、票务和材料工作，严格按程序办事，{record}确保{words.vote}客观公正。"
+
+
+def opinions_beforehand(shared: "Round") -> str:
+    if shared.about_deputies:
+        return f"会前应当通过{shared.channels}等形式，就述职代表的履职情况广泛征求选民意见，汇总后向代表反馈。"
+    return (
+        f"会前应当通过{shared.channels}等形式，就{shared.words.subject}的有关情况广泛征求各方面意见，"
+        f"汇总后交{shared.words.party}研究，在报告中作出回应。"
+    )
+
+
+def use_of_results(plan: "ImplementationPlan") -> str:
+    """Projects that are yet to be chosen have nothing to improve."""
+    shared, words = plan.round, plan.round.words
+    use = f"{words.vote}结果作为{plan.use_of_result}。" if plan.use_of_result else ""
+    if shared.decides:
+        return use or "按照票决结果确定项目。"
+    work = "代表工作" if shared.about_deputies else "工作"
+    heed = f"{words.party}应当虚心听取意见，自觉接受监督，不断改进{work}。{use}{plan.after_poor}"
+    if not shared.rectifies:
+        return heed
+    return (
+        f"{words.party}应当对照评议意见和自查问题制定整改措施，明确责任和时限，"
+        f"整改情况由{shared.notified_by}跟踪了解，逐项销号。\n{heed}"
+    )
+
+
+def how_to_write(notice: "MobilisationNotice") -> str:
+    shared = notice.round
+    if shared.about_deputies:
+        asked = "述职报告由代表本人撰写，做到实事求是、重点突出，既总结成绩又查找不足，不得以单位工作总结代替。"
+    else:
+        asked = f"{shared.words.report}应当实事求是、重点突出{'' if shared.decides else '，既总结成绩又查找不足'}。"
+    return asked + limits(shared, notice.word_minimum, "全文")
+
+
+def opinions_ahead(notice: "MobilisationNotice") -> str:
+    shared, words = notice.round, notice.round.words
+    when, who = f"{notice.collecting}，" if notice.collecting else "", shared.voters_called if shared.by_voters else ""
+    asked, check = "选民" if shared.about_deputies else "各方面", "" if shared.decides else "，对反映的问题及时自查"
+    return (
+        f"{when}{who}将通过{shared.channels}等形式，广泛征求{asked}对{words.subject}的意见建议。"
+        f"请{each_party(shared)}积极配合{check}。"
+    )
+
+
+def each_party(shared: "Round") -> str:
+    return f"各{'位' if shared.about_deputies else ''}{shared.words.party}"
+
+
+def meeting_ahead(notice: "MobilisationNotice") -> str:
+    shared, words = notice.round, notice.round.words
+    when = f"拟于{notice.meeting_when}" if notice.meeting_when else ""
+    heard = f"由{shared.audience}听取{words.oral}并进行{words.vote}，具体时间、地点"
+    if not shared.by_voters:
+        return f"{shared.meeting_name}{when}{'召开，' if when else ''}{heard}另行通知。"
+    if notice.by_groups and shared.about_deputies:
+        return f"{shared.meeting_name}{when}由各代表小组分别在选区召开，{heard}由代表小组通知。"
+    return f"{shared.meeting_name}{when}在选区召开，{heard}另行通知。"

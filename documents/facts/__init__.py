@@ -46,9 +46,11 @@ from documents.facts.duty import ActivityRow, DutyFile, FileYearRow, PointsRow, 
 from documents.facts.exits import (
     AcceptanceDecision,
     AcceptanceNotice,
+    CredentialsReport,
     ResignationAdvice,
     ResignationLetter,
     TalkMinutes,
+    TerminationNotice,
 )
 from documents.facts.invitations import Invitation, LeaveRequest, ReplySlip
 from documents.facts.letters import DispatchSheet, StepRow
@@ -161,6 +163,8 @@ KINDS: dict[str, Kind] = {
     "resignation_letter": Kind("辞职书", ResignationLetter, Folder.FEEDBACK, "feedback", filed=False),
     "acceptance_decision": Kind("接受辞职的决定", AcceptanceDecision, Folder.FEEDBACK, "feedback"),
     "acceptance_notice": Kind("接受辞职的公告", AcceptanceNotice, Folder.FEEDBACK, "feedback"),
+    "credentials_report": Kind("代表资格审查报告", CredentialsReport, Folder.FEEDBACK, "feedback"),
+    "termination_notice": Kind("代表资格终止的公告", TerminationNotice, Folder.FEEDBACK, "feedback"),
     "suggestion_sheet": Kind("代表建议表", SuggestionSheet, Folder.PLAN, "notice"),
     "hand_over_list": Kind("代表建议交办清单", HandOverList, Folder.PLAN, "notice"),
     "hand_over_notice": Kind("代表建议交办通知", HandOverNotice, Folder.PLAN, "notice", letter=True),

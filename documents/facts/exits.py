@@ -65,3 +65,19 @@ class AcceptanceNotice(OfSeat):
 
     meeting: Meeting
     accepted_on: Annotated[date, P("接受辞职日期", "day on which the resignation was accepted")]
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class CredentialsReport(OfSeat):
+    """代表资格审查委员会's report on the end of a mandate."""
+
+    addressee: Annotated[str, P("主送单位", "addressee")]
+    grounds: Annotated[str, P("终止情形", "why the mandate ends")]
+    has_died: Annotated[bool, P("自然终止", "the deputy has died")] = False
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class TerminationNotice(OfSeat):
+    """The public notice (公告) of a mandate that the law has ended."""
+
+    grounds: Annotated[str, P("终止情形", "why the mandate ended; empty unless by a move or death")] = ""

@@ -24,6 +24,7 @@ from documents.facts.minutes import ReasonRow
 from documents.samples import county
 from documents.samples.county_facts import cells
 from documents.samples.county_minutes import ledger
+from documents.samples.exits import examining
 from documents.samples.town_facts import (
     ARCHIVED,
     CHANNELS,
@@ -305,7 +306,12 @@ def _town_only() -> dict[str, Paper]:
 def papers() -> dict[str, Paper]:
     """One of each kind of paper, by its key in `documents.facts.PAPERS`."""
     made: dict[str, Paper] = {}
+    congress = replace(ROUND, issuer=ROUND.congress)  # it announces the end of a mandate itself
+    announced: dict[str, dict[str, Any]] = {
+        kind: {"round": congress} for kind in ("acceptance_notice", "termination_notice")
+    }
+    announced["credentials_report"] = {"round": examining(congress), "addressee": congress.issuer}
     for kind, paper in county.papers().items():
         changes = {"round": ROUND, **(ONE if hasattr(paper, "deputy") else {}), **_CHANGES.get(kind, {})}
-        made[kind] = replace(paper, **changes)
+        made[kind] = replace(paper, **changes | announced.get(kind, {}))
     return {**made, **_town_only()}

@@ -15,7 +15,7 @@ class NoGround(Refusal):
 class CaseUnderWay(Refusal):
     code = "succession.case_under_way"
     what = _("This deputy has another case.")
-    why = _("It is still under way, or the resignation was accepted in it.")
+    why = _("It is still under way, or the mandate ended in it.")
     now = _("Open that case from the list.")
 
 
@@ -24,6 +24,20 @@ class OutOfOrder(Refusal):
     what = _("This step cannot be recorded now.")
     why = _("The case stands at “%(state)s”.")
     now = _("Open the case again to see what can come next.")
+
+
+class EndsByLaw(Refusal):
+    code = "succession.ends_by_law"
+    what = _("The deputy cannot choose to resign or to stay.")
+    why = _("On a ground of this case the law ends the mandate (Deputies Law, article 62).")
+    now = _("Record the end of the mandate. If the ground has proved untrue, close the case and say so.")
+
+
+class NoGroundInLaw(Refusal):
+    code = "succession.no_ground_in_law"
+    what = _("The mandate does not end by law in this case.")
+    why = _("None of its grounds is one that the law names.")
+    now = _("Record a resignation, or close the case and open one on such a ground.")
 
 
 class WordsMissing(Refusal):
@@ -50,8 +64,8 @@ class NotTheLastStep(Refusal):
 class ResignationStands(Refusal):
     code = "succession.resignation_stands"
     what = _("The mandate cannot be changed here.")
-    why = _("It ended with an accepted resignation.")
-    now = _("Take the acceptance back under “Talks and resignations”.")
+    why = _("It ended with an accepted resignation, or by law.")
+    now = _("Take that step back under “Talks and resignations”.")
 
 
 class SeatFilled(Refusal):

@@ -29,6 +29,10 @@ LABELS: dict[str, dict[str, Promise]] = {
     ExitState.RESIGNED: {"text": _("Reason that the deputy gives")},
     ExitState.ACCEPTED: {"people": _("Body and meeting that accepted it"), "text": _("Result of the vote on it")},
     ExitState.CLOSED: {"people": _("Who decided"), "text": _("Outcome and reason")},
+    ExitState.ENDED: {
+        "people": _("Meeting that received the credentials committee's report"),
+        "text": _("Circumstances"),
+    },
 }
 
 
@@ -72,8 +76,10 @@ class OpenCaseForm(forms.Form):
 class StepForm(forms.Form):
     """The fields of one kind of step."""
 
-    def __init__(self, *args: Any, kind: str, **options: Any) -> None:
+    def __init__(self, *args: Any, kind: str, ends_by_law: bool = False, **options: Any) -> None:
         super().__init__(*args, **options)
+        if ends_by_law and kind == ExitState.CLOSED:
+            self.fields["untrue"] = forms.BooleanField(label=_("The ground that ends the mandate has proved untrue"))
         for name, label in LABELS[kind].items():
             rows = forms.Textarea(attrs={"rows": 8 if kind == ExitState.TALKED else 3})
             self.fields[name] = forms.CharField(
@@ -96,7 +102,12 @@ class ByElectionForm(forms.Form):
     """If the name is on the roster, the form comes back and asks who is meant."""
 
     name = forms.CharField(label=_("Name of the successor"), max_length=60)
-    elected_on = forms.DateField(label=_("Elected on"), widget=DATE, initial=timezone.localdate)
+    elected_on = forms.DateField(
+        label=_("Elected on"),
+        widget=DATE,
+        initial=timezone.localdate,
+        help_text=_("Record it once the credentials committee has examined the election (Election Law, article 57)."),
+    )
 
     def __init__(self, *args: Any, by: Membership) -> None:
         super().__init__(*args)

@@ -7,6 +7,18 @@ from evaluation.succession.models import GroundList
 APPRAISAL, POOR_YEARS, POOR_RESULT, ABSENT = "appraisal", "poor_years", "poor_result", "absent"
 WATCHED = frozenset({APPRAISAL, POOR_YEARS, POOR_RESULT, ABSENT})  # the records can show these
 USUAL_POOR_YEARS = 2
+MOVED, DIED = "moved", "died"
+# 代表法 art. 62: these end the mandate, whatever the deputy or the office wishes
+BY_LAW = {
+    ABSENT: "未经批准两次不出席本级人民代表大会会议",
+    MOVED: "迁出或者调离本行政区域",
+    "recalled": "被罢免",
+    "nationality": "丧失中华人民共和国国籍",
+    "political_rights": "依照法律被剥夺政治权利",
+    "capacity": "丧失行为能力",
+    DIED: "去世",
+}
+NAMED_IN_PUBLIC = frozenset({MOVED, DIED})  # a public notice tells of no misconduct and no illness
 LAW = "《中华人民共和国全国人民代表大会和地方各级人民代表大会代表法》"
 
 
@@ -40,8 +52,7 @@ def _usual(poor_years: int) -> list[Ground]:
         ),
         Ground(APPRAISAL, "年度考核确定为应当约谈", "本单位的年度考核办法"),
         Ground(POOR_RESULT, "述职测评结果较差", "本单位的述职评议实施方案"),
-        Ground(ABSENT, "未经批准两次不出席本级人民代表大会会议", f"{LAW}第六十二条（属于代表资格终止的情形）"),
         Ground("health", "因身体等原因长期不能正常履职", "参照重庆市荣昌区古昌镇做法，《公民导刊》2020年第7期"),
-        Ground("moved", "迁出或者调离本行政区域", f"{LAW}第六十二条（属于代表资格终止的情形）"),
         Ground("own_wish", "本人提出辞职", "《中华人民共和国全国人民代表大会和地方各级人民代表大会选举法》第五十五条"),
+        *(Ground(key, text, f"{LAW}第六十二条（属于代表资格终止的情形）") for key, text in BY_LAW.items()),
     ]  # fmt: skip

@@ -18,7 +18,7 @@ class GroundList(models.Model):
 
 
 class ExitCase(models.Model):
-    """From a ground to a talk (约谈), and perhaps to a resignation. Read through `queries.visible_to`."""
+    """From a ground to a talk (约谈), and perhaps to the end of the mandate. Read through `queries.visible_to`."""
 
     code = CodeField()
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="+")
@@ -26,6 +26,7 @@ class ExitCase(models.Model):
     grounds = models.JSONField()  # text, source and evidence of each, as they stood when the case was opened
     marks = models.JSONField(default=list)  # of the flags that this case answers
     details = models.CharField(max_length=500, blank=True)
+    ends_by_law = models.BooleanField(default=False, db_default=False)  # a ground is one of `grounds.BY_LAW`
     state = models.CharField(max_length=10, choices=ExitState, default=ExitState.OPEN)
     opened_at = models.DateTimeField(auto_now_add=True)
     opened_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")

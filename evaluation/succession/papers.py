@@ -1,6 +1,7 @@
 """The papers of an exit case. One that is printed ahead of its step has no date and claims nothing."""
 
 import re
+from dataclasses import replace
 from typing import Any
 
 from django.utils import timezone
@@ -9,15 +10,19 @@ from documents.facts import Paper
 from documents.facts.exits import (
     AcceptanceDecision,
     AcceptanceNotice,
+    CredentialsReport,
     ResignationAdvice,
     ResignationLetter,
     TalkMinutes,
+    TerminationNotice,
 )
 from documents.speaking import in_chinese
 from documents.templates.nodes import chinese_number
+from evaluation.plan.parties import announcing_body
 from evaluation.roster.models import Congress, Mandate
-from evaluation.roster.office import facts_of_office, organiser_of
+from evaluation.roster.office import congress_itself, facts_of_office, organiser_of
 from evaluation.roster.states import Level
+from evaluation.succession.grounds import BY_LAW, DIED, NAMED_IN_PUBLIC
 from evaluation.succession.models import ExitCase, ExitStep
 from evaluation.succession.states import UNDER_WAY, ExitState
 
@@ -44,19 +49,37 @@ def papers_of(case: ExitCase) -> dict[str, Paper]:
     }
     if case.state == ExitState.OPEN:
         papers["talk-form"] = TalkMinutes(**_about(case, None), reasons=reasons)
-    if ExitState.ADVISED in done or case.state == ExitState.DECIDED:
+    if not case.ends_by_law and (ExitState.ADVISED in done or case.state == ExitState.DECIDED):
         talked_on = talks[-1].day if talks else None
         papers["advice"] = ResignationAdvice(
             **_about(case, done.get(ExitState.ADVISED)), reasons=reasons, talked_on=talked_on, body=body
         )
-    if case.state in UNDER_WAY and ExitState.RESIGNED not in done:
+    if case.state in UNDER_WAY and ExitState.RESIGNED not in done and not case.ends_by_law:
         papers["resignation"] = ResignationLetter(**_about(case, None), body=body)
     accepted = done.get(ExitState.ACCEPTED)
     meeting = accepted.people if accepted else ""
     if body and (accepted or case.state == ExitState.RESIGNED):
         papers["decision"] = AcceptanceDecision(**_about(case, accepted), meeting=meeting)
-    if accepted and mandate.level == congress.level:
-        papers["notice"] = AcceptanceNotice(**_about(case, None), meeting=meeting, accepted_on=accepted.day)
+    return papers | (_of_the_end(case, accepted) if mandate.level == congress.level else {})
+
+
+def _of_the_end(case: ExitCase, accepted: ExitStep | None) -> dict[str, Paper]:
+    """代表法 art. 63: the credentials committee reports every end of a mandate to the body that announces it."""
+    if not accepted and (not case.ends_by_law or case.state == ExitState.CLOSED):
+        return {}
+    about, body = _about(case, None), announcing_body(case.congress)
+    keys = [] if accepted else [ground["key"] for ground in case.grounds if ground["key"] in BY_LAW]
+    announced = about | {"round": replace(about["round"], issuer=body)}
+    reported = about | {"round": replace(about["round"], issuer=f"{body}代表资格审查委员会", sealed=False)}
+    grounds = "，".join(BY_LAW[key] for key in keys) or "辞职被接受"
+    papers: dict[str, Paper] = {
+        "report": CredentialsReport(**reported, addressee=body, grounds=grounds, has_died=DIED in keys)
+    }
+    if accepted:
+        papers["notice"] = AcceptanceNotice(**announced, meeting=accepted.people, accepted_on=accepted.day)
+    elif case.state == ExitState.ENDED:
+        public = "、".join(BY_LAW[key] for key in keys if key in NAMED_IN_PUBLIC)
+        papers["termination"] = TerminationNotice(**announced, grounds=public)
     return papers
 
 
@@ -64,7 +87,7 @@ def accepting_body(congress: Congress, mandate: Mandate) -> str:
     """Empty if it is not this congress. A town's congress accepts in session, never its presidium."""
     if mandate.level not in ACCEPTS.get(congress.level, ()):
         return ""
-    return congress.name.removesuffix("主席团") if congress.level == Level.TOWN else organiser_of(congress)
+    return congress_itself(congress) if congress.level == Level.TOWN else organiser_of(congress)
 
 
 def seat_in_words(congress: Congress, mandate: Mandate) -> str:

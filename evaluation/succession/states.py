@@ -12,6 +12,8 @@ class ExitState(TextChoices):
     RESIGNED = "resigned", _("Resignation received")
     ACCEPTED = "accepted", _("Resignation accepted")
     CLOSED = "closed", _("Closed without resignation")
+    ENDED = "ended", _("Mandate ended by law")
 
 
 UNDER_WAY = (ExitState.OPEN, ExitState.TALKED, ExitState.DECIDED, ExitState.ADVISED, ExitState.RESIGNED)
+ENDING = (ExitState.ACCEPTED, ExitState.ENDED)  # the steps that end the mandate

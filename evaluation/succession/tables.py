@@ -5,7 +5,7 @@ from django_tables2 import A
 
 from evaluation.core.tables import Column, NumberColumn, StateColumn, Table, by_name
 from evaluation.succession.models import ExitCase
-from evaluation.succession.states import ExitState
+from evaluation.succession.states import ENDING, ExitState
 
 
 class ExitCasesTable(Table):
@@ -17,7 +17,7 @@ class ExitCasesTable(Table):
     )  # fmt: skip
     term = NumberColumn(_("Term number"), accessor="mandate__term__number")
     grounds = Column(_("Grounds for the case"))
-    state = StateColumn(_("Status"), marks={ExitState.ACCEPTED: "done", ExitState.CLOSED: "done"})
+    state = StateColumn(_("Status"), marks=dict.fromkeys([*ENDING, ExitState.CLOSED], "done"))
 
     def render_grounds(self, record: ExitCase) -> str:
         return "；".join(ground["text"] for ground in record.grounds)

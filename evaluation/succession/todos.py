@@ -21,7 +21,7 @@ from evaluation.succession.states import UNDER_WAY
 
 STEPS = (
     transitions.RECORD_TALK, transitions.DECIDE, transitions.ADVISE, transitions.RESIGN, transitions.ACCEPT,
-    transitions.CLOSE,
+    transitions.CLOSE, transitions.END_BY_LAW,
 )  # fmt: skip
 LOOK = Kind(
     "succession.look", _("See who needs a talk after the appraisal"), "appraisal_flags", (transitions.OPEN_CASE.name,)

@@ -8,6 +8,7 @@ from django.db.models import Exists, Model, OuterRef, Q
 from evaluation.core import todos
 from evaluation.core.recording import Recordable
 from evaluation.core.transitions import Condition, Facts, Relation, Transition
+from evaluation.core.way_back import Undo
 from evaluation.roster.errors import TermClosed
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.relations import staff
@@ -16,9 +17,9 @@ from evaluation.roster.transitions import RESUME_MANDATE, mandates
 from evaluation.succession import errors
 from evaluation.succession.models import ByElection, ExitCase, ExitStep
 from evaluation.succession.queries import FILLED, VACATED, cases, of_others, steps_visible_to
-from evaluation.succession.states import UNDER_WAY, ExitState
+from evaluation.succession.states import ENDING, UNDER_WAY, ExitState
 
-OPEN, TALKED, DECIDED, ADVISED, RESIGNED, ACCEPTED, CLOSED = ExitState
+OPEN, TALKED, DECIDED, ADVISED, RESIGNED, ACCEPTED, CLOSED, ENDED = ExitState
 
 
 def office(path: str) -> Relation:
@@ -56,10 +57,15 @@ step = partial(
     AddsStep, rows=cases, who=office("mandate__"), not_now=errors.OutOfOrder, recorded=_with_scans("mandate__")
 )
 RECORD_TALK = step("succession.record_talk", within={OPEN, TALKED}, to=TALKED)
-DECIDE = step("succession.decide_to_advise", within={TALKED}, to=DECIDED)
-ADVISE = step("succession.advise_resignation", within={DECIDED}, to=ADVISED)
+MAY_STAY = Condition(Q(ends_by_law=False), errors.EndsByLaw)
+DECIDE = step("succession.decide_to_advise", within={TALKED}, to=DECIDED, needs=[MAY_STAY])
+ADVISE = step("succession.advise_resignation", within={DECIDED}, to=ADVISED, needs=[MAY_STAY])
 RESIGN = step("succession.record_resignation", within={OPEN, TALKED, DECIDED, ADVISED}, to=RESIGNED)
 ACCEPT = step("succession.accept_resignation", within={RESIGNED}, to=ACCEPTED, locks=["mandate"])
+END_BY_LAW = step(
+    "succession.record_end_by_law", within=UNDER_WAY, to=ENDED, locks=["mandate"],
+    needs=[Condition(Q(ends_by_law=True), errors.NoGroundInLaw)], back=Undo("succession.take_back_step"),
+)  # fmt: skip
 CLOSE = step("succession.close_case", within=UNDER_WAY, to=CLOSED)
 DELETE_CASE = Transition(
     "succession.delete_case", rows=cases, who=office("mandate__"), within={OPEN}, not_now=errors.NotTheLastStep
@@ -96,4 +102,4 @@ TAKE_BACK_BY_ELECTION = Transition(
 )
 
 RESUME_MANDATE.also_needs(Condition(~FILLED, errors.SeatFilled))
-RESUME_MANDATE.also_needs(Condition(~Q(Exists(CASES_OF_MANDATE.filter(state=ACCEPTED))), errors.ResignationStands))
+RESUME_MANDATE.also_needs(Condition(~Q(Exists(CASES_OF_MANDATE.filter(state__in=ENDING))), errors.ResignationStands))

@@ -194,6 +194,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         roster.make_personal_link: {"user": lambda row: row.memberships.filter(role="deputy").earliest("pk").user},
         roster.open_term: {"number": 16},
         roster.set_office: {"contact": "何清"},
+        exits.close_case: {"untrue": True},
         exits.correct_step: {"people": "祝溪", "text": "已约谈"},
         exits.open_case: {"grounds": ["health"]},
         exits.set_grounds: {"used": ["health"]},

@@ -197,6 +197,10 @@ class World(Cycle):
         return exits.open_case(mandate=self._make_seat(), grounds=["health"], by=self.by)
 
     @cached_property
+    def case_of_a_move(self) -> ExitCase:
+        return exits.open_case(mandate=self._make_seat(), grounds=["moved"], by=self.by)
+
+    @cached_property
     def exit_step(self) -> ExitStep:
         case = exits.open_case(mandate=self._make_seat(), grounds=["health"], by=self.by)
         return exits.record_talk(case=case, people="祝溪", text="已约谈", by=self.by)

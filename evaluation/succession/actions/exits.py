@@ -15,14 +15,22 @@ from evaluation.core.transitions import Logged, action
 from evaluation.roster.actions import end_mandate, resume_mandate
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.succession import transitions
-from evaluation.succession.errors import CaseUnderWay, DayOutOfOrder, NoGround, ResignationStands, WordsMissing
+from evaluation.succession.errors import (
+    CaseUnderWay,
+    DayOutOfOrder,
+    EndsByLaw,
+    NoGround,
+    ResignationStands,
+    WordsMissing,
+)
 from evaluation.succession.flags import flags_of
-from evaluation.succession.grounds import USUAL_POOR_YEARS, Ground, Grounds
+from evaluation.succession.grounds import BY_LAW, USUAL_POOR_YEARS, Ground, Grounds
 from evaluation.succession.models import ExitCase, ExitStep, GroundList
 from evaluation.succession.states import ExitState
 
 LONGEST = 5000
 END_REASON = "辞职被接受"  # more people read the roster than the case, so it names no ground
+ENDED_BY_LAW = "代表资格依法终止"
 REQUIRED: dict[str, tuple[str, ...]] = {
     ExitState.TALKED: ("people", "text"),
     ExitState.DECIDED: ("people",),
@@ -30,6 +38,7 @@ REQUIRED: dict[str, tuple[str, ...]] = {
     ExitState.RESIGNED: (),
     ExitState.ACCEPTED: ("people",),
     ExitState.CLOSED: ("people", "text"),
+    ExitState.ENDED: (),
 }
 
 
@@ -70,6 +79,7 @@ def open_case(*, mandate: Mandate, grounds: Collection[str], by: Membership, det
     case = ExitCase.objects.create(
         congress=by.congress, mandate=mandate, grounds=copies, details=clean_text(details, 500), opened_by=by,
         marks=[flag.mark for flag in flags if flag.ground in chosen],
+        ends_by_law=any(ground.key in BY_LAW for ground in chosen),
     )  # fmt: skip
     return Logged(case, about=case)
 
@@ -101,16 +111,31 @@ def record_resignation(*, case: ExitCase, by: Membership, text: str = "") -> Log
 @action(transitions.ACCEPT)
 def accept_resignation(*, case: ExitCase, people: str, by: Membership, text: str = "") -> Logged[ExitStep]:
     """The competent body accepted it, which ends the mandate that day (代表法 art. 62) unless it has an end already."""
-    runs = case.mandate.ended_on is None
-    added = _add(ExitStep(case=case, kind=ExitState.ACCEPTED, people=people, text=text, ended_mandate=runs), by)
-    if runs:
-        end_mandate(mandate=case.mandate, ended_on=added.result.day, reason=END_REASON, by=in_person(by))
+    return _end(ExitStep(case=case, kind=ExitState.ACCEPTED, people=people, text=text), END_REASON, by)
+
+
+@action(transitions.END_BY_LAW)
+def record_end_by_law(*, case: ExitCase, by: Membership, people: str = "", text: str = "") -> Logged[ExitStep]:
+    """The mandate ended that day, unless it has an end already. `people`: who received the committee's report."""
+    return _end(ExitStep(case=case, kind=ExitState.ENDED, people=people, text=text), ENDED_BY_LAW, by)
+
+
+def _end(step: ExitStep, reason: str, by: Membership) -> Logged[ExitStep]:
+    step.ended_mandate = step.case.mandate.ended_on is None
+    added = _add(step, by)
+    if step.ended_mandate:
+        end_mandate(mandate=step.case.mandate, ended_on=step.day, reason=reason, by=in_person(by))
     return added
 
 
 @action(transitions.CLOSE)
-def close_case(*, case: ExitCase, people: str, text: str, by: Membership) -> Logged[ExitStep]:
-    """The case ends without a resignation: no talk was needed, the deputy stays, or it was not accepted."""
+def close_case(*, case: ExitCase, people: str, text: str, by: Membership, untrue: bool = False) -> Logged[ExitStep]:
+    """The case ends without a resignation: no talk was needed, the deputy stays, or it was not accepted.
+
+    Raises EndsByLaw, unless such a ground has proved `untrue`.
+    """
+    if case.ends_by_law and not untrue:
+        raise EndsByLaw
     return _add(ExitStep(case=case, kind=ExitState.CLOSED, people=people, text=text), by)
 
 

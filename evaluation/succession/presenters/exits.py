@@ -34,9 +34,17 @@ class Move:
     do: Callable[..., Any]
     label: Promise
 
+    def label_for(self, case: ExitCase) -> Promise:
+        return (
+            _("Close: the ground is untrue")
+            if case.ends_by_law and self.transition is transitions.CLOSE
+            else self.label
+        )
+
 
 # by the kind of step, in the order in which one usually follows another
 MOVES: dict[str, Move] = {
+    ExitState.ENDED: Move(transitions.END_BY_LAW, exits.record_end_by_law, _("Record the end of the mandate")),
     ExitState.DECIDED: Move(transitions.DECIDE, exits.decide_to_advise, _("Record the decision to advise resignation")),
     ExitState.TALKED: Move(transitions.RECORD_TALK, exits.record_talk, _("Record a talk")),
     ExitState.ADVISED: Move(transitions.ADVISE, exits.advise_resignation, _("Record the advice to resign")),
@@ -75,12 +83,17 @@ class CasePage:
     @cached_property
     def moves(self) -> list[tuple[str, Promise]]:
         possible = allowed_among(self.by, [move.transition for move in MOVES.values()], self.case)
-        return [(kind, move.label) for kind, move in MOVES.items() if move.transition in possible]
+        return [(kind, move.label_for(self.case)) for kind, move in MOVES.items() if move.transition in possible]
 
     @property
     def papers(self) -> list[tuple[str, str, Any]]:
         """Key, name and day of each."""
         return [(key, KINDS[kind_of(paper)].name, paper.made_on) for key, paper in papers_of(self.case).items()]
+
+    @property
+    def is_of_another_level(self) -> bool:
+        """Then that level's congress examines and announces the end."""
+        return self.mandate.level != self.case.congress.level
 
     @cached_property
     def earlier_talks(self) -> list[Talk]:

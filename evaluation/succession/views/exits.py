@@ -31,7 +31,7 @@ from evaluation.succession.models import ExitCase, ExitStep
 from evaluation.succession.papers import papers_of
 from evaluation.succession.presenters.exits import MOVES, CasePage, flagged, result_talks
 from evaluation.succession.queries import READERS, of_others, steps_visible_to, visible_to
-from evaluation.succession.states import ExitState
+from evaluation.succession.states import ENDING, ExitState
 from evaluation.succession.tables import ExitCasesTable
 
 MOST_NAMED = 20
@@ -127,7 +127,7 @@ def record_step(request: MemberRequest, code: str, kind: str) -> HttpResponse:
     talks = {str(talk.pk): talk for talk in result_talks(request.membership, case.mandate)}
     talk = talks.get(request.GET.get("talk", ""))
     initial = {"people": talk.talked_by, "text": talk.summary, DAY: talk.day} if talk else {}
-    form = StepForm(posted(request), request.FILES or None, kind=kind, initial=initial)
+    form = StepForm(posted(request), request.FILES or None, kind=kind, ends_by_law=case.ends_by_law, initial=initial)
     add_recording_fields(form)
     form.order_fields([DAY])
     return answer(
@@ -135,7 +135,12 @@ def record_step(request: MemberRequest, code: str, kind: str) -> HttpResponse:
         partial(move.do, case=case),
         form,
         template="succession/step.html",
-        facts={"case": case, "title": move.label, "ends": kind == ExitState.ACCEPTED and not case.mandate.ended_on},
+        facts={
+            "case": case,
+            "title": move.label_for(case),
+            "by_law": kind == ExitState.ENDED,
+            "ends": kind in ENDING and not case.mandate.ended_on,
+        },
         message=_("Entry saved."),
         then=redirect("exit_case", code),
     )

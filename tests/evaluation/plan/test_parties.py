@@ -13,7 +13,7 @@ from evaluation.archive.catalogue import entries
 from evaluation.archive.letters import framed
 from evaluation.archive.models import Letter
 from evaluation.archive.papers import presidium_report
-from evaluation.plan.actions import copy_plan
+from evaluation.plan.actions import add_step, copy_plan
 from evaluation.plan.models import Plan
 from evaluation.plan.papers import implementation_plan, round_of
 from evaluation.plan.parties import level_word, upward_parties
@@ -111,6 +111,7 @@ def test_an_unknown_addressee_is_a_blank_and_is_asked_for_once(people, clerk):
     Congress.objects.update(parent=None)
     meeting = hold(clerk, day=day(0), scale="满意、不满意", reporting="柳承安")
     record(clerk, meeting, 30, (20, 10))
+    add_step(plan=meeting.plan, name="report_upward", by=people.insider)
     assert presidium_report(meeting.plan).addressee == BLANK_NAME
     typed = {"signed_by": "何清", "signed_on": day(0), "printed_on": day(0), "code": "青人", "year": 2026, "number": 1}
     address = reverse("issue_letter", args=[meeting.plan.code, "upward"])

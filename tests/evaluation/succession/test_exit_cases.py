@@ -14,6 +14,7 @@ from evaluation.core.calendar import SHANGHAI
 from evaluation.core.errors import DayInFuture, NotAllowed
 from evaluation.core.models import AuditEvent, Notice, Scan, Todo
 from evaluation.core.recording import recording
+from evaluation.core.recording_forms import DAY
 from evaluation.duty.models import Activity
 from evaluation.result.models import Talk
 from evaluation.roster.actions import resume_mandate
@@ -22,7 +23,7 @@ from evaluation.roster.states import Role
 from evaluation.succession import errors
 from evaluation.succession.actions import exits
 from evaluation.succession.actions.seats import record_by_election
-from evaluation.succession.grounds import Grounds
+from evaluation.succession.grounds import BY_LAW, Grounds
 from evaluation.succession.models import ExitCase
 from evaluation.succession.papers import papers_of, seat_in_words
 from evaluation.succession.presenters.exits import flagged
@@ -210,6 +211,41 @@ def test_a_town_prints_no_decision_about_a_deputy_of_the_district(people):
     case = resigned(people, people.other_mandate)
     exits.accept_resignation(case=case, people="区人大常委会", by=people.insider)
     assert papers_of(ExitCase.objects.get()) == {}
+
+
+@pytest.mark.parametrize("ground", BY_LAW)
+def test_where_the_law_ends_a_mandate_nobody_is_advised_or_left_in_office(people, signed_in, ground):
+    by, office = people.insider, signed_in(people.insider)
+    case = exits.open_case(mandate=people.deputy_mandate, grounds=["health", ground], by=by)
+    exits.record_talk(case=case, people="祝溪", text="谈过", by=on(people, 10))
+    with pytest.raises(errors.EndsByLaw):
+        exits.decide_to_advise(case=case, people="主席团", by=by)
+    with pytest.raises(errors.EndsByLaw):
+        exits.close_case(case=case, people="主席团", text="继续任职", by=by)
+    assert "登记代表资格终止" in office.get(reverse("exit_case", args=[case.code])).text
+    assert set(papers_of(ExitCase.objects.get())) == {"talk-1", "report"}
+    assert office.post(reverse("record_exit_step", args=[case.code, "ended"]), {DAY: "2026-12-20"}).status_code == 302
+    assert Mandate.objects.get(pk=case.mandate_id).ended_on == date(2026, 12, 20)
+    report, notice = text_of(case, "report"), text_of(case, "termination")
+    assert all(words in report for words in ("青禾镇人大：", BY_LAW[ground], "青禾镇人大代表资格审查委员会"))
+    assert (BY_LAW[ground] in notice, "主席团" in notice, "身体" in report) == (
+        ground in {"moved", "died"},
+        False,
+        False,
+    )
+    exits.take_back_step(step=case.steps.last(), by=by)
+    assert Mandate.objects.get(pk=case.mandate_id).ended_on is None
+    untrue = {DAY: "2026-12-21", "people": "主席团", "text": "记录有误", "untrue": "on"}
+    assert office.post(reverse("record_exit_step", args=[case.code, "closed"]), untrue).status_code == 302
+
+
+def test_a_towns_congress_announces_a_resignation_itself(people):
+    case = resigned(people, people.deputy_mandate)
+    with pytest.raises(errors.NoGroundInLaw):
+        exits.record_end_by_law(case=case, by=people.insider)
+    exits.accept_resignation(case=case, people="人代会", by=people.insider)
+    assert papers_of(ExitCase.objects.get())["notice"].round.issuer == "青禾镇人大"
+    assert "辞职被接受" in text_of(case, "report")
 
 
 def test_nobody_reads_or_runs_their_own_case_in_any_role(people):

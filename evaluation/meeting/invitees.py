@@ -68,7 +68,9 @@ def _committee(meeting: Meeting) -> Iterator[Invitee]:
 
 
 def _deputies(meeting: Meeting) -> Iterator[Invitee]:
-    for deputy in seated_deputies(meeting.plan.congress, timezone.localdate(meeting.starts_at)):
+    """Nobody, from a roster that holds too few to be the whole congress."""
+    deputies = list(seated_deputies(meeting.plan.congress, timezone.localdate(meeting.starts_at)))
+    for deputy in deputies if len(deputies) >= rules_of(meeting).smallest_group else ():
         yield Invitee(deputy.name, deputy.employer_title, votes=True, deputy=deputy)
 
 

@@ -38,6 +38,10 @@ class OfPlan(OfRound):
     delivery: Annotated[str, P("口头书面安排", "who speaks and who reports in writing; may be empty")] = ""
 
     @property
+    def covered(self) -> Annotated[str, P("对象范围", "whom the plan covers (2026年参加述职的市人大代表)")]:
+        return laid_down.whom_it_covers(self.round)
+
+    @property
     def plan_title(self) -> Annotated[str, P("方案名称", "title of the plan")]:
         return self.own_title or f"{self.round.year}年{self.round.work}实施方案"
 
@@ -83,16 +87,8 @@ class ImplementationPlan(OfPlan, ReportingDeputies):
         return laid_down.purpose(self.round)
 
     @property
-    def so_many(self) -> Annotated[str, P("对象数量", "how many are evaluated, as a clause")]:
-        return laid_down.how_many(self.round, self.deputy_count)
-
-    @property
-    def topic(self) -> Annotated[str, P("报告事项", "what the reports are about (本届以来的履职情况)")]:
-        return laid_down.reported_on(self.round, self.period)
-
-    @property
     def who_meets(self) -> Annotated[str, P("会议组织", "who holds the meeting and who votes")]:
-        return laid_down.who_meets(self)
+        return laid_down.who_meets(self.round)
 
     @property
     def how_to_vote(self) -> Annotated[str, P("投票办法", "how ballots are marked")]:
@@ -157,20 +153,12 @@ class MobilisationNotice(OfPlan, ReportingDeputies):
     collecting: Annotated[str, P("征求意见时间", "when opinions are collected, in words; may be empty")] = ""
 
     @property
-    def so_many(self) -> Annotated[str, P("对象数量", "how many are evaluated, as a clause")]:
-        return laid_down.how_many(self.round, self.deputy_count)
-
-    @property
-    def topic(self) -> Annotated[str, P("报告事项", "what the reports are about (本届以来的履职情况)")]:
-        return laid_down.reported_on(self.round, self.period)
-
-    @property
     def each_party(self) -> Annotated[str, P("各责任方", "all who report (各位述职代表 / 各责任单位)")]:
         return laid_down.each_party(self.round)
 
     @property
     def writing(self) -> Annotated[str, P("撰写要求", "what is asked of a report")]:
-        return laid_down.how_to_write(self)
+        return laid_down.how_to_write(self.round)
 
     @property
     def opinions(self) -> Annotated[str, P("征求意见安排", "how opinions will be collected")]:

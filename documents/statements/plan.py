@@ -1,4 +1,7 @@
-"""What a plan and the notice that launches it lay down."""
+"""What a plan and the notice that launches it lay down.
+
+A sentence with a value that people fill in on the page stays in the outline, where `templates.blanks` finds it.
+"""
 
 from typing import TYPE_CHECKING
 
@@ -17,58 +20,34 @@ def purpose(shared: "Round") -> str:
     return f"为进一步增强人大代表履职意识和自觉接受监督意识，密切代表同{electors}的联系"
 
 
-def how_many(shared: "Round", count: int) -> str:
-    """As a clause."""
-    if shared.about_deputies:
-        return f"{shared.year}年参加述职的{shared.deputies}共{count}名"
-    return f"本次{shared.words.subject}共{count}{shared.words.measure}"
+def whom_it_covers(shared: "Round") -> str:
+    return f"{shared.year}年参加述职的{shared.deputies}" if shared.about_deputies else f"本次{shared.words.subject}"
 
 
-def reported_on(shared: "Round", period: str) -> str:
-    """What a report is about."""
-    if shared.decides:
-        return "项目情况"
-    return f"{period}的{shared.words.duty}情况" if period else f"有关{shared.words.duty}情况"
-
-
-def limits(shared: "Round", fewest: int, text: str) -> str:
-    """Of a report's length and of speaking time. `text`: what the paper calls the report."""
-    return (
-        (f"{text}不少于{fewest}字。" if fewest else "")
-        + (f"{text}不超过{shared.word_limit}字。" if shared.word_limit else "")
-        + (f"会上{shared.words.oral}不超过{shared.minutes}分钟。" if shared.minutes else "")
-    )
-
-
-def who_meets(plan: "ImplementationPlan") -> str:
-    """Who holds the meeting, who votes at it, and who else attends."""
-    shared, words = plan.round, plan.round.words
-    guests = f"同时邀请{plan.invited}列席，列席人员不参加{words.vote}。" if plan.invited else ""
-    if not shared.by_voters:
-        voters = "全体组成人员" if shared.voters_called == "组成人员" else shared.voters.name
-        way, part = "采取会议述职的方式，" if shared.about_deputies else "", "" if shared.decides else "评议和"
-        return f"{way}由{shared.organiser}召开专题会议，{voters}参加{part}{words.vote}。{guests}"
-    voters, groups = shared.voters_called, "由各代表小组" if plan.by_groups and shared.about_deputies else ""
-    held = f"{groups}在相应选区召开{shared.meeting_name}，"
-    held += "代表向选民述职，" if shared.about_deputies else ""
-    held += f"{voters}当面提出意见建议并进行{words.vote}。"
-    if plan.voters_about:
-        held += f"每场参加{words.vote}的{voters}一般为{plan.voters_about}人左右，"
-        held += "人选应当兼顾村居、行业、年龄和性别，体现广泛性。"
-    return held + (f"{voters}只对本选区的代表进行{words.vote}。" if plan.own_constituency else "") + guests
+def who_meets(shared: "Round") -> str:
+    """Who votes at the meeting. Where voters do, the outline has said where it is held."""
+    vote = shared.words.vote
+    if shared.by_voters:
+        return (
+            f"{'代表向选民述职，' if shared.about_deputies else ''}{shared.voters_called}当面提出意见建议并进行{vote}。"
+        )
+    voters = "全体组成人员" if shared.voters_called == "组成人员" else shared.voters.name
+    way, part = "采取会议述职的方式，" if shared.about_deputies else "", "" if shared.decides else "评议和"
+    return f"{way}由{shared.organiser}召开专题会议，{voters}参加{part}{vote}。"
 
 
 def how_to_vote(plan: "ImplementationPlan") -> str:
     shared, words = plan.round, plan.round.words
+    own = f"{shared.voters_called}只对本选区的代表进行{words.vote}。" if plan.own_constituency else ""
     if shared.other_ballot:
-        return f"{words.vote}采用无记名方式。{shared.marking}"
+        return f"{own}{words.vote}采用无记名方式。{shared.marking}"
     one = f"{words.vote}采用无记名方式，{on_the_ballot(shared)}，对每{words.measure}{words.subject}只能选择一个等次。"
     row = f"对{words.it}的{words.vote}无效"
     blank, spoilt = (
         "视为弃权" if shared.blank_abstains else row,
         f"整张{words.ballot}无效" if shared.void_ballot else row,
     )
-    return one + (f"未选择等次的，{blank}；选择两个以上等次的，{spoilt}。" if plan.says_what_is_void else "")
+    return own + one + (f"未选择等次的，{blank}；选择两个以上等次的，{spoilt}。" if plan.says_what_is_void else "")
 
 
 def how_results_are_told(plan: "ImplementationPlan") -> str:
@@ -94,10 +73,10 @@ def how_to_prepare(plan: "ImplementationPlan") -> str:
     if shared.decides:
         asked = f"{words.party}应当如实说明项目情况。"
     else:
-        asked = f"{words.party}应当全面总结{reported_on(shared, plan.period)}，既总结成绩，又查找不足，明确今后努力方向"
+        period = f"{plan.period}的" if plan.period else ""
+        asked = f"{words.party}应当全面总结{period}{words.duty}情况，既总结成绩，又查找不足，明确今后努力方向"
         asked += "，不得以本职工作代替代表履职。" if shared.about_deputies else "。"
-    asked += limits(shared, plan.word_minimum, f"书面{words.report}" if shared.about_deputies else words.report)
-    return asked + (f"{words.report}于{plan.report_due}前送{plan.report_to}。" if plan.report_due else "")
+    return asked + (f"书面{words.report}不少于{plan.word_minimum}字。" if plan.word_minimum else "")
 
 
 def who_organises(plan: "ImplementationPlan") -> str:
@@ -125,11 +104,10 @@ def opinions_beforehand(shared: "Round") -> str:
 def use_of_results(plan: "ImplementationPlan") -> str:
     """Projects that are yet to be chosen have nothing to improve."""
     shared, words = plan.round, plan.round.words
-    use = f"{words.vote}结果作为{plan.use_of_result}。" if plan.use_of_result else ""
     if shared.decides:
-        return use or "按照票决结果确定项目。"
+        return "按照票决结果确定项目。"
     work = "代表工作" if shared.about_deputies else "工作"
-    heed = f"{words.party}应当虚心听取意见，自觉接受监督，不断改进{work}。{use}{plan.after_poor}"
+    heed = f"{words.party}应当虚心听取意见，自觉接受监督，不断改进{work}。"
     if not shared.rectifies:
         return heed
     return (
@@ -138,13 +116,10 @@ def use_of_results(plan: "ImplementationPlan") -> str:
     )
 
 
-def how_to_write(notice: "MobilisationNotice") -> str:
-    shared = notice.round
+def how_to_write(shared: "Round") -> str:
     if shared.about_deputies:
-        asked = "述职报告由代表本人撰写，做到实事求是、重点突出，既总结成绩又查找不足，不得以单位工作总结代替。"
-    else:
-        asked = f"{shared.words.report}应当实事求是、重点突出{'' if shared.decides else '，既总结成绩又查找不足'}。"
-    return asked + limits(shared, notice.word_minimum, "全文")
+        return "述职报告由代表本人撰写，做到实事求是、重点突出，既总结成绩又查找不足，不得以单位工作总结代替。"
+    return f"{shared.words.report}应当实事求是、重点突出{'' if shared.decides else '，既总结成绩又查找不足'}。"
 
 
 def opinions_ahead(notice: "MobilisationNotice") -> str:

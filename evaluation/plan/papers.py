@@ -223,7 +223,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         procedure=rule_sentences.procedure(rules, shared.words),
         own_constituency=rules.own_constituency_only,
         published_later=rules.published_later,
-        after_poor=rule_sentences.after_poor(rules, shared.words),
+        after_poor="" if shared.decides else rule_sentences.after_poor(rules, shared.words),
         objection_days=rules.objection_days if _is_stated(plan, "objection_days") else 0,
         says_what_is_void=_is_stated(plan, "blank_is") or _is_stated(plan, "void_scope"),
     )

@@ -89,7 +89,7 @@ def test_every_page_and_paper_says_the_same_before_the_meeting(awkward: Hall, si
     sheet = text_of(papers.sign_in_sheet(awkward.meeting))
     assert "应到：9人" in sheet
     assert f"另有{OTHERS}" in sheet
-    assert "组成人员9人" in text_of(papers.meeting_notice(awkward.meeting))
+    assert "主席团成员9人" in text_of(papers.meeting_notice(awkward.meeting))
     assert "应到组成人员9人" in text_of(papers.host_script(awkward.meeting))
     assert papers.host_script(awkward.meeting).guests == "有关方面负责人3人"
 

@@ -77,6 +77,7 @@ _NO_NAME = re.compile(
     "段[时路]|毛[病坯]|雷[雨电]|龙头|付[款费钱出]|张[贴罗]|陈[旧年]|孙[子女]|钟[头点]|史上|叶子|胡[同乱]|贺卡|戴[口头]|武装|"
     "罗列|韩国|汤水|[向于任常付][^\\W\\d]?(?:主任|书记|支书|村长|老师|医生)|.[了着过得们]|..[了着过们]"
 )
+_ABOUT_NAME = re.compile(r"(?:[（(][^（()）]{1,12}[）)])?")  # 张有福（五保户）: that tells as much as the name
 _HOME = re.compile(r"\d{3}|\d[室房]|\d号(?![楼院])")  # one household; a whole building is nobody's address
 _LIVES_AT = re.compile(r"(?:我是|我家|住|本人)[^，。；！？,;!?]{0,12}$")
 _CLAUSE = re.compile(r"[^\s，。；！？,;!?]{4,}")
@@ -160,7 +161,7 @@ def marks_in(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) 
     spared, known = list(places_of(text, spare)), [name for name in names if name in text]
     guessed = (span for span in spans_of(text, (*NAMES, *SPOKEN_NAMES)) if not _NO_NAME.match(text, *span))
     people = [
-        (start, end)
+        (start, end + len(_ABOUT_NAME.findall(text, end, end + 14)[0]))
         for start, end in (*guessed, *places_of(text, known))
         if not any(first <= start < last and (end <= last or text[start:end] not in known) for first, last in spared)
     ]

@@ -100,3 +100,27 @@ class TitleMissing(Refusal):
     what = _("Nothing was saved.")
     why = _("A group has no title, and its title is what the deputy reads.")
     now = _("Enter one sentence that says what its opinions have in common.")
+
+
+class NoneTicked(Refusal):
+    code = "opinion.none_ticked"
+    status = 422
+    what = _("Nothing was saved.")
+    why = _("This button works on ticked opinions, and none is ticked.")
+    now = _("Tick one or more opinions, then select the button again.")
+
+
+class GroupMissing(Refusal):
+    code = "opinion.group_missing"
+    status = 422
+    what = _("Nothing was saved.")
+    why = _("No group was chosen to move the opinions to.")
+    now = _("Choose a group from the list, or use the button below a group.")
+
+
+class ReasonMissing(Refusal):
+    code = "opinion.reason_missing"
+    status = 422
+    what = _("Nothing was saved.")
+    why = _("The voter is told why an opinion was set aside, and no reason was entered.")
+    now = _("Enter the reason, then select the button again.")

@@ -17,8 +17,9 @@ from evaluation.core.wording import join_sentences
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import collectable, collecting
 from evaluation.opinion.recording import collectors
-from evaluation.opinion.rules import LONGEST
+from evaluation.opinion.rules import LONGEST, LONGEST_TITLE
 from evaluation.opinion.states import Channel
+from evaluation.opinion.topic_list import split_words
 from evaluation.plan.models import Assessment
 from evaluation.plan.queries import rules_of
 from evaluation.plan.subjects import subject_name
@@ -26,11 +27,18 @@ from evaluation.roster.models import Membership
 from evaluation.roster.parsing.sheets import LARGEST_FILE
 from evaluation.roster.states import Role
 
-READERS = _("Read by the office and the reviewer, and passed to the deputy in a summary of opinions.")
+READERS = _("Read by the office and the reviewer, who take out names and numbers before the deputy sees it.")
 NO_LONGER = _(
     "Opinion collection for this deputy has closed. Your text is still below. Choose another deputy or contact the "
     "congress office."
 )
+
+
+class WordsField(forms.CharField):
+    """The browser would silently cut off what is pasted past `maxlength`, so only the server checks the length."""
+
+    def widget_attrs(self, widget: forms.Widget) -> dict[str, Any]:
+        return {name: value for name, value in super().widget_attrs(widget).items() if name != "maxlength"}
 
 
 class OpinionForm(forms.Form):
@@ -42,7 +50,7 @@ class OpinionForm(forms.Form):
     channel = forms.ChoiceField(label=_("Collection channel"), widget=forms.RadioSelect)
     heard_on = forms.DateField(label=_("Date"), widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"))
     place = forms.CharField(label=_("Place"), required=False, max_length=80)
-    text = forms.CharField(
+    text = WordsField(
         label=_("Opinion"), max_length=LONGEST, widget=forms.Textarea(attrs={"rows": 5}),
         help_text=join_sentences(_("Use the person's own words. Do not record who said it."), READERS),
     )  # fmt: skip
@@ -95,9 +103,7 @@ class ListForm(forms.Form):
     file = UploadField(
         largest=LARGEST_FILE,
         label=_("Excel or CSV file"),
-        help_text=_(
-            "Columns: 代表 (deputy), 方式 (channel), 日期 (date), 意见 (opinion) and, optionally, 地点 (place)."
-        ),
+        help_text=_("Columns: 代表 (deputy), 方式 (channel), 日期 (date), 意见 (opinion); optional: 地点, 是否问题."),
     )
 
 
@@ -107,7 +113,7 @@ class PostForm(forms.Form):
     assessment = forms.ModelChoiceField(
         label=_("About"), queryset=Assessment.objects.none(), error_messages={"invalid_choice": NO_LONGER}
     )
-    text = forms.CharField(
+    text = WordsField(
         label=_("Your opinion"),
         max_length=LONGEST,
         widget=forms.Textarea(attrs={"rows": 6}),
@@ -139,3 +145,20 @@ class TopicForm(forms.Form):
 
     def clean_opinions(self) -> list[Opinion]:
         return list(self.cleaned_data["opinions"])
+
+
+class OwnTopicForm(forms.Form):
+    title = forms.CharField(
+        label=_("Topic"),
+        max_length=LONGEST_TITLE,
+        widget=forms.TextInput(attrs={"list": "topic-titles"}),
+        help_text=_("Choose a usual topic, or enter a new one. It is proposed as the title of the group."),
+    )
+    words = forms.CharField(
+        label=_("Everyday words"), max_length=LONGEST, help_text=_("Separate with spaces or commas.")
+    )
+
+    def clean_words(self) -> str:
+        if not split_words(self.cleaned_data["words"]):
+            raise forms.ValidationError(_("Enter at least one word."))
+        return str(self.cleaned_data["words"])

@@ -9,8 +9,9 @@ from django.db.models import Exists, F, OuterRef, Prefetch, Q, QuerySet
 from evaluation.core.per_page import once_per_page
 from evaluation.core.tables import number_of
 from evaluation.core.transitions import NOBODY, through
-from evaluation.opinion.models import CollectionClosing, Opinion, OpinionPoster, OpinionTopic
+from evaluation.opinion.models import CollectionClosing, Opinion, OpinionPoster, OpinionTopic, OwnTopic
 from evaluation.opinion.states import TO_BE_READ, OpinionState
+from evaluation.opinion.topic_list import TopicList, topic_list
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import current_closing
@@ -69,6 +70,11 @@ def reviewed_by(by: Membership) -> QuerySet[Assessment]:
     return Assessment.objects.filter(_moderator(by))
 
 
+def waiting_for(by: Membership) -> QuerySet[Opinion]:
+    """What this person can read and release now."""
+    return waiting().filter(through("assessment", _moderator(by)), *(condition.holds for condition in in_open_year()))
+
+
 def _moderator(by: Membership) -> Q:
     return reviewer(by) & ~interested(by)
 
@@ -105,6 +111,11 @@ def topics(assessment: Assessment) -> QuerySet[OpinionTopic]:
         .distinct()
         .prefetch_related(Prefetch("opinions", released()))
     )
+
+
+def topics_of_office(congress_id: int) -> TopicList:
+    """The usual topics, with what this congress has added."""
+    return topic_list(tuple(OwnTopic.objects.filter(congress=congress_id).values_list("title", "words")))
 
 
 def closing_of(assessment: Assessment) -> CollectionClosing | None:
@@ -170,8 +181,8 @@ def open_about(poster: OpinionPoster) -> list[Assessment]:
 
 
 def with_heard(assessments: QuerySet[Assessment]) -> QuerySet[Assessment]:
-    """Each with `heard`: how many opinions count for the deputy."""
-    return assessments.annotate(heard=number_of(released(), "assessment"))
+    """Each with `heard`: how many opinions count for the deputy, and `unread`: how many wait."""
+    return assessments.annotate(heard=number_of(released(), "assessment"), unread=number_of(waiting(), "assessment"))
 
 
 def open_poster(code: str) -> OpinionPoster | None:

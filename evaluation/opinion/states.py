@@ -16,7 +16,7 @@ class OpinionState(TextChoices):
     QUARANTINED = "quarantined", _("Held for review")
     KEPT = "kept", pgettext_lazy("opinion", "Released")
     SET_ASIDE = "set_aside", _("Set aside")
-    UNREAD = "unread", _("Not read yet")
+    UNREAD = "unread", pgettext_lazy("opinion", "Not read yet")
     REFERRED = "referred", pgettext_lazy("opinion", "Referred")
 
 

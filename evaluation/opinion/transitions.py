@@ -8,6 +8,7 @@ from functools import partial
 from django.db.models import Q
 
 from evaluation.core.transitions import Condition, Transition
+from evaluation.core.way_back import REPEAT, Correction
 from evaluation.opinion.errors import NotCollected
 from evaluation.opinion.models import OpinionPoster
 from evaluation.opinion.queries import collector, opinions, reviewed_by
@@ -20,10 +21,12 @@ from evaluation.plan.recording import for_reviewer
 from evaluation.plan.states import PlanState, Stage
 from evaluation.plan.steps import at_step
 from evaluation.plan.transitions import by_reviewer, in_open_year
+from evaluation.roster.models import Congress
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
 
 COLLECTED = at_step(Stage.OPINIONS, "", NotCollected)
+WAITS_AGAIN = Correction("opinion.put_back_opinion")
 
 moderating = partial(by_reviewer, rows=opinions)
 about = partial(Transition, rows=assessments, needs=in_open_year(""), locks=["plan"])
@@ -38,12 +41,12 @@ ADD = about(
 )
 KEEP = moderating("opinion.keep_opinion", to=OpinionState.KEPT)
 SET_ASIDE = moderating("opinion.set_aside_opinion", to=OpinionState.SET_ASIDE)
-REFER = moderating("opinion.refer_opinion", to=OpinionState.REFERRED)
-PUT_BACK = moderating("opinion.put_back_opinion", to=OpinionState.UNREAD)
-RESTORE = moderating("opinion.restore_opinion", to=OpinionState.UNREAD)
-REWORD = moderating("opinion.reword_opinion")
-RELEASE = reviewing("opinion.release_opinions")
-ARRANGE = reviewing("opinion.arrange_opinions")
+REFER = moderating("opinion.refer_opinion", to=OpinionState.REFERRED, back=WAITS_AGAIN)
+PUT_BACK = moderating("opinion.put_back_opinion", to=OpinionState.UNREAD, back=Correction("opinion.keep_opinion"))
+RESTORE = moderating("opinion.restore_opinion", to=OpinionState.UNREAD, back=Correction("opinion.reword_opinion"))
+REWORD = moderating("opinion.reword_opinion", back=Correction("opinion.restore_opinion"))
+RELEASE = reviewing("opinion.release_opinions", back=WAITS_AGAIN)
+ARRANGE = reviewing("opinion.arrange_opinions", back=REPEAT)
 GATHER = reviewing("opinion.gather_topic")
 POST_UP = reviewing("opinion.make_poster")
 IMPORT = of_running_plan("opinion.import_opinions", who=staff(Role.ORGANISER, Role.GROUP_LEADER, Role.COLLECTOR))
@@ -61,3 +64,6 @@ CLOSE = reviewing(
     recorded=for_reviewer(reviewed_by, of_assessment=True),
 )
 REOPEN = reviewing("opinion.reopen_collection", needs=[*in_open_year(""), *COLLECTED])
+of_congress = partial(Transition, rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
+ADD_WORDS = of_congress("opinion.add_topic_words", back=Correction("opinion.remove_topic_words"))
+REMOVE_WORDS = of_congress("opinion.remove_topic_words", back=Correction("opinion.add_topic_words"))

@@ -14,7 +14,7 @@ from evaluation.archive.models import Letter
 from evaluation.core.models import Todo
 from evaluation.core.todos import title_of, todos_in
 from evaluation.core.transitions import allowed
-from evaluation.opinion.queries import reviewed_by, summary
+from evaluation.opinion.queries import reviewed_by, summary, waiting
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import schedule_of, scheme_of
 from evaluation.plan.states import Participation, Stage
@@ -153,6 +153,10 @@ class SubjectPage(ReviewPage):
     @cached_property
     def collects(self) -> bool:
         return reviewed_by(self.reader).filter(pk=self.assessment.pk).exists()
+
+    @property
+    def has_waiting_opinions(self) -> bool:
+        return waiting().filter(assessment=self.assessment).exists()
 
     @property
     def opinions(self) -> list[tuple[str, int]]:

@@ -37,7 +37,7 @@ from voting.states import Role
 
 pytestmark = pytest.mark.sweep
 STAGES = ("plan", "report", "opinion", "meeting", "result", "rectification", "archive")
-OF_THE_CONGRESS = {"HostWords", "OwnTemplate"}
+OF_THE_CONGRESS = {"HostWords", "OwnTopic", "OwnTemplate"}
 CLOSED = (PlanState.CANCELLED, PlanState.SEALED, PlanState.FINISHED)
 # what may still come, and why. An address is named like its action
 AFTERWARDS = {

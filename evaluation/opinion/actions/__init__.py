@@ -15,12 +15,14 @@ from evaluation.opinion.actions.moderate_opinion import (
     set_aside_opinion,
 )
 from evaluation.opinion.actions.post_opinion import Posted, post_opinion
+from evaluation.opinion.actions.topic_words import add_topic_words, remove_topic_words
 
 __all__ = [
     "OpinionRow",
     "Placing",
     "Posted",
     "add_opinion",
+    "add_topic_words",
     "arrange_opinions",
     "close_collection",
     "close_poster",
@@ -33,6 +35,7 @@ __all__ = [
     "put_back_opinion",
     "refer_opinion",
     "release_opinions",
+    "remove_topic_words",
     "reopen_collection",
     "restore_opinion",
     "reword_opinion",

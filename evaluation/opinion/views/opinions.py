@@ -33,6 +33,7 @@ from evaluation.opinion.queries import (
     reviewed_by,
     summaries,
     visible_to,
+    waiting_for,
     with_heard,
     within_reach,
 )
@@ -55,7 +56,7 @@ def list_opinions(request: MemberRequest) -> HttpResponse:
     about = with_heard(within_reach(by))
     if typed := looked_for(request):
         about = about.filter(name_contains(typed))
-    read = "pk", "code", "heard", "is_closed", "mandate__deputy", "reviewer__user__name"
+    read = "pk", "code", "heard", "unread", "is_closed", "mandate__deputy", "reviewer__user__name"
     named = list(about.values(*read, label=subject_name())[:NAMED])
     for one in named:
         one["name"] = one.pop("label")
@@ -160,7 +161,7 @@ def _opinion(request: MemberRequest, number: int) -> Opinion:
 @require_POST
 def keep_opinion(request: MemberRequest, number: int) -> HttpResponse:
     opinion = actions.keep_opinion(opinion=_opinion(request, number), by=request.membership)
-    messages.success(request, _("Opinion counted."))
+    messages.success(request, _("Opinions released: %(count)s.") % {"count": 1})
     return redirect("moderate_opinions", opinion.assessment.code)
 
 
@@ -174,7 +175,7 @@ def set_aside_opinion(request: MemberRequest, number: int) -> HttpResponse:
         partial(actions.set_aside_opinion, opinion=opinion),
         ReasonForm(request.POST, auto_id=f"%s-{number}"),
         template=partial(_moderation_page, request, assessment),
-        facts={"refused_opinion": opinion},
+        name="topic",
         message=_("Opinion set aside. It stays on record."),
         then=redirect("moderate_opinions", assessment.code),
     )
@@ -226,6 +227,8 @@ def close_collections(request: MemberRequest) -> HttpResponse:
         ]
     message = _("Deputies whose collection was closed: %(count)s.") % {"count": len(closed)}
     messages.success(request, message)
+    if unread := waiting_for(request.membership).count():
+        messages.warning(request, _("Opinions waiting: %(count)s") % {"count": unread})
     return redirect("list_opinions")
 
 

@@ -17,6 +17,11 @@ import_opinions    GET    200     200    200    403    403   200     403    403 
 import_opinions    POST   422     422    422    403    403   422     403    403    403   | 422    403   422    | in
 my_opinions        GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
 moderate_opinions      GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
+collate_opinions   GET    200     200    404    404    404   404     404    404    404   | 404    404   404    | in
+collate_opinions   POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
+opinion_topics     GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
+opinion_topics     POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
+remove_topic_words POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 gather_topic       POST   422     422    404    404    404   404     404    404    404   | 404    404   404    | in
 make_poster        POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
 close_collection   POST   set     set    404    404    404   404     404    404    404   | 404    404   404    | in
@@ -40,7 +45,14 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     poster = make_poster(plan=plan, assessment=assessment, by=people.insider)
     code, number = {"code": assessment.code}, {"number": opinion.pk}
     about: dict[str, dict[str, Any]] = dict.fromkeys(
-        ("moderate_opinions", "gather_topic", "make_poster", "close_collection", "reopen_collection"),
+        (
+            "moderate_opinions",
+            "collate_opinions",
+            "gather_topic",
+            "make_poster",
+            "close_collection",
+            "reopen_collection",
+        ),
         code,
     )
     return about | {
@@ -60,6 +72,7 @@ def posted(people: People) -> dict[str, dict[str, Any]]:
             "heard_on": "2026-11-08",
             "text": "多来走访",
         },
+        "opinion_topics": {"title": "渔港管理问题", "words": "渔港 码头"},
         "reopen_collection": {"reason": "误点"},
         "set_aside_opinion": {"reason": "与履职无关"},
     }

@@ -1,0 +1,28 @@
+"""An office's own additions to the list of topics."""
+
+from evaluation.core.texts import clean_text
+from evaluation.core.transitions import Logged, action
+from evaluation.opinion.models import OwnTopic
+from evaluation.opinion.rules import LONGEST, LONGEST_TITLE
+from evaluation.opinion.topic_list import split_words
+from evaluation.opinion.transitions import ADD_WORDS, REMOVE_WORDS
+from evaluation.roster.models import Congress, Membership
+
+
+@action(ADD_WORDS)
+def add_topic_words(
+    *, congress: Congress, title: str, words: str, by: Membership, replaces: str = ""
+) -> Logged[OwnTopic]:
+    """Add words to a topic, which is new if no topic has the title. `replaces` is the title of a corrected entry."""
+    OwnTopic.objects.filter(congress=congress, title=replaces).delete()
+    topic, _is_new = OwnTopic.objects.get_or_create(congress=congress, title=clean_text(title, LONGEST_TITLE))
+    topic.words = " ".join(split_words(f"{topic.words} {clean_text(words, LONGEST)}"))
+    topic.save(update_fields=["words"])
+    return Logged(topic, {"title": topic.title})
+
+
+@action(REMOVE_WORDS)
+def remove_topic_words(*, congress: Congress, title: str, by: Membership) -> Logged[None]:
+    """Take back all that the office added under this title."""
+    removed, _by_model = OwnTopic.objects.filter(congress=congress, title=title).delete()
+    return Logged(None, {"title": title} if removed else None)

@@ -1,0 +1,173 @@
+"""Carries out one press of a button on the collation screen, with all that was typed there, or nothing."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from evaluation.opinion import actions
+from evaluation.opinion.actions import Placing
+from evaluation.opinion.collation import Collation, Entry, weightiest
+from evaluation.opinion.collation_form import CollationForm, SentGroup, numbers_in
+from evaluation.opinion.errors import GroupMissing, NoneTicked, ReasonMissing
+from evaluation.opinion.states import Nature
+from evaluation.roster.models import Membership
+
+
+class Collating:
+    """A proposed group is stored when it is changed, added to or released, and not before."""
+
+    def __init__(self, collation: Collation, form: CollationForm, by: Membership) -> None:
+        self.collation, self.form, self.by = collation, form, by
+        self.topics = {key: group.topic for key, group in form.groups.items()}
+        self.listed_as = {group.key: group.listed_as for group in collation.groups}
+        self.group = form.groups.get(form.about)
+        self.uses_ticks = form.step in {"move", "new", "alone", *Nature.values} or (
+            form.step in {"release", "put_back", "refer", "set_aside"} and not form.about
+        )
+        # the field that this step takes its words from
+        self.note = f"note-{form.about}" if form.about else "note"
+
+    @transaction.atomic
+    def run(self) -> str:
+        """Return what to tell the user. Raises what the actions raise, and NoneTicked, GroupMissing, ReasonMissing."""
+        steps: dict[str, Callable[[], str]] = {
+            "release": self._release, "release_all": self._release_all, "put_back": self._put_back,
+            "refer": self._refer, "set_aside": self._set_aside, "restore": self._restore,
+            "move": self._move, "new": self._new_group, "alone": self._stand_alone,
+            **dict.fromkeys(Nature.values, self._set_nature),
+        }  # fmt: skip
+        if self.uses_ticks and not self.chosen:
+            raise NoneTicked
+        for number, entry in self.collation.entries.items():
+            if (text := self.form.wording(number)) is not None:
+                actions.reword_opinion(opinion=entry.opinion, text=text, by=self.by)
+        self._store([group for group in self.form.groups.values() if group.is_changed])
+        return steps[self.form.step]() if self.form.step in steps else _("Saved.")
+
+    @property
+    def chosen(self) -> list[Entry]:
+        """The ticked opinions, or those of the group or the one opinion at which the button stands."""
+        if self.uses_ticks:
+            return self._entries(self.form.ticked)
+        return self._entries(self.group.numbers if self.group else numbers_in(self.form.about))
+
+    @property
+    def place(self) -> int | None:
+        """The opinion at which the user goes on: the same, or its nearest neighbour if it has gone elsewhere."""
+        chosen = {entry.opinion.pk for entry in self.chosen}
+        order = self.collation.order
+        first = next((at for at, number in enumerate(order) if number in chosen), None)
+        if first is None:
+            return None
+        entry = self.collation.entries[order[first]]
+        leaves = self.form.step in {"move", "new", "alone", "refer", "set_aside"}
+        leaves |= self.form.step == "reword" and entry.is_held
+        neighbours = (number for number in (*order[first:], *reversed(order[:first])) if number not in chosen)
+        return next(neighbours, order[first]) if leaves else order[first]
+
+    def _entries(self, numbers: Iterable[int]) -> list[Entry]:
+        return [self.collation.entries[number] for number in numbers if number in self.collation.entries]
+
+    def _arrange(self, placings: Sequence[Placing]) -> list[int | None]:
+        if not placings:
+            return []
+        return actions.arrange_opinions(assessment=self.collation.assessment, placings=placings, by=self.by)
+
+    def _placing(self, group: SentGroup, joining: Sequence[Entry] = ()) -> Placing:
+        """A problem makes the group that it joins a problem."""
+        nature = Nature.PROBLEM if any(entry.nature == Nature.PROBLEM for entry in joining) else group.nature
+        numbers = [*group.numbers, *(entry.opinion.pk for entry in joining)]
+        return Placing(numbers, nature, group.title, self.topics[group.key], self.listed_as.get(group.key, ""))
+
+    def _store(self, groups: Sequence[SentGroup]) -> None:
+        topics = self._arrange([self._placing(group) for group in groups])
+        self.topics |= {group.key: topic for group, topic in zip(groups, topics, strict=True)}
+
+    def _as_stored(self, group: SentGroup) -> SentGroup:
+        """An untouched group gives way to what a colleague has made of it since the screen was opened."""
+        now = next((stored for stored in self.collation.groups if stored.topic and stored.key == group.key), None)
+        if now is None:
+            return group
+        return replace(group, title=now.title, nature=now.nature, numbers=[*{*group.numbers} & {*now.numbers}])
+
+    def _as_shown(self, entries: Iterable[Entry], *, stand_alone: bool = False) -> None:
+        by_nature = defaultdict(list)
+        for entry in entries:
+            by_nature[entry.nature].append(entry.opinion.pk)
+        self._arrange([Placing(numbers, nature, stand_alone=stand_alone) for nature, numbers in by_nature.items()])
+
+    def _release_all(self) -> str:
+        """All that was on the screen; what has come in since has not been read."""
+        shown = [*self.form.singles, *(number for group in self.form.groups.values() for number in group.numbers)]
+        return self._release(self._entries(shown))
+
+    def _release(self, entries: list[Entry] | None = None) -> str:
+        waiting = [entry for entry in (self.chosen if entries is None else entries) if entry.opinion.is_waiting]
+        numbers = {entry.opinion.pk for entry in waiting}
+        groups = [group for group in self.form.groups.values() if numbers.intersection(group.numbers)]
+        self._store([self._as_stored(group) for group in groups if not group.is_changed])
+        self._as_shown(self._entries(numbers.intersection(self.form.singles)))
+        opinions = [entry.opinion for entry in waiting]
+        released = actions.release_opinions(assessment=self.collation.assessment, opinions=opinions, by=self.by)
+        told = _("Opinions released: %(count)s.") % {"count": len(released)}
+        if len(released) < len(waiting):
+            return _("%(told)s Those with marks wait until you have checked them.") % {"told": told}
+        return told
+
+    def _put_back(self) -> str:
+        decided = [entry.opinion for entry in self.chosen if not entry.opinion.is_waiting]
+        for opinion in decided:
+            actions.put_back_opinion(opinion=opinion, by=self.by)
+        return _("Opinions that wait again: %(count)s.") % {"count": len(decided)}
+
+    def _restore(self) -> str:
+        for entry in self.chosen:
+            actions.restore_opinion(opinion=entry.opinion, by=self.by)
+        return _("The original words are back, and wait to be released.")
+
+    def _refer(self) -> str:
+        body = self.form.text(self.note)
+        for entry in self.chosen:
+            actions.refer_opinion(opinion=entry.opinion, body=body, by=self.by)
+        return _("Opinions recorded as referred to %(body)s: %(count)s.") % {"body": body, "count": len(self.chosen)}
+
+    def _set_aside(self) -> str:
+        if not (reason := self.form.text(self.note)):
+            raise ReasonMissing
+        for entry in self.chosen:
+            actions.set_aside_opinion(opinion=entry.opinion, reason=reason, by=self.by)
+        return _("Opinions set aside: %(count)s.") % {"count": len(self.chosen)}
+
+    def _move(self) -> str:
+        group = self.group or self.form.groups.get(self.form.text("target"))
+        if group is None:
+            raise GroupMissing
+        self._arrange([self._placing(group, self.chosen)])
+        return self._moved(group.title)
+
+    def _new_group(self) -> str:
+        numbers, title = [entry.opinion.pk for entry in self.chosen], self.form.text(self.note)
+        self._arrange([Placing(numbers, weightiest(entry.nature for entry in self.chosen), title)])
+        return self._moved(title)
+
+    def _moved(self, title: str) -> str:
+        return _("Opinions moved to “%(title)s”: %(count)s.") % {"title": title, "count": len(self.chosen)}
+
+    def _stand_alone(self) -> str:
+        self._as_shown(self.chosen, stand_alone=True)
+        return _("Opinions taken out of their group: %(count)s.") % {"count": len(self.chosen)}
+
+    def _set_nature(self) -> str:
+        """A group is of one nature, so an opinion of another leaves it."""
+        nature, numbers = Nature(self.form.step), {entry.opinion.pk for entry in self.chosen}
+        leaving = {
+            number
+            for group in self.form.groups.values()
+            if group.nature != nature and not numbers.issuperset(group.numbers)
+            for number in numbers.intersection(group.numbers)
+        }
+        self._arrange([Placing([*numbers - leaving], nature), Placing([*leaving], nature, stand_alone=True)])
+        return _("Opinions marked as “%(nature)s”: %(count)s.") % {"nature": nature.label, "count": len(numbers)}

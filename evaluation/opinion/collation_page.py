@@ -1,0 +1,125 @@
+"""What the collation screen shows. A row is worked out here, as a template would be slow for hundreds."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from django.http import QueryDict
+from django.utils.html import escape
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext_lazy
+
+from evaluation.core.templatetags.marks import highlighted
+from evaluation.opinion.collation import Collation, Entry, Group
+from evaluation.opinion.collation_form import fingerprint
+from evaluation.opinion.states import Nature, OpinionState
+
+MOST_EDITORS = 20  # open at once; further marked opinions move up as these are checked
+WHY_MARKED = {
+    "name": pgettext_lazy("marked", "a name"),
+    "number": pgettext_lazy("marked", "a number"),
+    "address": pgettext_lazy("marked", "an address"),
+    "health": pgettext_lazy("marked", "an illness"),
+    "accusation": pgettext_lazy("marked", "may be an accusation"),
+    "abuse": pgettext_lazy("marked", "may be abusive"),
+    "advertisement": pgettext_lazy("marked", "may be an advertisement"),
+    "spam": pgettext_lazy("marked", "a link, repeated signs or no words"),
+}
+_UNRELATED = gettext_lazy("It does not concern the deputy's work.")
+REASONS = {"abuse": gettext_lazy("It is abusive."), "advertisement": _UNRELATED, "spam": _UNRELATED}
+
+
+class Editor(NamedTuple):
+    wording: str
+    shown: str
+    note: str
+    original: str
+
+
+class OpinionLine(NamedTuple):
+    number: str
+    words: str
+    labels: str
+    is_waiting: bool
+    is_ticked: bool
+    has_focus: bool
+    editor: Editor | None
+
+
+class GroupCard(NamedTuple):
+    key: str
+    title: str
+    nature: str
+    members: str
+    shown: str
+    is_proposed: bool
+    is_ticked: bool
+    waiting: int
+    lines: list[OpinionLine]
+
+
+class CollationPage:
+    """`typed` is what came back with the form and was not used; `place` and `editing` are numbers of opinions."""
+
+    def __init__(self, collation: Collation, typed: QueryDict, place: int | None, editing: int | None) -> None:
+        self.assessment, self.typed, self._place = collation.assessment, typed, place
+        self._ticked = set(typed.getlist("ticked"))
+        self._editing = {editing, *(entry.opinion.pk for entry in collation.held[:MOST_EDITORS])}
+        self._words = {value: str(label) for value, label in (*OpinionState.choices, *Nature.choices)}
+        self.natures = [(value, self._words[value]) for value in Nature.values]
+        self.held = [self._line(entry, self._why_marked(entry)) for entry in collation.held]
+        self.groups = [self._card(group) for group in collation.groups]
+        self.singles = [self._line(entry, [self._words[entry.nature]]) for entry in collation.singles]
+        self.put_away = [self._line(entry, [entry.opinion.state_reason]) for entry in collation.put_away]
+        self.clear = sum(card.waiting for card in self.groups) + sum(line.is_waiting for line in self.singles)
+        self.released = len(collation.entries) - self.clear - len(self.held) - len(self.put_away)
+        self.is_flooded = any(
+            entry.opinion.is_waiting and entry.opinion.state_reason == "flood" for entry in collation.entries.values()
+        )
+
+    @property
+    def single_numbers(self) -> str:
+        return ",".join(line.number for line in self.singles)
+
+    def _card(self, group: Group) -> GroupCard:
+        members, key = ",".join(map(str, group.numbers)), group.key
+        return GroupCard(
+            key,
+            title=self.typed.get(f"title-{key}", group.title),
+            nature=self.typed.get(f"nature-{key}", group.nature.value),
+            members=members,
+            shown=fingerprint(group.title, group.nature.value),
+            is_proposed=group.topic is None,
+            is_ticked=members in self._ticked and len(group.entries) > 1,
+            waiting=sum(entry.opinion.is_waiting for entry in group.entries),
+            lines=[self._line(entry) for entry in group.entries],
+        )
+
+    def _line(self, entry: Entry, labels: Iterable[str] = ()) -> OpinionLine:
+        opinion, number = entry.opinion, str(entry.opinion.pk)
+        state = [] if opinion.is_waiting else [self._words[opinion.state]]
+        reworded = [_("reworded")] if opinion.original else []
+        is_edited = opinion.pk in self._editing or f"wording-{number}" in self.typed
+        return OpinionLine(
+            number,
+            words=highlighted(opinion.text, entry.marking.marks) if entry.marking else escape(opinion.text),
+            labels=" · ".join(filter(None, [*state, *labels, *reworded])),
+            is_waiting=opinion.is_waiting,
+            is_ticked=number in self._ticked,
+            has_focus=opinion.pk == self._place,
+            editor=self._editor(entry) if is_edited else None,
+        )
+
+    def _editor(self, entry: Entry) -> Editor:
+        """An accusation gets no reason for setting it aside, however rudely it is worded."""
+        number, doubts = entry.opinion.pk, entry.marking.doubts if entry.marking else ()
+        reason = "" if "accusation" in doubts else next((str(REASONS[doubt]) for doubt in doubts), "")
+        return Editor(
+            wording=self.typed.get(f"wording-{number}", entry.wording),
+            shown=fingerprint(entry.wording),
+            note=self.typed.get(f"note-{number}", reason),
+            original=entry.opinion.original,
+        )
+
+    def _why_marked(self, entry: Entry) -> list[str]:
+        kinds = [*entry.marking.doubts, *(mark.kind for mark in entry.marking.marks)] if entry.marking else []
+        return [str(WHY_MARKED[kind]) for kind in dict.fromkeys(kinds)]

@@ -16,7 +16,7 @@ from evaluation.archive.forms import UpwardForm
 from evaluation.archive.models import UpwardReport
 from evaluation.cases.models import Step
 from evaluation.core.doubts import question
-from evaluation.core.errors import DayInFuture
+from evaluation.core.recording import event_day_error
 from evaluation.core.wording import join_words
 from evaluation.plan.days import day_of
 from evaluation.plan.models import Plan
@@ -62,8 +62,8 @@ class UpwardEntryForm(UpwardForm):
 
     def clean(self) -> dict[str, Any]:
         day = self.cleaned_data.get("reported_on")
-        if day and day > timezone.localdate():
-            raise forms.ValidationError({"reported_on": str(DayInFuture.why)})
+        if error := event_day_error(day):
+            raise forms.ValidationError({"reported_on": error})
         question(self, self._doubts(day))
         return self.cleaned_data
 

@@ -23,7 +23,7 @@ from django.db.models import Model, Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.formats import date_format
-from django.utils.translation import gettext_noop
+from django.utils.translation import gettext, gettext_noop
 
 from evaluation.core.errors import DayInFuture, DayTooEarly, NotTheOwner
 from evaluation.core.models import Recording, Scan
@@ -32,6 +32,7 @@ from evaluation.core.notices import announce
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
+    from documents.errors import Refusal
     from evaluation.core.scans import ScannedFile
     from evaluation.roster.models import Department, Deputy, Membership
 
@@ -177,11 +178,38 @@ def happened_at(by: Membership) -> datetime:
     return timezone.now() if day == timezone.localdate() else timezone.make_aware(datetime.combine(day, time(12)))
 
 
+def check_event_day(
+    day: date, first: date | datetime | None = None, what: object = "", *, ahead: type[Refusal] = DayInFuture
+) -> None:
+    """The one check of the day on which something happened: not after today, and not before `first`.
+
+    `what` is a sentence about `first`. Raises DayTooEarly, or `ahead` for a day that is still to come.
+    """
+    if day > timezone.localdate():
+        raise ahead(day=date_format(day))
+    earliest = timezone.localdate(first) if isinstance(first, datetime) else first
+    if earliest and day < earliest:
+        raise DayTooEarly(day=date_format(day), first=date_format(earliest), event=what)
+    if day < FIRST_DAY:
+        raise DayTooEarly(day=date_format(day), first=date_format(FIRST_DAY), event="")
+
+
+def event_day_error(day: date | None) -> str:
+    """`check_event_day` for a field or a row of a spreadsheet: what is wrong with the day, or nothing."""
+    try:
+        if day:
+            check_event_day(day)
+    except DayInFuture:
+        return gettext("This day has not come yet. Enter the day on which it happened.")
+    except DayTooEarly:
+        return gettext("This day is too long ago. Check the year.")
+    return ""
+
+
 def check_not_before(by: Membership, earliest: date | datetime | None, what: object) -> None:
     """Raise DayTooEarly if the recorded day lies before `what`, which happened at `earliest`."""
-    first = timezone.localdate(earliest) if isinstance(earliest, datetime) else earliest
-    if first and entry_of(by) and happened_on(by) < first:
-        raise DayTooEarly(day=date_format(happened_on(by)), first=date_format(first), event=what)
+    if entry_of(by):
+        check_event_day(happened_on(by), earliest, what)
 
 
 def recordings_of(*targets: Model | QuerySet[Any]) -> QuerySet[Recording]:
@@ -225,10 +253,7 @@ def _type_of(model: type[Model]) -> str:
 def begin(name: str, recordable: Recordable, row: Model, by: Membership, entry: Entry) -> Membership:
     """For `@action`: check the entry and save its row. Return the membership that the action runs with."""
     today = timezone.localdate()
-    if entry.day > today:
-        raise DayInFuture(day=date_format(entry.day))
-    if entry.day < FIRST_DAY:
-        raise DayTooEarly(day=date_format(entry.day), first=date_format(FIRST_DAY), event="")
+    check_event_day(entry.day)
     owners = recordable.owners_for(row, by)
     if entry.owner and entry.owner not in (owners or [THE_OFFICE]):
         raise NotTheOwner(name=entry.owner.name)

@@ -11,6 +11,7 @@ from documents.limits import UploadField
 from evaluation.core.recording import (
     THE_OFFICE,
     Owner,
+    event_day_error,
 )
 from evaluation.core.recording_forms import DAY, NOTE, OWNER, SCANS, add_recording_fields
 from evaluation.core.wording import join_sentences
@@ -94,8 +95,8 @@ class OpinionForm(forms.Form):
 
     def clean_heard_on(self) -> object:
         day = self.cleaned_data["heard_on"]
-        if day > timezone.localdate():
-            raise forms.ValidationError(_("This date has not been reached yet."))
+        if error := event_day_error(day):
+            raise forms.ValidationError(error)
         return day
 
 

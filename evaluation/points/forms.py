@@ -13,6 +13,7 @@ from django.utils import timezone
 from django.utils.datastructures import MultiValueDict
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.core.recording import event_day_error
 from evaluation.duty.forms import READERS_OF_RECORDS
 from evaluation.duty.kinds import Kind
 from evaluation.duty.mandates import MandatesByName
@@ -293,7 +294,7 @@ class BalancesForm(TableForm):
 
     def clean_until(self) -> date | None:
         until: date | None = self.cleaned_data["until"]
-        if until and (until.year != self.year or until > timezone.localdate()):
+        if until and (until.year != self.year or event_day_error(until)):
             raise forms.ValidationError(_("Enter a day of %(year)s that is not in the future.") % {"year": self.year})
         return until
 

@@ -14,6 +14,7 @@ from django.utils.text import format_lazy
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from evaluation.core.recording import event_day_error
 from evaluation.core.texts import clean_text
 from evaluation.duty.forms import READERS_OF_RECORDS
 from evaluation.duty.kinds import OPENING_ITEM, Kind
@@ -136,8 +137,8 @@ class LedgerImporter(Importer):
     def _row(self, reading: Reading, record: Record) -> LedgerRow | None:
         values: dict[str, Any] = record.values
         name, day, item, quantity, role = (values[key] for key in ("name", "day", "item", "quantity", "role"))
-        if day and day > self.today:
-            _refuse(reading, record, "day", _("This day has not come yet."))
+        if error := event_day_error(day):
+            _refuse(reading, record, "day", error)
             return None
         mandate = self._mandate(reading, record, day, day, "day") if name and day else None
         if mandate is None or None in (item, quantity, role):

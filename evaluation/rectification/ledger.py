@@ -5,12 +5,11 @@ from typing import Any
 
 from django import forms
 from django.db import transaction
-from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
 from evaluation.core.doubts import question
-from evaluation.core.recording import Owner, recording
+from evaluation.core.recording import Owner, event_day_error, recording
 from evaluation.core.recording_forms import DAY, NOTE, OWNER, SCANS
 from evaluation.plan.models import Assessment
 from evaluation.rectification import actions
@@ -46,8 +45,8 @@ def _day(label: Any, help_text: Any = "") -> forms.DateField:
 
 def _check_not_ahead(form: forms.Form, *names: str) -> None:
     for name in names:
-        if (form.cleaned_data.get(name) or date.min) > timezone.localdate():
-            form.add_error(name, _("This day has not come yet. Enter the day on which it happened."))
+        if error := event_day_error(form.cleaned_data.get(name)):
+            form.add_error(name, error)
 
 
 class LedgerRow(forms.Form):

@@ -8,6 +8,7 @@ from django.utils import timezone
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.core.recording import event_day_error
 from evaluation.core.scans import ScannedFile
 from evaluation.meeting.rating_order import out_of_order
 from evaluation.meeting.recorded import totals_rules
@@ -147,11 +148,9 @@ def mistakes_in(sheet: SignedSheet, plan: Plan, rules: Rules | None = None) -> l
 
 
 def _in_days(sheet: SignedSheet, plan: Plan) -> Iterator[Mistake]:
-    today = timezone.localdate()
     first_year = min(plan.year, timezone.localdate(plan.published_at).year) if plan.published_at else plan.year
-    future = gettext("This day has not come yet. Enter the day on which it happened.")
-    if sheet.held_on > today:
-        yield Mistake("held_on", future)
+    if error := event_day_error(sheet.held_on):
+        yield Mistake("held_on", error)
     elif sheet.held_on.year < first_year:
         yield Mistake("held_on", gettext("This day is before the plan's year, %d. Check the year.") % plan.year)
     elif reason := out_of_order(plan, (deputy.assessment for deputy in sheet.deputies), sheet.held_on):
@@ -159,8 +158,8 @@ def _in_days(sheet: SignedSheet, plan: Plan) -> Iterator[Mistake]:
     if sheet.announced_at_meeting:
         if sheet.notified_on != sheet.held_on:
             yield Mistake("notified_on", gettext("This is not the day of the meeting. Clear it, or choose “Later”."))
-    elif sheet.notified_on and sheet.notified_on > today:
-        yield Mistake("notified_on", future)
+    elif error := event_day_error(sheet.notified_on):
+        yield Mistake("notified_on", error)
     elif sheet.notified_on and sheet.notified_on < sheet.held_on:
         yield Mistake("notified_on", gettext("This day is before the meeting."))
 

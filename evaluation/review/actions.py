@@ -6,10 +6,12 @@ from datetime import date, datetime
 from typing import Any
 
 from django.utils import timezone
+from django.utils.translation import gettext
 
 from documents.templates.nodes import chinese_number
 from documents.vocabulary import reword
 from evaluation.core.actions import atomic_action
+from evaluation.core.recording import check_event_day
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.meeting import actions as meeting_actions
@@ -80,11 +82,12 @@ def record_step(
 ) -> Logged[RecordedStep]:
     """Record a step, or correct it. Passing the opinions on closes their collection.
 
-    Raises NotRecorded, NothingToRateAgain, TextTooLong, and what closing a collection does.
+    Raises NotRecorded, DayTooEarly, NothingToRateAgain, TextTooLong, and what closing a collection does.
     """
     step, text = Step(step), clean_text(text, LONGEST_TEXT)
-    if day > timezone.localdate():
-        raise NotRecorded
+    check_event_day(
+        day, _first_day(assessment.plan), gettext("Nothing of this review lies before that day."), ahead=NotRecorded
+    )
     if step in WITH_TEXT and not text:
         raise TextMissing
     _check_turn(assessment, step, day)
@@ -93,6 +96,13 @@ def record_step(
     entry = {"day": day, "people": clean_text(people, LONGEST_PEOPLE), "text": text, "by": by}
     recorded, is_new = RecordedStep.objects.update_or_create(assessment=assessment, step=step, defaults=entry)
     return Logged(recorded, {"step": step.value, "day": day.isoformat(), "corrects": not is_new})
+
+
+def _first_day(plan: Plan) -> date:
+    """The first day of the plan's year, unless the plan was made, or is scheduled to begin, in the year before."""
+    scheduled = plan.schedule.values_list("starts_on", flat=True)[:1]
+    made = plan.assessments.order_by("pk").values_list("made_at", flat=True)[:1]
+    return min([date(plan.year, 1, 1), *scheduled, *map(timezone.localdate, made)])
 
 
 def _check_turn(assessment: Assessment, step: Step, day: date) -> None:

@@ -38,5 +38,5 @@ def test_a_day_to_come_is_refused_and_nothing_is_lost(people: People, phone: Ope
     report_being_written(people)
     visitor = phone(people.collector).opens("/opinions/add/")
     visitor.chooses("述职代表", "唐小溪").chooses("走访").writes("意见", "村口路灯坏了").writes("日期", "2999-01-01")
-    visitor.presses("保存这条意见").sees("这一天还没有到")
+    visitor.presses("保存这条意见").sees("这一天还未到")
     assert visitor.page.get_by_label("意见").first.input_value() == "村口路灯坏了"

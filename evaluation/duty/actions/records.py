@@ -5,7 +5,6 @@ from typing import TYPE_CHECKING
 
 from django.db import transaction
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
@@ -15,6 +14,7 @@ from evaluation.core.notices import announce
 from evaluation.core.photos import shrunk
 from evaluation.core.recording import (
     backdate,
+    check_event_day,
     check_not_before,
     discard_recording,
     entry_of,
@@ -65,8 +65,7 @@ def add_record(
 
     A double submission creates only one entry. Raises DayAhead, NoPhotograph.
     """
-    if day > timezone.localdate():
-        raise DayAhead
+    check_event_day(day, ahead=DayAhead)
     check_not_before(by, day, _("That is the day of the activity."))
     claims = by.role == Role.DEPUTY or owner_of(by) is not None
     record, made = Record.objects.get_or_create(

@@ -4,10 +4,10 @@ from datetime import date
 from difflib import get_close_matches
 from typing import Any
 
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from documents.errors import Refusal
+from evaluation.core.recording import event_day_error
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
 from evaluation.opinion.checks import check_open, clean_text
@@ -127,7 +127,7 @@ def _wrong_channel(plan: Plan, channel: str) -> str:
 def _wrong_day(day: date | None) -> str:
     if day is None:
         return _("The date is not recognised. Use the format 2026-11-08.")
-    return _("This date has not been reached yet.") if day > timezone.localdate() else ""
+    return event_day_error(day)
 
 
 def _identity(opinion: Opinion) -> tuple[int, date, str]:

@@ -2,9 +2,8 @@
 
 from datetime import date
 
-from django.utils import timezone
-
 from evaluation.core.errors import ChangedMeanwhile
+from evaluation.core.recording import check_event_day
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.plan.errors import NotApproved, NotDecidedYet
@@ -26,8 +25,7 @@ def record_approval(
     draft = draft_fingerprint(plan)
     if seen is not None and seen != draft:
         raise ChangedMeanwhile
-    if decided_on > timezone.localdate():
-        raise NotDecidedYet
+    check_event_day(decided_on, ahead=NotDecidedYet)
     facts = {"body": clean_text(body, 120), "number": number, "decided_on": decided_on}
     approval = Approval.objects.create(plan=plan, draft=draft, recorded_by=by, **facts)
     return Logged(approval, {"meeting": approval.meeting, "decided_on": decided_on.isoformat()})

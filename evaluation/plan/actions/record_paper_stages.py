@@ -3,10 +3,10 @@
 from collections.abc import Mapping
 from datetime import date
 
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from evaluation.core.errors import ChangedMeanwhile
+from evaluation.core.recording import event_day_error
 from evaluation.core.transitions import Logged, action
 from evaluation.plan.errors import WrongPaperStages
 from evaluation.plan.models import Plan
@@ -51,8 +51,8 @@ def checked_stages(plan: Plan, days: Mapping[str, date]) -> dict[str, str]:
     met = Stage.MEETING in marked or taking_part(plan).filter(result__isnull=False).exists()
     errors = []
     for stage, day in marked.items():
-        if day > timezone.localdate():
-            errors.append(_("The date of “%(stage)s” is in the future.") % {"stage": stage.label})
+        if error := event_day_error(day):
+            errors.append(_("%(name)s: %(reason)s") % {"name": stage.label, "reason": error})
         follows = [earlier for earlier in FOLLOWS.get(stage, ()) if comes_before(earlier, stage, possible)]
         if Stage.MEETING in follows and not met:
             errors.append(_("“%(stage)s” follows the meeting, which is not recorded yet.") % {"stage": stage.label})

@@ -7,6 +7,7 @@ from decimal import Decimal
 from django.utils import timezone
 
 from evaluation.core import jobs, todos
+from evaluation.core.recording import check_event_day
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.duty.errors import DayAhead
@@ -36,8 +37,7 @@ def enter_points(
 ) -> Logged[Record]:
     """Enter one item of the table (`line` is its code), once. Raises DayAhead, NoTable, NoSuchItem."""
     congress = mandate.deputy.congress
-    if day > timezone.localdate():
-        raise DayAhead
+    check_event_day(day, ahead=DayAhead)
     if (table := table_of(congress, day.year)) is None:
         raise NoTable(year=day.year)
     rules = table.rules

@@ -11,9 +11,9 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext
 
 from evaluation.cases.models import Step
-from evaluation.core.errors import ChangedMeanwhile, DayInFuture, DayTooEarly
+from evaluation.core.errors import ChangedMeanwhile, DayTooEarly
 from evaluation.core.models import Recording
-from evaluation.core.recording import recording, recordings_of, withdraw_recordings
+from evaluation.core.recording import check_event_day, recording, recordings_of, withdraw_recordings
 from evaluation.core.taking_back import delete_files, delete_notices, moved_to
 from evaluation.core.transitions import Facts, Logged, action
 from evaluation.rectification.days import check_day
@@ -109,8 +109,7 @@ def _entries_of(item: Item) -> dict[str, str]:
 
 
 def _check_day(item: Item, day: date, by: Membership) -> None:
-    if day > timezone.localdate():
-        raise DayInFuture(day=date_format(day))
+    check_event_day(day)
     check_day(recording(by, on=day), item.assessment)
 
 

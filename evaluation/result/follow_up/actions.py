@@ -3,11 +3,9 @@
 from datetime import date
 
 from django.utils import timezone
-from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
-from evaluation.core.errors import DayInFuture, DayTooEarly
-from evaluation.core.recording import recording_of, recordings_of, withdraw_recordings
+from evaluation.core.recording import check_event_day, recording_of, recordings_of, withdraw_recordings
 from evaluation.core.transitions import Facts, Logged, action
 from evaluation.plan.models import Plan
 from evaluation.result.errors import NoText
@@ -99,9 +97,6 @@ def take_back_publication(*, publication: Publication, by: Membership) -> Logged
 
 
 def _check_day(day: date, results: list[Result]) -> None:
-    if day > timezone.localdate():
-        raise DayInFuture(day=date_format(day))
     meetings = filter(None, (meeting_of(result.assessment) for result in results))
     met_on = max((timezone.localdate(meeting.starts_at) for meeting in meetings), default=day)
-    if day < met_on:
-        raise DayTooEarly(day=date_format(day), first=date_format(met_on), event=_("That is the day of the meeting."))
+    check_event_day(day, met_on, _("That is the day of the meeting."))

@@ -8,8 +8,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 
 from evaluation.core import todos
-from evaluation.core.errors import DayInFuture
-from evaluation.core.recording import happened_on, in_person, recordings_of, withdraw_recordings
+from evaluation.core.recording import check_event_day, happened_on, in_person, recordings_of, withdraw_recordings
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.actions import end_mandate, resume_mandate
@@ -191,8 +190,7 @@ def _save(step: ExitStep) -> None:
     if not all(getattr(step, name) for name in REQUIRED[step.kind]):
         raise WordsMissing
     today, mandate = timezone.localdate(), step.case.mandate
-    if step.day > today:
-        raise DayInFuture(day=date_format(step.day))
+    check_event_day(step.day)
     others = list(step.case.steps.exclude(pk=step.pk or 0))
     later = [other for other in others if step.pk and other.pk > step.pk]
     first = max([mandate.started_on or mandate.term.started_on, *(other.day for other in others if other not in later)])

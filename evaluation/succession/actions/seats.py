@@ -11,7 +11,8 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
-from evaluation.core.errors import DayInFuture, DayTooEarly
+from evaluation.core.errors import DayTooEarly
+from evaluation.core.recording import check_event_day
 from evaluation.core.transitions import Facts, Logged, action
 from evaluation.duty.actions import edit_activity
 from evaluation.duty.errors import NobodyInvited
@@ -43,11 +44,7 @@ def record_by_election(
 
     `deputy`: the successor is on the roster already. Raises NameOnRoster, HoldsASeat, DayInFuture, DayTooEarly.
     """
-    if elected_on > timezone.localdate():
-        raise DayInFuture(day=date_format(elected_on))
-    if mandate.ended_on and elected_on < mandate.ended_on:
-        vacant = _("That is the day on which the seat fell vacant.")
-        raise DayTooEarly(day=date_format(elected_on), first=date_format(mandate.ended_on), event=vacant)
+    check_event_day(elected_on, mandate.ended_on, _("That is the day on which the seat fell vacant."))
     if deputy is None:
         level, is_new = Level(mandate.level), True
         successor = add_deputy(

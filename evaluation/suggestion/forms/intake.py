@@ -3,12 +3,12 @@
 from typing import Any
 
 from django import forms
-from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import MAX_PHOTOS, UploadField
 from documents.sandbox.tables.grid import LARGEST_FILE
 from evaluation.core.forms import FilesField
+from evaluation.core.recording import event_day_error
 from evaluation.suggestion.forms.fields import DAY
 
 DAYS = ("raised_on", "accepted_on", "handed_over_on")  # in the order in which they happen
@@ -44,8 +44,8 @@ class IntakeForm(forms.Form):
         data, earlier = super().clean() or {}, None
         for name in DAYS:
             day = data.get(name)
-            if day and day > timezone.localdate():
-                self.add_error(name, _("This day is in the future."))
+            if error := event_day_error(day):
+                self.add_error(name, error)
             elif day and earlier and day < earlier:
                 self.add_error(name, _("This cannot be earlier than the day above."))
             earlier = day or earlier

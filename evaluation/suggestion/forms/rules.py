@@ -5,11 +5,11 @@ from datetime import date
 from typing import Any
 
 from django import forms
-from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
 from evaluation.cases.rule_forms import PeriodsForm
+from evaluation.core.recording import event_day_error
 from evaluation.suggestion.forms.fields import DAY
 from evaluation.suggestion.rules import PERIODS, AnswerClass, Rules
 from evaluation.suggestion.wording import PERIOD_WORDS
@@ -53,8 +53,8 @@ class RulesForm(PeriodsForm):
 
     def clean_since(self) -> date | None:
         day: date | None = self.cleaned_data["since"]
-        if day and day > timezone.localdate():
-            raise forms.ValidationError(_("This day is in the future."))
+        if error := event_day_error(day):
+            raise forms.ValidationError(error)
         return day
 
     def clean_classes(self) -> list[AnswerClass]:

@@ -7,11 +7,10 @@ from difflib import get_close_matches
 from typing import cast
 
 from django.db.models.functions import Left
-from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
-from evaluation.core.recording import FIRST_DAY
+from evaluation.core.recording import event_day_error
 from evaluation.roster.models import Mandate
 from evaluation.roster.parsing.cells import squeezed
 from evaluation.roster.parsing.records import Reading, Record
@@ -103,13 +102,13 @@ class ListCheck:
         return ListedSuggestion(number, title, mandates, raised_on, accepted_on, handed_over_on, units, area, text)
 
     def _in_order(self, record: Record, key: str, first: date, then: date) -> bool:
-        if first < FIRST_DAY or max(first, then) > timezone.localdate():
-            day = date_format(first if first < FIRST_DAY else max(first, then))
+        if wrong := next(filter(event_day_error, (first, then)), None):
+            day = date_format(wrong)
             self._error(record, key, _("%(day)s is in the future or too long ago.") % {"day": day})
         elif then < first:
             words = _("A suggestion is raised, accepted and assigned in that order, but %(first)s is after %(then)s.")
             self._error(record, key, words % {"first": date_format(first), "then": date_format(then)})
-        return FIRST_DAY <= first <= then <= timezone.localdate()
+        return not wrong and first <= then
 
     def _raisers(self, record: Record, day: date) -> list[Mandate]:
         """Empty if any of them is not one deputy who held a seat on the day."""

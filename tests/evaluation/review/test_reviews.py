@@ -8,6 +8,7 @@ from documents.errors import Refusal
 from documents.papers import render
 from evaluation.archive.actions import seal_bundle
 from evaluation.archive.catalogue import entries
+from evaluation.core.errors import DayTooEarly
 from evaluation.core.models import Todo
 from evaluation.core.recording import recording
 from evaluation.core.transitions import allowed
@@ -242,6 +243,16 @@ def test_a_single_meeting_speaks_of_its_own_subjects(insider, signed_in, subject
     texts += [line for entry in entries(plan) for line in lines_of(render(entry.facts()))]
     assert about_deputies("\n".join(texts), never) == []
     assert any(said in text for text in texts)
+
+
+def test_a_step_is_not_dated_before_its_review(insider):
+    plan = running_review(insider)
+    about, first = plan.assessments.first(), min(date(plan.year, 1, 1), plan.schedule.first().starts_on, days_ago(0))
+    for day in (date(2001, 1, 1), first - timedelta(days=1)):
+        with pytest.raises(DayTooEarly):
+            record_step(assessment=about, step="circulation", day=day, by=insider)
+    for day in (first, first + timedelta(days=first < days_ago(0))):
+        assert record_step(assessment=about, step="circulation", day=day, by=insider).day == day
 
 
 def test_a_letter_is_not_dated_before_its_meeting(insider):

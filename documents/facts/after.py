@@ -6,6 +6,8 @@ from typing import Annotated
 
 from documents.facts.base import ByDeputy, OfDeputy, OfRound, P
 from documents.facts.recorded import Announcement, Recorded, Way
+from documents.statements import feedback
+from documents.statements.result import was_told_to_you
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -20,6 +22,7 @@ class FeedbackLetter(OfDeputy):
     problems: Annotated[tuple[str, ...], P("存在问题", "problems raised, one entry each")] = ()
     remarks: Annotated[tuple[str, ...], P("票面意见", "what voters wrote on the ballot, one entry each")] = ()
     withheld: Annotated[int, P("未转告条数", "comments withheld because they concern other people")] = 0
+    unread: Annotated[int, P("待审阅条数", "ballot comments that nobody has read yet")] = 0
     plan_due: Annotated[date | None, P("整改方案期限", "when the rectification plan is due; may be empty")] = None
     objection_due: Annotated[date | str | None, P("异议期限", "objection deadline; may be empty")] = None
     objection_days: Annotated[int, P("异议天数", "days allowed to object to a result; 0 = no deadline")] = 0
@@ -35,6 +38,36 @@ class FeedbackLetter(OfDeputy):
     @property
     def heard(self) -> Annotated[bool, P("有意见", "there are comments to pass on to the deputy")]:
         return bool(self.comments or self.problems or self.remarks)
+
+    @property
+    def title(self) -> Annotated[str, P("信函标题", "title of the letter")]:
+        return feedback.title(self)
+
+    @property
+    def occasion(self) -> Annotated[str, P("反馈缘由", "which meeting, and who voted on what")]:
+        return feedback.occasion(self)
+
+    @property
+    def result(self) -> Annotated[str, P("结果表述", "the votes and the grade, as a sentence")]:
+        return feedback.your_result(self.round, self.counts, self.grade)
+
+    @property
+    def told(self) -> Annotated[str, P("结果告知", "how the result is made known")]:
+        return self.announcement if self.recorded else was_told_to_you(self.round)
+
+    @property
+    def other_comments(
+        self,
+    ) -> Annotated[str, P("其他意见情况", "comments withheld or unread, or that there are none")]:
+        return feedback.other_comments(self)
+
+    @property
+    def request(self) -> Annotated[str, P("办理要求", "what the addressee is to do; may be empty")]:
+        return feedback.request(self)
+
+    @property
+    def thanks(self) -> Annotated[str, P("致谢", "closing thanks to a deputy; otherwise empty")]:
+        return feedback.thanks(self.round)
 
     def as_signed_on(self, day: date) -> "FeedbackLetter":
         """With the deadlines of that day. A last day to object that was set later gives way to its rule."""
@@ -63,6 +96,14 @@ class ObjectionAnswer(OfDeputy):
     counts: Annotated[str, P("各等次票数", "grades and votes in words")]
     grade: Annotated[str, P("测评结果", "the grade; empty when the plan has no rule")] = ""
     recorded: Recorded = ""
+
+    @property
+    def result(self) -> Annotated[str, P("结果表述", "the votes and the grade, as a sentence")]:
+        return feedback.your_result(self.round, self.counts, self.grade)
+
+    @property
+    def told(self) -> Annotated[str, P("结果告知", "how the result is made known")]:
+        return was_told_to_you(self.round) if self.round.announced and not self.recorded else ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -16,6 +16,7 @@ from documents.facts.placeholder import P as P  # noqa: PLC0414 - the other fact
 from documents.facts.words import Words, words_of
 from documents.moved import former_arguments
 from documents.statements.ballot import ONE_GRADE, BallotForm, on_the_ballot
+from documents.statements.proceedings import discussing, hall_words
 from documents.vocabulary import DECISION, DEPUTY, MATTER, PEOPLE
 
 
@@ -160,8 +161,16 @@ class Round(Office):
         return on_the_ballot(self)
 
     @property
-    def has_long_names(self) -> Annotated[bool, P("名称较长", "the subjects are units or things, with long names")]:
-        return self.subjects not in PEOPLE
+    def discussion(self) -> Annotated[str, P("评议用语", "what voters do before the vote (评议 / 审议)")]:
+        return discussing(self)
+
+    @property
+    def hearing(self) -> Annotated[str, P("述职环节", "the item at which reports are heard (代表述职)")]:
+        return hall_words(self).hearing
+
+    @property
+    def reporting_word(self) -> Annotated[str, P("汇报用语", "reporting, in short (述职 / 汇报)")]:
+        return self.words.oral
 
     @property
     def grade_count(self) -> Annotated[int, P("等次数", "number of grades")]:

@@ -8,6 +8,8 @@ from documents.facts.base import DeputyRow, P
 from documents.facts.grid import NO_GRID, Grid
 from documents.facts.meeting import OfMeeting
 from documents.facts.recorded import Announcement, Recorded, Way
+from documents.statements.count import returned_by_channel, vote_stands, who_keeps_the_sheet, who_signed
+from documents.statements.result import after_signing, the_rule
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -104,6 +106,12 @@ class TallySheet(OfCount):
     def on_paper(self) -> Annotated[bool, P("有纸质票", "some ballots were on paper")]:
         return any(channel.name == PAPER for channel in self.channels)
 
+    @property
+    def note(self) -> Annotated[str, P("制表说明", "how the figures came about, and who keeps the sheet")]:
+        if self.recorded:
+            return self.recorded + who_signed(self.signed_names, typed=self.typed)
+        return who_keeps_the_sheet(self.round, counted=self.counted, on_paper=self.on_paper)
+
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ZeroReport(Signed):
@@ -134,6 +142,7 @@ class ResultSheet(OfCount):
     leftover: Annotated[str, P("余票情况", "what happened to unissued ballots, in words")] = ""
     way: Way = ""
     read_out: Annotated[bool, P("已宣布", "the chair has announced the results")] = False
+    own_box: Annotated[str, P("票箱范围", "本会场 where the totals are of several boxes; otherwise empty")] = ""
 
     @property
     def grade_heading(self) -> Annotated[tuple[str, ...], P("等次栏", "grade column heading, if any")]:
@@ -142,6 +151,29 @@ class ResultSheet(OfCount):
     @property
     def revote(self) -> Annotated[bool, P("重新测评", "an earlier round was void")]:
         return self.round_number > 1
+
+    @property
+    def counting(self) -> Annotated[str, P("计票情况", "when the count ended, or else how it was made")]:
+        if self.own_box:
+            return "计票方式：合并计票"
+        return f"计票方式：{'逐张登记' if self.typed else '人工计票'}" if self.recorded else f"计票完成：{self.time}"
+
+    @property
+    def returned(self) -> Annotated[str, P("收回情况", "paper and phone ballots, and that the vote stands")]:
+        channels = "" if self.recorded else returned_by_channel(by_paper=self.by_paper, by_phone=self.by_phone)
+        return channels + vote_stands(self.round.words)
+
+    @property
+    def signed(self) -> Annotated[str, P("签字情况", "who signed a count by hand, as a sentence; may be empty")]:
+        return self.own_box + who_signed(self.signed_names, typed=self.typed) if self.signed_names else ""
+
+    @property
+    def named_rule(self) -> Annotated[str, P("认定办法", "the rule with its heading; may be empty")]:
+        return the_rule(self.round, self.rule)
+
+    @property
+    def told(self) -> Annotated[str, P("结果告知", "how the result is made known")]:
+        return self.announcement if self.recorded else after_signing(self.round, read_out=self.read_out)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -155,3 +187,11 @@ class BlankResultSheet(Signed):
     @property
     def grade_heading(self) -> Annotated[tuple[str, ...], P("等次栏", "grade column heading, if any")]:
         return ("测评结果",) if self.rule else ()
+
+    @property
+    def named_rule(self) -> Annotated[str, P("认定办法", "the rule with its heading; may be empty")]:
+        return the_rule(self.round, self.rule)
+
+    @property
+    def told(self) -> Annotated[str, P("结果告知", "how the result is made known")]:
+        return after_signing(self.round)

@@ -6,6 +6,10 @@ from typing import Annotated
 
 from documents.facts.base import DeputyRow, OfRound, P, ReportingDeputies
 from documents.facts.grid import NO_GRID, Grid
+from documents.statements import chair
+from documents.statements.ballot import note_on_ballot, who_votes
+from documents.statements.count import BLANK, BoxCount, Count, ballots, vote_stands
+from documents.statements.result import blank_results, results, the_rule, will_be_told
 
 HIGH_ROWS, ROOMY_ROWS = 14, 8  # that fit on a ballot
 
@@ -56,6 +60,14 @@ class Agenda(OfMeeting, OralAndWritten):
     reporting: Annotated[tuple[DeputyRow, ...], P("述职代表", "deputies in speaking order")]
     written: Written = ()
 
+    @property
+    def voting(self) -> Annotated[str, P("投票办法", "who votes, and what the ballot asks")]:
+        return who_votes(self.round)
+
+    @property
+    def told(self) -> Annotated[str, P("结果告知", "how the result is made known")]:
+        return will_be_told(self.round)
+
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class OutcomeRow:
@@ -100,6 +112,19 @@ class HostScript(OfMeeting, OralAndWritten):
     )
 
     silent: Annotated[tuple[DeputyRow, ...], P("未述职代表", "deputies on the agenda who did not report")] = ()
+    joint: Count | None = None  # where several boxes are counted together: all of them, or until then this one
+    own_lines: tuple[tuple[str, str], ...] = ()  # the office's, by kind of step
+    dropped: tuple[str, ...] = ()  # on the printed ballots, and no longer rated
+    cast: int | None = None  # by phone so far
+    is_way_open: bool = False  # nobody has said whether the vote is on paper or by phone
+    votes_only: bool = False  # a further hall or a run-off, where nobody reports
+
+    @property
+    def voting(self) -> chair.Voting:
+        return "undecided" if self.is_way_open else "phone" if self.phone_only else "both" if self.by_phone else "paper"
+
+    def _at(self, step: chair.StepKind, speaker: DeputyRow | None = None) -> str:
+        return chair.words_at(step, self, speaker, blank=BLANK)
 
     @property
     def speaking(self) -> Annotated[tuple[DeputyRow, ...], P("口头述职代表", "deputies who speak, in order")]:
@@ -112,6 +137,73 @@ class HostScript(OfMeeting, OralAndWritten):
     @property
     def rated_count(self) -> Annotated[int, P("测评人数", "number of deputies on the ballot")]:
         return len(self.rated)
+
+    @property
+    def at_sign_in(self) -> Annotated[str, P("签到主持词", "the chair's words before the meeting")]:
+        return self._at("sign_in")
+
+    @property
+    def at_quorum(self) -> Annotated[str, P("开会主持词", "the chair's words at the opening")]:
+        return self._at("quorum")
+
+    @property
+    def at_scrutineers(self) -> Annotated[str, P("监票主持词", "the chair's words on the scrutineers")]:
+        return self._at("scrutineers")
+
+    @property
+    def at_box(self) -> Annotated[str, P("验箱主持词", "the chair's words on the box")]:
+        return self._at("box")
+
+    @property
+    def at_report(self) -> Annotated[str, P("述职主持词", "the chair's words to each who reports")]:
+        return "\n".join(self._at("report", row) for row in self.reporting)
+
+    @property
+    def at_questions(self) -> Annotated[str, P("评议主持词", "the chair's words before the questions")]:
+        return self._at("questions")
+
+    @property
+    def at_slips(self) -> Annotated[str, P("发票主持词", "the chair's words on handing out ballots")]:
+        return self._at("slips")
+
+    @property
+    def at_open_vote(self) -> Annotated[str, P("投票主持词", "the chair's words as voting begins")]:
+        return self._at("open_vote")
+
+    @property
+    def at_close_vote(self) -> Annotated[str, P("投票结束主持词", "the chair's words as voting ends")]:
+        return self._at("close_vote")
+
+    @property
+    def at_count(self) -> Annotated[str, P("计票主持词", "the chair's words before the count")]:
+        return self._at("count")
+
+    @property
+    def at_certify(self) -> Annotated[str, P("确认主持词", "the chair's words after the count")]:
+        return self._at("certify")
+
+    @property
+    def at_ballots(self) -> Annotated[str, P("票数主持词", "the chair's words on the ballots returned")]:
+        own = BoxCount(self.issued, self.returned, self.valid, self.invalid) if self.issued else None
+        said = ballots(self.round.words, self.joint or own)
+        return ("" if self.joint else "共") + said + vote_stands(self.round.words)
+
+    @property
+    def at_result(self) -> Annotated[str, P("结果主持词", "the chair's words on the result")]:
+        shared, names = self.round, (row.name for row in self.rated)
+        if not shared.announced:
+            return self._at("private")
+        known = results(shared.words, self.outcomes, title=shared.words.title)
+        read = known or blank_results(shared, names, graded=bool(self.rule))
+        return "\n".join(filter(None, (self._at("announce"), read, the_rule(shared, self.rule))))
+
+    @property
+    def at_leadership(self) -> Annotated[str, P("讲话主持词", "the chair's words before the leader speaks")]:
+        return self._at("leadership")
+
+    @property
+    def at_close(self) -> Annotated[str, P("散会主持词", "the chair's words at the close")]:
+        return self._at("close")
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -166,6 +258,14 @@ class Ballot(OfMeeting):
     @property
     def is_roomy(self) -> Annotated[bool, P("人数较少", "so few names that each row has room for a comment")]:
         return len(self.reporting) <= ROOMY_ROWS and not isinstance(self, HalfBallot)
+
+    @property
+    def heading(self) -> Annotated[str, P("票名", "title of the ballot (民主测评票 / 表决票)")]:
+        return self.round.words.ballot if self.round.decides else f"{self.round.words.secret_vote}票"
+
+    @property
+    def note(self) -> Annotated[str, P("填写说明", "how the ballot is marked, and by whom")]:
+        return note_on_ballot(self.round, self.own_line)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -6,6 +6,8 @@ from typing import Annotated
 from documents.facts.base import DeputyRow, P, ReportingDeputies
 from documents.facts.meeting import OfMeeting, OutcomeRow
 from documents.facts.recorded import Announcement, Recorded, Way
+from documents.statements import proceedings
+from documents.statements.count import BoxCount, Count
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -59,6 +61,12 @@ class OfMinutes(OfMeeting, ReportingDeputies):
     way: Way = ""
     recorded: Recorded = ""
     announcement: Announcement = ""
+    joint: Count | None = None  # where several boxes are counted together: all of them, or until then this one
+
+    @property
+    def count(self) -> Count | None:
+        """The ballots behind `outcomes`; None if there was no count."""
+        return self.joint or (BoxCount(self.issued, self.returned, self.valid, self.invalid) if self.issued else None)
 
     @property
     def present_count(self) -> Annotated[int, P("实到人数", "number of voting members who arrived on time")]:
@@ -76,6 +84,38 @@ class OfMinutes(OfMeeting, ReportingDeputies):
     def spoken_count(self) -> Annotated[int, P("发言条数", "number of questions and comments")]:
         return len(self.spoken)
 
+    @property
+    def business(self) -> Annotated[str, P("会议概况", "who met, what for, and who came")]:
+        return proceedings.business(self)
+
+    @property
+    def who_came(self) -> Annotated[str, P("到会情况", "voters expected, present and away")]:
+        return proceedings.who_came(self)
+
+    @property
+    def who_was_excused(self) -> Annotated[str, P("请假情况", "everyone on leave with the reason, in a line")]:
+        return proceedings.listed(self.excused)
+
+    @property
+    def who_reported(self) -> Annotated[str, P("述职情况", "who reported and how, and who did not")]:
+        return proceedings.who_reported(self)
+
+    @property
+    def what_was_said(self) -> Annotated[str, P("发言情况", "questions, comments and answers, as paragraphs")]:
+        return proceedings.what_was_said(self.round, self.spoken)
+
+    @property
+    def the_vote(self) -> Annotated[str, P("投票情况", "ballots, way of counting and announced results")]:
+        return proceedings.the_vote(self)
+
+    @property
+    def what_leaders_said(self) -> Annotated[str, P("讲话情况", "leaders' remarks, or that they spoke; may be empty")]:
+        return "\n".join(self.leaders) or ("与会领导作了讲话。" if self.leader_spoke else "")
+
+    @property
+    def what_was_skipped(self) -> Annotated[str, P("未进行情况", "steps that were skipped, as a sentence")]:
+        return f"未进行的议程：{proceedings.listed(self.skipped)}。" if self.skipped else ""
+
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class MeetingRecord(OfMinutes):
@@ -84,6 +124,10 @@ class MeetingRecord(OfMinutes):
     recorder: Annotated[str, P("记录人", "who took the minutes; may be empty")] = ""
     officers_agreed: Annotated[bool, P("已通过监票人", "the meeting approved the scrutineers and tellers")] = True
     officers: Annotated[str, P("监票计票人员", "scrutineers and tellers, in words; may be empty")] = ""
+
+    @property
+    def opening(self) -> Annotated[str, P("开会情况", "the opening, and who scrutinised and counted")]:
+        return proceedings.opening(self)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -9,6 +9,9 @@ from documents.facts.count import GradeCell, grade_column
 from documents.facts.grid import NO_GRID, Grid
 from documents.facts.recorded import Way
 from documents.statements import upward
+from documents.statements.count import WholeCount
+from documents.statements.proceedings import meetings_held
+from documents.statements.result import the_rule
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -211,6 +214,18 @@ class ResultBulletin(OfYear):
     rule: Annotated[str, P("等次认定", "the grading rule and its base in words; may be empty")] = ""
     use_of_result: Annotated[str, P("结果运用", "what the result is used for; may be empty")] = ""
     unpublished: Annotated[int, P("未公布人数", "deputies whose results are not public yet")] = 0
+
+    @property
+    def count(self) -> WholeCount:
+        return WholeCount(self.issued, self.returned, self.valid, self.returned - self.valid)
+
+    @property
+    def business(self) -> Annotated[str, P("会议概况", "who met, what for, and who came")]:
+        return meetings_held(self)
+
+    @property
+    def named_rule(self) -> Annotated[str, P("认定办法", "the rule with its heading; may be empty")]:
+        return the_rule(self.round, self.rule)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -38,3 +38,30 @@ def on_the_ballot(shared: "Round") -> str:
             return f"从中选出{form.seats}项"
         case _:
             assert_never(form.kind)
+
+
+def who_votes(shared: "Round") -> str:
+    return f"{shared.words.vote}由{shared.all_voters.name}以无记名方式进行，{on_the_ballot(shared)}。"
+
+
+def how_marked(shared: "Round", *, on_paper: bool = True) -> tuple[str, str]:
+    """What to mark, and what becomes of a blank or a wrong mark. Nobody can tick twice on a phone."""
+    if shared.other_ballot:
+        return shared.marking, ""
+    words = shared.words
+    tick = "，在相应空格内打“√”" if on_paper else ""
+    blank = "一个等次都不选的，" + (f"视为对{words.it}弃权" if shared.blank_abstains else "该行无效")
+    twice = f"；对同一{words.measure}{words.noun}选两个及以上等次的，{'整张票' if shared.void_ballot else '该行'}无效"
+    return f"对每{words.measure}{words.noun}只选一个等次{tick}。", f"{blank}{twice if on_paper else ''}。"
+
+
+def note_on_ballot(shared: "Round", own_line: str) -> str:
+    """填写说明. Under one plain grade there is room to number it."""
+    anonymous = "本票不记名，请勿署名或作其他记号。"
+    if shared.other_ballot:
+        return "".join((*how_marked(shared), anonymous, own_line))
+    voters = (
+        f"到会{shared.voters.name}填写，填写有困难的可请信任的人代写" if shared.by_voters else f"{shared.audience}填写"
+    )
+    notes = filter(None, (*how_marked(shared), anonymous, f"本票由{voters}。", own_line))
+    return "".join(f"{number}.{note}" for number, note in enumerate(notes, start=1))

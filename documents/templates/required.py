@@ -4,12 +4,13 @@ from collections.abc import Collection
 
 from documents.templates.errors import WHOLE_FILE, ErrorKind, TemplateError
 
+# “a|b”: either will do
 REQUIRED: dict[str, tuple[str, ...]] = {
     "meeting_notice": ("会议日期", "会议地点"),
     "invitation": ("受邀人员", "会议日期", "会议地点"),
     "duty_report": ("正文",),
     "agenda": ("议程",),
-    "host_script": ("述职代表",),
+    "host_script": ("述职代表|口头述职代表|述职主持词",),
     "sign_in_sheet": ("参会人员",),
     "name_cards": ("座签姓名",),
     "name_plates": ("座签姓名",),
@@ -19,8 +20,8 @@ REQUIRED: dict[str, tuple[str, ...]] = {
     "blank_result_sheet": ("测评代表", "姓名", "测评等次"),
     "result_sheet": ("各代表", "姓名", "各等次", "收回票数"),
     "result_bulletin": ("测评情况", "姓名"),
-    "feedback_letter": ("姓名", "各等次票数"),
-    "objection_answer": ("姓名", "答复内容"),
+    "feedback_letter": ("姓名|姓名称谓|受文人", "各等次票数|结果表述"),
+    "objection_answer": ("姓名|姓名称谓|受文人", "答复内容"),
     "rectify_notice": ("整改事项",),
     "rectify_plan": ("整改事项",),
     "rectify_report": ("整改事项",),
@@ -30,5 +31,5 @@ REQUIRED: dict[str, tuple[str, ...]] = {
 
 def find_missing(kind: str, used: Collection[str]) -> list[TemplateError]:
     """An error for each fact that the template of this kind has to print and does not."""
-    missing = (name for name in REQUIRED.get(kind, ()) if name not in used)
+    missing = (names.partition("|")[0] for names in REQUIRED.get(kind, ()) if not set(names.split("|")) & set(used))
     return [TemplateError(ErrorKind.MISSING, f"{{{{{name}}}}}", WHOLE_FILE) for name in missing]

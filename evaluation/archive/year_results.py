@@ -7,13 +7,14 @@ from django.db.models import Count, Q, QuerySet
 from django.utils import timezone
 
 from documents.facts import DeferredRow, GradeCell, ReportedRow
-from documents.vocabulary import reword
+from documents.facts.words import words_of
+from documents.statements.count import BY_TIMES_TYPED, counting_of, how_counted, how_meetings_counted
 from evaluation.archive.queries import off_the_ballot
 from evaluation.meeting.ballot_papers import results_grid
+from evaluation.meeting.boxes import joint_boxes
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.proceedings import proceedings
-from evaluation.meeting.recorded import AS_RECORDED, WAYS
-from evaluation.meeting.recorded_words import system_way
+from evaluation.meeting.recorded import AS_RECORDED
 from evaluation.meeting.spelling import deputy_note
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Plan
@@ -54,7 +55,7 @@ def year_results(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
         ),
         "grid": results_grid(named_standings(rated), in_order=True),
         "counted_by_hand": len({result.tally_id for result in rated} - {None}),
-        "way": reword(_ways(rated), vocabulary_of(plan)),
+        "way": _ways(plan, meetings, rated),
         "title": (meetings[0] if meetings else plan).title if plan.is_single_meeting else "",
         "correction": deputy_note(*(result.assessment for result in rated)),
     }
@@ -77,14 +78,19 @@ def _ballots(rated: list[Result]) -> dict[str, int]:
     return {figure: sum(max(getattr(each, figure) for each in vote) for vote in votes.values()) for figure in figures}
 
 
-def _ways(rated: list[Result]) -> str:
-    """How the votes were counted; with numbers where the meetings differ."""
+def _ways(plan: Plan, meetings: list[Meeting], rated: list[Result]) -> str:
+    """How the votes were counted."""
+    words = words_of(vocabulary_of(plan))
+    if len(meetings) == 1 and (joint := joint_boxes(meetings[0])):
+        return how_counted(words, joint)
     votes = {(result.poll_code, result.tally_id): result for result in rated}.values()
-    ways = Counter(
-        WAYS[vote.tally.times_typed] if vote.tally else system_way(by_phone=vote.by_phone, by_paper=vote.by_paper)
+    countings = (
+        BY_TIMES_TYPED[vote.tally.times_typed]
+        if vote.tally
+        else counting_of(by_phone=vote.by_phone, by_paper=vote.by_paper)
         for vote in votes
     )
-    return "".join(f"{f'其中{count}场' if len(ways) > 1 else ''}测评为{way}。" for way, count in ways.items())
+    return how_meetings_counted(words, countings)
 
 
 def _deliveries(plan: Plan, meetings: list[Meeting], rated: list[Result]) -> dict[str, Any]:

@@ -5,6 +5,7 @@ from typing import Any
 
 from documents.facts import Invitation, LeaveRequest, MeetingRecord, MeetingSummary, ReplySlip, SpokenRow
 from evaluation.meeting import steps
+from evaluation.meeting.boxes import joint_boxes
 from evaluation.meeting.models import Meeting, Remark, on_agenda
 from evaluation.meeting.papers import clock_words, guests_words, outcome_rows, read_out, where
 from evaluation.meeting.presenters.officers import OFFICES, officers_of
@@ -55,7 +56,7 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
     """What both kinds of minutes tell, from the list of people, the remarks and the signed count."""
     present, on_leave, absent = voters_by_presence(meeting)
     issued, returned, valid, invalid = read_out(poll_of(meeting))
-    remarks, respell = remarks_at(meeting), respelling(meeting)
+    remarks, respell, joint = remarks_at(meeting), respelling(meeting), joint_boxes(meeting)
     minutes = (
         where(meeting)
         | proceedings(meeting)
@@ -72,7 +73,8 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
                 _spoken(remark, meeting, respell) for remark in remarks if remark.kind != RemarkKind.LEADERSHIP
             ),
             "leaders": tuple(respell(remark.text) for remark in remarks if remark.kind == RemarkKind.LEADERSHIP),
-            "way": way_words(poll_of(meeting), vocabulary_of(meeting.plan)),
+            "way": way_words(poll_of(meeting), vocabulary_of(meeting.plan), joint),
+            "joint": joint,
             "issued": issued,
             "returned": returned,
             "valid": valid,

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.utils import timezone
 
+from documents.statements.count import BY_TIMES_TYPED, way
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.own_rules import rules_at
 from evaluation.meeting.states import MeetingState
@@ -22,9 +23,8 @@ from voting.totals import SheetTotals, TotalsRow, TotalsRules, decide_totals, gr
 
 NAMES = "、"
 AS_RECORDED = "会后补录"  # the reason that is kept where the entry changes how a deputy reported
-HAND_COUNT = "人工计票，据签字计票单录入"
-# by `RecordedTally.times_typed`
-WAYS = (HAND_COUNT, "纸质投票，测评票逐张录入一次后汇总", "纸质投票，测评票逐张录入两次，核对一致后汇总")
+HAND_COUNT = "人工计票，据签字计票单录入"  # the reason that is kept where the entry takes the place of a poll
+WAYS = tuple(map(way, BY_TIMES_TYPED))  # by `RecordedTally.times_typed`
 
 
 def tally_of(meeting: Meeting) -> RecordedTally | None:

@@ -4,34 +4,30 @@ from datetime import date
 
 from django.utils import timezone
 
-from documents.vocabulary import DEPUTY, reword
-from evaluation.meeting.recorded import WAYS, signers_of
+from documents.facts.words import words_of
+from documents.statements import count
+from documents.statements.result import recipient, was_told_on
+from documents.vocabulary import DEPUTY
+from evaluation.meeting.boxes import box_of_poll, box_of_tally, joint_boxes
+from evaluation.meeting.recorded import signers_of
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.plan.papers import vocabulary_of
 from evaluation.plan.parameters import Rules
 from voting.models import Poll
 from voting.queries.results import certified_tally
-from voting.states import SIGNED, Channel
-
-
-def _day(day: date) -> str:
-    return f"{day.year}年{day.month}月{day.day}日"
+from voting.states import SIGNED
 
 
 def system_way(*, by_phone: int, by_paper: int) -> str:
-    """How a vote that was held in the system went, by its ballots."""
-    if by_phone and by_paper:
-        return "手机扫码和纸质投票，纸质票录入后由系统汇总计票"
-    return "纸质投票，录入后由系统计票" if by_paper else "手机扫码投票，系统计票"
+    """How a poll went, by its ballots."""
+    return count.way(count.counting_of(by_phone=by_phone, by_paper=by_paper))
 
 
-def way_words(poll: Poll | None, vocabulary: str = DEPUTY) -> str:
-    """As a sentence; "" until the count is signed."""
+def way_words(poll: Poll | None, vocabulary: str = DEPUTY, joint: count.Count | None = None) -> str:
+    """As a sentence; "" until the count is signed. `joint`: the boxes that are counted with it."""
     if poll is None or poll.state not in SIGNED:
         return ""
-    returned = {channel.name: channel.returned for channel in certified_tally(poll).channels}
-    way = system_way(by_phone=returned.get(Channel.SLIP, 0), by_paper=returned.get(Channel.PAPER, 0))
-    return reword(f"本次测评为{way}。", vocabulary)
+    return count.how_counted(words_of(vocabulary), joint or box_of_poll(certified_tally(poll)))
 
 
 def last_day_told(tally: RecordedTally) -> date:
@@ -45,30 +41,30 @@ def corrections_of(tally: RecordedTally) -> list[RecordedTally]:
     return list(tally.meeting.tallies.filter(pk__lte=tally.pk).exclude(corrects=None))
 
 
-def recorded_words(tally: RecordedTally | None, corrections: list[RecordedTally] | None = None) -> str:
-    """How the figures came about; "" for a poll. `corrections`: those to name, if not all."""
+def recorded_words(
+    tally: RecordedTally | None, corrections: list[RecordedTally] | None = None, *, alone: bool = False
+) -> str:
+    """How the figures came about; "" for a poll.
+
+    `corrections`: those to name, if not all. `alone`: the paper gives the figures of this box only.
+    """
     if tally is None:
         return ""
-    words = reword(f"本次测评为{WAYS[tally.times_typed]}。", vocabulary_of(tally.meeting.plan))
-    words += "此前在系统中进行的投票已作废。" if tally.voided_poll else ""
-    for correction in corrections_of(tally) if corrections is None else corrections:
-        day = _day(timezone.localdate(correction.recorded_at))
-        words += f"录入内容已于{day}更正，原因：{correction.reason.rstrip('。.')}。"
-    return words
+    words, joint = words_of(vocabulary_of(tally.meeting.plan)), None if alone else joint_boxes(tally.meeting)
+    named = corrections_of(tally) if corrections is None else corrections
+    made = ((timezone.localdate(correction.recorded_at), correction.reason) for correction in named)
+    corrected = count.corrections(words, made, after_void_round=bool(tally.voided_poll))
+    return count.how_counted(words, joint or box_of_tally(tally)) + corrected
 
 
 def announcement_words(tally: RecordedTally | None, deputy: str = "代表") -> str:
-    """Whether and when the results were made known; "" for a poll. `deputy`: what the paper calls them."""
+    """Whether and when the results were made known; "" for a poll. `deputy`: 您 in a letter to them."""
     if tally is None:
         return ""
-    results = reword("测评结果", vocabulary_of(tally.meeting.plan))
-    if tally.announced_at_meeting:
-        return f"{results}已当场宣布。"
-    public = Rules.of(tally.meeting.plan.parameters).announce == "on_the_spot"
-    if tally.notified_on is None:
-        return f"{results}未在会上宣布。"
-    told = reword(f"向{deputy}本人反馈", tally.meeting.plan.subjects, "feedback_letter")
-    return f"{results}未在会上宣布，已于{_day(tally.notified_on)}{'公布' if public else told}。"
+    plan = tally.meeting.plan
+    words, is_public = words_of(vocabulary_of(plan)), Rules.of(plan.parameters).announce == "on_the_spot"
+    to = "" if is_public else recipient(plan.subjects, words, in_letter=deputy == "您")
+    return was_told_on(words, tally.notified_on, at_meeting=tally.announced_at_meeting, to=to)
 
 
 def signers_words(tally: RecordedTally) -> str:

@@ -4,7 +4,7 @@
 """
 
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import asdict, replace
 from datetime import date
 from typing import Any
@@ -25,6 +25,7 @@ from documents.facts.words import words_of
 from documents.speaking import in_chinese, speaking_of
 from documents.statements.ballot import BallotForm
 from documents.statements.plan import concerned
+from documents.statements.result import votes_words as votes_words  # noqa: PLC0414 - its place in earlier releases
 from documents.vocabulary import DECISION, DEPUTY, word_for
 from evaluation.plan import parties, rule_sentences
 from evaluation.plan.ballot_words import how_to_mark, is_decision
@@ -160,12 +161,6 @@ def mandate_words(assessment: Assessment) -> str:
 def post_words(assessment: Assessment) -> str:
     """Work unit and post for a table. Falls back to the mandate if the roster has neither, as in towns."""
     return assessment.subject.post or (mandate_words(assessment) if assessment.plan.is_about_deputies else "")
-
-
-def votes_words(counts: Mapping[str, int], abstained: int = 0, invalid: int = 0) -> str:
-    """“满意”28票、“基本满意”2票、弃权1票: the counts add up to the total number of ballots."""
-    others = [f"{name}{count}票" for name, count in (("弃权", abstained), ("无效", invalid)) if count]
-    return "、".join([*(f"“{grade}”{count}票" for grade, count in counts.items()), *others])
 
 
 def about(assessment: Assessment) -> dict[str, Any]:

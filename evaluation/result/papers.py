@@ -18,12 +18,15 @@ from documents.facts import (
     TallySheet,
     Totals,
 )
+from documents.facts.words import words_of
 from documents.speaking import in_chinese
-from documents.vocabulary import reword
+from documents.statements.count import BoxCount, WholeCount, counting_of, how_counted, returned_by_box
+from documents.statements.feedback import after_poor_words, consequences
+from documents.vocabulary import DEPUTY, reword
 from evaluation.core.recording import recordings_of
 from evaluation.meeting import steps
 from evaluation.meeting.ballot_papers import counts_grid, results_grid
-from evaluation.meeting.joint_count import group_counts
+from evaluation.meeting.boxes import joint_boxes
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers import deputies_note, leftover_words, printing_words, standing_votes, where
 from evaluation.meeting.presenters.officers import signers
@@ -36,7 +39,6 @@ from evaluation.meeting.recorded_words import (
     last_day_told,
     recorded_words,
     signers_words,
-    system_way,
     way_words,
 )
 from evaluation.meeting.spelling import correction_note, deputy_note, respelling
@@ -49,7 +51,7 @@ from evaluation.plan.parameters import Rules
 from evaluation.plan.states import Delivery
 from evaluation.result.joint_results import own_figures
 from evaluation.result.making import corrections_for, figures_in
-from evaluation.result.models import Objection, RemarkState, Result
+from evaluation.result.models import TO_BE_READ, Objection, RemarkState, Result
 from evaluation.result.poor import is_poor_result
 from evaluation.result.presenters.result import base_of
 from evaluation.result.presenters.standings import named_standings
@@ -67,7 +69,7 @@ from evaluation.result.transitions import ANSWER
 from voting.queries.results import certified_tally
 from voting.states import Channel
 
-AFTER_POOR_WORDS = {"talk": "应对您进行约谈", "report_again": "请您于次年再次述职"}
+AFTER_POOR_WORDS = after_poor_words(words_of(DEPUTY), of_deputy=True)
 SPOKEN_WORDS = {
     RemarkKind.QUESTION: "会上提问",
     RemarkKind.COMMENT: "会上评议",
@@ -122,7 +124,7 @@ def _channels(meeting: Meeting) -> tuple[BallotsRow, ...]:
     )
 
 
-def _signed(meeting: Meeting) -> dict[str, Any]:
+def _signed(meeting: Meeting, *, alone: bool = False) -> dict[str, Any]:
     """Who signs, and of a recorded tally how it came about."""
     tally = tally_of(meeting)
     if tally is None:
@@ -131,7 +133,7 @@ def _signed(meeting: Meeting) -> dict[str, Any]:
     respell, deputies = respelling(meeting), [item.subject.plain_name for item in agenda_of(meeting)]
     return {
         "signers": tuple(office for office, _name in signers_of(tally)),
-        "recorded": recorded_words(tally),
+        "recorded": recorded_words(tally, alone=alone),
         "typed": bool(tally.times_typed),
         "signed_names": respell(signers_words(tally)),
         "correction": correction_note(meeting, [*deputies, *map(respell, names)]),
@@ -148,7 +150,7 @@ def tally_sheet(meeting: Meeting) -> TallySheet:
         rows=_rows(results, rules_of(meeting)),
         grid=counts_grid(named_standings(results)),
         channels=_channels(meeting),
-        **_signed(meeting),
+        **_signed(meeting, alone=True),
     )
 
 
@@ -158,7 +160,8 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
     first, rules, vocabulary = results[0], rules_of(meeting), vocabulary_of(meeting.plan)
     with in_chinese():
         base = base_of(results)
-    poll = poll_of(meeting)
+    poll, joint = poll_of(meeting), joint_boxes(meeting)
+    own_box = "本会场" if joint else ""  # the totals are of all boxes; printing, signers and checksum are of this one
     counted_at = poll.events.latest("pk").at if poll and meeting.adds_to_id else first.made_at
     at = timezone.localtime(first.tally.recorded_at if first.tally else counted_at)
     return ResultSheet(
@@ -167,30 +170,22 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
         rows=_rows(results, rules),
         time="" if first.tally else f"{at.hour}时{at.minute:02d}分",
         grid=results_grid(named_standings(results)),
-        rule=first.rule_text + _groups_counted(meeting),
+        rule=first.rule_text + (returned_by_box(joint) if isinstance(joint, WholeCount) else ""),
         base=base,
         digest=f"无（{WAYS[first.tally.times_typed]}）"
         if first.tally
         else first.book_digest,  # for the templates of offices
         round_number=first.round_number,
         warnings=tuple(f"{result.assessment.subject.name}：{result.warnings}" for result in results if result.warnings),
-        way=way_words(poll, vocabulary),
+        way=way_words(poll, vocabulary, joint),
+        own_box=own_box,
         read_out=steps.ANNOUNCE in done_steps(meeting),
         by_paper=first.by_paper,
         by_phone=first.by_phone,
         printing=printing_words(poll) if poll else "",
-        leftover=leftover_words(poll, vocabulary) if poll else "",
+        leftover=own_box + leftover_words(poll, vocabulary) if poll else "",
         **_signed(meeting),
     )
-
-
-def _groups_counted(meeting: Meeting) -> str:
-    """The sheet's totals are those of all groups, so it says whose they are."""
-    if meeting.adds_to_id or not rules_of(meeting).voter_groups:
-        return ""
-    counts = ((part.group.name, part.count) for part in group_counts(meeting))
-    returned = "、".join(f"{name}{count.total.returned}张" for name, count in counts if count)
-    return f"收回票数为合计数，其中{returned}，各有签字的计票单。"
 
 
 def comment_summary(meeting: Meeting) -> CommentSummary:
@@ -267,13 +262,15 @@ def feedback_letter(result: Result) -> FeedbackLetter:
     entered = result.notified_entered_at if result.tally else None
     made_on, plan_due = day_of(entered) or notified, measures_due(assessment.plan, notified)
     objection_due = None if _objected_before(result, made_on) else last_day_to_object(result)
-    way = f"本次测评为{system_way(by_phone=result.by_phone, by_paper=result.by_paper)}。"
+    shared, rules = round_of(assessment.plan, [assessment]), Rules.of(assessment.plan.parameters)
+    counting = counting_of(by_phone=result.by_phone, by_paper=result.by_paper)
+    own = BoxCount(result.issued, result.returned, result.valid, result.invalid, counting)
     return FeedbackLetter(
-        round=round_of(assessment.plan, [assessment]),
+        round=shared,
         made_on=made_on,
         written=assessment.delivery == Delivery.WRITTEN,
         silent=meeting is not None and assessment.subject.name in silent_at(meeting),
-        way="" if result.tally_id else reword(way, vocabulary_of(assessment.plan)),
+        way="" if result.tally_id else how_counted(shared.words, (meeting and joint_boxes(meeting)) or own),
         recorded=recorded_words(result.tally, corrections_for(result)),
         announcement=announcement_words(result.tally, "您"),
         correction=deputy_note(assessment),
@@ -281,15 +278,16 @@ def feedback_letter(result: Result) -> FeedbackLetter:
         met_on=timezone.localtime(meeting.starts_at).date() if meeting else None,
         counts=_counts(result),
         grade=result.grade,
-        warning=result.warnings + _consequences(result),
+        warning=result.warnings + (consequences(shared, rules.after_poor) if is_poor_result(result, rules) else ""),
         comments=result.feedback_text,
         problems=tuple(problems_raised([assessment])[assessment.pk]),
         remarks=tuple(written.filter(state=RemarkState.PASSED_ON).values_list("text", flat=True)),
-        withheld=written.exclude(state=RemarkState.PASSED_ON).count(),
+        withheld=written.filter(state=RemarkState.WITHHELD).count(),
+        unread=written.filter(state__in=TO_BE_READ).count(),
         plan_due=None if plan_due and made_on and plan_due < made_on else plan_due,
         measures_due=plan_due,
         objection_due=objection_due,
-        objection_days=Rules.of(assessment.plan.parameters).objection_days if objection_due else 0,
+        objection_days=rules.objection_days if objection_due else 0,
         objection_from=time_to_object_from(result),
     )
 
@@ -300,15 +298,3 @@ def _objected_before(result: Result, day: date | None) -> bool:
         return False
     last = result.objections.last()
     return last is not None and timezone.localdate(last.raised_at) < day
-
-
-def _consequences(result: Result) -> str:
-    """What the plan provides for after a poor result."""
-    rules = Rules.of(result.assessment.plan.parameters)
-    vocabulary = vocabulary_of(result.assessment.plan)
-    follows = [
-        reword(words, vocabulary, "feedback_letter")
-        for key, words in AFTER_POOR_WORDS.items()
-        if key in rules.after_poor
-    ]
-    return f"按照实施方案，{'，'.join(follows)}。" if follows and is_poor_result(result, rules) else ""

@@ -11,6 +11,7 @@ from documents.vocabulary import DEPUTY, MIXED
 from evaluation.meeting.models import Meeting
 from evaluation.opinion.models import OpinionPoster
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.papers import vocabulary_of
 from evaluation.rectification.models import Item
 from evaluation.roster.lapsing import READ_WITH_ROLES
 from evaluation.roster.states import Role
@@ -64,4 +65,5 @@ def subjects_behind(code: str) -> str:
         Item.objects.filter(code=code).values("assessment__plan"),
     )
     behind = Q(Q(code=code), *(Q(pk__in=plan) for plan in plans), _connector=Q.OR)
-    return Plan.objects.filter(behind).values_list("subjects", flat=True).first() or DEPUTY
+    plan = Plan.objects.filter(behind).first()
+    return vocabulary_of(plan) if plan else DEPUTY

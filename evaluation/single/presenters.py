@@ -29,10 +29,10 @@ from evaluation.plan.parameters import PARAMETERS
 from evaluation.plan.states import PlanState
 from evaluation.plan.transitions import CREATE
 from evaluation.plan.wording import how_decided
-from evaluation.result.models import Result
+from evaluation.result.models import TO_BE_READ, Result
 from evaluation.result.presenters.result import totals_of
 from evaluation.result.presenters.tally import TallyNote, note_for
-from evaluation.result.queries import IN_PUBLIC, seen_at
+from evaluation.result.queries import IN_PUBLIC, remarks_visible_to, seen_at
 from evaluation.result.tables import ResultSheetTable
 from evaluation.result.tally_transitions import CORRECT_TALLY
 from evaluation.roster.models import Membership
@@ -124,6 +124,13 @@ class MeetingPage:
     @cached_property
     def results(self) -> list[Result]:
         return list(seen_at(self.by, self.meeting)) if self.meeting.state == MeetingState.CLOSED else []
+
+    @cached_property
+    def unread(self) -> list[Result]:
+        """With ballot comments that this reader has still to read before the letters go out."""
+        waiting = remarks_visible_to(self.by).filter(state__in=TO_BE_READ, assessment__plan=self.meeting.plan_id)
+        assessments = set(waiting.values_list("assessment", flat=True)) if self.results else ()
+        return [result for result in self.results if result.assessment_id in assessments]
 
     @property
     def table(self) -> ResultSheetTable:

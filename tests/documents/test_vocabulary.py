@@ -30,7 +30,7 @@ def test_every_phrase_for_a_paper_still_stands_in_it():
     """A sentence that was edited would otherwise be reworded word by word."""
     papers = {kind: phrases for kind, phrases in _tables()["papers"].items() if kind in PAPERS}
     gone = [phrase for kind, phrases in papers.items() for phrase in phrases if phrase not in wording(kind)]
-    assert gone == ["于次年再次述职"]  # it is filled in
+    assert gone == []
 
 
 def test_placeholders_and_other_deputies_stay():

@@ -99,7 +99,7 @@ def use(laptop):
     (worker,) = laptop.pythons("multiprocessing")
     meeting, read_out, book = clerk.hold_a_vote(office)
     assert verify(book) == []
-    assert f"柳承安优秀{clerk.VOTERS}票" in read_out
+    assert f"柳承安“优秀”{clerk.VOTERS}票" in read_out
     assert worker in laptop.pythons()
     done("a vote of six is counted and its ballot book is valid, without a pause")
     laptop.wait_for_new_programs({worker})

@@ -1,16 +1,6 @@
 """From a meeting to the papers for the hall, and from its vote to the papers of the count."""
 
-from evaluation.meeting.papers.count import (
-    ballot,
-    blank_result_sheet,
-    blank_tally_sheet,
-    leftover_words,
-    printing_words,
-    zero_report,
-)
-from evaluation.meeting.papers.hall import agenda, meeting_notice, name_cards, sign_in_sheet
-from evaluation.meeting.papers.script import host_script, outcome_rows, read_out, standing_votes
-from evaluation.meeting.papers.shared import (
+from evaluation.meeting.paper_facts import (
     clock_words,
     deputies_note,
     guests_words,
@@ -21,6 +11,16 @@ from evaluation.meeting.papers.shared import (
     trial_ballots,
     where,
 )
+from evaluation.meeting.papers.count import (
+    ballot,
+    blank_result_sheet,
+    blank_tally_sheet,
+    leftover_words,
+    printing_words,
+    zero_report,
+)
+from evaluation.meeting.papers.hall import agenda, meeting_notice, name_cards, sign_in_sheet
+from evaluation.meeting.papers.script import host_script, outcome_rows, read_out, standing_votes
 
 __all__ = [
     "agenda",

@@ -15,7 +15,7 @@ from documents.speaking import in_chinese
 from documents.vocabulary import DEPUTY, reword
 from evaluation.meeting.ballot_papers import ballot_grid, blank_results_grid, counting_grid
 from evaluation.meeting.models import Meeting
-from evaluation.meeting.papers.shared import offers_phones, on_ballot, trial_ballots, where
+from evaluation.meeting.paper_facts import offers_phones, on_ballot, trial_ballots, where
 from evaluation.meeting.presenters.officers import SCRUTINY, blank_signers, signers
 from evaluation.meeting.presenters.people import own_line
 from evaluation.meeting.queries import (
@@ -29,7 +29,7 @@ from evaluation.plan.wording import how_decided
 from voting.models import Poll
 from voting.queries.figures import Printing, issued_by_channel, printings
 
-COUNTING_WORDS: dict[str, str] = {VotingBy.PAPER: "人工计票", VotingBy.PHONE: "系统计票", VotingBy.BOTH: "系统汇总"}
+COUNTING_WORDS: dict[str, str] = {VotingBy.PAPER: "人工计票", VotingBy.PHONE: "电子计票", VotingBy.BOTH: "电子汇总"}
 NOT_COUNTED = Totals(due=0, present=0, issued=0, returned=0, valid=0, invalid=0)
 
 

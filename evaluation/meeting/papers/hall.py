@@ -1,5 +1,7 @@
 """The papers that call and seat a meeting: notice, agenda, sign-in sheet and name cards."""
 
+from typing import Any
+
 from documents.facts import (
     Agenda,
     AttendeeRow,
@@ -8,10 +10,12 @@ from documents.facts import (
     Round,
     SignInSheet,
 )
+from documents.facts.words import words_of
 from documents.speaking import in_chinese
-from documents.vocabulary import reword
+from documents.statements.proceedings import agenda_items, agenda_words
+from documents.vocabulary import DEPUTY
 from evaluation.meeting.models import Meeting, line_of
-from evaluation.meeting.papers.shared import clock_words, deputies_note, guests_words, in_writing, reporting, where
+from evaluation.meeting.paper_facts import clock_words, deputies_note, guests_words, in_writing, reporting, where
 from evaluation.meeting.presenters.people import others_words
 from evaluation.meeting.queries import (
     agenda_of,
@@ -20,25 +24,10 @@ from evaluation.meeting.queries import (
 )
 from evaluation.meeting.spelling import correction_note
 from evaluation.meeting.states import VotingBy
-from evaluation.plan.papers import post_words, round_of, vocabulary_of
+from evaluation.plan.papers import post_words, round_of
 
-SEQUENCE_WORDS = {
-    "report": "听取代表述职报告",
-    "questions": "提问和评议",
-    "vote": "无记名民主测评",
-    "leadership": "领导点评",
-}
+SEQUENCE_WORDS = agenda_words(words_of(DEPUTY))
 SPARE_LINES = 3  # on the sign-in sheet of a single meeting, for whoever was not expected
-
-
-def _agenda(meeting: Meeting) -> tuple[str, ...]:
-    rules = rules_of(meeting)
-    outcome = "宣布测评结果" if rules.announce == "on_the_spot" else "说明测评结果会后反馈"
-    words = SEQUENCE_WORDS | ({"report": "听取整改情况报告"} if meeting.plan.rates_again else {})
-    items = [words[part] for part in rules.sequence]
-    at = items.index(SEQUENCE_WORDS["vote"]) + 1 if SEQUENCE_WORDS["vote"] in items else len(items)
-    items = ["清点到会人数，通过监票人、计票人", *items[:at], outcome, *items[at:]]
-    return tuple(reword(item, vocabulary_of(meeting.plan)) for item in items)
 
 
 def meeting_notice(meeting: Meeting) -> MeetingNotice:
@@ -50,7 +39,7 @@ def meeting_notice(meeting: Meeting) -> MeetingNotice:
         addressee=_addressee(meeting, facts),
         time=clock_words(meeting),
         reporting=reporting(meeting),
-        agenda=_agenda(meeting),
+        agenda=agenda_items(facts, rules_of(meeting).sequence),
         attending=f"{facts.audience}{figures.due}人" if figures.due else facts.audience,
         invited=guests_words(meeting),
         written=in_writing(meeting),
@@ -77,11 +66,12 @@ def _addressee(meeting: Meeting, facts: Round) -> str:
 
 def agenda(meeting: Meeting) -> Agenda:
     """会议议程."""
+    shared: dict[str, Any] = where(meeting)
     return Agenda(
-        **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
+        **shared,
         time=clock_words(meeting),
         host=meeting.host_name,
-        items=_agenda(meeting),
+        items=agenda_items(shared["round"], rules_of(meeting).sequence),
         written=in_writing(meeting),
         correction=deputies_note(meeting),
         reporting=reporting(meeting),

@@ -4,16 +4,21 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
 
+from documents.facts.words import words_of
+from documents.statements.count import BoxCount, WholeCount, ballots
+from documents.statements.proceedings import attendance
+from documents.statements.result import result
 from evaluation.core.patterns import ABSTAINED, INVALID
 from evaluation.meeting import steps
+from evaluation.meeting.boxes import joint_boxes
 from evaluation.meeting.joint_count import joint_count
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.outcome import Outcome, to_announce
 from evaluation.meeting.presenters.placed import PlacedRow
-from evaluation.meeting.queries import attendance_of, poll_of, rules_of
-from evaluation.meeting.standing_words import by_rank, spoken
+from evaluation.meeting.queries import attendance_of, poll_of
+from evaluation.meeting.standing_words import by_rank
+from evaluation.plan.papers import vocabulary_of
 from voting.queries.results import certified_tally
 
 PEOPLE = ("due", "present")
@@ -91,16 +96,14 @@ def announcement_of(meeting: Meeting) -> Announcement | None:
     if not outcomes:
         return None
     pages = pages_of(outcomes)
-    people, ballots = attendance_of(meeting), ballots_of(meeting, outcomes)
-    words = _(
-        "Expected %(due)s, present %(present)s. Ballots issued %(issued)s, returned %(returned)s: valid %(valid)s, "
-        "invalid %(invalid)s."
+    words, whole = words_of(vocabulary_of(meeting.plan)), None if meeting.practice else joint_boxes(meeting)
+    joint = joint_count(meeting) if whole else None
+    due, present = (
+        sum(getattr(each, name) for each in (joint.counts if joint else [attendance_of(meeting)])) for name in PEOPLE
     )
-    joint = joint_count(meeting) if rules_of(meeting).voter_groups and not meeting.practice else None
-    attending = {name: sum(getattr(each, name) for each in (joint.counts if joint else [people])) for name in PEOPLE}
     return Announcement(
-        ballots=words % {**attending, **ballots._asdict()},
-        lines=[(outcome.name, _votes(outcome)) for outcome in outcomes],
+        ballots=f"{attendance('', due, present)}。{ballots(words, whole or BoxCount(*ballots_of(meeting, outcomes)))}",
+        lines=[(outcome.name, result(words, outcome.votes, outcome.grade)) for outcome in outcomes],
         pages=pages,
         shown=min(meeting.wall_page, len(pages)),
     )
@@ -134,16 +137,5 @@ def ballots_of(meeting: Meeting, outcomes: list[Outcome]) -> Ballots:
 
 def joint_ballots(meeting: Meeting) -> Ballots | None:
     """Of all halls or groups together; None if there is only one."""
-    joint = joint_count(meeting) if rules_of(meeting).voter_groups and not meeting.adds_to_id else None
-    totals = [count.total for count in joint.counts] if joint else []
-    return Ballots(*(sum(getattr(total, name) for total in totals) for name in Ballots._fields)) if totals else None
-
-
-def _votes(outcome: Outcome) -> str:
-    given = [part for part in outcome.bar if part.count]
-    votes = [_("%(grade)s %(count)s") % {"grade": part.grade, "count": part.count} for part in given]
-    if outcome.standing:
-        votes = [spoken(outcome.standing)]
-    if outcome.grade:
-        votes.append(_("result: %(grade)s") % {"grade": outcome.grade})
-    return pgettext("between clauses", ", ").join(votes)
+    whole = joint_boxes(meeting)
+    return Ballots(whole.issued, whole.returned, whole.valid, whole.invalid) if isinstance(whole, WholeCount) else None

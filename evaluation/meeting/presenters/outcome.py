@@ -4,11 +4,14 @@ from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 
+from documents.speaking import in_chinese
+from documents.statements.result import votes_words
 from evaluation.core.patterns import ABSTAINED, INVALID, patterns_of
 from evaluation.meeting.joint_count import standings_at
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import agenda_of, poll_of, rated_on, rules_of
 from evaluation.meeting.recorded import graded, tally_of
+from evaluation.meeting.standing_words import spoken
 from evaluation.meeting.standings import Standing, standing_of
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.plan.parameters import Rules
@@ -50,6 +53,12 @@ class Outcome:
     @property
     def counts(self) -> dict[str, int]:
         return {part.grade: part.count for part in self.parts}
+
+    @property
+    def votes(self) -> str:
+        """As the chair reads them out."""
+        with in_chinese():
+            return spoken(self.standing) if self.standing else votes_words(self.counts, self.abstained, self.invalid)
 
     @property
     def bar(self) -> list[Part]:

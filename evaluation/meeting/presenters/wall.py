@@ -25,10 +25,10 @@ from evaluation.meeting.queries import (
     steps_for,
 )
 from evaluation.meeting.recorded import tally_of
-from evaluation.meeting.states import Capacity, ClockState, MeetingState
+from evaluation.meeting.states import ClockState, MeetingState
 from evaluation.meeting.steps import Step
 from evaluation.meeting.wording import WORDING
-from evaluation.roster.office import organiser_of
+from evaluation.plan.papers import round_of
 
 WITH_ATTENDANCE = frozenset({steps.SIGN_IN, steps.QUORUM, steps.SCRUTINEERS, steps.BOX})
 AFTER_THE_VOTE = frozenset({steps.ANNOUNCE, steps.LEADERSHIP, steps.CLOSE})
@@ -72,11 +72,9 @@ class Scene:
 
 def heading_of(meeting: Meeting) -> str:
     """Whose meeting it is and its name, like the cloth over the stage; the congress once, should both name it."""
-    congress = meeting.plan.congress
-    if congress.name in meeting.title:
-        return meeting.title
-    of_committee = meeting.voting_capacity == Capacity.MEMBER
-    return f"{organiser_of(congress) if of_committee else congress.name} {meeting.title}"
+    shared = round_of(meeting.plan, (), meeting.voter_group)
+    body = shared.occasion(meeting.title).removesuffix(meeting.title)
+    return f"{shared.organiser if shared.by_committee else body} {meeting.title}" if body else meeting.title
 
 
 def scene_of(meeting: Meeting, table: int = 0, *, signed_in: bool = False) -> Scene:

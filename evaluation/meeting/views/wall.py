@@ -20,6 +20,7 @@ from evaluation.core.qr import qr
 from evaluation.meeting.live import timed, version_of, version_shown
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.wall import heading_of, scene_of
+from evaluation.plan.papers import vocabulary_of
 from evaluation.roster.requests import name_office
 
 
@@ -61,7 +62,7 @@ def speaker_clock(request: HttpRequest, code: str) -> HttpResponse:
 
 def _meeting(code: str) -> Meeting:
     meeting = get_object_or_404(Meeting.with_practice.select_related("plan__congress"), code=code)
-    speak_of(meeting.plan.subjects)
+    speak_of(vocabulary_of(meeting.plan))
     return meeting
 
 

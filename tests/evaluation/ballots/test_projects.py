@@ -28,7 +28,7 @@ def test_the_papers_of_a_choice_say_what_happened(clerk):
     meeting = tied_projects(clerk)
     assert meeting.title.endswith("年票决会")
     minutes = paper(clerk, meeting, "meeting_record")
-    assert "列入会议议程的票决事项：修路、养老、托育。" in minutes
+    assert "列入会议议程的候选项目：修路、养老、托育。" in minutes
     assert "汇报。" not in minutes + "".join(lines_of(render(presidium_report(meeting.plan))))
     record(clerk, add_vote(clerk, meeting, run_off="yes"), 30, (13,), (17,))
     sheet = clerk.get(reverse("paper", args=[meeting.plan.code, f"result_sheet-{meeting.code}"]))

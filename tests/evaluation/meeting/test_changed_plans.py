@@ -194,7 +194,7 @@ def test_a_deputy_who_leaves_during_the_vote_gets_no_result_and_a_later_end_chan
     assert not Todo.objects.filter(role="deputy")
     actions.close_meeting(meeting=here.meeting, by=here.by)
     record = papers(here, "meeting_record")["meeting_record"]
-    assert f"{leaving}、{staying}依次述职" in record
+    assert f"听取了{leaving}、{staying}的述职报告" in record
     assert f"{leaving}：" not in record
 
 
@@ -274,7 +274,8 @@ def test_a_written_report_has_no_clock_and_is_on_the_ballot_by_the_rule(hall, cl
         True,
     )
     here.print().arrive().do("sign_in", "quorum").enrol().do("scrutineers", "box")
-    assert sentence(here.meeting, open_step(here.meeting)) == f"{writer}代表以书面形式述职。"
+    unrated = "" if rated else "，不参加本次测评"
+    assert sentence(here.meeting, open_step(here.meeting)) == f"{writer}代表以书面形式述职{unrated}。"
     with pytest.raises(ReportsInWriting):
         actions.start_clock(agenda_item=here.place(), by=here.by)
 

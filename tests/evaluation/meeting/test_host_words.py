@@ -16,11 +16,11 @@ pytestmark = pytest.mark.django_db
 
 def test_own_words_are_filled_in(hall: Callable[..., Hall]) -> None:
     here = hall("county").prepare()
-    own = {"report": "请{{姓名}}代表述职，时间｛｛时限｝｝分钟。", "scrutineers": "请{{人员}}就位。"}
+    own = {"report": "请{{姓名}}代表述职，时间｛｛时限｝｝分钟。", "scrutineers": "请{{人员}}上台。"}
     word_host(congress=here.people.town, words=own, by=here.by)
     assert sentence(here.meeting, Step("report", 1)) == "请唐小溪代表述职，时间10分钟。"
     # nobody is enrolled yet: the house's sentence stands
-    assert "就位" not in sentence(here.meeting, Step("scrutineers"))
+    assert "上台" not in sentence(here.meeting, Step("scrutineers"))
 
 
 def test_an_emptied_sentence_is_the_houses_again(hall: Callable[..., Hall]) -> None:

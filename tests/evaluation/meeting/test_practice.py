@@ -16,9 +16,10 @@ from evaluation.meeting.actions import (
 )
 from evaluation.meeting.errors import NotInPractice, PracticeOnly
 from evaluation.meeting.models import Meeting, Remark
-from evaluation.meeting.presenters.script import _cast
+from evaluation.meeting.presenters.script import sentence
 from evaluation.meeting.queries import deputies_without_meeting, remarks_about, visible_to
 from evaluation.meeting.states import RemarkKind
+from evaluation.meeting.steps import Step
 from evaluation.result.actions import make_results
 from evaluation.result.errors import PracticeHasNoResult
 from tests.evaluation.meeting.hall import Hall
@@ -63,7 +64,7 @@ def test_all_tables_are_the_same_after_a_practice_but_for_the_log(hall: Make, pr
     slips = list(open_trial(meeting=here.fresh(), by=here.by, count=2).secrets)
     trackers = [new_tracker(), new_tracker()]
     cast_ballot(code=here.poll.code, secret=slips[0], marks="02", trackers=trackers)
-    assert _cast(here.fresh(), None) == {"cast": 1}, "the chair names the trial ballots"
+    assert "手机已投1票" in sentence(here.fresh(), Step("close_vote")), "the chair names the trial ballots"
     report = end_trial_vote(meeting=here.meeting, by=here.by)
     here.do("count", "certify", "announce", "leadership", "close")
     assert report.trial_counts == ((1, 0, 0, 0, 0), (0, 0, 1, 0, 0))

@@ -76,7 +76,7 @@ def everywhere(here: Hall, browser: Client) -> dict[str, tuple[object, object]]:
     voted = turnout(here.poll)
     return {
         "desk": figures(desk, r"应到</dt><dd>(\d+)</dd>.*?实到</dt><dd>(\d+)</dd>"),
-        "host's words": figures(text_of(papers.host_script(here.meeting)), r"应到组成人员(\d+)人，实到(\d+)人"),
+        "host's words": figures(text_of(papers.host_script(here.meeting)), r"应到主席团成员(\d+)人，实到(\d+)人"),
         "list of meetings": (table.cell(2, 6).value, table.cell(2, 7).value),
         "vote": (voted.due, voted.present),
     }
@@ -90,7 +90,7 @@ def test_every_page_and_paper_says_the_same_before_the_meeting(awkward: Hall, si
     assert "应到：9人" in sheet
     assert f"另有{OTHERS}" in sheet
     assert "主席团成员9人" in text_of(papers.meeting_notice(awkward.meeting))
-    assert "应到组成人员9人" in text_of(papers.host_script(awkward.meeting))
+    assert "应到主席团成员9人" in text_of(papers.host_script(awkward.meeting))
     assert papers.host_script(awkward.meeting).guests == "有关方面负责人3人"
 
 
@@ -103,7 +103,9 @@ def test_the_hall_says_what_the_result_sheet_says(awkward: Hall, signed_in: Sign
     here.do("sign_in")
     sign_in(attendee=late, by=here.by)
     seen = everywhere(here, browser)
-    seen["run sheet"] = figures(browser.get(address("run_sheet", here)).content.decode(), r"应到(\d+)人，实到(\d+)人")
+    seen["run sheet"] = figures(
+        browser.get(address("run_sheet", here)).content.decode(), r"应到\D+(\d+)人，实到(\d+)人"
+    )
     wall = browser.get(address("wall", here)).context["scene"].figures
     seen["wall"] = (int(wall[0][1]), int(wall[1][1]))
     assert set(seen.values()) == {(9, 7)}, seen

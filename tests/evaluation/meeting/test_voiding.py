@@ -92,4 +92,4 @@ def test_the_host_names_tellers_only_if_there_are_any(hall: Make) -> None:
     here.print().arrive().do("sign_in", "quorum").enrol()
     assert "计票人" not in sentence(here.fresh(), Step(SCRUTINEERS))
     enrol_officer(poll=here.poll, by=organiser(here.by), name="江浸月", role=Role.TELLER, pin=PIN)
-    assert "担任监票人、计票人" in sentence(here.meeting, Step(SCRUTINEERS))
+    assert "江浸月担任计票人" in sentence(here.meeting, Step(SCRUTINEERS))

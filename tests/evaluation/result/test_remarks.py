@@ -47,6 +47,7 @@ def test_a_ballot_comment_reaches_page_and_letter_once_the_office_has_read_it(
     asked = Todo.objects.filter(kind="outcome.read_remarks", subject_id=result.assessment_id)
     assert "校园周边" not in letter(result) + deputy.get(page).text
     assert NOTHING not in letter(result)
+    assert ("测评票上有1条意见尚待审阅。" in letter(result), "未予转告" in letter(result)) == (True, False)
     assert asked.exists()
     shown = signed_in(here.people.insider).get(page).text
     assert "校园周边" in shown

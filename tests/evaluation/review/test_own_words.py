@@ -76,7 +76,8 @@ def test_the_page_of_a_review_leads_to_its_own_new_meeting(insider, signed_in):
 
 
 @pytest.mark.parametrize(
-    ("organiser", "greeted"), [("青禾镇人大主席团", "各位主席团成员"), ("云岚县人大常委会", "各位主任、各位委员")]
+    ("organiser", "greeted"),
+    [("青禾镇人大主席团", "各位主席团成员"), ("云岚县人大常委会", "主任、各位副主任、各位委员")],
 )
 def test_the_chair_greets_the_body_that_evaluates(organiser, greeted):
     script = sample("host_script")
@@ -107,7 +108,7 @@ def test_another_rating_before_any_rectification_is_questioned(insider, signed_i
     assert "自己定" not in page_text(client, "single_meeting", meeting.code)
     assert "请镇水利站报告整改情况" in paper(client, meeting, "host_script")
     meeting.attendees.filter(votes=False).update(presence="present")
-    assert "整改情况报告" in sentence(meeting, Step("report", 1))
+    assert "报告整改情况" in sentence(meeting, Step("report", 1))
     record_tally(meeting=meeting, sheet=announced(meeting.plan.assessments.all(), 17), by=insider)
     listed = page_text(client, "list_of_items", about.code)
     assert ("再次测评已通过" in listed, "测评结果较差" in listed) == (True, False)

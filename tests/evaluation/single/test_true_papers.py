@@ -51,7 +51,7 @@ def test_no_paper_says_that_somebody_spoke_whose_turn_was_skipped(hall, db):
     assert "共印制投票码" in signed
     minutes = [said(meeting_record(meeting)), said(meeting_summary(meeting))]
     for words in (*letters, *minutes, upward, signed, said(result_bulletin(here.plan))):
-        assert "手机扫码投票，系统计票" in words
+        assert "手机扫码投票，电子计票" in words
 
 
 def test_somebody_who_stayed_away_holds_nothing_up_and_can_be_put_back(clerk, people):
@@ -97,7 +97,7 @@ def test_typed_ballots_of_a_deputy_on_the_roster(clerk, people):
     duty_file = page_text(clerk, "duty_file", mandate.pk)
     assert "没有要改的问题" not in duty_file
     for words in (duty_file, said(presidium_report(meeting.plan)), said(result_bulletin(meeting.plan))):
-        assert "逐张录入一次" in words
+        assert ("逐张录入一次" if words is duty_file else "逐张登记一次") in words
         assert "人工计票" not in words
     assert f"<dt>已述职年度</dt><dd>{meeting.plan.year}</dd>" in page_text(clerk, "deputy", mandate.deputy_id)
     assert "已述职年度" in page_text(clerk, "deputies")

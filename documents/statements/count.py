@@ -1,0 +1,143 @@
+"""Ballots issued and returned, and how they were counted."""
+
+from collections import Counter
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date
+from typing import TYPE_CHECKING, Literal, assert_never
+
+if TYPE_CHECKING:
+    from documents.facts import Round
+    from documents.facts.words import Words
+
+Counting = Literal["hand", "typed_once", "typed_twice", "phone", "paper", "both"]
+BY_TIMES_TYPED: tuple[Counting, ...] = ("hand", "typed_once", "typed_twice")
+BLANK = "____"
+
+
+@dataclass(frozen=True, slots=True)
+class _Ballots:
+    issued: int
+    returned: int
+    valid: int
+    invalid: int
+
+
+@dataclass(frozen=True, slots=True)
+class BoxCount(_Ballots):
+    """The ballots of one box. `name`: its hall or group, if it is one of several."""
+
+    counting: Counting | None = None
+    name: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class WholeCount(_Ballots):
+    """The ballots of all boxes behind a result. `boxes`: empty where a paper knows only their sums."""
+
+    boxes: tuple[BoxCount, ...] = ()
+
+    @classmethod
+    def of(cls, boxes: tuple[BoxCount, ...]) -> "WholeCount":
+        issued, returned, valid, invalid = (sum(getattr(box, name) for box in boxes) for name in _Ballots.__slots__)
+        return cls(issued, returned, valid, invalid, boxes)
+
+
+Count = BoxCount | WholeCount
+
+
+def day_words(day: date) -> str:
+    return f"{day.year}年{day.month}月{day.day}日"
+
+
+def counting_of(*, by_phone: int, by_paper: int) -> Counting:
+    """Of a poll, by the ballots that came back."""
+    return "both" if by_phone and by_paper else "paper" if by_paper else "phone"
+
+
+def way(counting: Counting) -> str:
+    """How people voted and who counted, as a clause."""
+    match counting:
+        case "hand":
+            return "人工计票，以签字的计票单为准"
+        case "typed_once":
+            return "纸质投票，逐张登记一次后汇总计票"
+        case "typed_twice":
+            return "纸质投票，逐张登记两次，核对一致后汇总计票"
+        case "phone":
+            return "手机扫码投票，电子计票"
+        case "paper":
+            return "纸质投票，逐张登记后电子计票"
+        case "both":
+            return "手机扫码和纸质投票，纸质票逐张登记后一并电子计票"
+        case _:
+            assert_never(counting)
+
+
+def how_counted(words: "Words", count: Count | None) -> str:
+    """Box by box, where they differ."""
+    boxes = count.boxes if isinstance(count, WholeCount) else (count,) if count else ()
+    ways = {box.name: way(box.counting) for box in boxes if box.counting}
+    if len(set(ways.values())) > 1:
+        return f"本次{words.vote}中，" + "；".join(f"{name}为{clause}" for name, clause in ways.items()) + "。"
+    return "".join(f"本次{words.vote}为{clause}。" for clause in set(ways.values()))
+
+
+def how_meetings_counted(words: "Words", countings: Iterable[Counting]) -> str:
+    """Of several meetings; with their numbers where they differ."""
+    ways = Counter(map(way, countings))
+    return "".join(f"{f'其中{times}场' * (len(ways) > 1)}{words.vote}为{clause}。" for clause, times in ways.items())
+
+
+def corrections(words: "Words", made: Iterable[tuple[date, str]], *, after_void_round: bool) -> str:
+    """`made`: day and reason of each correction to a recorded tally."""
+    voided = f"此前进行的一轮{words.vote}已作废。" if after_void_round else ""
+    return voided + "".join(f"计票记录已于{day_words(day)}更正，原因：{reason.rstrip('。.')}。" for day, reason in made)
+
+
+def ballots(words: "Words", count: Count | None) -> str:
+    """Issued, returned, valid and invalid, and whose they are; blanks to fill in until they are counted."""
+    issued, returned, valid, invalid = (getattr(count, name, BLANK) for name in _Ballots.__slots__)
+    figures = f"发出{words.ballot}{issued}张，收回{returned}张，其中有效票{valid}张，无效票{invalid}张。"
+    match count:
+        case None:
+            return figures
+        case BoxCount():
+            return f"本会场{figures}" if count.name else figures
+        case WholeCount():
+            return f"各会场合计{figures}{returned_by_box(count)}" if count.boxes else figures
+        case _:
+            assert_never(count)
+
+
+def returned_by_box(whole: WholeCount) -> str:
+    returned = "、".join(f"{box.name}{box.returned}张" for box in whole.boxes)
+    return f"收回票数为合计数，其中{returned}，各有签字的计票单。"
+
+
+def returned_by_channel(*, by_paper: int, by_phone: int) -> str:
+    if by_paper and by_phone:
+        return f"收回票中，纸质票{by_paper}张，手机票{by_phone}张。"
+    return "收回票全部为手机票。" if by_phone else "收回票全部为纸质票。" if by_paper else ""
+
+
+def vote_stands(words: "Words") -> str:
+    return f"收回票数不多于发出票数，本次{words.vote}有效。"
+
+
+def who_keeps_the_sheet(shared: "Round", *, counted: bool, on_paper: bool) -> str:
+    """Under the 计票统计表 of a poll, or under the empty form."""
+    with_ballots = f"连同{shared.words.ballot}"
+    if not counted:
+        made = f"本表由计票人在监票人监督下填写，{with_ballots}"
+    elif on_paper:
+        made = "本表为电子计票汇总，其中纸质票由两名计票人分别登记、核对一致后计入。"
+        made += f"经计票人、监票人核对签字后，{with_ballots}"
+    else:
+        made = "本表为电子计票汇总。经计票人、监票人核对签字后，"
+    return f"{made}由{shared.handled_by}封存{'' if shared.announced else '，不在现场公布'}。"
+
+
+def who_signed(names: str, *, typed: bool) -> str:
+    """Of a recorded tally. Where the ballots were summed one by one, no sheet of totals was signed before."""
+    return f"{'' if typed else '计票单签字人：'}{names}。" if names else ""

@@ -1,0 +1,102 @@
+"""What the letter about a result says to its subject."""
+
+from collections.abc import Collection
+from typing import TYPE_CHECKING, assert_never
+
+from documents.statements.count import day_words
+from documents.statements.proceedings import hall_words, subjects_of
+from documents.statements.result import result
+
+if TYPE_CHECKING:
+    from documents.facts import FeedbackLetter, Round
+    from documents.facts.words import Words
+
+
+def title(letter: "FeedbackLetter") -> str:
+    match kind := subjects_of(letter.round):
+        case "deputy":
+            return "述职评议反馈意见书"
+        case "department" | "official" | "matter":
+            return f"{letter.round.organiser}关于{letter.titled}的评议意见"
+        case "decision":
+            return f"{letter.round.organiser}关于{letter.titled}票决结果的函"
+        case _:
+            assert_never(kind)
+
+
+def occasion(letter: "FeedbackLetter") -> str:
+    """Which meeting, how the subject reported there, and who voted."""
+    shared, words = letter.round, hall_words(letter.round)
+    day, voters = f"{day_words(letter.met_on)}，" if letter.met_on else "", shared.all_voters.called
+    met, passed_on = (
+        f"{day}{shared.organiser}召开{shared.meeting_name}",
+        f"现将测评结果和评议意见交{words.you}研究处理：",
+    )
+    match kind := subjects_of(shared):
+        case "deputy" if shared.by_voters and not letter.silent:  # a deputies' group may have held the meeting
+            there = f"在{shared.meeting_name}上"
+            heard = f"以书面形式向选民述职，{voters}{there}" if letter.written else f"{there}向选民作了述职，{voters}"
+            return f"{day}您{heard}对您的履职情况进行了测评。现将有关情况反馈如下："
+        case "deputy":
+            return f"{met}，{_how_reported(letter)}，{voters}对您的履职情况进行了测评。现将有关情况反馈如下："
+        case "department" | "official":
+            return f"{met}，{_how_reported(letter)}，{voters}对{words.you}的{words.duty}情况进行了测评。{passed_on}"
+        case "matter":
+            return f"{met}，{voters}对{letter.deputy}进行了测评。{passed_on}"
+        case "decision":
+            return f"{met}，{voters}对{letter.deputy}进行了票决。现将有关情况函告如下："
+        case _:
+            assert_never(kind)
+
+
+def _how_reported(letter: "FeedbackLetter") -> str:
+    words = hall_words(letter.round)
+    if letter.silent:
+        return f"{words.you}未在会上{words.speak}"
+    return f"{words.you}以书面形式{words.speak}" if letter.written else f"听取了{words.you}的{words.report}"
+
+
+def your_result(shared: "Round", counts: str, grade: str) -> str:
+    lead = f"{shared.words.vote}情况：" if shared.other_ballot else f"{'您的' * shared.about_deputies}得票情况为"
+    return lead + result(shared.words, counts, grade)
+
+
+def after_poor_words(words: "Words", *, of_deputy: bool) -> dict[str, str]:
+    """By the keys of a plan's rule."""
+    again = "于次年再次述职" if of_deputy else "整改后再次接受测评"
+    return {"talk": f"应对{words.you}进行约谈", "report_again": f"请{words.you}{again}"}
+
+
+def consequences(shared: "Round", provided: Collection[str]) -> str:
+    """What the plan provides for after a poor result."""
+    known = after_poor_words(shared.words, of_deputy=shared.about_deputies)
+    follows = "，".join(clause for key, clause in known.items() if key in provided)
+    return f"按照实施方案，{follows}。" if follows else ""
+
+
+def other_comments(letter: "FeedbackLetter") -> str:
+    """Those on ballots that the letter does not give. One that nobody has read yet is not withheld."""
+    words = letter.round.words
+    counts = ((letter.withheld, "未予转告"), (letter.unread, "尚待审阅"))
+    if others := "，".join(f"{count}条意见{state}" for count, state in counts if count):
+        return f"{'另有' if letter.remarks else f'{words.ballot}上有'}{others}。"
+    if letter.heard:
+        return ""
+    if letter.round.decides:
+        return "没有对该项目的意见记录。"
+    return f"没有对{words.you}{'个人' * letter.round.about_deputies}的评议意见记录。"
+
+
+def request(letter: "FeedbackLetter") -> str:
+    """What the subject is to do. A project that is not begun has nothing to improve."""
+    shared, you = letter.round, letter.round.words.you
+    if shared.decides:
+        return f"请{you}认真研究上述意见。" if letter.heard else ""
+    if letter.plan_due:
+        lead = "对照上述意见，" if letter.heard else ""
+        return f"请{you}{lead}认真查找不足，制定整改方案，于{day_words(letter.plan_due)}前送{shared.received_by}。"
+    return f"请{you}认真研究上述意见，在今后的{shared.words.duty}中加以改进。" if letter.heard else ""
+
+
+def thanks(shared: "Round") -> str:
+    return "感谢您为履行代表职务付出的努力，感谢您对述职评议工作的支持。" if shared.about_deputies else ""

@@ -1,0 +1,182 @@
+"""The course of a meeting: its agenda, who came, who reported, who did not take part, and what was said."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+from typing import TYPE_CHECKING, Literal, assert_never, cast
+
+from documents.statements.count import ballots
+from documents.statements.result import results, was_told
+
+if TYPE_CHECKING:
+    from documents.facts import MeetingRecord, ResultBulletin, Round, SpokenRow
+    from documents.facts.minutes import OfMinutes, ReasonRow
+    from documents.facts.words import Words
+
+Subjects = Literal["deputy", "department", "official", "matter", "decision"]
+
+
+def subjects_of(shared: "Round") -> Subjects:
+    return cast("Subjects", shared.vocabulary)
+
+
+def are_things(shared: "Round") -> bool:
+    """Whether others speak for the subjects."""
+    match kind := subjects_of(shared):
+        case "deputy" | "department" | "official":
+            return False
+        case "matter" | "decision":
+            return True
+        case _:
+            assert_never(kind)
+
+
+def hall_words(shared: "Round") -> "Words":
+    """At a further rating the reports are about rectification."""
+    if not shared.rates_again:
+        return shared.words
+    return replace(shared.words, speak="报告整改情况", report="整改情况报告", hearing="听取整改情况报告")
+
+
+def discussing(shared: "Round") -> str:
+    """Projects that are not begun are considered, not evaluated."""
+    return "审议" if shared.decides else "评议"
+
+
+def agenda_words(words: "Words", *, decides: bool = False) -> dict[str, str]:
+    """By the parts of a plan's sequence."""
+    return {
+        "report": f"听取{'代表' * (words.noun == '代表')}{words.report}",
+        "questions": "提问和审议" if decides else "提问和评议",
+        "vote": f"无记名{words.secret_vote}",
+        "leadership": "领导讲话" if decides else "领导点评",
+    }
+
+
+def agenda_items(shared: "Round", sequence: Iterable[str]) -> tuple[str, ...]:
+    vote, names = shared.words.vote, agenda_words(hall_words(shared), decides=shared.decides)
+    items = [names[part] for part in sequence]
+    at = items.index(names["vote"]) + 1 if names["vote"] in items else len(items)
+    outcome = f"宣布{vote}结果" if shared.announced else f"说明{vote}结果会后反馈"
+    return ("清点到会人数，通过监票人、计票人", *items[:at], outcome, *items[at:])
+
+
+def attendance(called: str, due: int, present: int | str) -> str:
+    """As a clause. `called`: who votes."""
+    return f"应到{called}{due}人，实到{present}人"
+
+
+def listed(rows: Iterable["ReasonRow"]) -> str:
+    return "、".join(f"{row.name}（{row.reason}）" if row.reason else row.name for row in rows)
+
+
+def _so_many(shared: "Round", count: int) -> str:
+    words = shared.words
+    return f"{count}{words.measure}{words.subject if shared.decides else words.noun}"
+
+
+def voting_on(shared: "Round", count: int) -> str:
+    """As a clause: 对10个候选项目进行票决."""
+    return f"对{_so_many(shared, count)}进行{shared.words.secret_vote}"
+
+
+def hearing_of(shared: "Round", count: int) -> str:
+    """As a clause: 听取3名市人大代表述职."""
+    words = hall_words(shared)
+    if are_things(shared):
+        return f"听取{_so_many(shared, count)}的{words.report}"
+    return f"听取{count}{words.measure}{shared.deputies}{words.speak}"
+
+
+def in_writing(shared: "Round", names: str) -> str:
+    """As a clause."""
+    return f"{names}的情况以书面形式汇报" if are_things(shared) else f"{names}以书面形式{hall_words(shared).speak}"
+
+
+def did_not_report(shared: "Round", names: str) -> str:
+    return f"{names}的情况未在会上汇报。" if are_things(shared) else f"{names}未在会上{hall_words(shared).speak}。"
+
+
+def business(minutes: "OfMinutes") -> str:
+    """The first paragraph of the 纪要."""
+    shared = minutes.round
+    done = (
+        f"{shared.organiser}{f'在{minutes.place}' if minutes.place else ''}召开{minutes.short_title}",
+        hearing_of(shared, len(minutes.reporting)) if minutes.reporting else "",
+        f"进行{discussing(shared)}" if minutes.spoken else "",
+        f"开展{shared.words.secret_vote}" if minutes.issued else "",
+    )
+    chair = f"会议由{minutes.host}主持。" if minutes.host else ""
+    came = attendance(shared.voters.called, minutes.due, minutes.present_count)
+    return f"{'，'.join(filter(None, done))}。{chair}{came}。"
+
+
+def who_came(minutes: "OfMinutes") -> str:
+    away = (("请假", minutes.on_leave), ("未到", minutes.absent))
+    named = "".join(f"，{why}{len(names)}人（{'、'.join(names)}）" for why, names in away if names)
+    return attendance("", minutes.due, minutes.present_count) + named
+
+
+def who_reported(minutes: "OfMinutes") -> str:
+    """A line for those who spoke, wrote, were silent and were left out, and for those of whom it is not recorded."""
+    shared, words, spoke = minutes.round, hall_words(minutes.round), "、".join(row.name for row in minutes.reporting)
+    lines = (
+        (spoke, f"会议听取了{'关于' * are_things(shared)}{spoke}的{words.report}。"),
+        (minutes.written, f"{in_writing(shared, listed(minutes.written))}。"),
+        (minutes.silent, did_not_report(shared, listed(minutes.silent))),
+        (minutes.left_out, f"{listed(minutes.left_out)}未参加本次{words.vote}。"),
+        (minutes.listed, f"列入会议议程的{words.subject}：{'、'.join(minutes.listed)}。"),
+    )
+    return "\n".join(line for applies, line in lines if applies)
+
+
+def what_was_said(shared: "Round", spoken: Iterable["SpokenRow"]) -> str:
+    """Numbered questions and comments, each with its answer in a line of its own."""
+    lines, of_things = [], are_things(shared)
+    for number, row in enumerate(spoken, start=1):
+        named = row.name + shared.words.title
+        said = f"{'就' if of_things else '向'}{named}提问" if row.question else f"对{named}提出意见"
+        lines.append(f"{number}.{row.speaker}{said}：{row.text}")
+        lines += [f"{shared.words.party if of_things else row.name}答：{row.answer}"] if row.answer else []
+    return "\n".join(lines) or f"本次会议没有提问和{discussing(shared)}发言的记录。"
+
+
+def the_vote(minutes: "OfMinutes") -> str:
+    """The ballots behind the results that follow. A signed sheet does not show that the vote was secret."""
+    shared, words, count = minutes.round, minutes.round.words, minutes.count
+    if count is None:
+        return f"会上没有形成{words.vote}结果。"
+    secret = "" if minutes.recorded else f"会议以无记名方式进行{words.vote}。"
+    told = minutes.announcement if minutes.recorded else was_told(shared, read_out=bool(minutes.outcomes))
+    held = f"{secret}{ballots(words, count)}{minutes.way}{minutes.recorded}{told}"
+    return "\n".join(filter(None, (held, results(words, minutes.outcomes))))
+
+
+def opening(record: "MeetingRecord") -> str:
+    unrecorded = "" if record.recorded else "开会情况未作记录。"
+    agreed = "会议通过了监票人、计票人名单：" if record.officers_agreed else ""
+    officers = f"{agreed}{record.officers}。" if record.officers else ""
+    return ("主持人报告到会人数，宣布开会。" if record.opened else unrecorded) + officers
+
+
+def meetings_held(bulletin: "ResultBulletin") -> str:
+    """Who met, and who was put to the vote; then who of them did not speak."""
+    shared, words, several = bulletin.round, bulletin.round.words, bulletin.meetings > 1
+    body = "各代表小组" if bulletin.by_groups else shared.organiser
+    met = f"{body}召开{shared.meeting_name}{f'{bulletin.meetings}场' * several}"
+    if are_things(shared):
+        done = voting_on(shared, bulletin.rated_count)
+    else:
+        done = f"{bulletin.deputy_count}{words.measure}{shared.deputies}{words.speak}"
+        done += "" if bulletin.unrated else f"并接受{words.secret_vote}"
+    written, silent = ("、".join(row.name for row in rows) for rows in (bulletin.written, bulletin.silent))
+    unrated = f"，按实施方案不参加{words.vote}" if bulletin.unrated else ""
+    return "".join(
+        (
+            f"{bulletin.held}，" if bulletin.held else "",
+            f"{met}，{done}。",
+            f"书面{words.oral}的有：{written}{unrated}。" if written else "",
+            f"未在会上{words.oral}、参加了{words.vote}的有：{silent}。" if silent else "",
+            f"{shared.all_voters.called}到会{bulletin.present}{'人次' if several else '人'}，",
+            ballots(words, bulletin.count),
+        )
+    )

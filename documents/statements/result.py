@@ -1,0 +1,88 @@
+"""The result, the rule behind it, and how it is told."""
+
+from collections.abc import Iterable, Mapping
+from datetime import date
+from typing import TYPE_CHECKING
+
+from documents.statements.count import BLANK, day_words
+from documents.vocabulary import DEPUTY
+
+if TYPE_CHECKING:
+    from documents.facts import OutcomeRow, Round
+    from documents.facts.words import Words
+
+
+def votes_words(counts: Mapping[str, int], abstained: int = 0, invalid: int = 0) -> str:
+    """“满意”28票、“基本满意”2票、弃权1票: the counts add up to the total number of ballots."""
+    others = [f"{name}{count}票" for name, count in (("弃权", abstained), ("无效", invalid)) if count]
+    return "、".join([*(f"“{grade}”{count}票" for grade, count in counts.items()), *others])
+
+
+def result(words: "Words", counts: str, grade: str) -> str:
+    """Of one subject: its votes in words, and its grade if the rule gives one."""
+    return f"{counts}，{words.vote}结果为“{grade}”。" if grade else f"{counts}。"
+
+
+def results(words: "Words", outcomes: Iterable["OutcomeRow"], *, title: str = "") -> str:
+    """A line for each subject."""
+    return "\n".join(f"{row.name}{title}：{result(words, row.counts, row.grade)}" for row in outcomes)
+
+
+def blank_results(shared: "Round", names: Iterable[str], *, graded: bool) -> str:
+    """For the chair's pen; nothing where the ballot has more than one plain grade."""
+    words = shared.words
+    votes = "，".join(f"{name}{BLANK}票" for name in (*(f"“{grade}”" for grade in shared.grades), "弃权", "无效"))
+    grade = f"，{words.vote}结果为{BLANK * 2}" if graded else ""
+    return "" if shared.other_ballot else "\n".join(f"{name}{words.title}：{votes}{grade}。" for name in names)
+
+
+def the_rule(shared: "Round", rule: str) -> str:
+    return f"{'计算办法' if shared.other_ballot else '等次认定办法'}：{rule}" if rule else ""
+
+
+def recipient(subjects: str, words: "Words", *, in_letter: bool = False) -> str:
+    """Who is told a private result."""
+    if subjects == DEPUTY:
+        return "您本人" if in_letter else "代表本人"
+    return words.you if in_letter else words.party
+
+
+def _told_later(shared: "Round") -> str:
+    return (
+        "另行合并计票"
+        if shared.is_part
+        else f"会后由{shared.notified_by}向{recipient(shared.subjects, shared.words)}反馈"
+    )
+
+
+def will_be_told(shared: "Round") -> str:
+    vote = shared.words.vote
+    return f"计票结束后当场宣布{vote}结果。" if shared.announced else f"{vote}结果不在会上公布，{_told_later(shared)}。"
+
+
+def was_told(shared: "Round", *, read_out: bool) -> str:
+    """Of a poll. A result that was to be announced, and was not read out, gives no sentence."""
+    if shared.announced:
+        return f"{shared.words.vote}结果已当场宣布。" if read_out else ""
+    return f"{shared.words.vote}结果未在会上公布，{_told_later(shared)}。"
+
+
+def was_told_to_you(shared: "Round") -> str:
+    """Of a poll, in the letter that follows the telling."""
+    you = recipient(shared.subjects, shared.words, in_letter=True)
+    return "该结果已在会上宣布。" if shared.announced else f"该结果未在会上公布，由{shared.notified_by}向{you}反馈。"
+
+
+def was_told_on(words: "Words", day: date | None, *, at_meeting: bool, to: str) -> str:
+    """Of a recorded tally. `to`: who is told in private; empty where results are published."""
+    if at_meeting:
+        return f"{words.vote}结果已当场宣布。"
+    later = f"，已于{day_words(day)}{f'向{to}反馈' if to else '公布'}" if day else ""
+    return f"{words.vote}结果未在会上宣布{later}。"
+
+
+def after_signing(shared: "Round", *, read_out: bool = False) -> str:
+    """What becomes of the result sheet."""
+    if not shared.announced:
+        return f"本报告单经签字后封存，不在现场公布，{_told_later(shared)}。"
+    return was_told(shared, read_out=read_out) or "本报告单经签字后，由主持人当场宣布。"

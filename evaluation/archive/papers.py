@@ -18,8 +18,8 @@ from evaluation.archive.year_results import year_results
 from evaluation.meeting.models import Remark
 from evaluation.meeting.recorded import AS_RECORDED
 from evaluation.meeting.states import RemarkKind
-from evaluation.opinion.models import Opinion
-from evaluation.opinion.states import Channel, OpinionState
+from evaluation.opinion.queries import released
+from evaluation.opinion.states import Channel
 from evaluation.plan.days import chinese_day, day_of
 from evaluation.plan.models import Plan
 from evaluation.plan.on_paper import stages_on_paper
@@ -148,7 +148,7 @@ def _missing(plan: Plan) -> dict[str, Any]:
 
 
 def _opinions(plan: Plan) -> dict[str, Any]:
-    kept = Opinion.objects.filter(assessment__plan=plan, state=OpinionState.KEPT)
+    kept = released().filter(assessment__plan=plan)
     used = set(kept.order_by().values_list("channel", flat=True).distinct())
     with in_chinese():
         channels = [CHANNEL_WORDS.get(channel) or str(channel.label) for channel in Channel if channel in used]

@@ -16,6 +16,14 @@ from evaluation.opinion.states import Nature
 from evaluation.roster.models import Membership
 
 
+def _by_nature(entries: Iterable[Entry], *, stand_alone: bool = False) -> list[Placing]:
+    """Each becomes what the screen says it is."""
+    numbers = defaultdict(list)
+    for entry in entries:
+        numbers[entry.nature].append(entry.opinion.pk)
+    return [Placing(numbers[nature], nature, stand_alone=stand_alone) for nature in numbers]
+
+
 class Collating:
     """A proposed group is stored when it is changed, added to or released, and not before."""
 
@@ -93,12 +101,6 @@ class Collating:
             return group
         return replace(group, title=now.title, nature=now.nature, numbers=[*{*group.numbers} & {*now.numbers}])
 
-    def _as_shown(self, entries: Iterable[Entry], *, stand_alone: bool = False) -> None:
-        by_nature = defaultdict(list)
-        for entry in entries:
-            by_nature[entry.nature].append(entry.opinion.pk)
-        self._arrange([Placing(numbers, nature, stand_alone=stand_alone) for nature, numbers in by_nature.items()])
-
     def _release_all(self) -> str:
         """All that was on the screen; what has come in since has not been read."""
         shown = [*self.form.singles, *(number for group in self.form.groups.values() for number in group.numbers)]
@@ -108,8 +110,8 @@ class Collating:
         waiting = [entry for entry in (self.chosen if entries is None else entries) if entry.opinion.is_waiting]
         numbers = {entry.opinion.pk for entry in waiting}
         groups = [group for group in self.form.groups.values() if numbers.intersection(group.numbers)]
-        self._store([self._as_stored(group) for group in groups if not group.is_changed])
-        self._as_shown(self._entries(numbers.intersection(self.form.singles)))
+        untouched = [self._placing(self._as_stored(group)) for group in groups if not group.is_changed]
+        self._arrange([*untouched, *_by_nature(self._entries(numbers.intersection(self.form.singles)))])
         opinions = [entry.opinion for entry in waiting]
         released = actions.release_opinions(assessment=self.collation.assessment, opinions=opinions, by=self.by)
         told = _("Opinions released: %(count)s.") % {"count": len(released)}
@@ -157,7 +159,7 @@ class Collating:
         return _("Opinions moved to “%(title)s”: %(count)s.") % {"title": title, "count": len(self.chosen)}
 
     def _stand_alone(self) -> str:
-        self._as_shown(self.chosen, stand_alone=True)
+        self._arrange(_by_nature(self.chosen, stand_alone=True))
         return _("Opinions taken out of their group: %(count)s.") % {"count": len(self.chosen)}
 
     def _set_nature(self) -> str:

@@ -12,8 +12,7 @@ from evaluation.core.calendar import last_day_as_told
 from evaluation.core.transitions import NOBODY
 from evaluation.meeting.models import Meeting, Remark
 from evaluation.meeting.tellers import open_to_teller
-from evaluation.opinion.models import Opinion
-from evaluation.opinion.states import OpinionState
+from evaluation.opinion.queries import released
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import due_on, rules_of
 from evaluation.plan.relations import interested, of, oneself, reviewer
@@ -120,7 +119,7 @@ def seen_at(member: Membership, meeting: Meeting) -> QuerySet[Result]:
 def problems_raised(assessments: Iterable[Assessment]) -> dict[int, list[str]]:
     """Assessment → the problems that voters named: before the meeting, at it and on the ballot, each once."""
     found: dict[int, list[str]] = {assessment.pk: [] for assessment in assessments}
-    heard = Opinion.objects.filter(assessment__in=found, state=OpinionState.KEPT, is_problem=True).order_by("pk")
+    heard = released().filter(assessment__in=found, is_problem=True).order_by("pk")
     asked = Remark.objects.filter(
         agenda_item__assessment__in=found, agenda_item__meeting__practice_of=None, is_problem=True
     )

@@ -150,6 +150,7 @@ def told(stage: str, name: str, action: Callable[..., object], known: dict[str, 
         "type_in_sheet": {"rows": [SheetRow("卢采风")]},
         "take_batch": {"chosen": {}},
         "remove_remark": {"remark": 0},
+        "add_topic_words": {"words": "渔港"},
         "arrange_opinions": {"placings": [Placing([known["opinion"].pk], Nature.PROBLEM, "路灯")]},
         "import_opinions": {"rows": [OpinionRow(2, "唐小溪", "visit", date(2026, 11, 8), "路灯坏了")]},
     }

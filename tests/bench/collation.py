@@ -14,7 +14,7 @@ from django.db import transaction
 
 from tests.bench.budgets import PAGE_MS
 from tests.bench.pages import ROUNDS, milliseconds_of, set_up, within
-from tests.evaluation.opinion.pairs import labelled
+from tests.evaluation.opinion.pairs import TUNED_ON, labelled
 
 OPINIONS = 400
 
@@ -37,8 +37,7 @@ def main() -> int:
         people = make_people()
         about, browser = make_assessment(make_plan(people.town), people.deputy_mandate), sign_in(people.insider)
         Screen(browser, about)  # loads the templates
-        sets = sorted((Path(__file__).parents[1] / "evaluation/opinion/grouped").glob("*.csv"))
-        texts = islice(cycle(text for path in sets for text, _label in labelled(path)), OPINIONS)
+        texts = islice(cycle(text for path in TUNED_ON for text, _label in labelled(path)), OPINIONS)
         first, *_others = Opinion.objects.bulk_create(
             Opinion(
                 assessment=about, channel="visit", heard_on=date(2026, 11, 8), state="unread",

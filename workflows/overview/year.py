@@ -14,8 +14,7 @@ from django.utils.translation import gettext as _
 from evaluation.core.models import Todo
 from evaluation.core.tables import number_of
 from evaluation.meeting.models import AgendaItem
-from evaluation.opinion.models import Opinion
-from evaluation.opinion.states import OpinionState
+from evaluation.opinion.queries import released
 from evaluation.plan.models import Assessment, Plan, PlanStep, ScheduleEntry
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.queries import own_part, rules_of, schedule_of
@@ -218,14 +217,14 @@ def _lines(seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment]:
         is_late=late,
         is_escalated=escalated,
         meeting_state=Subquery(places.values("meeting__state")[:1]),
-        opinions_kept=number_of(Opinion.objects.filter(state=OpinionState.KEPT), "assessment"),
+        opinions_kept=number_of(released(), "assessment"),
         items_all=number_of(Item.objects.all(), "assessment"),
         items_over=number_of(Item.objects.filter(state__in=OVER), "assessment"),
     ).order_by("participation", "-is_late", "order", "pk")
 
 
 def _counts(*, seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment, Any]:
-    heard = Opinion.objects.filter(assessment=OuterRef("pk"), state=OpinionState.KEPT)
+    heard = released().filter(assessment=OuterRef("pk"))
     counts = {
         "deputies": Count("pk"),
         "accepted": Count("pk", filter=Q(report__state="accepted")),

@@ -5,6 +5,7 @@ from evaluation.core.recording import check_not_before, discard_recording, recor
 from evaluation.core.transitions import Logged, action
 from evaluation.opinion.errors import CollectionOpen
 from evaluation.opinion.models import CollectionClosing, OpinionPoster
+from evaluation.opinion.queries import counted_opinions
 from evaluation.opinion.transitions import CLOSE, REOPEN
 from evaluation.plan.actions.closing import close, reopen
 from evaluation.plan.models import Assessment
@@ -29,7 +30,7 @@ def close_collection(*, assessment: Assessment, by: Membership) -> Logged[Assess
         closing.recording = recording
         closing.save(update_fields=["recording"])
     OpinionPoster.objects.filter(assessment=assessment, closed_at=None).update(closed_at=closing.closed_at)
-    return Logged(assessment, {"kept": assessment.opinions.filter(state="kept").count()})
+    return Logged(assessment, {"kept": counted_opinions(assessment).count()})
 
 
 @action(REOPEN)

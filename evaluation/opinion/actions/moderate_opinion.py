@@ -29,7 +29,8 @@ def keep_opinion(*, opinion: Opinion, by: Membership) -> Logged[Opinion]:
 def release_opinions(*, assessment: Assessment, opinions: Sequence[Opinion], by: Membership) -> Logged[list[Opinion]]:
     """Release those of them that wait, and return them. One with marks that nobody has looked at goes on waiting."""
     marker, chosen = Marker(assessment), {opinion.pk for opinion in opinions}
-    clear = [row for row in waiting().filter(assessment=assessment) if row.pk in chosen and not marker.holds(row)]
+    unread = waiting().filter(assessment=assessment).only("text", "is_checked")
+    clear = [row for row in unread if row.pk in chosen and not marker.holds(row)]
     Opinion.objects.filter(pk__in=[row.pk for row in clear]).update(state=OpinionState.KEPT, state_reason="")
     for row in clear:
         row.state, row.state_reason = OpinionState.KEPT, ""

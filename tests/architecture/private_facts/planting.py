@@ -12,7 +12,7 @@ from evaluation.appraisal.actions import ask_for_files, begin_appraisal
 from evaluation.archive.actions import ask_for_kit, file_supplement, upload_final
 from evaluation.core.recording import recording
 from evaluation.core.scans import ScannedFile
-from evaluation.opinion.actions import add_opinion, set_aside_opinion
+from evaluation.opinion.actions import add_opinion, keep_opinion, refer_opinion, reword_opinion, set_aside_opinion
 from evaluation.plan.actions import create_plan
 from evaluation.plan.models import Plan
 from evaluation.plan.proposal import proposed_mandates
@@ -62,7 +62,7 @@ MARKERS = {
     "A case of talk and resignation, with its papers": (EXIT,),
     "A draft report": (REPORT,),
     "A draft plan": (PLAN,),
-    "An opinion that was set aside": (OPINION,),
+    "An opinion that is not released, and the original of a reworded one": (OPINION,),
     "A rectification item": (ITEM,),
     "The final version of a feedback letter": (FINAL,),
     "A supplement to the archive": (SUPPLEMENT,),
@@ -176,10 +176,11 @@ class MarkedYear:
 
     def _opinion(self):
         channel, today = rules_of(self.plan).channels[0], timezone.localdate()
-        opinion = add_opinion(
-            assessment=self.subject, channel=channel, heard_on=today, text=text(OPINION), by=self.member("collector")
-        )
-        set_aside_opinion(opinion=opinion, reason="与履职无关", by=self.leader)
+        said = {"assessment": self.subject, "channel": channel, "heard_on": today, "text": text(OPINION)}
+        aside, referred, reworded = (add_opinion(**said, by=self.member("collector")) for _ in range(3))
+        set_aside_opinion(opinion=aside, reason="与履职无关", by=self.leader)
+        refer_opinion(opinion=referred, body="镇纪委", by=self.leader)
+        keep_opinion(opinion=reword_opinion(opinion=reworded, text="希望多走访", by=self.leader), by=self.leader)
 
     def _results(self):
         """Every ballot carries one of two comments; only `subject` is told one of them."""

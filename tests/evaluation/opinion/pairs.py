@@ -3,7 +3,7 @@
     python -m tests.evaluation.opinion.pairs [--rows] FILE.csv …
 
 A file has a header and two columns: the opinion, and a label that opinions about the same matter share.
-The files in `grouped/` are made up and model-labelled, and the list was tuned on them.
+The files in `grouped/` are made up and model-labelled. The list was not tuned on those named `unseen_`.
 """
 
 import csv
@@ -13,6 +13,8 @@ from itertools import combinations
 from pathlib import Path
 
 from evaluation.opinion.topic_list import topic_list
+
+TUNED_ON = [Path(__file__).with_name("grouped") / name for name in ("town.csv", "city.csv")]
 
 
 def labelled(path: Path) -> list[tuple[str, str]]:

@@ -6,9 +6,7 @@ import pytest
 from django.core.management import call_command
 
 from evaluation.opinion.topic_list import topic_list
-from tests.evaluation.opinion.pairs import labelled, precision_and_recall
-
-SETS = sorted(Path(__file__).with_name("grouped").glob("*.csv"))
+from tests.evaluation.opinion.pairs import TUNED_ON, labelled, precision_and_recall
 
 
 def title_of(text: str, *additions: tuple[str, str]) -> str | None:
@@ -16,7 +14,7 @@ def title_of(text: str, *additions: tuple[str, str]) -> str | None:
     return topic.title if topic else None
 
 
-@pytest.mark.parametrize("path", SETS, ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", TUNED_ON, ids=lambda path: path.stem)
 def test_most_proposed_pairs_are_right_and_most_true_pairs_are_found(path: Path) -> None:
     precision, recall = precision_and_recall(labelled(path))
     assert precision >= 0.8

@@ -58,6 +58,7 @@ class ExtractedText:
     """`text`: the counted text, one paragraph a line. `kind`: text, docx, doc, odt, wps or one of SAVED_AS_DOC.
 
     `rows`: for each row of a table its first paragraph, and the one after its last.
+    `apart`: text that is not in the paragraphs, or is special there, by its kind. `unstruck`: as in `Content`.
     """
 
     text: str
@@ -66,6 +67,8 @@ class ExtractedText:
     notes: tuple[Note, ...]
     kind: str
     rows: tuple[tuple[int, int], ...] = ()
+    apart: tuple[tuple[str, str], ...] = ()
+    unstruck: tuple[tuple[int, str], ...] = ()
 
     @property
     def text_with_rows(self) -> str:
@@ -108,7 +111,10 @@ def extract_text(data: bytes, filename: str) -> ExtractedText:
     if not words.words:
         notes.append(Note("no_text"))
     rows = tuple((start, end) for start, end in answer["rows"])
-    return ExtractedText(text, paragraphs, words, tuple(notes), kind, rows)
+    apart = {**answer["special_text"], **answer.get("uncounted", {})}
+    unstruck = tuple((number, rest.replace("\0", "")) for number, rest in answer.get("unstruck", ()))
+    pieces = tuple((code, piece.replace("\0", "")) for code, piece in apart.items())
+    return ExtractedText(text, paragraphs, words, tuple(notes), kind, rows, pieces, unstruck)
 
 
 def _parse(data: bytes) -> dict[str, Any]:

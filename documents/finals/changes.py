@@ -11,6 +11,12 @@ MAX_LINES: Final = 5_000  # of each text: comparing takes quadratic time
 MAX_SHOWN: Final = 200
 MAX_LINE: Final = 2_000  # characters; a longer line is shown as replaced, and cut
 ALIKE: Final = 0.5
+HIDDEN, COMMENT, STRUCK = "【隐藏文字】", "【批注】", "【删除线】"
+# what stands before a line that is not of the running text, by its kind
+LABELS: Final = {
+    "word_art": "【艺术字】", "headers": "【页眉页脚】", "hidden_text": HIDDEN, "hidden_elsewhere": HIDDEN,
+    "struck_text": STRUCK, "comments": COMMENT,
+}  # fmt: skip
 _TOKEN: Final = re.compile(r"\d+(?:\.\d+)?|[A-Za-z]+|.", re.DOTALL)
 
 

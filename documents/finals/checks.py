@@ -6,11 +6,12 @@ Sentences and table rows are matched by likeness, so rewording or moving one rai
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from itertools import pairwise
 from typing import Final
 
-from documents.finals.changes import MAX_LINES, plain, shown
+from documents.finals.changes import COMMENT, HIDDEN, MAX_LINES, STRUCK, plain, shown
+from documents.finals.reversals import MAX_SENTENCES, reversals
 
 MAX_WARNINGS: Final = 50
 MAX_MATCHED: Final = 1_000  # changed sentences on each side that are searched for a counterpart
@@ -20,22 +21,29 @@ HEAD: Final = 6  # lines in which the title stands, below a letterhead
 # dates, times, letter numbers, and the numbers of lists and table rows
 _NO_FIGURE: Final = re.compile(r"\d+[年月日时]|\d+:\d\d|[〔\[(]\d{4}[〕\])]\d+号|^\(?\d+(?:[.、)](?!\d)|\t(?=\D))")
 _FIGURE: Final = r"[0-9a-f]{16,}|\d+(?:\.\d+)?"
+_LEFTOVER: Final = (COMMENT, HIDDEN, STRUCK)
 _YEAR: Final = re.compile(r"(?<!\d)(20\d\d)年")
 
 
 @dataclass(frozen=True, slots=True)
 class Checks:
-    """`figures`: (draft, final) of each sentence whose figures or grades differ; "" where one of them lacks it."""
+    """`figures`: (draft, final) of each sentence whose figures or grades differ; "" where one of them lacks it.
+
+    `reversals`: the same where a word turns a sentence into its opposite.
+    `leftovers`: comments, hidden and struck-out text that the draft does not have, each with its label.
+    """
 
     figures: list[tuple[str, str]] = field(default_factory=list)
     names_missing: list[str] = field(default_factory=list)
     names_added: list[str] = field(default_factory=list)
     other_year: bool = False
     other_paper: bool = False
+    reversals: list[tuple[str, str]] = field(default_factory=list)
+    leftovers: list[str] = field(default_factory=list)
 
     def __bool__(self) -> bool:
         """Whether there is anything to warn of."""
-        return any((self.figures, self.names_missing, self.names_added, self.other_year, self.other_paper))
+        return any(getattr(self, warning.name) for warning in fields(self))
 
 
 def check(
@@ -62,13 +70,30 @@ def check(
     old_names, new_names = Counter(marks.names(old_text)), Counter(marks.names(new_text))
     lost = {name for was, now in pairs if now for name in marks.names(was) if name not in marks.names(now)}
     old_years, new_years = (_YEAR.findall("".join(map(plain, lines[:HEAD]))) for lines in (draft, final))
+    figures = _figures(pairs, added, marks, _in_place(old, new))[:MAX_WARNINGS] if certified else []
+    turned = [(_readable(was), _readable(now)) for was, now in reversals(removed, added)]
+    old_whole, new_whole = (re.sub(r"[\n\t]", "", text) for text in (old_text, new_text))
+    rebroken = {name for name in named if old_whole.count(name) == new_whole.count(name)} - (
+        old_names.keys() & new_names.keys()
+    )
+    missing = [name for name in old_names if new_names[name] < (old_names[name] if name in lost else 1)]
+    leftovers = [line for line in _without([*final], [*draft]) if line.startswith(_LEFTOVER)]
     return Checks(
-        figures=_figures(pairs, added, marks, _in_place(old, new))[:MAX_WARNINGS] if certified else [],
-        names_missing=[name for name in old_names if new_names[name] < (old_names[name] if name in lost else 1)],
-        names_added=[name for name in new_names if name not in old_names],
+        figures=figures,
+        reversals=[pair for pair in turned if pair not in figures][:MAX_WARNINGS],
+        leftovers=[shown(line) for line in leftovers[:MAX_WARNINGS]],
+        names_missing=[name for name in missing if name not in rebroken],
+        names_added=[name for name in new_names if name not in old_names and name not in rebroken],
         other_year=bool(old_years and new_years and old_years[0] != new_years[0]),
         other_paper=_overlap(old_text, new_text) < SAME_PAPER or _has_other_title(draft, final, titles),
     )
+
+
+def is_checked_whole(draft: Sequence[str], final: Sequence[str]) -> bool:
+    """False where the texts are so long, or so much has changed, that `check` reads only a part."""
+    old, new = _sentences(draft), _sentences(final)
+    changed = max(len(_without(old, new)), len(_without(new, old)))
+    return max(len(draft), len(final)) <= MAX_LINES and changed <= MAX_SENTENCES
 
 
 class _Marks:
@@ -95,7 +120,8 @@ class _Marks:
 
 
 def _sentences(lines: Sequence[str]) -> list[str]:
-    rows = map(plain, lines[:MAX_LINES])
+    """Of what a reader of the printed paper is told."""
+    rows = (plain(line) for line in lines[:MAX_LINES] if not line.startswith(_LEFTOVER))
     return [part for row in rows for part in ([row] if "\t" in row else re.split("[。;]", row)) if part]
 
 

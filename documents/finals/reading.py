@@ -1,7 +1,8 @@
 """Takes uploaded files in. Word files and photos are opened in the sandbox; PDFs are told by their first bytes."""
 
+import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import PurePath
 from typing import Final
 
@@ -11,6 +12,7 @@ from django.utils.translation import gettext_lazy
 from documents.errors import Refusal
 from documents.extraction import ExtractedText, extract_text
 from documents.extraction.reader import SAVED_AS_DOC
+from documents.finals.changes import LABELS
 from documents.libreoffice import LibreOfficeMissing
 from documents.photographs import MOST_PIXELS, UnreadablePhotograph, remove_position
 from documents.sandbox import FileError, kinds
@@ -38,6 +40,8 @@ SCAN_TYPES: Final = {
     "webp": "image/webp",
     "heic": "image/heic",
 }
+_BROKEN_NAME: Final = re.compile(r"(?<=\w)·[ \t\n]+(?=\w)")
+_PAGE_NUMBER: Final = re.compile(r"[-—–－]{0,3}第?\d{0,3}页?(?:[,，/]?共?\d{1,3}页?)?[-—–－]{0,3}")
 _ENDINGS: Final = {"PDF": "pdf", "JPEG": "jpg", "PNG": "png", "TIFF": "tif", "BMP": "bmp"}
 _HEIF_BRANDS: Final = (b"ftypheic", b"ftypheix", b"ftypmif1")
 
@@ -53,12 +57,14 @@ class UnfitUpload(Refusal):
 class Upload:
     """`files`: (ending, bytes), in order, and unchanged but for the position of a photo.
 
-    `lines`: the text of a Word file; None where none was read.
+    `lines`: the text of a Word file; None where none was read. What stands apart follows with its label.
+    `unread`: "marks" where comments and struck-out text could not be read in this kind of file.
     """
 
     files: tuple[tuple[str, bytes], ...]
     lines: tuple[str, ...] | None = None
     has_tracked_changes: bool = False
+    unread: tuple[str, ...] = ()
 
     @property
     def is_word(self) -> bool:
@@ -83,7 +89,7 @@ def read_upload(files: Sequence[tuple[str, bytes]]) -> Upload:
         return Upload(((str(missing.facts["kind"]), data),))
     tracked = any(note.code == "deleted_text" for note in text.notes)
     ending = "doc" if text.kind in SAVED_AS_DOC else "txt" if text.kind == "text" else text.kind
-    return Upload(((ending, data),), _lines(text) or None, tracked)
+    return Upload(((ending, data),), _lines(text) or None, tracked, ("marks",) if text.kind in SAVED_AS_DOC else ())
 
 
 def _scan(ending: str, name: str, data: bytes) -> tuple[str, bytes]:
@@ -97,10 +103,12 @@ def _scan(ending: str, name: str, data: bytes) -> tuple[str, bytes]:
 def lines_of_draft(word: bytes) -> tuple[str, ...]:
     """The text of a Word file, a paragraph or table row a line. Only for templates and generated papers."""
     try:
-        paragraphs, rows, _special = read_word_file(Package(word))
+        content = read_word_file(Package(word))
     except FileError:
         return ()
-    return _lines(ExtractedText("", tuple(paragraphs), count(""), (), "docx", tuple(rows)))
+    apart = tuple({**content.special_text, **content.uncounted}.items())
+    paragraphs, rows, unstruck = tuple(content.paragraphs), tuple(content.rows), tuple(content.unstruck)
+    return _lines(ExtractedText("", paragraphs, count(""), (), "docx", rows, apart, unstruck))
 
 
 def media_type(file_name: str) -> str:
@@ -131,4 +139,20 @@ def _scan_ending(data: bytes) -> str:
 
 
 def _lines(text: ExtractedText) -> tuple[str, ...]:
-    return tuple(line.strip(" \u3000") for line in text.text_with_rows.split("\n") if line.strip())
+    """A line break ends no row of a table, and no name is broken behind its dot."""
+    paragraphs = list((dict(enumerate(text.paragraphs)) | dict(text.unstruck)).values())
+    for number in {number for row in text.rows for number in range(*row)}:
+        paragraphs[number] = paragraphs[number].replace("\n", " ")
+    body = _BROKEN_NAME.sub("·", replace(text, paragraphs=tuple(paragraphs)).text_with_rows)
+    lines = [line.strip(" \u3000") for line in body.split("\n") if line.strip()]
+    apart = dict(text.apart)
+    for kind, label in LABELS.items():
+        pieces = [piece.strip() for piece in apart.get(kind, "").split("\n") if piece.strip()]
+        if kind == "headers":  # they repeat for odd, even and first pages
+            pieces = list(dict.fromkeys(piece for piece in pieces if not _is_page_number(piece)))
+        lines += [label + piece for piece in pieces]
+    return tuple(lines)
+
+
+def _is_page_number(line: str) -> bool:
+    return _PAGE_NUMBER.fullmatch("".join(line.split())) is not None

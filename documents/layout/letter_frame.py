@@ -6,6 +6,7 @@ It is put around a filled paper, so no template needs to know it.
 from math import ceil
 from xml.sax.saxutils import escape
 
+from documents.characters import one_line
 from documents.facts.base import Letter
 from documents.layout.fonts import BODY, KAI, TITLE, Font
 from documents.layout.page import OFFICIAL, PITCH, mm
@@ -103,4 +104,4 @@ def _paragraph(runs: str, layout: str) -> str:
 
 def _run(text: str, font: Font, look: str = "") -> str:
     fonts = f'<w:rFonts w:eastAsia="{font.name}" w:hint="eastAsia"/>'
-    return f'<w:r><w:rPr>{fonts}{look}</w:rPr><w:t xml:space="preserve">{escape(text)}</w:t></w:r>'
+    return f'<w:r><w:rPr>{fonts}{look}</w:rPr><w:t xml:space="preserve">{escape(one_line(text))}</w:t></w:r>'

@@ -4,6 +4,8 @@ import html
 import re
 from xml.sax.saxutils import escape
 
+from documents.characters import one_line
+
 CORE = "docProps/core.xml"
 _DAY = "2000-01-01T00:00:00Z"  # always the same, so that the same facts give the same bytes
 _TITLE = re.compile(r'<w:pStyle w:val="(?:Title9704|FormTitle)"/>.*?</w:p>', re.DOTALL)
@@ -26,5 +28,6 @@ def core_properties(title: str, issuer: str) -> str:
         '<cp:coreProperties xmlns:cp="http://schemas.openxmlformats.org/package/2006/metadata/core-properties"'
         ' xmlns:dc="http://purl.org/dc/elements/1.1/" xmlns:dcterms="http://purl.org/dc/terms/"'
         ' xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance">'
-        f"<dc:title>{escape(title)}</dc:title><dc:creator>{escape(issuer)}</dc:creator>{times}</cp:coreProperties>"
+        f"<dc:title>{escape(one_line(title))}</dc:title><dc:creator>{escape(one_line(issuer))}</dc:creator>"
+        f"{times}</cp:coreProperties>"
     )

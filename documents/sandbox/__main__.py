@@ -8,16 +8,17 @@ from documents.sandbox.limits import MAX_CHARACTERS, PARSER_MEMORY, PARSER_SECON
 
 
 def read_file(data: bytes) -> dict[str, object]:
-    """`{kind, paragraphs, rows, special_text}` of a text, `{kind}` of a file to convert. Raises FileError."""
+    """The kind and the fields of `Content` of a text, `{kind}` of a file to convert. Raises FileError."""
     from documents.sandbox.texts import read_text  # noqa: PLC0415 - after the limits apply
 
     kind, content = read_text(data)
     if content is None:
         return {"kind": kind}
-    length = sum(map(len, content.paragraphs)) + sum(map(len, content.special_text.values()))
+    length = sum(map(len, content.paragraphs)) + sum(map(len, {**content.special_text, **content.uncounted}.values()))
     if length > MAX_CHARACTERS:
         raise FileError("reading.too_long", characters=MAX_CHARACTERS)
-    return {"kind": kind, **content._asdict()}
+    parts = content._asdict().items()
+    return {"kind": kind, **{name: part for name, part in parts if part or name not in content._field_defaults}}
 
 
 def main() -> None:

@@ -1,17 +1,22 @@
 """What every reader of a text gives, and a collector for the formats that are read from start to end."""
 
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 
 class Content(NamedTuple):
     """`rows`: for each row of a table its first paragraph, and the one after its last.
 
-    `special_text`: text by its kind (`extraction.NOTES`).
+    `special_text`: text by its kind (`extraction.NOTES`). `uncounted`: the same for what no count speaks of:
+    comments, struck_text, word_art, and hidden_elsewhere than in the body.
+    `unstruck`: by its number, a paragraph without its struck-out text.
     """
 
     paragraphs: list[str]
     rows: list[tuple[int, int]]
     special_text: dict[str, str]
+    uncounted: Mapping[str, str] = {}
+    unstruck: Sequence[tuple[int, str]] = ()
 
 
 class Collector:

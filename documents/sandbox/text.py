@@ -24,6 +24,13 @@ SYMBOL = re.compile("00[2-9A-F][0-9A-F]|F[0-8][0-9A-F]{2}")
 UNDERSTOOD = frozenset(("wps", "wpg", "wpc", "wpi", "wp14", "w14", "w15", "w16", "w16se", "a14", "am3d"))
 """Prefixes of extensions that current versions of Word support; for others Word shows the fallback."""
 SHAPES = ("w.drawing", "w.pict", "w.object")
+WORD_ART = "{urn:schemas-microsoft-com:vml}textpath"
+
+
+class _Struck(str):
+    """A piece of a line that is struck out. Word counts it."""
+
+    __slots__ = ()
 
 
 class TextExtractor:
@@ -42,6 +49,9 @@ class TextExtractor:
         self.rows: list[tuple[int, int]] = []
         self.footnotes: list[str] = []
         self.endnotes: list[str] = []
+        self.unstruck: list[tuple[int, str]] = []
+        self.uncounted: dict[str, list[str]] = {"struck_text": [], "word_art": []}
+        self._is_struck = False
         self._special: dict[str, list[str]] = {}
         self._styles = styles
         self._fields = Fields()
@@ -66,6 +76,12 @@ class TextExtractor:
     def special_text(self) -> dict[str, str]:
         """Text by its kind."""
         return {kind: "\n".join(texts) for kind, texts in self._special.items() if texts}
+
+    def add_uncounted(self, other: "TextExtractor") -> None:
+        """Take over what another part of the file hides or strikes out."""
+        for kind, texts in other.uncounted.items():
+            self.uncounted.setdefault(kind, []).extend(texts)
+        self.uncounted.setdefault("hidden_elsewhere", []).append(other.special_text.get("hidden_text", ""))
 
     def read(self, root: Element) -> None:
         self._fields = Fields(root)
@@ -106,6 +122,10 @@ class TextExtractor:
         self._paragraph, self._line = before
         if not _tracked(paragraph.find("w.pPr/w.rPr"), "w.del"):  # else Word joins it with the next paragraph
             label, text = self._numbering.next_label(paragraph) or _saved_label(paragraph), "".join(self._joined)
+            if struck := "".join(piece for piece in self._joined if isinstance(piece, _Struck)).strip():
+                rest = "".join(piece for piece in self._joined if not isinstance(piece, _Struck))
+                self.uncounted["struck_text"].append(struck)
+                self.unstruck.append((len(self.paragraphs), label + rest))
             self.paragraphs.append(label + text if text.strip() else text)
             self._joined = []
         for box in boxes:
@@ -135,8 +155,10 @@ class TextExtractor:
         if self._styles.hides(run, self._paragraph):
             self.add_special("hidden_text", ["".join(words.text or "" for words in run.iter("w.t"))])
             return
+        self._is_struck = self._styles.strikes(run, self._paragraph)
         for child in _versions(run):
             if child.tag in SHAPES:
+                self.uncounted["word_art"] += [art.get("string", "") for art in child.iter(WORD_ART)]
                 boxes.extend(_text_boxes(child))
             elif child.tag in SIGNS:
                 self._add(SIGNS[child.tag])
@@ -145,7 +167,7 @@ class TextExtractor:
 
     def _add(self, text: str) -> None:
         if self._fields.shows:
-            self._line.append(text)
+            self._line.append(_Struck(text) if self._is_struck else text)
 
     def _words(self, words: Element) -> None:
         text = words.text or ""

@@ -68,7 +68,7 @@ def read_word_file(package: Package, read_inserted: Callable[[bytes], Content] |
             body.read(child)
     paragraphs = body.paragraphs
     for kind, cited in (("footnotes", body.footnotes), ("endnotes", body.endnotes)):
-        notes = _notes(_first(package, related, kind), cited, styles)
+        notes = _notes(_first(package, related, kind), cited, styles, body)
         body.add_special(kind, notes)
         paragraphs += notes
     for relation in related:
@@ -76,7 +76,16 @@ def read_word_file(package: Package, read_inserted: Callable[[bytes], Content] |
             edge = TextExtractor(styles)
             edge.read(_parsed(package, relation.target))
             body.add_special("headers", edge.paragraphs)
-    return Content(paragraphs, body.rows, body.special_text)
+            body.add_uncounted(edge)
+        elif relation.kind == "comments" and relation.target in package.names:
+            body.uncounted["comments"] = _comments(_parsed(package, relation.target))
+    uncounted = {kind: text for kind, texts in body.uncounted.items() if (text := "\n".join(filter(None, texts)))}
+    return Content(paragraphs, body.rows, body.special_text, uncounted, body.unstruck)
+
+
+def _comments(root: Element) -> list[str]:
+    """One without words still names its author."""
+    return ["".join(words.text or "" for words in comment.iter("w.t")) or "…" for comment in root.iter("w.comment")]
 
 
 def _numbering(package: Package, related: list[Relation]) -> Element | None:
@@ -125,7 +134,7 @@ def _first(package: Package, found: list[Relation], kind: str) -> Element | None
     return None
 
 
-def _notes(root: Element | None, cited: list[str], styles: Styles) -> list[str]:
+def _notes(root: Element | None, cited: list[str], styles: Styles, body: TextExtractor) -> list[str]:
     by_id = {
         note.get("w.id", ""): note for note in (root if root is not None else ()) if note.get("w.type") in ORDINARY_NOTE
     }
@@ -133,4 +142,5 @@ def _notes(root: Element | None, cited: list[str], styles: Styles) -> list[str]:
     for number in dict.fromkeys(cited):
         if number in by_id:
             extractor.read(by_id[number])
+    body.add_uncounted(extractor)
     return extractor.paragraphs

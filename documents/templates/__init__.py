@@ -6,7 +6,7 @@
 """
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 
 from documents import zipping
@@ -18,6 +18,7 @@ from documents.layout.word_file import build_word_file
 from documents.templates.compiler import Compiler
 from documents.templates.errors import ErrorKind, InvalidTemplate, Location, NotATemplate, TemplateError
 from documents.templates.nodes import Frame, NodeList, render_nodes
+from documents.templates.repair import repaired
 from documents.templates.required import find_missing
 from documents.templates.special_paragraphs import style_ids
 from documents.templates.upload import MAIN, parse_xml, read_parts
@@ -45,11 +46,15 @@ _FAST = 1  # zlib level of the parts that are written for every paper
 
 @dataclass(frozen=True, slots=True)
 class Template:
-    """`parts`: constant parts compressed, the others as (name, nodes). `used`: the names of all placeholders."""
+    """`parts`: constant parts compressed, the others as (name, nodes). `used`: the names of all placeholders.
+
+    `is_standard`: what it gives is valid as it is. An office's template is repaired after every filling.
+    """
 
     kind: str
     parts: tuple[zipping.Part | tuple[str, NodeList], ...]
     used: frozenset[str] = frozenset()
+    is_standard: bool = False
 
     def fill(self, paper: Paper) -> bytes:
         """The Word file of one paper. The same facts give the same bytes."""
@@ -57,6 +62,8 @@ class Template:
             message = f"template of {self.kind} filled with {type(paper).__name__}"
             raise TypeError(message)
         written = {part[0]: _render(part[1], paper) for part in self.parts if not isinstance(part, zipping.Part)}
+        if not self.is_standard:
+            written = {name: xml and repaired(xml, number) for number, (name, xml) in enumerate(written.items())}
         if paper.letter.number and NUMBER not in self.used:
             written[MAIN] = add_frame(written[MAIN], paper.letter)
         if CORE in written:
@@ -89,8 +96,8 @@ def default_file(kind: str) -> bytes:
 @cache
 def default_template(kind: str, subjects: str = DEPUTY) -> Template:
     if subjects == DEPUTY:
-        return compile_template(kind, default_file(kind))
-    return compile_template(kind, build_word_file(wording(kind, subjects)))
+        return replace(compile_template(kind, default_file(kind)), is_standard=True)
+    return replace(compile_template(kind, build_word_file(wording(kind, subjects))), is_standard=True)
 
 
 def find_errors(kind: str, data: bytes) -> list[TemplateError]:

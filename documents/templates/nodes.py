@@ -17,6 +17,7 @@ from documents.layout.titles import shape_title
 from documents.names import listed_name
 
 _SPECIAL = re.compile(r"[&<>\n\r\t]")
+_SOFT_BREAK = re.compile(r"(?<![\x00-\x1f])\v(?![\x00-\x1f])")  # as pasted from Word; among other controls it is none
 LINE_BREAK = '</w:t><w:br/><w:t xml:space="preserve">'
 _CHINESE_DIGITS = "零一二三四五六七八九"
 
@@ -68,7 +69,7 @@ def chinese_number(number: int) -> str:
 def format_value(value: object) -> str:
     """A fact as Chinese papers write it. Characters that XML forbids become U+FFFD."""
     if isinstance(value, str):
-        return UNPRINTABLE.sub("\ufffd", value)
+        return UNPRINTABLE.sub("\ufffd", _SOFT_BREAK.sub("\n", value) if "\v" in value else value)
     if isinstance(value, date):
         return f"{value.year}年{value.month}月{value.day}日"
     return "" if value is None else str(value)

@@ -15,6 +15,8 @@ _BRACES = re.compile(r"\{\{|\}\}|｛｛|｝｝")
 _TO_HALF_WIDTH = str.maketrans("＃？＾｜／", "#?^|/")
 _EXCERPT_LENGTH = 20
 TEXTPATH = "{urn:schemas-microsoft-com:vml}textpath"
+_ALTERNATIVES = "{http://schemas.openxmlformats.org/markup-compatibility/2006}AlternateContent"
+SHAPES = (f"{W}drawing", f"{W}pict", f"{W}object", _ALTERNATIVES)
 ATTRIBUTE_SLOT = "@@mark%d@@"
 FIT_SLOT = "@@fit%d@@"
 

@@ -10,7 +10,9 @@ from lxml import etree
 
 from documents.templates.errors import ErrorKind, TemplateError
 from documents.templates.placeholders import (
+    SHAPES,
     SPACE,
+    TEXTPATH,
     Placeholder,
     W,
     instruction,
@@ -105,13 +107,55 @@ def _enclose_paragraphs(begin: Placeholder, end: Placeholder, opening: etree._El
         return False
     begin.paragraph.addprevious(opening)
     end.paragraph.addnext(closing)
+    _keep_breaks_and_shapes(begin, opening, opens=True)
+    _keep_breaks_and_shapes(end, closing, opens=False)
     for placeholder in (begin, end):
         parent_of(placeholder.paragraph).remove(placeholder.paragraph)
     return True
 
 
+def _keep_breaks_and_shapes(tag: Placeholder, border: etree._Element, *, opens: bool) -> None:
+    """Move what else stands on the line of a tag into paragraphs before and behind the section's border.
+
+    A break keeps its side of the tag. A shape is anchored on that line by chance, so it goes outside, where it is
+    printed once and always. One with placeholders is read after the tag, and goes behind it.
+    """
+    before: list[etree._Element] = []
+    behind: list[etree._Element] = []
+    has_passed = False
+    for element in tag.paragraph.iter():
+        has_passed = has_passed or element is tag.node
+        if _is_own(element, tag.paragraph, (f"{W}br",)):
+            (behind if has_passed else before).append(element)
+        elif _is_own(element, tag.paragraph, SHAPES):
+            (behind if not opens or _has_placeholders(element) else before).append(element)
+    style = tag.paragraph.find(f"{W}pPr")
+    page = None if style is None else style.find(f"{W}pageBreakBefore")
+    begins_page = page is not None and page.get(f"{W}val") not in ("0", "false", "off")
+    for kept, place, is_inside in ((before, border.addprevious, not opens), (behind, border.addnext, opens)):
+        if kept or (begins_page and is_inside):
+            paragraph = etree.Element(f"{W}p")
+            if style is not None:
+                paragraph.append(deepcopy(style))
+                if not is_inside:
+                    etree.strip_elements(paragraph, f"{W}pageBreakBefore")
+            for element in kept:
+                etree.SubElement(paragraph, f"{W}r").append(element)
+            place(paragraph)
+
+
+def _is_own(element: etree._Element, paragraph: etree._Element, tags: tuple[str, ...]) -> bool:
+    """Whether it has one of these tags and stands in a run of this paragraph, not of a text box in it."""
+    return element.tag in tags and next(element.iterancestors(f"{W}p", *SHAPES)) is paragraph
+
+
+def _has_placeholders(shape: etree._Element) -> bool:
+    has_art = any("@@" in art.get("string", "") for art in shape.iter(TEXTPATH))
+    return has_art or next(shape.iter(etree.ProcessingInstruction), None) is not None
+
+
 def is_alone(placeholder: Placeholder) -> bool:
-    """Whether the paragraph contains nothing else."""
+    """Whether the paragraph has no other text, and ends no section of the pages."""
     texts = text_nodes(placeholder.paragraph)
     return (
         not "".join(text_of(text) for text in texts).strip()

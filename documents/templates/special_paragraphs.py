@@ -4,7 +4,7 @@ import re
 
 from lxml import etree
 
-from documents.templates.placeholders import SPACE, W, instruction, parent_of, text_nodes
+from documents.templates.placeholders import SHAPES, SPACE, W, instruction, parent_of, text_nodes
 
 TITLE, SIGNATURE, SIGNATURE_DATE = "Title", "公文署名", "公文日期"  # Word shows its own style Title as 标题
 GAP = "@@gap@@"  # where the rendered text and its indent are inserted
@@ -39,6 +39,11 @@ def _text_with_instructions(paragraph: etree._Element) -> str:
     return _TAGS.sub("", "".join(parts))
 
 
+def _is_laid_out(paragraph: etree._Element) -> bool:
+    """With a break, a seal or a text box it stays as the office has set it."""
+    return next(paragraph.iter(f"{W}br", *SHAPES), None) is not None
+
+
 def _reduce_to_one_run(paragraph: etree._Element) -> etree._Element:
     """Keep one run in the style of the first one; returns its empty w:t."""
     texts = text_nodes(paragraph)
@@ -57,7 +62,7 @@ def extract_titles(root: etree._Element, names: dict[str, str]) -> list[str]:
     """Replace the text of every title without line breaks by `<?t n?>`; returns the texts."""
     titles: list[str] = []
     for paragraph in list(root.iter(f"{W}p")):
-        if style_of(paragraph, names) != TITLE or paragraph.find(f".//{W}br") is not None:
+        if style_of(paragraph, names) != TITLE or _is_laid_out(paragraph):
             continue
         title = _text_with_instructions(paragraph)
         _reduce_to_one_run(paragraph).append(instruction("t", len(titles)))
@@ -71,6 +76,8 @@ def extract_signatures(root: etree._Element, names: dict[str, str]) -> list[tupl
     for paragraph in list(root.iter(f"{W}p")):
         day = paragraph.getnext()
         if style_of(paragraph, names) != SIGNATURE or style_of(day, names) != SIGNATURE_DATE or day is None:
+            continue
+        if _is_laid_out(paragraph) or _is_laid_out(day):
             continue
         texts = _text_with_instructions(paragraph), _text_with_instructions(day)
         xml = _xml_with_gaps(paragraph) + _xml_with_gaps(day)

@@ -12,6 +12,7 @@ from documents.sandbox.compound import SIGNATURE
 from documents.sandbox.fields import FETCHING
 from documents.sandbox.kinds import other_kind
 from documents.sandbox.limits import MEGABYTE
+from documents.templates.comments import without_comments
 from documents.templates.errors import NotATemplate
 from documents.templates.links import without_linked_pictures
 
@@ -38,7 +39,7 @@ def read_parts(data: bytes, *, is_new: bool = False) -> dict[str, bytes]:
         why = _("A template can have up to %(limit)s XML tags. This one is much longer than a document needs.")
         raise NotATemplate(why=why, limit=MAX_TAGS)
     _refuse_active_content(parts)
-    parts = without_linked_pictures(parts, parse_xml)
+    parts = without_linked_pictures(without_comments(parts, parse_xml), parse_xml)
     _refuse_fetching(parts)
     return parts
 

@@ -6,6 +6,7 @@ from typing import Any
 from documents.facts import KINDS, OfRound
 from documents.finals import Checks, Segment, Upload, changed_lines, check, lines_of_draft
 from documents.finals.changes import plain
+from documents.finals.checks import is_checked_whole
 from evaluation.archive.catalogue import find
 from evaluation.archive.editions import edition
 from evaluation.archive.errors import NotALetter
@@ -16,6 +17,7 @@ from evaluation.meeting.models import Attendee
 from evaluation.plan.models import Plan
 from evaluation.plan.paper_registry import Entry
 from evaluation.plan.scheme_of_record import own_scheme
+from evaluation.plan.subjects import subject_value
 from evaluation.roster.models import Congress, Deputy
 
 # the papers that repeat figures or grades of a certified count
@@ -51,6 +53,7 @@ def compare(congress: Congress, plan: Plan | None, entry: Entry, upload: Upload)
         "changes": changes,
         "changed": count,
         "tracked": upload.has_tracked_changes,
+        "unread": [*upload.unread, *(() if is_checked_whole(draft, upload.lines) else ("rest",))],
         "head": plain("".join(upload.lines[:10]))[:500],  # where a letter's number stands
     }
 
@@ -94,4 +97,5 @@ def _lacks_number(final: FinalVersion, letter: Letter | None) -> bool:
 def _people(congress: Congress, plan: Plan | None) -> set[str]:
     deputies = Deputy.objects.filter(congress=congress).values_list("name", flat=True)
     attendees = Attendee.objects.filter(meeting__plan=plan).values_list("name", flat=True) if plan else ()
-    return {*deputies, *attendees}
+    subjects = plan.assessments.values_list(subject_value("name"), flat=True) if plan else ()
+    return {*deputies, *attendees, *filter(None, subjects)}

@@ -129,7 +129,7 @@ def test_the_command_and_final_versions_read_a_web_page_as_reports_do():
     printed = subprocess.run(command, input=FILES["page"], capture_output=True, check=True).stdout
     assert json.loads(printed)["words"] == count("\n".join(LINES)).words == 19
     upload = read_upload([("定稿.doc", FILES["page"])])
-    assert (upload.files, upload.lines) == ((("doc", FILES["page"]),), (*LINES[:2], "8月\t调研"))
+    assert (upload.files, upload.lines) == ((("doc", FILES["page"]),), (*LINES[:2], "8月\t调研", "【隐藏文字】隐藏"))
 
 
 def test_automatic_numbers_continue_and_restart_as_in_word():

@@ -44,7 +44,7 @@ FROM_PAPER = "据代录内容生成，非本人原件"
 PHOTOS = (".jpg", ".png", ".bmp", ".webp", ".heic")  # one page each
 MAY_BECOME_JPEG = (".webp", ".heic")  # by losing their position
 BODY = "RD"  # 机构代码 in a 档号; a single meeting adds H and its number, a review P, a supplement B and its own
-MADE_AFTERWARDS = "未留存印发件，归档时据记录补制"
+MADE_AFTERWARDS = "无留存件，归档时据记录补制"
 MADE_AS_IT_STANDS = "归档时据变动后的记录补制"
 
 Place = tuple[str, int | None, str, str]  # kind, deputy, meeting, and the number among several
@@ -261,7 +261,7 @@ def _copy_remark(copy: KeptCopy | None) -> str:
     if copy is None:
         return ""
     if copy.is_replaced:
-        return "已另报更正件" if copy.is_sent else ""
+        return "已另报更正件" if copy.is_sent and copy.outdated_digest else ""
     if copy.is_accepted:
         return f"发出后情况有变，不另更正：{copy.accepted_because}"
     return "" if not copy.outdated_digest else "发出后情况有变，尚未更正" if copy.is_sent else "印出后情况有变"

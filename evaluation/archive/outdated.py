@@ -13,12 +13,14 @@ from evaluation.archive.editions import edition
 from evaluation.archive.finals import lines_of_facts
 from evaluation.archive.models import FinalVersion, KeptCopy
 from evaluation.archive.use import BEFORE_A_MEETING, holder_of
+from evaluation.core.models import Job
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import BEFORE
 from evaluation.plan.models import Plan
 from evaluation.plan.paper_registry import Entry
 from evaluation.plan.states import PlanState
 
+COMPARE_JOB = "archive.compare_papers"
 OPEN = (PlanState.RUNNING, PlanState.SEALED)
 COMPARED_BY_A_PAGE = 20  # of more copies a page shows what the job has found
 
@@ -84,23 +86,24 @@ def compare_copy(copy: KeptCopy) -> Outdated | None:
     return None if digest_of(lines) == digest_of(copy.lines) else Outdated(copy, lines)
 
 
-def outdated_among(copies: QuerySet[KeptCopy]) -> list[KeptCopy]:
-    """For a page, which never makes more than a few papers. Each comes with its present `outdated_digest`."""
-    copies = copies.select_related("plan__congress", "assessment__mandate__deputy")
-    few = list(copies[: COMPARED_BY_A_PAGE + 1])
+def outdated_among(plan: Plan, *, afresh: bool = False, **about: object) -> list[KeptCopy]:
+    """For a page: what the job has found. While it is still to run, or `afresh`, a few copies are compared here."""
+    copies = watched().filter(plan=plan, **about).select_related("plan__congress", "assessment__mandate__deputy")
+    few = list(copies.defer("lines")[: COMPARED_BY_A_PAGE + 1])
     if len(few) > COMPARED_BY_A_PAGE:
         return list(copies.exclude(outdated_digest="").defer("lines"))
-    for copy in few:
-        outdated = compare_copy(copy)
-        copy.outdated_digest = outdated.digest if outdated else ""
+    if few and (afresh or comparisons(plan.pk).exclude(state=Job.State.DONE).exists()):
+        for copy in few:
+            outdated = compare_copy(copy)
+            copy.outdated_digest = outdated.digest if outdated else ""
     return [copy for copy in few if copy.outdated_digest]
+
+
+def comparisons(plan: int) -> QuerySet[Job]:
+    return Job.objects.filter(kind=COMPARE_JOB, key__startswith=f"compare:{plan}:")
 
 
 def to_print_again(meeting: Meeting) -> list[str]:
     """The kinds of the meeting's papers that were handed over and are outdated."""
-    copies = watched().filter(plan=holder_of(meeting.plan), meeting_code=meeting.code)
-    return list(dict.fromkeys(copy.kind for copy in outdated_among(copies)))
-
-
-def outdated_in(plan: Plan) -> list[KeptCopy]:
-    return outdated_among(watched().filter(plan=plan))
+    copies = outdated_among(holder_of(meeting.plan), afresh=True, meeting_code=meeting.code)
+    return list(dict.fromkeys(copy.kind for copy in copies))

@@ -12,7 +12,7 @@ from evaluation.archive.actions.storing import drafts
 from evaluation.archive.actions.supplements import RECTIFICATION_JOB
 from evaluation.archive.editions import edition
 from evaluation.archive.models import KeptCopy, Paper
-from evaluation.archive.outdated import OPEN, watched
+from evaluation.archive.outdated import COMPARE_JOB, OPEN, comparisons, watched
 from evaluation.archive.queries import is_sealed
 from evaluation.core import jobs, todos
 from evaluation.core.models import Job
@@ -21,7 +21,6 @@ from evaluation.rectification.queries import unresolved
 from evaluation.result.models import Objection
 from evaluation.roster.models import Congress, Mandate, Membership, NameCorrection, RosterImport
 
-COMPARE_JOB = "archive.compare_papers"
 ITEM_MENDED = frozenset({"rectification.delete_item", "rectification.correct_item"})
 OF_EVERY_PLAN = (Congress, Mandate, NameCorrection, RosterImport)  # names and seats
 
@@ -32,17 +31,23 @@ def ask_for_comparison(by: Membership, event: str, targets: Sequence[Model]) -> 
         return
     deputies = {about.pk: about for about in map(_assessment_of, targets) if about}
     numbers = {about.plan_id for about in deputies.values()}
-    numbers |= {target.pk if isinstance(target, Plan) else getattr(target, "plan_id", 0) for target in targets}
+    numbers |= set(map(_plan_of, targets))
     if any(isinstance(target, OF_EVERY_PLAN) for target in targets):
         plans = Plan.objects.filter(congress=by.congress_id, state__in=OPEN)
     else:
-        plans = Plan.objects.filter(pk__in=numbers - {0, None})
+        plans = Plan.objects.filter(pk__in=numbers - {0})
     kept = Exists(KeptCopy.objects.filter(plan=OuterRef("pk"))) | Exists(Paper.objects.filter(plan=OuterRef("pk")))
     only = next(iter(deputies)) if len(deputies) == len(targets) == 1 else 0
     for number, congress in plans.filter(kept).values_list("pk", "congress"):
         _enqueue(number, congress, only)
     for about in deputies.values() if event in ITEM_MENDED else ():
         _supplement(about)
+
+
+def _plan_of(target: Model) -> int:
+    if isinstance(target, Plan):
+        return target.pk
+    return getattr(target, "plan_id", 0) or getattr(getattr(target, "meeting", None), "plan_id", 0)
 
 
 def _assessment_of(target: Model) -> Assessment | None:
@@ -54,7 +59,7 @@ def _assessment_of(target: Model) -> Assessment | None:
 def _enqueue(plan: int, congress: int, assessment: int) -> None:
     """One that waits will do: its lock keeps it from starting before this action is committed."""
     key = f"compare:{plan}:{assessment}:"
-    waiting = Job.objects.filter(kind=COMPARE_JOB, state=Job.State.WAITING, key__startswith=key)
+    waiting = comparisons(plan).filter(state=Job.State.WAITING, key__startswith=key)
     with transaction.atomic(savepoint=False):
         if not waiting.select_for_update(skip_locked=True).first():
             facts = {"plan": plan, "assessment": assessment}

@@ -16,6 +16,7 @@ from evaluation.archive.errors import (
 from evaluation.archive.models import KeptCopy
 from evaluation.archive.queries import SEALED, bundles, without_result
 from evaluation.core.transitions import Condition, Transition
+from evaluation.core.way_back import Correction
 from evaluation.meeting import transitions as meeting
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState
@@ -83,11 +84,14 @@ of_copy = partial(
     Transition, rows=lambda: KeptCopy.objects.select_related("plan__congress"), who=office, locks=["plan"]
 )
 SENT = Condition(Q(is_sent=True, is_replaced=False, plan__state__in=OUT), NotOutdated)
-ACCEPT_OUTDATED = of_copy("archive.accept_outdated", needs=[SENT])
+ACCEPT_OUTDATED = of_copy("archive.accept_outdated", needs=[SENT], back=Correction("archive.take_back_acceptance"))
 TAKE_BACK_ACCEPTANCE = of_copy(
-    "archive.take_back_acceptance", needs=[SENT, Condition(~Q(accepted_digest=""), NotOutdated)]
+    "archive.take_back_acceptance",
+    needs=[SENT, Condition(~Q(accepted_digest=""), NotOutdated)],
+    back=Correction("archive.accept_outdated"),
 )
 DISCARD_COPY = of_copy(
     "archive.discard_copy",
     needs=[Condition(Q(is_sent=False) & (Q(plan__state=PlanState.RUNNING) | Q(paper__pending=True)), CopyStays)],
+    back=Correction("archive.file_paper"),
 )

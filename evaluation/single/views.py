@@ -13,6 +13,9 @@ from documents.forms import posted
 from documents.pictures.results import results_picture
 from documents.speaking import speaking_of
 from evaluation.archive.actions.copies import keep_printed
+from evaluation.archive.outdated import outdated_among
+from evaluation.archive.use import holder_of
+from evaluation.archive.views.papers import readable_copies
 from evaluation.core.forms import ReasonForm
 from evaluation.core.papers import send_word
 from evaluation.core.pictures import as_picture
@@ -92,11 +95,13 @@ def revise_meeting(request: MemberRequest, code: str) -> HttpResponse:
 
 def _context(request: MemberRequest, code: str) -> dict[str, object]:
     meeting = _meeting(request, code)
+    is_over = meeting.state == MeetingState.CLOSED
     return {
         "page": MeetingPage(meeting, request.membership),
         "meeting": meeting,
         "leads": True,
         "changes": changes_of(meeting),
+        "outdated": readable_copies(request.membership, outdated_among(holder_of(meeting.plan))) if is_over else (),
         "printed_ballots": printed_ballots(meeting, poll_of(meeting)),
         "cancel_form": ReasonForm(),
         "is_fresh": request.session.pop(FRESH, "") == code,

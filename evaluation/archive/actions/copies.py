@@ -95,9 +95,13 @@ def _add_copy(
 
 
 def make_way(plan: Plan, key: str) -> None:
-    """Before a paper is sent: it takes the place of the copies so far. Those that were sent stay in the archive."""
+    """Before a paper is sent: it takes the place of the copies so far.
+
+    A letter stays in the archive, as does a report that is corrected. One that was right is only filed anew.
+    """
     earlier = plan.copies_kept.filter(key=key, is_replaced=False)
     asked = list(earlier.filter(is_sent=True).values_list("pk", flat=True))
+    earlier.filter(is_sent=True, outdated_digest="", paper__letter=None, paper__final=None).update(is_sent=False)
     earlier.update(is_replaced=True)
     if asked:
         todos.refresh(KeptCopy, asked)

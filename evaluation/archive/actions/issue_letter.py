@@ -69,6 +69,7 @@ def issue_letter(
     )
     store = partial(file_paper if plan else store_paper, written_on=letter.signed_on, by=by, **about)
     if plan:
+        compare_copies(watched().filter(plan=plan, key=key, is_sent=True))
         make_way(plan, key)
     if final := current_final(congress, plan, key):
         final.files.update(written_on=letter.signed_on)

@@ -99,6 +99,7 @@ def correct_upward(
     After sealing the new file waits for a supplement.
     """
     report = UpwardReport.objects.get(plan=plan)
+    compare_copies(watched().filter(plan=plan, key="upward"))
     former = {f"{name}_was": str(getattr(report, name)) for name in ("addressee", "reported_on", "document_number")}
     report.addressee, report.reported_on = addressee.strip() or report.addressee, reported_on
     report.document_number = document_number.strip()

@@ -22,11 +22,12 @@ from evaluation.archive.finals import current_final, file_of
 from evaluation.archive.forms import NUMBER, IssueForm, LetterForm, UnsignedForm, WithdrawalForm
 from evaluation.archive.letters import UPWARD, dispatch_sheet, letter_of, proposed_number, sheet_name
 from evaluation.archive.models import Letter, LetterNumber, Paper
+from evaluation.archive.outdated import outdated_among
 from evaluation.archive.outgoing import SHEET, SUGGESTIONS, find_letter
 from evaluation.archive.tables import LetterNumbersTable
 from evaluation.archive.templating import render_own
 from evaluation.archive.transitions import ISSUE, OUT, PREPARE, TAKE_TEMPLATE, WITHDRAW
-from evaluation.archive.views.papers import plan_of
+from evaluation.archive.views.papers import plan_of, readable_copies
 from evaluation.core.papers import send_word
 from evaluation.core.tables import render_list
 from evaluation.core.transitions import Transition
@@ -93,7 +94,9 @@ def letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
         form = (
             None if draft.letter.number else IssueForm(instance=draft.letter, initial=known, asks=draft.lacks_addressee)
         )
-        return render(request, "archive/letter.html", {**draft.page(), "form": form})
+        sent = outdated_among(draft.plan, afresh=True, key=key, is_sent=True) if draft.plan else []
+        outdated = readable_copies(request.membership, sent)
+        return render(request, "archive/letter.html", {**draft.page(), "form": form, "outdated": outdated})
 
     def save(*, by: Membership, **cleaned: str | date | None) -> None:
         sheet = {name: cleaned[name] for name in LetterForm.Meta.fields}

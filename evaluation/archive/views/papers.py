@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from itertools import groupby
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from django.http import FileResponse, Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -20,7 +20,7 @@ from evaluation.archive.comparing import is_doubtful
 from evaluation.archive.finals import current_finals
 from evaluation.archive.letters import Draft, Record, draft_of, hand_out, scheme_of
 from evaluation.archive.models import FinalVersion, KeptCopy, Kit, Letter, LetterNumber
-from evaluation.archive.outdated import outdated_among, watched
+from evaluation.archive.outdated import outdated_among
 from evaluation.archive.outgoing import INDEX, SHEET, WITHOUT_PLAN, find_paper
 from evaluation.archive.queries import last_job
 from evaluation.archive.tables import DeputiesTable
@@ -80,11 +80,10 @@ def readable_copies(by: Membership, copies: Iterable[KeptCopy]) -> list[KeptCopy
     return [copy for copy in copies if may_read_copy(by, copy)]
 
 
-def _copies(by: Membership, plan: Plan, **about: object) -> dict[str, object]:
+def _copies(by: Membership, plan: Plan, **about: Any) -> dict[str, object]:
     """What left the office of the papers on one page, and which of it is outdated."""
     kept = plan.copies_kept.filter(is_replaced=False, is_form=False, **about).defer("lines")
-    outdated = outdated_among(watched().filter(plan=plan, **about))
-    return {"copies": readable_copies(by, kept), "outdated": readable_copies(by, outdated)}
+    return {"copies": readable_copies(by, kept), "outdated": readable_copies(by, outdated_among(plan, **about))}
 
 
 @require_safe

@@ -15,7 +15,7 @@ from evaluation.archive.bundling import sealed_index
 from evaluation.archive.contents import index_rows
 from evaluation.archive.forms import CorrectionForm, DestructionForm
 from evaluation.archive.models import Supplement, UpwardReport
-from evaluation.archive.outdated import outdated_in
+from evaluation.archive.outdated import outdated_among
 from evaluation.archive.queries import (
     READERS,
     bundles_visible_to,
@@ -79,7 +79,7 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
         "supplements": supplements_of(plan).select_related("bundle", "sealed_by__user") if bundles else (),
         "pending": [paper for paper in pending_papers(plan) if paper.file_name.endswith(".docx")] if bundles else (),
         "going_on": going_on(plan) if bundles else (),
-        "outdated": readable_copies(request.membership, outdated_in(plan)) if organises else (),
+        "outdated": readable_copies(request.membership, outdated_among(plan)) if organises else (),
         "job": job,
         "work": job_label(job, plan) if job else "",
         "is_running": is_running(job),

@@ -16,7 +16,7 @@ from evaluation.archive.finals import current_final
 from evaluation.archive.forms import CorrectionForm, DestructionForm, SealForm
 from evaluation.archive.letters import letter_of
 from evaluation.archive.models import UpwardReport
-from evaluation.archive.outdated import outdated_in
+from evaluation.archive.outdated import outdated_among
 from evaluation.archive.papers import addressee_of
 from evaluation.archive.queries import bundles_visible_to
 from evaluation.archive.transitions import ASK_TO_SEAL, CORRECT, CORRECT_REPORT, DESTROY, REPORT
@@ -49,7 +49,7 @@ def seal_bundle(request: MemberRequest, code: str) -> HttpResponse:
             "plan": plan,
             "left": left,
             "doubtful": doubtful_finals(plan),
-            "outdated": readable_copies(request.membership, outdated_in(plan)),
+            "outdated": readable_copies(request.membership, outdated_among(plan, afresh=True)),
         },
         message=_("The year is being sealed. This page shows the progress."),
         then=redirect("archive", code),

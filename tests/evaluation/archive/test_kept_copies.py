@@ -27,7 +27,7 @@ from tests.evaluation.single.typed import confirming, day, hold, pack, paper, re
 from workflows.jobs.run import run
 
 NAMES = "柳承安、石晚晴"
-MADE = "未留存印发件，归档时据记录补制"
+MADE = "无留存件，归档时据记录补制"
 
 
 @pytest.fixture
@@ -174,7 +174,13 @@ def test_a_report_that_was_sent_is_to_do_until_the_office_gives_a_reason(clerk, 
     correct(clerk, meeting, 9)
     copy = KeptCopy.objects.get(is_sent=True)
     address = reverse("kept_copy", args=[copy.code])
-    for page in ("/", reverse("archive", args=[meeting.plan.code]), reverse("seal_bundle", args=[meeting.plan.code])):
+    pages = [reverse(name, args=[meeting.plan.code]) for name in ("archive", "seal_bundle", "list_papers")]
+    pages += [
+        "/",
+        reverse("single_meeting", args=[meeting.code]),
+        reverse("letter", args=[meeting.plan.code, "upward"]),
+    ]
+    for page in pages:
         assert address in clerk.get(page, follow=True).text, page
     seen = clerk.get(address).context["form"].initial["seen"]
     assert clerk.post(address, {"reason": " ", "seen": seen}).status_code == 422
@@ -213,6 +219,15 @@ def test_a_report_that_is_sent_again_leaves_the_first_in_the_archive(clerk, meet
     confirming(clerk, address, clerk.get(address).context["form"].initial)
     assert not asked()
     assert remarks(sealed(people.insider)[1], "情况的报告") == ["", "已另报更正件"]
+
+
+def test_a_report_that_is_only_filed_anew_is_archived_once(clerk, meeting, people):
+    count(clerk, meeting)
+    plan, by = Plan.objects.get(), people.insider
+    actions.report_upward(plan=plan, by=by, addressee="临江区人大常伟会")
+    actions.correct_upward(plan=plan, addressee="临江区人大常委会", reported_on=day(0), refile=True, by=by)
+    (report,) = named(sealed(by)[0], "工作报告")
+    assert ("常伟会" in report, asked()) == (False, 0)
 
 
 def test_an_outdated_print_is_sealed_beside_the_present_text(clerk, meeting, people):

@@ -4,7 +4,8 @@ from evaluation.archive.actions import file_papers, seal_bundle, store_kit
 from evaluation.archive.actions.copies import keep_printed
 from evaluation.archive.actions.supplements import RECTIFICATION_JOB, file_rectification, supplement_rectification
 from evaluation.archive.kit import kit_of
-from evaluation.archive.stale_drafts import COMPARE_JOB, compare_papers
+from evaluation.archive.outdated import COMPARE_JOB
+from evaluation.archive.stale_drafts import compare_papers
 from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Assessment, Plan
 from evaluation.roster.models import Membership

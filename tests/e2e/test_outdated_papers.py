@@ -1,0 +1,37 @@
+"""A tally is corrected after the report went out; a final version comes back with hidden text."""
+
+import pytest
+from django.urls import reverse
+
+from evaluation.archive.actions import upload_final
+from evaluation.plan.models import Plan
+from tests.evaluation.archive.signed import download, edited
+from tests.evaluation.archive.test_kept_copies import NAMES, correct, count, issue
+from tests.evaluation.single.typed import day, hold, pack
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+@pytest.mark.parametrize("size", ["desk", "phone"])
+def test_the_clerk_is_led_from_the_to_do_to_a_decision(settings, tmp_path, people, signed_in, desk, phone, size):
+    settings.MEDIA_ROOT = tmp_path
+    client = signed_in(people.insider)
+    meeting = hold(client, reporting=NAMES, day=day(0))
+    pack(client, meeting)
+    count(client, meeting)
+    issue(people.insider)
+    code, key = meeting.plan.code, f"result_sheet-{meeting.code}"
+    sheet = download(client, code, key)
+    correct(client, meeting, 9)
+
+    clerk = (desk if size == "desk" else phone)(people.insider)
+    clerk.opens("/").sees("已发文书与现状不符")
+    clerk.opens(f"{reverse('list_papers', args=[code])}?meeting={meeting.code}").sees("已印出，请重印")
+    clerk.opens(reverse("seal_bundle", args=[code])).presses("述职评议工作报告").sees("该文书印发后情况有变")
+    clerk.writes("理由", "已电话说明").presses("维持原件").sees("撤销此决定")
+    clerk.presses("发更正件").sees("撤回")
+
+    hidden = "<w:p><w:r><w:rPr><w:vanish/></w:rPr><w:t>内部掌握</w:t></w:r></w:p>"
+    files = [("定稿.docx", edited(sheet, ("<w:body>", f"<w:body>{hidden}")))]
+    upload_final(congress=people.town, plan=Plan.objects.get(), key=key, files=files, by=people.insider)
+    clerk.opens(reverse("final_version", args=[code, key])).sees("【隐藏文字】内部掌握").sees("未比对：图片")

@@ -92,7 +92,7 @@ def _meetings(plan: Plan) -> QuerySet[Meeting]:
     return Meeting.objects.filter(Q(plan=plan) | Q(plan__in=plan.copies.single_meetings()))
 
 
-def _of_record(filed: list[Paper], sent: set[int | None]) -> Iterator[Paper]:
+def _of_record(filed: list[Paper], sent: set[int]) -> Iterator[Paper]:
     """Without withdrawn final versions and the drafts that a final version replaced. What was issued always stays."""
     issued = [paper for paper in filed if hasattr(paper, "letter") or paper.pk in sent]
     issued_finals, issued_names = {paper.final_id for paper in issued}, {_stem(paper) for paper in issued}

@@ -52,7 +52,7 @@ class Draft(NamedTuple):
         return self.entry.file_name(self.facts)
 
     def is_in(self, paper: FiledPaper) -> bool:
-        return paper.sha256 == hashlib.sha256(self.data).hexdigest()
+        return str(paper.sha256) == hashlib.sha256(self.data).hexdigest()
 
 
 def make_draft(congress: Congress, entry: Entry) -> Draft:

@@ -51,8 +51,8 @@ def _plan_of(target: Model) -> int:
 
 
 def _assessment_of(target: Model) -> Assessment | None:
-    about = target.result if isinstance(target, Objection) else target
-    about = about if isinstance(about, Assessment) else getattr(about, "assessment", None)
+    row = target.result if isinstance(target, Objection) else target
+    about = row if isinstance(row, Assessment) else getattr(row, "assessment", None)
     return about if isinstance(about, Assessment) else None
 
 

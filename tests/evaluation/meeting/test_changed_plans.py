@@ -13,7 +13,12 @@ from django.utils import timezone
 from documents.papers import render
 from evaluation.archive.actions.copies import keep_printed
 from evaluation.archive.catalogue import meeting_name, of_meeting
+from evaluation.archive.contents import papers as filed_papers
 from evaluation.archive.letters import make_draft
+from evaluation.archive.outdated import outdated_among
+from evaluation.archive.paper_ballot import paper_ballot
+from evaluation.archive.register import content_of
+from evaluation.archive.use import BEFORE_A_MEETING
 from evaluation.core.models import Todo
 from evaluation.meeting import actions
 from evaluation.meeting.actions.follow import follow_seats
@@ -358,3 +363,23 @@ def test_what_is_typed_in_the_preview_arrives_with_the_import_button(people, cli
     ends = [str(mandate.ended_on) for mandate in Mandate.objects.filter(deputy__name="路远")]
     assert ends == ([typed] if imported else [])
     assert imported or typed in client.get(url).content.decode()
+
+
+def test_what_is_printed_during_the_meeting_is_kept_beside_the_first_and_slips_are_not(hall):
+    here = hall().prepare()
+    print_all(here)
+    here.call().arrive().do("sign_in", "quorum")
+    actions.correct_name(meeting=here.fresh(), was=here.meeting.host_name, now="林溪", by=here.by)
+    assert not outdated_among(here.plan, afresh=True), "they are history"
+    print_all(here)
+    filed = filed_papers(here.plan)
+    assert sum(paper.kind == "agenda" for paper in filed) == 2
+    assert {paper.kind for paper in filed} <= BEFORE_A_MEETING
+
+
+def test_the_ballot_of_a_mixed_vote_is_kept_once_paper_is_printed(hall):
+    here = hall().prepare().call()
+    assert (bool(paper_ballot(here.poll)), filed_papers(here.plan)) == (True, [])
+    Poll.objects.update(printed_paper=5)
+    word = paper_ballot(here.poll)
+    assert [content_of(paper) for paper in filed_papers(here.plan)] == [word]

@@ -159,7 +159,11 @@ class RectifyReport(OfItems, ByDeputy):
 
     @property
     def open_count(self) -> Annotated[int, P("未办结数", "problems still open")]:
-        return len(self.items) - self.closed_count - self.discontinued_count
+        return len(self.items) - self.closed_count - self.discontinued_count - self.disputed_count
+
+    @property
+    def disputed_count(self) -> Annotated[int, P("异议数", "problems signed off that a voter says are not solved")]:
+        return sum(1 for item in self.items if item.state == DISPUTED)
 
     @property
     def discontinued_count(self) -> Annotated[int, P("终止数", "problems discontinued because the mandate ended")]:
@@ -179,6 +183,7 @@ class RectifyLedger(OfRound):
     """整改台账: the problems of all deputies in one table."""
 
     items: Annotated[tuple[LedgerRow, ...], P("整改事项", "problems, ordered by deputy")]
+    account: Annotated[str, P("问题办理情况", "what became of all problems raised; empty if the table says it")] = ""
 
     @property
     def item_count(self) -> Annotated[int, P("事项数", "number of problems")]:
@@ -194,4 +199,5 @@ class RectifyLedger(OfRound):
 
 
 CLOSED = "已销号"  # the state that counts as closed
+DISPUTED = "已销号，群众有异议"  # neither solved nor open
 DISCONTINUED = "终止整改"  # the mandate ended: neither closed nor open

@@ -10,6 +10,7 @@ from documents.facts.grid import NO_GRID, Grid
 from documents.facts.recorded import Way
 from documents.statements import upward
 from documents.statements.count import WholeCount
+from documents.statements.problems import ProblemCounts, problems_accounted
 from documents.statements.proceedings import meetings_held
 from documents.statements.result import the_rule
 
@@ -153,6 +154,12 @@ class PresidiumReport(OfYear):
     carried: Annotated[int, P("转入下年数", "problems carried over to a later year")] = 0
     ended: Annotated[int, P("终止整改数", "problems that were discontinued")] = 0
     still_open: Annotated[tuple[OpenRow, ...], P("在办代表", "deputies with open items")] = ()
+    disputed: Annotated[int, P("异议问题数", "problems signed off that a voter says are not solved")] = 0
+    merged: Annotated[int, P("并入其他事项数", "problems that are part of another item")] = 0
+    not_taken_up: Annotated[int, P("未列入整改数", "problems not taken up")] = 0
+    undecided: Annotated[int, P("未记录处理意见数", "problems for which no decision is on record")] = 0
+    reasons: Annotated[str, P("未列入整改", "the problems not taken up, and why; may be empty")] = ""
+    upheld: int = 0  # of those disputed
     archived: Annotated[bool, P("已归档", "the year's archive is sealed")] = False
     has_letterhead: bool = True  # who reports has one
 
@@ -184,11 +191,19 @@ class PresidiumReport(OfYear):
 
     @property
     def open_count(self) -> Annotated[int, P("未办结数", "problems still open")]:
-        return self.problems - self.closed - self.ended
+        return self.problems - self.closed - self.ended - self.disputed - self.merged - self.not_taken_up
 
     @property
     def in_hand(self) -> Annotated[int, P("在办数", "open problems that were not carried over")]:
-        return self.open_count - self.carried
+        return self.open_count - self.carried - self.undecided
+
+    @property
+    def account(self) -> Annotated[str, P("问题办理情况", "what became of all problems raised, in a sentence")]:
+        names = ("disputed", "upheld", "merged", "not_taken_up", "undecided", "carried", "ended")
+        counts = ProblemCounts(
+            solved=self.closed, still_open=self.in_hand, **{name: getattr(self, name) for name in names}
+        )
+        return problems_accounted(counts, kinds=self.kinds, still_open=self.still_open)
 
     @property
     def all_reviewed(self) -> Annotated[bool, P("全部审核", "every duty report was accepted")]:
@@ -204,7 +219,7 @@ class PresidiumReport(OfYear):
 
     @property
     def has_problems_part(self) -> Annotated[bool, P("写明问题", "there is something to say about problems")]:
-        return bool(self.main_problems or self.none_raised)
+        return bool(self.main_problems or self.none_raised or self.account)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -16,8 +16,8 @@ from evaluation.meeting.states import MeetingState, Presence
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
 from evaluation.rectification.models import Item
-from evaluation.rectification.papers import STATE_WORDS
-from evaluation.rectification.states import ItemState
+from evaluation.rectification.papers import state_words
+from evaluation.rectification.queries import with_disputes
 from evaluation.result.models import Objection, Result
 
 NOT_RECORDED = "未记录"
@@ -106,8 +106,8 @@ def items_table(plan: Plan) -> Iterator[bytes]:
             item.measure,
             item.responsible,
             item.due_on or "",
-            STATE_WORDS[ItemState(item.state)],
+            state_words(item),
         )
-        for item in items
+        for item in with_disputes(items)
     )
     return table(("代表", "问题", "整改措施", "责任人", "完成时限", "办理结果"), rows)

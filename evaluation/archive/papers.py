@@ -1,15 +1,14 @@
 """From a whole year to the papers about all of it: 测评结果通报 and 述职评议工作报告. Each sentence has its rows."""
 
-from collections import Counter, defaultdict
-from collections.abc import Iterable
-from typing import TYPE_CHECKING, Any
+from collections import defaultdict
+from typing import Any
 
 from django.db.models import QuerySet
 from django.utils import timezone
 
 from documents.facts import PresidiumReport, ResultBulletin
 from documents.facts.base import BLANK_NAME
-from documents.facts.upward import DeferredRow, ObjectionRow, OpenRow, ReplacedRow
+from documents.facts.upward import DeferredRow, ObjectionRow, ReplacedRow
 from documents.speaking import in_chinese
 from documents.vocabulary import word_for
 from evaluation.archive.models import Bundle, UpwardReport
@@ -27,21 +26,15 @@ from evaluation.plan.papers import CHANNEL_WORDS, vocabulary_of
 from evaluation.plan.parties import upward_addressee, upward_parties
 from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.states import Participation, PlanState, Stage
-from evaluation.rectification.models import Item
-from evaluation.rectification.queries import open_items
-from evaluation.rectification.states import ItemState
+from evaluation.rectification.upward import MAIN_PROBLEMS, problems_of_year  # noqa: F401 - a released name
 from evaluation.report.states import ReportState
 from evaluation.result.follow_up.queries import publications_of
 from evaluation.result.models import Objection, Result, Talk
 from evaluation.result.poor import is_poor_result
 from evaluation.result.publicity import public_results
-from evaluation.result.queries import meeting_of, problems_raised
+from evaluation.result.queries import meeting_of
 from evaluation.roster.seats import not_ended
 
-if TYPE_CHECKING:
-    from datetime import date
-
-MAIN_PROBLEMS = 8  # default: a report names the main problems, not all
 QUOTED = 120  # characters of an objection or answer; a longer one stands in its own letter only
 RAISING = (Stage.OPINIONS, Stage.MEETING, Stage.RECTIFICATION)  # the stages in which problems are written down
 
@@ -179,44 +172,11 @@ def _bare(text: str) -> str:
 
 
 def _rectification(plan: Plan, results: QuerySet[Result]) -> dict[str, Any]:
-    items = list(Item.objects.filter(assessment__plan=plan).order_by("pk").values_list("problem", "state"))
-    problems, states = [problem for problem, _state in items], Counter(state for _problem, state in items)
-    main = _main_problems(problems or _raised(plan))  # also what nobody has made an item of
+    problems = problems_of_year(plan)
     # of a stage on paper, a single meeting or one that was entered afterwards, no row tells what was raised
     unknown = (
         plan.is_single_meeting
         or any(stage in plan.on_paper for stage in RAISING)
         or results.exclude(tally=None).exists()
     )
-    due: dict[str, list[date | None]] = defaultdict(list)
-    for item in open_items(plan).select_related("assessment__mandate__deputy").order_by("assessment__order", "pk"):
-        due[item.assessment.subject.name].append(item.due_on)
-    return {
-        "problems": len(problems),
-        "closed": states[ItemState.CLOSED],
-        "carried": states[ItemState.CARRIED_OVER],
-        "ended": states[ItemState.ENDED],
-        "kinds": _kinds(problems),
-        "main_problems": main,
-        "none_raised": not (main or unknown) and results.exists(),
-        "still_open": tuple(
-            OpenRow(name=name, items=len(days), due_on=max(filter(None, days)) if all(days) else None)
-            for name, days in due.items()
-        ),
-    }
-
-
-def _raised(plan: Plan) -> list[str]:
-    return [problem for problems in problems_raised(taking_part(plan)).values() for problem in problems]
-
-
-def _kinds(problems: list[str]) -> int:
-    """How many lines stand for all problems; 0 where the paper names only some of them, or each one."""
-    kinds = len(set(problems))
-    return kinds if kinds <= MAIN_PROBLEMS and kinds < len(problems) else 0
-
-
-def _main_problems(raised: Iterable[str]) -> tuple[str, ...]:
-    """The problems that most deputies share, then the first ones raised."""
-    counted = Counter(raised)
-    return tuple(_bare(problem) for problem, _times in counted.most_common(MAIN_PROBLEMS))
+    return problems | {"none_raised": not (problems["problems"] or unknown) and results.exists()}

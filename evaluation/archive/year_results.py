@@ -3,7 +3,7 @@
 from collections import Counter, defaultdict
 from typing import Any
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from documents.facts import DeferredRow, GradeCell, ReportedRow
@@ -21,8 +21,7 @@ from evaluation.plan.models import Plan
 from evaluation.plan.papers import post_words, round_of, vocabulary_of
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Delivery
-from evaluation.rectification.models import Item
-from evaluation.rectification.states import ItemState
+from evaluation.rectification.account import accounts_of
 from evaluation.result.models import Result
 from evaluation.result.presenters.standings import named_standings
 
@@ -116,10 +115,7 @@ def _deliveries(plan: Plan, meetings: list[Meeting], rated: list[Result]) -> dic
 
 
 def _rows(plan: Plan, rated: list[Result]) -> tuple[ReportedRow, ...]:
-    raised: dict[int, Counter[str]] = defaultdict(Counter)
-    counted = Item.objects.filter(assessment__plan=plan).values_list("assessment", "state").annotate(Count("pk"))
-    for assessment, state, count in counted.order_by():
-        raised[assessment][state] = count
+    accounts = accounts_of(plan.assessments.all())
     return tuple(
         ReportedRow(
             name=result.assessment.subject.name,
@@ -128,8 +124,8 @@ def _rows(plan: Plan, rated: list[Result]) -> tuple[ReportedRow, ...]:
             abstained=result.abstained,
             invalid_rows=result.invalid_rows,
             grade=result.grade,
-            problems=raised[result.assessment_id].total(),
-            closed=raised[result.assessment_id][ItemState.CLOSED],
+            problems=accounts[result.assessment_id].counts.raised,
+            closed=accounts[result.assessment_id].counts.solved,
         )
         for result in rated
     )

@@ -1,6 +1,6 @@
 """Annual statistics on deputy work. They are computed, never entered by hand, so the totals are consistent.
 
-Covers composition, participation, suggestions and stations, by level, group and year.
+Covers composition, participation, suggestions, stations and problems, by level, group and year.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -19,6 +19,8 @@ from evaluation.duty.queries import SUMS_OF_YEARS
 from evaluation.duty.states import ActivityState
 from evaluation.figures.totals import totals_of
 from evaluation.points.work import verified_records, work_by_year
+from evaluation.rectification.overview import by_congress
+from evaluation.rectification.presenters import named_counts
 from evaluation.roster.models import Congress
 from evaluation.roster.presenters.composition import Line, Part, parts_of, per_cent
 from evaluation.roster.queries.composition import composition_of
@@ -118,6 +120,16 @@ def _stations(congress: Congress, year: int) -> Iterator[Part]:
         )
 
 
+def _problems(congress: Congress, year: int) -> Iterator[Part]:
+    (row,) = by_congress([congress], year)
+    (_raised, total), *ends = named_counts(row.counts)
+    if total:
+        yield Part(
+            _("Problems raised in evaluations: %(count)s") % {"count": total},
+            _of_all([end for end in ends if end[1]], total),
+        )
+
+
 def _receptions(congress: Congress) -> QuerySet[Reception]:
     return Reception.objects.filter(station__congress=congress, activity__state=ActivityState.HELD)
 
@@ -159,6 +171,7 @@ CHAPTERS = (
     Chapter("participation", gettext_lazy("Participation in activities"), _participation),
     Chapter("suggestions", gettext_lazy("Suggestions"), _suggestions),
     Chapter("stations", gettext_lazy("Liaison stations"), _stations),
+    Chapter("problems", gettext_lazy("Rectification"), _problems),
     Chapter("years", gettext_lazy("Year by year"), _years),
     Chapter("totals", gettext_lazy("Totals with lower congresses"), totals_of),
 )

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from evaluation.core.wording import labelled
 from evaluation.duty.models import DutyYear
 from evaluation.duty.queries import SUMS_OF_YEARS
+from evaluation.rectification.overview import by_congress
 from evaluation.roster.models import Congress, Mandate
 from evaluation.roster.presenters.composition import Line, Part, parts_of, per_cent
 from evaluation.roster.queries.composition import composition_among
@@ -66,6 +67,14 @@ def _parts(congresses: Sequence[Congress], year: int) -> Iterator[Part]:
         (_("Voter opinions"), _sums(concerns, "station__congress", Sum("heard"))),
     ):
         yield from _by_congress(title, congresses, sums)
+    problems = dict(zip(keys, (row.counts for row in by_congress(congresses, year)), strict=True))
+    for title, count in (
+        (_("Problems raised"), "raised"),
+        (_("Problems resolved"), "solved"),
+        (_("Disputed"), "disputed"),
+        (_("Not taken up"), "not_taken_up"),
+    ):
+        yield from _by_congress(title, congresses, {key: getattr(counts, count) for key, counts in problems.items()})
 
 
 def _seats(keys: Sequence[int], year: int) -> QuerySet[Mandate]:

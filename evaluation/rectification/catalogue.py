@@ -37,7 +37,8 @@ def rectification(assessment: Assessment) -> Iterator[Offer]:
     """The deputy's two papers exist only once the deputy has set a measure, or reported on one."""
     if not assessment.items.exists():
         return
-    yield Offer("rectify_notice", partial(rectify_notice, assessment))
+    if assessment.items.filter(is_proposal=False).exists():
+        yield Offer("rectify_notice", partial(rectify_notice, assessment))
     if assessment.items.exclude(measure="").exists():
         yield Offer("rectify_plan", partial(rectify_plan, assessment))
     if assessment.items.filter(steps__action__in=DEEDS).exists():

@@ -32,3 +32,11 @@ def early_deadline(due_on: date | None, planned_on: date | None) -> Iterator[str
     if due_on and planned_on and due_on < planned_on:
         words = gettext("The deadline is %(due)s, although the measure was drawn up later, on %(day)s.")
         yield words % {"due": date_format(due_on), "day": date_format(planned_on)}
+
+
+def late_deadline(due_on: date | None, stage_ends: date | None) -> str:
+    """The sentence that points out a deadline after the plan's end of rectification; empty for any other."""
+    if not (due_on and stage_ends and due_on > stage_ends):
+        return ""
+    words = gettext("The deadline of %(due)s is after %(end)s, when rectification ends according to the plan.")
+    return words % {"due": date_format(due_on), "end": date_format(stage_ends)}

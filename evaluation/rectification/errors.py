@@ -100,3 +100,66 @@ class ListedTwice(Refusal):
     what = _("Nothing was saved.")
     why = _("Another item on this list has the same words.")
     now = _("Use other words, or delete one of the two items.")
+
+
+class Undecided(Refusal):
+    code = "rectification.undecided"
+    what = _("%(name)s's list was not closed. Problems that await a decision: %(count)s.")
+    why = _("Every problem that was raised ends as an item, as part of another, or with a reason why not.")
+    now = _("Decide on each of them on the list's page, then close the list.")
+
+
+class NotReleased(Refusal):
+    code = "rectification.not_released"
+    what = _("Nothing was saved.")
+    why = _("The office has not released this opinion.")
+    now = _("Read and release it on the page of opinions first.")
+
+
+class DecidedAlready(Refusal):
+    code = "rectification.decided_already"
+    what = _("Nothing was saved.")
+    why = _("This problem no longer awaits a decision.")
+    now = _("Reload the page to see what became of it.")
+
+
+class NotOnTheList(Refusal):
+    code = "rectification.not_on_the_list"
+    what = _("Nothing was saved.")
+    why = _("A problem can only be part of another item that is approved on the same list.")
+    now = _("Tick that one as well, or choose another.")
+
+
+class OnlyForPoints(Refusal):
+    code = "rectification.only_for_points"
+    what = _("Nothing was saved.")
+    why = _("Somebody raised this as a problem.")
+    now = _("Give the reason why it is not taken up.")
+
+
+class WorkBegun(Refusal):
+    code = "rectification.work_begun"
+    what = _("This item stays on the list.")
+    why = _("Work on it has been reported, or another record refers to it.")
+    now = _("Correct its words, or record how it was dealt with and sign it off.")
+
+
+class NothingToApprove(Refusal):
+    code = "rectification.nothing_to_approve"
+    what = _("Nothing was saved.")
+    why = _("Somebody has given or taken back this approval meanwhile.")
+    now = _("Reload the page to see the item's status.")
+
+
+class RuledAlready(Refusal):
+    code = "rectification.ruled_already"
+    what = _("Nothing was saved.")
+    why = _("The voter's answer now has the status “%(state)s”.")
+    now = _("Reload the page to see the item's status.")
+
+
+class NotSignedOff(Refusal):
+    code = "rectification.not_signed_off"
+    what = _("There is no sign-off to uphold.")
+    why = _("The item is still open.")
+    now = _("Tell the voter that rectification goes on.")

@@ -5,9 +5,13 @@ from __future__ import annotations
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext
+
 from documents import stored_pictures
 from documents.limits import UploadField, check_upload
 from documents.photographs import LARGEST_FILE, shrink
+from evaluation.core.forms import SeveralFiles
 from evaluation.core.photos import cleaned_photo
 
 if TYPE_CHECKING:
@@ -15,6 +19,7 @@ if TYPE_CHECKING:
     from django.db.models.fields.files import FieldFile
 
 LARGEST = 10 * 1024 * 1024
+MOST_FILES = 6
 PICTURES = (b"\xff\xd8\xff", b"\x89PNG\r\n\x1a\n")
 HEADS = (
     *PICTURES,
@@ -40,6 +45,16 @@ class EvidenceField(UploadField):
         file.seek(0)
         is_photo = head.startswith(PICTURES) or head[4:8] == b"ftyp" or head[8:] == b"WEBP"
         return cleaned_photo(file) if is_photo else file
+
+
+class SeveralEvidenceField(EvidenceField):
+    widget = SeveralFiles
+
+    def clean(self, data: Any, initial: Any = None) -> list[Any]:
+        files = data if isinstance(data, list | tuple) else [data] if data else []
+        if len(files) > MOST_FILES:
+            raise ValidationError(gettext("Choose up to %d files for one entry.") % MOST_FILES)
+        return [super(SeveralEvidenceField, self).clean(file, initial) for file in files]
 
 
 def is_acceptable(file: File[bytes]) -> bool:

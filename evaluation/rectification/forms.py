@@ -8,10 +8,10 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
 from evaluation.core.wording import join_sentences
-from evaluation.rectification.evidence import EvidenceField
+from evaluation.rectification.evidence import SeveralEvidenceField
 from evaluation.rectification.states import ItemSource
 
-NOT_CHOSEN = {ItemSource.UNSTATED, ItemSource.LAST_YEAR}
+NOT_CHOSEN = {ItemSource.UNSTATED, ItemSource.REVIEW, ItemSource.LAST_YEAR}
 READERS = _("Read by the deputy, their group leader and reviewer, the office and the presidium.")
 WITH_VOTER = join_sentences(READERS, _("A voter who raised the problem reads it too."))
 
@@ -50,10 +50,10 @@ class MeasureForm(forms.Form):
 
 class ProgressForm(forms.Form):
     text = LongTextField(label=_("Progress so far"), help_text=WITH_VOTER, widget=forms.Textarea(attrs={"rows": 4}))
-    evidence = EvidenceField(
+    evidence = SeveralEvidenceField(
         label=_("Evidence"),
         required=False,
-        help_text=_("A photo of up to 40 MB, or a PDF, Word or Excel file of up to 10 MB."),
+        help_text=_("Up to six files: photos of up to 40 MB, or PDF, Word or Excel files of up to 10 MB."),
     )
 
 
@@ -94,7 +94,12 @@ class ResolvedForm(LookUpForm):
         coerce=lambda value: value == "yes",
         widget=forms.RadioSelect,
     )
-    note = forms.CharField(label=_("Further details"), required=False, max_length=300)
+    note = forms.CharField(
+        label=_("Further details"),
+        required=False,
+        max_length=300,
+        help_text=_("The office reads this first. The deputy is not told who wrote it."),
+    )
 
 
 class ClosingDayForm(forms.Form):

@@ -18,6 +18,7 @@ from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.transitions import END, HAND_IN, PLAN, REOPEN, REPORT, RESUME, RETURN, SIGN_OFF, SUGGEST
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
+from evaluation.roster.states import SUBJECT_ROLES
 
 PART_OF = {PLAN.name: "measure", SUGGEST.name: "suggest", REPORT.name: "progress", HAND_IN.name: "progress"}
 PART_OF |= dict.fromkeys((RETURN.name, SIGN_OFF.name, REOPEN.name, RESUME.name), "words")
@@ -58,7 +59,9 @@ class ItemForm(EntryForm):
         measure = {
             "measure": item.measure,
             "responsible": item.responsible or item.assessment.subject.name,
-            "due_on": item.due_on,
+            "due_on": item.due_on
+            if request.membership.role not in SUBJECT_ROLES
+            else item.proposed_due_on or item.due_on,
             "lock_version": item.lock_version,
         }
         self.parts: dict[str, forms.Form] = {

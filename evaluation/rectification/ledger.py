@@ -1,7 +1,8 @@
 """One deputy's paper ledger (整改台账), entered on one page: each line with the real day of each of its steps."""
 
+from collections.abc import Sequence
 from datetime import date
-from typing import Any
+from typing import Any, cast
 
 from django import forms
 from django.db import transaction
@@ -13,11 +14,13 @@ from evaluation.core.recording import Owner, event_day_error, recording
 from evaluation.core.recording_forms import DAY, NOTE, OWNER, SCANS
 from evaluation.plan.models import Assessment
 from evaluation.rectification import actions
+from evaluation.rectification.account import account_of
 from evaluation.rectification.days import early_deadline
 from evaluation.rectification.forms import day_input, source_field
 from evaluation.rectification.item_form import EntryForm
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import closing_of, unresolved
+from evaluation.rectification.raised import Candidate
 from evaluation.rectification.signers import signers_of
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.roster.models import Membership
@@ -55,6 +58,7 @@ class LedgerRow(forms.Form):
     unremarked = True
     problem = _text(_("Problem"))
     source = source_field()
+    raised = forms.ChoiceField(label=_("It answers what was raised as"), required=False)
     measure = _text(_("Measure"))
     responsible = forms.CharField(label=_("Person responsible"), max_length=60, required=False)
     due_on = _day(_("Complete by"))
@@ -63,12 +67,18 @@ class LedgerRow(forms.Form):
     signed_off_on = _day(_("Signed off on"))
     lock_version = forms.IntegerField(widget=forms.HiddenInput, min_value=0, required=False)
 
-    def __init__(self, data: Any, *, prefix: str, deputy: str, item: Item | None = None) -> None:
+    def __init__(
+        self, data: Any, *, prefix: str, deputy: str, item: Item | None = None, candidates: Sequence[Candidate] = ()
+    ) -> None:
         initial = {name: getattr(item, name) for name in (*MEASURE, "lock_version")} if item else {}
         initial["responsible"] = initial.get("responsible") or deputy
         super().__init__(data, prefix=prefix, initial=initial)
         self.item = item
         behind = ["problem", "source"] if item else ["lock_version"]
+        self.origins = {candidate.key: candidate.origin for candidate in candidates}
+        choices = [(candidate.key, candidate.problem[:40]) for candidate in candidates]
+        cast("forms.ChoiceField", self.fields["raised"]).choices = [("", _("Choose an option")), *choices]
+        behind += [] if candidates else ["raised"]
         if item and item.state == ItemState.HANDED_IN:
             behind += [*MEASURE, "outcome", "reported_on"]
         for name in behind:
@@ -116,7 +126,10 @@ class LedgerForm(EntryForm):
             if data is None or f"item{item.pk}-lock_version" in data
         ]
         if closing_of(assessment) is None or data is not None:
-            self.rows += [LedgerRow(data, prefix=f"new{number}", deputy=deputy) for number in range(BLANK_ROWS)]
+            raised = account_of(assessment).unanswered
+            self.rows += [
+                LedgerRow(data, prefix=f"new{number}", deputy=deputy, candidates=raised) for number in range(BLANK_ROWS)
+            ]
 
     def clean(self) -> dict[str, Any]:
         typed = self.cleaned_data
@@ -149,6 +162,7 @@ class LedgerForm(EntryForm):
         item = row.item or actions.add_item(
             assessment=self.assessment,
             problem=typed["problem"],
+            raised=row.origins.get(typed.get("raised", "")),
             source=typed["source"] or ItemSource.UNSTATED,
             by=self._as(by, self.cleaned_data["listed_on"] or planned_on, with_scans=not row.sets_measure),
         )

@@ -14,10 +14,14 @@ from evaluation.opinion.actions import look_up as opinion_of
 from evaluation.opinion.errors import UnknownCode
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import last_look_up_day
+from evaluation.plan.states import Stage
+from evaluation.plan.steps import has_step
 from evaluation.rectification import actions
 from evaluation.rectification.forms import LookUpForm, ResolvedForm
-from evaluation.rectification.presenters import history_of
-from evaluation.rectification.raised import is_followed, items_of
+from evaluation.rectification.models import Dispute, Item
+from evaluation.rectification.presenters import for_voters, history_of
+from evaluation.rectification.raised import answers_to, is_followed, items_of
+from evaluation.rectification.states import Outcome
 from evaluation.roster.queries import system_membership
 from evaluation.roster.requests import name_office
 from evaluation.station.queries import slip_of
@@ -54,28 +58,47 @@ def confirm_resolved(request: HttpRequest) -> HttpResponse:
         opinion = opinion_of(code)
     except UnknownCode as refusal:
         return render(request, LOOK_UP, {"form": LookUpForm(), "refusal": refusal}, status=refusal.status)
-    facts = _progress(request, opinion, code)
+    progress = partial(_progress, request, opinion, code)
     return answer_form(
         request,
         partial(actions.confirm_resolved, by=system_membership(opinion.assessment.plan.congress)),
         form,
         template=LOOKED_UP,
-        facts=facts,
+        facts=progress,
         name="resolved",
-        then=lambda _opinion: render(request, LOOKED_UP, facts | {"resolved": form, "answered": True}),
+        then=lambda _opinion: render(request, LOOKED_UP, progress() | {"resolved": form, "answered": True}),
     )
 
 
 def _progress(request: HttpRequest, opinion: Opinion, code: str) -> dict[str, object]:
-    """The template context: the opinion and its items."""
+    """The template context: the opinion, and what became of it."""
     name_office(request, opinion.assessment.plan.congress)
+    _listed, decisions = answers_to(opinion)
+    items = list(items_of(opinion))
+    merged_into = {decision.part_of_id for decision in decisions}
+    disputes = {dispute.item_id: dispute for dispute in Dispute.objects.filter(opinion=opinion)}
+    declined = next((decision for decision in decisions if decision.outcome == Outcome.NOT_TAKEN_UP), None)
     return {
         "opinion": opinion,
         "last_day": last_look_up_day(opinion),
-        "items": [
-            (item, list(history_of(item, outside=True)), public_history(item.taken_up_as)) for item in items_of(opinion)
-        ],
+        "items": [_section(item, disputes.get(item.pk), is_part=item.pk in merged_into) for item in items],
+        "declined": declined.reason if declined and not items else "",
         "resolved": ResolvedForm(initial={"code": code}),
         "is_open": is_followed(opinion),
+        "has_list": has_step(opinion.assessment.plan, Stage.RECTIFICATION),
         "code": code,
+    }
+
+
+def _section(item: Item, dispute: Dispute | None, *, is_part: bool) -> dict[str, object]:
+    """Other people's words are masked. The office wrote its answer for this voter."""
+    further = [event | {"note": for_voters(str(event["note"]), item)} for event in public_history(item.taken_up_as)]
+    return {
+        "item": item,
+        "is_part": is_part,
+        "problem": "" if item.is_proposal else for_voters(item.problem, item),
+        "measure": for_voters(item.measure, item),
+        "steps": list(history_of(item, outside=True)),
+        "further": further,
+        "dispute": dispute,
     }

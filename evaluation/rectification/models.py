@@ -1,18 +1,21 @@
+from datetime import date
 from typing import Any
 
 from django.db import models
 from django.utils import timezone
+from django.utils.functional import cached_property
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.cases.deadlines import Deadline
-from evaluation.cases.models import Case
+from evaluation.cases.models import Case, Step
 from evaluation.core.models import Recording
 from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Assessment, Closing
-from evaluation.rectification.states import WITH_THE_DEPUTY, ItemSource, ItemState
+from evaluation.rectification.states import MAINTAINED, WITH_THE_DEPUTY, DisputeState, ItemSource, ItemState, Outcome
 from evaluation.result.models import VoterRemark
+from evaluation.roster.models import Membership
 from evaluation.suggestion.models import Suggestion
 
 
@@ -32,6 +35,7 @@ class Item(Case):
     opinion = models.ForeignKey(Opinion, models.PROTECT, null=True, blank=True, related_name="items")
     remark = models.ForeignKey(Remark, models.PROTECT, null=True, blank=True, related_name="items")
     written = models.ForeignKey(VoterRemark, models.SET_NULL, null=True, blank=True, related_name="items")
+    point = models.TextField(blank=True, default="", db_default="")  # or these words of a review's letter
     # the suggestion drafted from it, if the deputy cannot fix it alone
     taken_up_as = models.ForeignKey(Suggestion, models.PROTECT, null=True, blank=True, related_name="+")
     came_from = models.OneToOneField("self", models.PROTECT, null=True, blank=True, related_name="went_to")
@@ -39,6 +43,9 @@ class Item(Case):
     measure = models.TextField(_("measure"), blank=True)
     responsible = models.CharField(_("responsible person"), max_length=60, blank=True)
     due_on = models.DateField(_("due"), null=True, blank=True)
+    is_proposal = models.BooleanField(default=False, db_default=False)  # the deputy's, and not approved yet
+    # a deadline that awaits approval. It is also `due_on` as long as no other one was approved
+    proposed_due_on = models.DateField(null=True, blank=True)
     state = models.CharField(max_length=12, choices=ItemState, default=ItemState.OPEN)
     escalated_at = models.DateTimeField(null=True, blank=True)
     # signed off, discontinued or carried over after the year was sealed: the bundle lists it as open
@@ -67,6 +74,66 @@ class Item(Case):
         """Whether it was escalated and still waits for the deputy."""
         return self.escalated_at is not None and self.state in WITH_THE_DEPUTY
 
+    @property
+    def approved_due_on(self) -> date | None:
+        return None if self.due_on == self.proposed_due_on else self.due_on
+
+    @property
+    def awaits_approval(self) -> bool:
+        is_open = self.state in {*WITH_THE_DEPUTY, ItemState.HANDED_IN}
+        return is_open and (self.is_proposal or self.proposed_due_on is not None)
+
+    @cached_property
+    def awaits_ruling(self) -> bool:
+        """Like `is_disputed`, it costs no query on rows of `queries.with_disputes`."""
+        return self.disputes.filter(state=DisputeState.WAITING).exists()
+
+    @cached_property
+    def is_disputed(self) -> bool:
+        """Signed off, while a voter maintains that it is not resolved."""
+        return self.state == ItemState.CLOSED and self.disputes.filter(state__in=MAINTAINED).exists()
+
+
+class Decision(models.Model):
+    """A problem that gets no item of its own, in the office's words. It names its origin as an item does."""
+
+    assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="problem_decisions")
+    opinion = models.ForeignKey(Opinion, models.PROTECT, null=True, blank=True, related_name="+")
+    remark = models.ForeignKey(Remark, models.PROTECT, null=True, blank=True, related_name="+")
+    written = models.ForeignKey(VoterRemark, models.SET_NULL, null=True, blank=True, related_name="+")
+    point = models.TextField(blank=True)
+    problem = models.TextField(_("problem"))
+    outcome = models.CharField(max_length=12, choices=Outcome)
+    part_of = models.ForeignKey(Item, models.CASCADE, null=True, blank=True, related_name="parts")
+    reason = models.CharField(max_length=200, blank=True)
+    by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
+    decided_at = models.DateTimeField(auto_now_add=True)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.problem[:30]
+
+
+class Dispute(models.Model):
+    """A voter's word that an item is not resolved, and the office's ruling. Only the office reads `note`."""
+
+    item = models.ForeignKey(Item, models.CASCADE, related_name="disputes")
+    opinion = models.ForeignKey(Opinion, models.PROTECT, related_name="+")
+    note = models.CharField(max_length=300, blank=True)
+    state = models.CharField(max_length=12, choices=DisputeState, default=DisputeState.WAITING)
+    reason = models.CharField(max_length=200, blank=True)  # the voter reads it
+    passed_on = models.CharField(max_length=300, blank=True)  # what the deputy reads of the note
+    ruled_on = models.DateField(null=True, blank=True)
+    reopening = models.ForeignKey(Step, models.SET_NULL, null=True, blank=True, related_name="+")
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.item_id} {self.state}"
+
 
 class Evidence(models.Model):
     """An uploaded file showing the action taken on an item, stored unchanged."""
@@ -81,3 +148,7 @@ class Evidence(models.Model):
 
     def __str__(self) -> str:
         return self.name
+
+    @property
+    def is_photo(self) -> bool:
+        return self.name.lower().endswith((".jpg", ".jpeg", ".png"))

@@ -1,9 +1,11 @@
 """Data for rectification documents."""
 
-from datetime import date
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import date, datetime
 from typing import Any
 
-from django.db.models import Max, Q
+from django.db.models import Max, Q, QuerySet
 
 from documents.facts import (
     CLOSED,
@@ -16,14 +18,17 @@ from documents.facts import (
     RectifyPlan,
     RectifyReport,
 )
+from documents.facts.after import DISPUTED
+from documents.statements.problems import problems_accounted, problems_not_taken_up
 from evaluation.cases.models import Step
 from evaluation.plan.days import day_of
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers import about, round_of
+from evaluation.rectification.account import Account, accounts_of, counts_of
 from evaluation.rectification.models import Item
-from evaluation.rectification.queries import items, measures_due_on
+from evaluation.rectification.queries import items, measures_due_on, with_disputes
 from evaluation.rectification.states import ItemSource, ItemState
-from evaluation.rectification.transitions import HAND_IN, PLAN, REPORT, SIGN_OFF, SUGGEST
+from evaluation.rectification.transitions import APPROVE, HAND_IN, PLAN, REPORT, SIGN_OFF, SUGGEST
 from evaluation.roster.office import staff_office_of
 
 DEEDS = {SUGGEST.name, REPORT.name, HAND_IN.name}  # the steps that count as progress
@@ -32,10 +37,12 @@ SOURCE_WORDS = {
     ItemSource.OPINION: "征求意见",
     ItemSource.QUESTION: "评议意见",
     ItemSource.REMARK: "测评票附言",
+    ItemSource.REVIEW: "评议意见书",
     ItemSource.SELF: "自查",
     ItemSource.UNSTATED: "",
     ItemSource.LAST_YEAR: "上年遗留",
 }
+PROPOSED = "待审定"
 STATE_WORDS = {
     ItemState.OPEN: "待定措施",
     ItemState.UNDER_WAY: "整改中",
@@ -52,6 +59,17 @@ def _bare(text: str) -> str:
     return text.strip().rstrip("。；;.")
 
 
+def state_words(item: Item) -> str:
+    if item.is_proposal and item.awaits_approval:
+        return PROPOSED
+    return DISPUTED if item.is_disputed else STATE_WORDS[ItemState(item.state)]
+
+
+def reasons_given(accounts: Iterable[Account]) -> str:
+    """The sentence that names what was not taken up."""
+    return problems_not_taken_up((row.problem, row.reason) for account in accounts for row in account.not_taken_up)
+
+
 def _row(item: Item) -> dict[str, Any]:
     deeds = [step for step in item.steps.all() if step.action in DEEDS]
     return {
@@ -63,13 +81,17 @@ def _row(item: Item) -> dict[str, Any]:
         "progress": "；".join(
             _bare(step.words) for step in sorted(deeds, key=lambda step: day_of(step.at) or date.min)
         ),
-        "state": STATE_WORDS[ItemState(item.state)],
+        "state": state_words(item),
         "carried": item.source == ItemSource.LAST_YEAR,
     }
 
 
+def _read(assessment: Assessment) -> QuerySet[Item]:
+    return with_disputes(assessment.items.prefetch_related("steps"))
+
+
 def _rows(assessment: Assessment) -> tuple[ItemRow, ...]:
-    return tuple(ItemRow(**_row(item)) for item in assessment.items.prefetch_related("steps"))
+    return tuple(ItemRow(**_row(item)) for item in _read(assessment))
 
 
 def _signer(item: Item) -> str:
@@ -85,22 +107,25 @@ def _signer(item: Item) -> str:
 def rectify_ledger(plan: Plan) -> RectifyLedger:
     """整改台账: the problems of all deputies as they stand."""
     listed = items().filter(assessment__plan=plan).order_by("assessment__order", "pk")
-    listed = listed.prefetch_related("steps__by__user", "steps__recording__deputy")
+    accounts = accounts_of(plan.assessments.all()).values()
+    counts = counts_of(accounts)
+    rows = with_disputes(listed).prefetch_related("steps__by__user", "steps__recording__deputy")
+    is_plain = not (counts.disputed or counts.merged or counts.not_taken_up or counts.undecided)
     return RectifyLedger(
         round=round_of(plan),
         made_on=day_of(listed.aggregate(last=LAST_WRITTEN_AT)["last"]),
-        items=tuple(
-            LedgerRow(name=item.assessment.subject.name, signer=_signer(item), **_row(item)) for item in listed
-        ),
+        items=tuple(LedgerRow(name=item.assessment.subject.name, signer=_signer(item), **_row(item)) for item in rows),
+        account="" if is_plain else problems_accounted(counts) + reasons_given(accounts),
     )
 
 
 def rectify_notice(assessment: Assessment) -> RectifyNotice:
-    """整改通知: the list of problems with its two dates."""
-    rows = _rows(assessment)
+    """整改通知: the problems and deadlines that the office has approved, with its two dates."""
+    approved = [item for item in _read(assessment) if not item.is_proposal]
+    rows = tuple(replace(ItemRow(**_row(item)), due_on=item.approved_due_on) for item in approved)
     due = measures_due_on(assessment)
     latest = max((row.due_on for row in rows if row.due_on), default=None)
-    made_on = day_of(assessment.items.aggregate(last=Max("made_at"))["last"])  # when the last item was added
+    made_on = day_of(max(map(_approved_at, approved), default=None))
     return RectifyNotice(
         round=round_of(assessment.plan, [assessment]),
         made_on=made_on,
@@ -110,6 +135,10 @@ def rectify_notice(assessment: Assessment) -> RectifyNotice:
         # the report must be due later than the plan
         report_due=latest if latest and due and latest > due else None,
     )
+
+
+def _approved_at(item: Item) -> datetime:
+    return next((step.at for step in item.steps.all() if step.action == APPROVE.name), item.made_at)
 
 
 def rectify_plan(assessment: Assessment) -> RectifyPlan:

@@ -8,26 +8,35 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from documents.errors import Refusal
+from documents.statements.problems import ProblemCounts
 from evaluation.cases.feedback import VoterFeedback
 from evaluation.cases.models import Step
 from evaluation.core.models import Recording, Todo
+from evaluation.core.personal_details import marks_in, without_details
 from evaluation.core.recording import recordings_of
 from evaluation.core.transitions import allowed, may_record
+from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Assessment
 from evaluation.plan.presenters import history_of_closings
+from evaluation.plan.queries import due_on
 from evaluation.plan.states import PlanState, Stage
 from evaluation.plan.subjects import name_contains
-from evaluation.rectification.models import Item, ListClosing
+from evaluation.rectification.account import Account, account_of
+from evaluation.rectification.days import late_deadline
+from evaluation.rectification.models import Decision, Item, ListClosing
 from evaluation.rectification.queries import DONE, has_left_office, lists_visible_to
-from evaluation.rectification.raised import Candidate, candidates, voters_behind
-from evaluation.rectification.states import ItemState
+from evaluation.rectification.raised import Candidate, answering_voters, voters_behind
+from evaluation.rectification.states import DisputeState, ItemSource, ItemState
 from evaluation.rectification.transitions import (
     ADD,
+    APPROVE,
     CARRY_OVER,
     CLOSE_LIST,
     CORRECT,
+    DECIDE,
     DELETE,
     END,
     ESCALATE,
@@ -40,9 +49,13 @@ from evaluation.rectification.transitions import (
     RETURN,
     SIGN_OFF,
     SUGGEST,
+    TAKE_BACK_APPROVAL,
+    UNLIST,
+    speaks_for_office,
 )
-from evaluation.result.poor import passed_again, with_poor_result
+from evaluation.result.poor import passed_again, told_result, with_poor_result
 from evaluation.roster.models import Membership
+from evaluation.roster.states import SUBJECT_ROLES
 
 MOST_TO_CHOOSE = 100  # deputies in the menu of lists; a search by name finds the others
 PUBLIC_WORDS = {step.name for step in (PLAN, SUGGEST, REPORT, HAND_IN, SIGN_OFF)}
@@ -162,20 +175,67 @@ class ItemPage:
 
     @property
     def voter_feedback(self) -> list[VoterFeedback]:
-        return list(voters_behind(self.item)) if self.item.opinion_id else []
+        return list(voters_behind(self.item))
+
+    @cached_property
+    def decides(self) -> bool:
+        """Whether the reader speaks for the office, and so reads what voters wrote."""
+        return speaks_for_office(self.reader, self.item.assessment)
+
+    @property
+    def voters(self) -> list[Opinion]:
+        return list(answering_voters(Item.objects.filter(pk=self.item.pk)))
+
+    @cached_property
+    def rulings(self) -> list[tuple[str, str]]:
+        ruled = self.item.disputes.filter(state__in=[DisputeState.ACCEPTED, DisputeState.UPHELD])
+        return list(dict.fromkeys((dispute.get_state_display(), dispute.reason) for dispute in ruled))
+
+    @cached_property
+    def hidden_from_voters(self) -> list[str]:
+        """The entries that a voter's look-up page shows with something masked."""
+        if not (self.item.opinion_id or self.item.parts.exclude(opinion=None).exists()):
+            return []
+        entries = self.item.steps.filter(action__in=PUBLIC_WORDS).values_list("words", flat=True)
+        return [words for words in entries if marks_in(words, spare=[self.subject.plain_name])]
+
+    @property
+    def deadline_warning(self) -> str:
+        day = self.item.proposed_due_on or self.item.due_on
+        if day is None or self.is_done:
+            return ""
+        return late_deadline(day, due_on(self.item.assessment.plan, Stage.RECTIFICATION))
+
+    @cached_property
+    def ways_back(self) -> list[tuple[str, str]]:
+        """The address and label of each button that takes a decision of the office back."""
+        if not self.decides:
+            return []
+        offered = {
+            ("take_back_ruling", _("Take back the answer to the voter")): bool(self.rulings),
+            ("take_back_approval", _("Take back the approval")): allowed(self.reader, TAKE_BACK_APPROVAL, self.item),
+            ("unlist_item", _("Take off the list, with its measure, and decide anew")): (
+                allowed(self.reader, UNLIST, self.item) and (not self.correctable or bool(self.why_kept))
+            ),
+        }
+        return [button for button, is_offered in offered.items() if is_offered]
 
 
 def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, object]]:
     """The item's timeline, oldest first, including deadline changes.
 
-    `outside`: for the voter's look-up page. Omits names, and the text of steps other than `PUBLIC_WORDS`.
+    `outside`: for the voter's look-up page. Omits who acted and the text of steps other than `PUBLIC_WORDS`, and
+    masks names, numbers and addresses.
     """
     labels = {one.name: str(ItemState(str(one.to)).label) for one in (HAND_IN, RETURN, SIGN_OFF, END, CARRY_OVER)}
     labels |= dict.fromkeys((REOPEN.name, RESUME.name), _("Reopen item"))
     labels[ESCALATE.name] = _("Overdue and escalated")
+    labels[APPROVE.name] = _("Approved by the office")
     former = None
     for step in item.steps.select_related("by__user", "recording__entered_by__user", "recording__deputy"):
-        what, note = labels.get(step.action, _("Progress")), step.words
+        what, note = labels.get(step.action, _("Progress")), for_voters(step.words, item) if outside else step.words
+        if step.action == APPROVE.name and step.due_on:
+            note, former = _span(former, step.due_on), step.due_on
         if step.action == PLAN.name and step.due_on:
             what = _("Measure and deadline set") if former in {None, step.due_on} else _("Deadline changed")
             note, former = f"{note}（{_span(former, step.due_on)}）", step.due_on
@@ -184,6 +244,11 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
         at = step.recording.happened_on if step.recording else step.at
         people = {"who": ""} if outside else {"who": str(step.by.user), "recording": step.recording}
         yield {"at": at, "what": what, "note": note, **people}
+
+
+def for_voters(text: str, about: Item | Decision) -> str:
+    """Nobody reads an entry before the voter does, so all that is marked in it is masked."""
+    return without_details(text, spare=[about.assessment.subject.plain_name])
 
 
 def _span(former: date | None, day: date) -> str:
@@ -203,6 +268,21 @@ def lists_to_choose(by: Membership, searched: str = "") -> list[Assessment]:
     return list(lists.order_by("-plan__year", "order", "pk")[:MOST_TO_CHOOSE])
 
 
+def named_counts(counts: ProblemCounts) -> list[tuple[str, int]]:
+    """How many were raised, then the figures that add up to that."""
+    return [
+        (_("Problems raised"), counts.raised),
+        (_("Signed off"), counts.solved),
+        (_("Disputed"), counts.disputed),
+        (pgettext("items", "Open"), counts.still_open),
+        (_("Part of another item"), counts.merged),
+        (_("Not taken up"), counts.not_taken_up),
+        (_("Carried over to next year"), counts.carried),
+        (_("Discontinued: mandate ended"), counts.ended),
+        (_("Undecided"), counts.undecided),
+    ]
+
+
 class ListPage:
     """One deputy's list of items, with what could be added to it."""
 
@@ -214,7 +294,35 @@ class ListPage:
     @cached_property
     def items(self) -> list[Item]:
         """Last year's first, then in the order in which they were raised."""
-        return sorted(self.assessment.items.all(), key=lambda item: (item.source != "last_year", item.pk))
+        return sorted(self.account.items, key=lambda item: (item.source != "last_year", item.pk))
+
+    @cached_property
+    def account(self) -> Account:
+        return account_of(self.assessment)
+
+    @cached_property
+    def decides(self) -> bool:
+        return self.reader.role not in SUBJECT_ROLES and allowed(self.reader, DECIDE, self.assessment)
+
+    @cached_property
+    def rules(self) -> bool:
+        """Whether the reader answers voters; also on a list that was closed at sealing."""
+        return bool(self.account.awaiting_ruling) and speaks_for_office(self.reader, self.assessment)
+
+    @cached_property
+    def stage_ends(self) -> date | None:
+        return due_on(self.assessment.plan, Stage.RECTIFICATION)
+
+    @property
+    def figures(self) -> list[dict[str, object]]:
+        counts = self.account.counts
+        is_shown = counts.raised > len(self.items) or counts.disputed
+        return [{"label": words, "value": count} for words, count in named_counts(counts) if count and is_shown]
+
+    @property
+    def decisions(self) -> list[tuple[Decision, Item | None]]:
+        listed = {item.pk: item for item in self.items}
+        return [(decision, listed.get(decision.part_of_id or 0)) for decision in self.account.decisions]
 
     @cached_property
     def signs(self) -> bool:
@@ -266,10 +374,12 @@ class ListPage:
 
     @property
     def open_count(self) -> int:
-        return sum(item.state not in DONE for item in self.items)
+        return sum(item.state not in DONE or item.awaits_ruling for item in self.items)
 
     @cached_property
     def candidates(self) -> list[Candidate]:
-        """Problems from the summary of opinions, from the meeting and from the ballots that are not items yet."""
-        there = {item.problem for item in self.items}
-        return [found for found in candidates(self.assessment, self.items) if found.problem not in there]
+        """What was raised and is not decided. A subject reads ballot comments and the letter only once told."""
+        if self.decides or told_result(self.assessment):
+            return self.account.unanswered
+        with_result = {ItemSource.REMARK, ItemSource.REVIEW}
+        return [candidate for candidate in self.account.unanswered if candidate.source not in with_result]

@@ -1,8 +1,8 @@
 """Queries about items."""
 
-from datetime import date
+from datetime import date, timedelta
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet
 
 from evaluation.cases.deadlines import Period
 from evaluation.meeting.models import Remark
@@ -11,8 +11,8 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import assessments, current_closing, rules_of
 from evaluation.plan.relations import of, reader
 from evaluation.plan.states import PlanState
-from evaluation.rectification.models import Item, ListClosing
-from evaluation.rectification.states import WITH_THE_DEPUTY, ItemState
+from evaluation.rectification.models import Decision, Dispute, Item, ListClosing
+from evaluation.rectification.states import MAINTAINED, WITH_THE_DEPUTY, DisputeState, ItemState
 from evaluation.result.models import Result
 from evaluation.result.queries import measures_due, notified_on
 from evaluation.roster.models import Mandate, Membership
@@ -21,12 +21,39 @@ from evaluation.roster.states import Role
 
 DONE = (ItemState.CLOSED, ItemState.CARRIED_OVER, ItemState.ENDED)
 FOLLOWED = (PlanState.RUNNING, PlanState.SEALED, PlanState.FINISHED)  # the years whose open items are worked on
+DISPUTED = Q(Exists(Dispute.objects.filter(item=OuterRef("pk"), state__in=MAINTAINED)), state=ItemState.CLOSED)
+DUE_WITHIN = 7  # days
 ESCALATED = Q(state__in=WITH_THE_DEPUTY, escalated_at__isnull=False, assessment__plan__state__in=FOLLOWED)
 
 
 def items() -> QuerySet[Item]:
     """Items with the related rows that lists display."""
     return Item.objects.select_related("assessment__plan__congress", "assessment__mandate__deputy", "assessment__group")
+
+
+def decisions() -> QuerySet[Decision]:
+    return Decision.objects.select_related("assessment__plan")
+
+
+def disputes() -> QuerySet[Dispute]:
+    return Dispute.objects.select_related("item__assessment__plan")
+
+
+def with_disputes(rows: QuerySet[Item]) -> QuerySet[Item]:
+    """Each with `awaits_ruling` and `is_disputed`."""
+    waiting = Exists(Dispute.objects.filter(item=OuterRef("pk"), state=DisputeState.WAITING))
+    return rows.annotate(awaits_ruling=waiting, is_disputed=ExpressionWrapper(DISPUTED, BooleanField()))
+
+
+def standings(today: date) -> dict[str, Q]:
+    """The items behind each tab of the list and each figure of the overview. Those due and overdue are open too."""
+    still_open = ~Q(state__in=DONE)
+    return {
+        "open": still_open,
+        "due": still_open & Q(due_on__range=(today, today + timedelta(days=DUE_WITHIN))),
+        "overdue": still_open & Q(due_on__lt=today),
+        "disputed": DISPUTED,
+    }
 
 
 def visible_to(by: Membership) -> QuerySet[Item]:

@@ -1,53 +1,175 @@
-"""Links between opinions or comments and the items created from them. Matched by foreign key, not by text."""
+"""What was raised about a subject: released opinions, questions in the hall, ballot comments and a review's points.
 
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+An item or a decision names one entry by foreign key, and stands for all that say the same: those of one topic, and
+those with the same words.
+"""
 
-from django.db.models import Q, QuerySet
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from hashlib import sha256
+from typing import Any
+
+from django.db.models import F, Q, QuerySet
 
 from evaluation.cases.feedback import VoterFeedback, register_feedback
 from evaluation.cases.models import Case
 from evaluation.meeting.models import Remark
+from evaluation.meeting.states import RemarkKind
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import counted_opinions
+from evaluation.opinion.queries import released
 from evaluation.plan.models import Assessment
+from evaluation.plan.states import Process
 from evaluation.plan.transitions import is_open
-from evaluation.rectification.models import Item
-from evaluation.rectification.queries import DONE, FOLLOWED, items, remarks_at_meetings
+from evaluation.rectification.models import Decision, Dispute, Item
+from evaluation.rectification.points import Point, points_in
+from evaluation.rectification.queries import DONE, FOLLOWED, items
 from evaluation.rectification.states import ItemSource
-from evaluation.result.models import VoterRemark
+from evaluation.result.models import Result, VoterRemark
 
-Origin = Opinion | Remark | VoterRemark
-# origin model → (foreign key on Item, source)
+Origin = Opinion | Remark | VoterRemark | Point
+# origin model → (field of Item and Decision, source)
 FIELDS: dict[type, tuple[str, ItemSource]] = {
     Opinion: ("opinion", ItemSource.OPINION),
     Remark: ("remark", ItemSource.QUESTION),
     VoterRemark: ("written", ItemSource.REMARK),
+    Point: ("point", ItemSource.REVIEW),
 }
 
 
 @dataclass(frozen=True, slots=True)
 class Candidate:
-    """A problem that was raised but is not on the list yet. `key` identifies it in the form."""
+    """Entries that say the same. `key` identifies it in the form, and `origin` is the first of them.
+
+    `is_problem`: it needs a decision. A question that names no problem can be listed, but need not be.
+    """
 
     key: str
     problem: str
     origin: Origin
+    is_problem: bool = True
+    keys: frozenset[str] = frozenset()  # of all its entries, their topics and their words
+    times: int = 1
+
+    @property
+    def source(self) -> ItemSource:
+        return FIELDS[type(self.origin)][1]
+
+    @property
+    def is_point(self) -> bool:
+        return isinstance(self.origin, Point)
+
+
+def link_to(origin: Origin | None) -> dict[str, Any]:
+    """The field with which an item or a decision names it."""
+    if origin is None:
+        return {}
+    return {FIELDS[type(origin)][0]: origin.text if isinstance(origin, Point) else origin}
+
+
+def key_of(origin: Origin) -> str:
+    return _words_key(origin.text) if isinstance(origin, Point) else f"{FIELDS[type(origin)][0]}-{origin.pk}"
+
+
+def _words_key(text: str) -> str:
+    return f"words-{sha256(text.strip().rstrip('。').encode()).hexdigest()[:16]}"
+
+
+def keys_of(row: Item | Decision) -> set[str]:
+    """The keys that it answers. Read the row with `with_topic`, or this costs a query."""
+    topic = row.topic if hasattr(row, "topic") else row.opinion and row.opinion.topic_id
+    links = {"opinion": row.opinion_id, "topic": topic, "remark": row.remark_id, "written": row.written_id}
+    named = {f"{name}-{pk}" for name, pk in links.items() if pk}
+    return named | {_words_key(words) for words in (row.problem, row.point) if words}
+
+
+def with_topic(rows: QuerySet[Any]) -> QuerySet[Any]:
+    return rows.annotate(topic=F("opinion__topic"))
+
+
+def raised_about(assessments: Sequence[int] | QuerySet[Assessment]) -> dict[int, list[Candidate]]:
+    """Assessment → all that was raised, whether or not it is decided. Four queries, however many there are."""
+    raised: dict[int, list[Candidate]] = defaultdict(list)
+    places: dict[tuple[int, str], int] = {}
+    for about, entry in _entries(assessments):
+        known = raised[about]
+        place = min((places[about, key] for key in entry.keys if (about, key) in places), default=len(known))
+        if place == len(known):
+            known.append(entry)
+        else:
+            first = known[place]
+            is_problem = first.is_problem or entry.is_problem
+            known[place] = replace(first, is_problem=is_problem, keys=first.keys | entry.keys, times=first.times + 1)
+        places |= {(about, key): place for key in entry.keys}
+    return raised
+
+
+def _entries(assessments: Sequence[int] | QuerySet[Assessment]) -> Iterator[tuple[int, Candidate]]:
+    opinions = released().filter(assessment__in=assessments, is_problem=True)
+    for opinion in opinions.select_related("topic").order_by("pk"):
+        words, topic = (opinion.topic.title, [f"topic-{opinion.topic_id}"]) if opinion.topic else (opinion.text, [])
+        yield opinion.assessment_id, _candidate(opinion, words, *topic)
+    spoken = Remark.objects.filter(agenda_item__assessment__in=assessments, agenda_item__meeting__practice_of=None)
+    spoken = spoken.filter(Q(is_problem=True) | ~Q(kind=RemarkKind.LEADERSHIP))
+    for remark in spoken.annotate(about=F("agenda_item__assessment")).order_by("pk"):
+        yield remark.about, _candidate(remark, remark.text, is_problem=remark.is_problem)
+    for written in VoterRemark.objects.filter(assessment__in=assessments, is_problem=True):
+        yield written.assessment_id, _candidate(written, written.text)
+    letters = Result.objects.filter(assessment__in=assessments, assessment__plan__process=Process.REVIEW)
+    for about, text in letters.values_list("assessment", "feedback_text"):
+        yield from ((about, _candidate(point, point.text, is_problem=point.is_demand)) for point in points_in(text))
+
+
+def _candidate(origin: Origin, words: str, *keys: str, is_problem: bool = True) -> Candidate:
+    key = key_of(origin)
+    return Candidate(key, words, origin, is_problem, frozenset({key, _words_key(words), *keys}))
+
+
+def unanswered(raised: Iterable[Candidate], answers: Iterable[Item | Decision]) -> list[Candidate]:
+    answered = {key for row in answers for key in keys_of(row)}
+    return [candidate for candidate in raised if not candidate.keys & answered]
+
+
+def candidates(assessment: Assessment, items: Iterable[Item] = ()) -> Iterator[Candidate]:
+    """What was raised, and is answered neither by one of `items` nor by a decision."""
+    decisions = with_topic(assessment.problem_decisions.all())
+    yield from unanswered(raised_about([assessment.pk])[assessment.pk], [*items, *decisions])
+
+
+def answers_to(opinion: Opinion) -> tuple[list[Item], list[Decision]]:
+    """The items and decisions of its own year that answer the opinion."""
+    keys = {key_of(opinion), f"topic-{opinion.topic_id}"}
+    for candidate in raised_about([opinion.assessment_id])[opinion.assessment_id]:
+        keys |= candidate.keys if candidate.keys & keys else set()
+    listed, decided = (with_topic(model.objects.filter(assessment=opinion.assessment_id)) for model in (Item, Decision))
+    return [item for item in listed if keys_of(item) & keys], [row for row in decided if keys_of(row) & keys]
+
+
+def items_of(opinion: Opinion) -> QuerySet[Item]:
+    """Items that answer this opinion or of which it is a part, including those carried over to later years."""
+    listed, decisions = answers_to(opinion)
+    numbers = {item.pk for item in listed} | {decision.part_of_id for decision in decisions if decision.part_of_id}
+    latest = numbers
+    while latest := set(Item.objects.filter(came_from__in=latest).values_list("pk", flat=True)):
+        numbers = numbers | latest
+    return items().filter(pk__in=numbers).select_related("taken_up_as")
+
+
+def answering_voters(made: QuerySet[Item]) -> QuerySet[Opinion]:
+    """The opinions behind these items whose voters have said whether it is resolved."""
+    behind = Q(pk__in=Dispute.objects.filter(item__in=made).values("opinion"))
+    for rows in (made, Decision.objects.filter(part_of__in=made)):
+        behind |= Q(pk__in=rows.values("opinion")) | Q(topic__in=rows.values("opinion__topic"))
+    return Opinion.objects.filter(behind, resolved__isnull=False)
 
 
 @register_feedback
 def voters_behind(case: Case) -> Iterator[VoterFeedback]:
-    """Feedback from the voters whose opinions led to this item or suggestion, directly or through a topic."""
+    """Feedback from the voters behind this item or suggestion. Of a voter's note, only what the office passed on."""
     made = Item.objects.filter(Q(pk=case.pk) | Q(taken_up_as=case.pk))
-    behind = Q(pk__in=made.values("opinion")) | Q(topic__in=made.values("opinion__topic"))
-    for one in Opinion.objects.filter(behind, resolved__isnull=False):
-        yield VoterFeedback(bool(one.resolved), one.resolved_note)
-
-
-def items_of(opinion: Opinion) -> QuerySet[Item]:
-    """Items created from this opinion or another in its topic, including those carried over to later years."""
-    alike = Opinion.objects.filter(topic=opinion.topic_id) if opinion.topic_id else [opinion]
-    return items().filter(opinion__in=alike).select_related("taken_up_as")
+    passed_on = dict(Dispute.objects.filter(item__in=made).values_list("opinion", "passed_on"))
+    for opinion in answering_voters(made):
+        yield VoterFeedback(bool(opinion.resolved), "" if opinion.resolved else passed_on.get(opinion.pk, ""))
 
 
 def is_followed(opinion: Opinion) -> bool:
@@ -58,26 +180,3 @@ def is_followed(opinion: Opinion) -> bool:
 def _is_followed(item: Item) -> bool:
     outlived = item.state not in DONE or item.after_sealing
     return is_open(item.assessment) or (outlived and item.assessment.plan.state in FOLLOWED)
-
-
-def candidates(assessment: Assessment, items: Iterable[Item] = ()) -> Iterator[Candidate]:
-    """Problems not yet linked to any of `items`.
-
-    Opinions in the same topic count as one, even if they were grouped after the item was created.
-    """
-    listed = list(items)
-    made = {(name, getattr(item, f"{name}_id")) for item in listed for name, _source in FIELDS.values()}
-    topics = {item.opinion.topic_id for item in listed if item.opinion and item.opinion.topic_id}
-    for origin, words in _origins(assessment):
-        name, _source = FIELDS[type(origin)]
-        gathered = origin.topic_id if isinstance(origin, Opinion) else None
-        if (name, origin.pk) not in made and (gathered is None or gathered not in topics):
-            topics |= {gathered} if gathered else set()
-            yield Candidate(f"{name}-{origin.pk}", words, origin)
-
-
-def _origins(assessment: Assessment) -> Iterator[tuple[Origin, str]]:
-    yield from ((remark, remark.text) for remark in remarks_at_meetings(assessment))
-    for opinion in counted_opinions(assessment).filter(is_problem=True).select_related("topic"):
-        yield opinion, opinion.topic.title if opinion.topic else opinion.text
-    yield from ((written, written.text) for written in assessment.voter_remarks.filter(is_problem=True))

@@ -22,6 +22,25 @@ class ItemSource(TextChoices):
     OPINION = "opinion", _("Opinion collected")
     QUESTION = "question", _("Question or comment at the meeting")
     REMARK = "remark", _("Ballot comment")
+    REVIEW = "review", _("Point in the review letter")
     SELF = "self", _("Identified by the deputy")
     UNSTATED = "unstated", _("Source not stated")
     LAST_YEAR = "last_year", _("Left open last year")
+
+
+class Outcome(TextChoices):
+    """How a problem ends that gets no item of its own."""
+
+    MERGED = "merged", _("Part of another item")
+    NOT_TAKEN_UP = "not_taken_up", _("Not taken up")
+    NO_PROBLEM = "no_problem", _("Names no problem")
+
+
+class DisputeState(TextChoices):
+    WAITING = "waiting", _("Awaiting the office's check")
+    ACCEPTED = "accepted", _("Rectification goes on")
+    UPHELD = "upheld", _("Sign-off upheld")
+    WITHDRAWN = "withdrawn", _("The voter now says that it is resolved")
+
+
+MAINTAINED = (DisputeState.WAITING, DisputeState.UPHELD)  # the voter's word stands against the sign-off

@@ -22,6 +22,8 @@ class ItemsTable(Table):
         "state",
         "due_on",
         "escalated_at",
+        "is_proposal",
+        "proposed_due_on",
         "assessment__code",
         *subject_columns("assessment__"),
     )
@@ -37,6 +39,11 @@ class ItemsTable(Table):
     responsible = Column(_("Person responsible"), visible=False)
     state = TemplateColumn(_("Status"), "rectification/state.html", exclude_from_export=False)
     due_on = TemplateColumn(_("Due"), "rectification/due.html", exclude_from_export=False)
+
+    is_disputed = Column(_("Disputed"), visible=False)
+
+    def value_is_disputed(self, record: Item) -> str:
+        return str(_("yes") if record.is_disputed else _("no"))
 
     def render_problem(self, record: Item) -> str:
         return record.title

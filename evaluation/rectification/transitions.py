@@ -6,31 +6,38 @@ Rectification outlives its year: what is open stays workable after sealing, and 
 from dataclasses import replace
 from functools import partial
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 
+from evaluation.cases.models import Step
 from evaluation.cases.transitions import OfCase
-from evaluation.core.transitions import NOBODY, Condition, Transition
+from evaluation.core.recording import in_person
+from evaluation.core.transitions import NOBODY, Condition, Transition, through
+from evaluation.core.way_back import Correction, Undo
 from evaluation.plan import relations
 from evaluation.plan.errors import NotTakingPart, NotUnderWay
+from evaluation.plan.models import Assessment
 from evaluation.plan.queries import assessments
 from evaluation.plan.recording import for_deputy, for_reviewer
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import at_step, in_turn
 from evaluation.rectification.errors import (
     ClosedAtSealing,
+    NothingToApprove,
     NotNow,
     NotRectified,
     PartOfAnotherRecord,
     RaisedByVoter,
+    RuledAlready,
     SealedAsClosed,
+    WorkBegun,
 )
 from evaluation.rectification.models import ListClosing
-from evaluation.rectification.queries import FOLLOWED, items, lists_visible_to, visible_to
+from evaluation.rectification.queries import FOLLOWED, decisions, disputes, items, lists_visible_to, visible_to
 from evaluation.rectification.signers import OFFICE, signers_of
-from evaluation.rectification.states import WITH_THE_DEPUTY, ItemState
+from evaluation.rectification.states import WITH_THE_DEPUTY, DisputeState, ItemState
 from evaluation.roster.models import Membership
 from evaluation.roster.seats import not_ended
-from evaluation.roster.states import Role
+from evaluation.roster.states import SUBJECT_ROLES, Role
 
 OPEN, UNDER_WAY, HANDED_IN, RETURNED, CLOSED, CARRIED_OVER, ENDED = ItemState
 UNRESOLVED = {OPEN, UNDER_WAY, HANDED_IN, RETURNED}
@@ -127,3 +134,69 @@ CLOSE_LIST = listing(
 REOPEN_LIST = listing(
     "rectification.reopen_list", who=relations.reviewer, never=relations.interested, needs=[*LIST_YEAR, list_not_sealed]
 )
+
+# the office's decisions. A plan needs no rectification stage for them: its report upward accounts for problems too
+closed_at_sealing = ListClosing.objects.filter(reopened_at=None, after_sealing=False).values("assessment")
+decidable = Condition(Q(plan__state=PlanState.RUNNING) | ~Q(pk__in=closed_at_sealing), SealedAsClosed)
+DECIDE = listing(
+    "rectification.decide_problem",
+    back=Correction("rectification.take_back_decision"),
+    who=relations.reviewer,
+    never=relations.interested,
+    needs=[Condition(Q(plan__state__in=FOLLOWED), NotUnderWay), decidable],
+)
+deciding = partial(correcting, who=relations.of(relations.reviewer), not_now=NotNow)
+TAKE_BACK_DECISION = deciding(
+    "rectification.take_back_decision",
+    back=Correction("rectification.decide_problem"),
+    rows=decisions,
+    needs=[*YEAR, Condition(through("assessment", decidable.holds), SealedAsClosed)],
+)
+proposed = Q(is_proposal=True) | Q(proposed_due_on__isnull=False)
+APPROVE = signing(
+    "rectification.approve_item",
+    back=Correction("rectification.take_back_approval"),
+    within=UNRESOLVED,
+    needs=[*YEAR, Condition(proposed, NothingToApprove)],
+)
+steps_of_item = Step.objects.filter(case=OuterRef("pk"))
+TAKE_BACK_APPROVAL = deciding(
+    "rectification.take_back_approval",
+    back=Correction("rectification.approve_item"),
+    within=UNRESOLVED,
+    needs=[*YEAR, Condition(Q(Exists(steps_of_item.filter(action=APPROVE.name))), NothingToApprove)],
+)
+reported = Exists(steps_of_item.filter(action__in=[SUGGEST.name, REPORT.name, HAND_IN.name]))
+UNLIST = deciding(
+    "rectification.unlist_item",
+    back=Correction("rectification.add_item"),
+    within={OPEN, UNDER_WAY},
+    not_now=WorkBegun,
+    needs=[*YEAR, Condition(Q(~reported, came_from=None), WorkBegun)],
+)
+
+ruling = partial(
+    Transition,
+    rows=disputes,
+    who=lambda by: through("item__assessment", relations.reviewer(by)),
+    never=lambda by: through("item__assessment", relations.interested(by)),
+    needs=[Condition(Q(item__assessment__plan__state__in=FOLLOWED), NotUnderWay)],
+    within={DisputeState.WAITING},
+    not_now=RuledAlready,
+    locks=["item__assessment__plan", "item"],
+)
+ACCEPT_DISPUTE = ruling(
+    "rectification.accept_dispute", back=Correction("rectification.take_back_ruling"), to=DisputeState.ACCEPTED
+)
+UPHOLD = ruling("rectification.uphold_item", back=Undo("rectification.take_back_ruling"), to=DisputeState.UPHELD)
+TAKE_BACK_RULING = ruling(
+    "rectification.take_back_ruling",
+    back=Correction("rectification.uphold_item"),
+    within={DisputeState.ACCEPTED, DisputeState.UPHELD},
+    to=DisputeState.WAITING,
+)
+
+
+def speaks_for_office(by: Membership, about: Assessment) -> bool:
+    """Whether what this person enters needs no approval: also what they record for the deputy."""
+    return by.role not in SUBJECT_ROLES and DECIDE.may(in_person(by), about)

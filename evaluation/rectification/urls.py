@@ -1,10 +1,17 @@
 from django.urls import path
 
-from evaluation.rectification import correcting, looking_up, views
+from evaluation.rectification import correcting, looking_up, overview, ruling, signing_off, views
 
 urlpatterns = [
     path("rectification/", views.list_items, name="list_items"),
     path("rectification/close/", views.close_lists, name="close_lists"),
+    path("rectification/overview/", overview.rectification_overview, name="rectification_overview"),
+    path("rectification/sign-off/", signing_off.sign_off_items, name="sign_off_items"),
+    path(
+        "rectification/about/<slug:code>/decisions/<int:number>/take-back/",
+        ruling.take_back_decision,
+        name="take_back_decision",
+    ),
     path("rectification/about/<slug:code>/", views.list_of, name="list_of_items"),
     path("rectification/about/<slug:code>/add/", views.add_item, name="add_item"),
     path("rectification/about/<slug:code>/close/", views.close_list, name="close_list"),
@@ -23,6 +30,10 @@ urlpatterns = [
     path("rectification/<slug:code>/resume/", views.resume_item, name="resume_item"),
     path("rectification/<slug:code>/correct/", correcting.correct_item, name="correct_item"),
     path("rectification/<slug:code>/delete/", correcting.delete_item, name="delete_item"),
+    path("rectification/<slug:code>/unlist/", ruling.unlist_item, name="unlist_item"),
+    path("rectification/<slug:code>/approval/take-back/", ruling.take_back_approval, name="take_back_approval"),
+    path("rectification/<slug:code>/disputes/", ruling.rule_on_disputes, name="rule_on_disputes"),
+    path("rectification/<slug:code>/disputes/take-back/", ruling.take_back_ruling, name="take_back_ruling"),
     path("look-up/", looking_up.look_up, name="look_up"),
     path("look-up/resolved/", looking_up.confirm_resolved, name="confirm_resolved"),
 ]

@@ -3,7 +3,7 @@ from io import BytesIO
 
 from django.contrib import messages
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.http import FileResponse, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
@@ -19,14 +19,16 @@ from evaluation.core.transitions import Transition
 from evaluation.core.views import actor, answer
 from evaluation.plan.models import Assessment
 from evaluation.rectification import actions
-from evaluation.rectification.evidence import as_handed_out
+from evaluation.rectification.account import accounts_of
+from evaluation.rectification.evidence import PICTURES, as_handed_out
 from evaluation.rectification.forms import ClosingDayForm
 from evaluation.rectification.item_form import ItemForm
 from evaluation.rectification.ledger import LedgerForm
 from evaluation.rectification.list_form import ListForm
 from evaluation.rectification.models import Item
+from evaluation.rectification.overview import READERS
 from evaluation.rectification.presenters import MOST_TO_CHOOSE, ItemPage, ListPage, lists_to_choose
-from evaluation.rectification.queries import DONE, lists_visible_to, visible_to
+from evaluation.rectification.queries import lists_visible_to, standings, visible_to, with_disputes
 from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.tables import ItemsTable
 from evaluation.rectification.todos import CLOSE
@@ -46,6 +48,9 @@ from evaluation.rectification.transitions import (
 )
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
+from evaluation.roster.states import SUBJECT_ROLES
+
+LONGEST_NUMBER = 10
 
 
 def page_of(request: MemberRequest, code: str) -> ItemPage:
@@ -60,23 +65,32 @@ def assessment_of(by: Membership, code: str) -> Assessment:
 
 @require_safe
 def list_items(request: MemberRequest) -> HttpResponse:
-    """Items by date; `?show=overdue|open|all`. `?deputy=` leads to that deputy's list."""
+    """Items by date; `?show=open|due|overdue|disputed|all`, of a `?year=` and `?group=`. `?deputy=` leads to a list."""
+    by = request.membership
     if chosen := request.GET.get("deputy"):
-        return redirect("list_of_items", assessment_of(request.membership, chosen).code)
-    today = timezone.localdate()
-    found = visible_to(request.membership).order_by("due_on", "pk")
+        return redirect("list_of_items", assessment_of(by, chosen).code)
     show = request.GET.get("show", "all" if "q" in request.GET else "open")
-    if show == "overdue":
-        found = found.filter(due_on__lt=today).exclude(state__in=DONE)
-    elif show == "open":
-        found = found.exclude(state__in=DONE)
-    facts = {
+    shown = visible_to(by).filter(standings(timezone.localdate()).get(show, Q())).order_by("due_on", "pk")
+    year, group = (_number(request.GET.get(name, "")) for name in ("year", "group"))
+    if year:
+        shown = shown.filter(assessment__plan__year=year)
+    if group is not None:
+        shown = shown.filter(assessment__group=group or None)
+    context = {
         "show": show,
-        "to_close": lists_to_close(request.membership).count(),
-        "lists": partial(lists_to_choose, request.membership, request.GET.get("q", "")),
+        "year": year,
+        "is_of_group": group is not None,
+        "to_close": lists_to_close(by).count(),
+        "to_sign_off": SIGN_OFF.open_to(by).count() if SIGN_OFF.role_may(by) and by.role not in SUBJECT_ROLES else 0,
+        "has_overview": by.role in READERS,
+        "lists": partial(lists_to_choose, by, request.GET.get("q", "")),
         "most": MOST_TO_CHOOSE,
     }
-    return render_list(request, ItemsTable(found), "rectification/list_items.html", facts)
+    return render_list(request, ItemsTable(with_disputes(shown)), "rectification/list_items.html", context)
+
+
+def _number(typed: str) -> int | None:
+    return int(typed) if typed.isascii() and typed.isdigit() and len(typed) < LONGEST_NUMBER else None
 
 
 @require_safe
@@ -97,12 +111,13 @@ def list_of(request: MemberRequest, code: str) -> HttpResponse:
 
 
 def _list_context(request: MemberRequest, assessment: Assessment) -> dict[str, object]:
-    return {"page": ListPage(assessment, request.membership), "form": ListForm(None, assessment, request.membership)}
+    page = ListPage(assessment, request.membership)
+    return {"page": page, "form": ListForm(None, assessment, request.membership, page)}
 
 
 @require_POST
 def add_item(request: MemberRequest, code: str) -> HttpResponse:
-    """Add problems to the list: those ticked among the opinions and comments, and one that was typed."""
+    """Save the list's form: what is ticked or typed joins the list, and the office's other decisions are recorded."""
     assessment = assessment_of(request.membership, code)
     ADD.permit(request.membership, assessment)
     form = ListForm(request.POST, assessment, request.membership)
@@ -112,7 +127,7 @@ def add_item(request: MemberRequest, code: str) -> HttpResponse:
         form,
         template="rectification/list_of.html",
         facts=partial(_list_context, request, assessment),
-        message=_("Problem added to the list."),
+        message=_("Decisions saved.") if any(row.is_filled for row in form.rows) else _("Problem added to the list."),
         then=redirect("list_of_items", code),
     )
 
@@ -136,7 +151,11 @@ def record_ledger(request: MemberRequest, code: str) -> HttpResponse:
 def lists_to_close(by: Membership) -> QuerySet[Assessment]:
     """The lists on which nothing is left to do, and that this person may close."""
     asked = list(Todo.objects.filter(kind=CLOSE.name, congress=by.congress_id).values_list("subject_id", flat=True))
-    return CLOSE_LIST.open_to(by).filter(pk__in=asked) if asked else Assessment.objects.none()
+    if not asked:
+        return Assessment.objects.none()
+    lists = CLOSE_LIST.open_to(by).filter(pk__in=asked)
+    # the minutes can be corrected after a to-do was written
+    return lists.exclude(pk__in=[pk for pk, account in accounts_of(lists).items() if account.in_the_way])
 
 
 @require_POST
@@ -185,9 +204,11 @@ def reopen_list(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_safe
 def evidence(request: MemberRequest, code: str, number: int) -> FileResponse:
-    """A file of evidence, always as a download."""
+    """A file of evidence as a download; with `?inline` a photograph is shown."""
     found = get_object_or_404(page_of(request, code).item.evidence, pk=number)
     name, data = as_handed_out(found.name, found.file)
+    if "inline" in request.GET and data.startswith(PICTURES):
+        return FileResponse(BytesIO(data), content_type="image/jpeg" if data.startswith(PICTURES[0]) else "image/png")
     return FileResponse(BytesIO(data), as_attachment=True, filename=name)
 
 

@@ -258,6 +258,7 @@ def feedback_letter(result: Result) -> FeedbackLetter:
     assessment = result.assessment
     meeting = meeting_of(assessment)
     notified, written = notified_on(result), assessment.voter_remarks
+    remarks = tuple(written.filter(state=RemarkState.PASSED_ON).values_list("text", flat=True))
     # a letter is not older than the figures that it gives
     entered = result.notified_entered_at if result.tally else None
     made_on, plan_due = day_of(entered) or notified, measures_due(assessment.plan, notified)
@@ -280,10 +281,10 @@ def feedback_letter(result: Result) -> FeedbackLetter:
         grade=result.grade,
         warning=result.warnings + (consequences(shared, rules.after_poor) if is_poor_result(result, rules) else ""),
         comments=result.feedback_text,
-        problems=tuple(problems_raised([assessment])[assessment.pk]),
-        remarks=tuple(written.filter(state=RemarkState.PASSED_ON).values_list("text", flat=True)),
         withheld=written.filter(state=RemarkState.WITHHELD).count(),
         unread=written.filter(state__in=TO_BE_READ).count(),
+        problems=tuple(problem for problem in problems_raised([assessment])[assessment.pk] if problem not in remarks),
+        remarks=remarks,
         plan_due=None if plan_due and made_on and plan_due < made_on else plan_due,
         measures_due=plan_due,
         objection_due=objection_due,

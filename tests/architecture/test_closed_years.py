@@ -72,6 +72,8 @@ AFTERWARDS = {
 OUTLIVES = {
     "add_item", "plan_item", "suggest_item", "report_progress", "hand_in_item", "return_item", "sign_off_item",
     "end_item", "escalate_item", "close_list", "confirm_resolved", "record_ledger", "talks",
+    "decide_problem", "take_back_decision", "approve_item", "take_back_approval", "unlist_item",
+    "accept_dispute", "sign_off_items", "rule_on_disputes", "uphold_item", "take_back_ruling",
     "correct_item", "delete_item", "correct_talk", "delete_talk", "take_back_publication",
 }  # fmt: skip
 
@@ -118,7 +120,9 @@ def given(people: People) -> dict[str, Any]:
         "congress": people.town, "membership": people.colleague, "successor": people.other_leader.user,
         "plan": plan, "assessment": about, "report": report, "poster": poster, "opinion": posted.opinion,
         "meeting": meeting, "agenda_item": place, "attendee": attendee, "other": attendee, "result": result,
-        "item": item, "copy": form,
+        "copy": form,
+        "item": item, "raised": item, "dispute": item.disputes.create(opinion=posted.opinion),
+        "decision": about.problem_decisions.create(problem="y", outcome="not_taken_up", by=people.insider),
         "remark": Remark.objects.create(agenda_item=minutes, kind="question", text="路灯？", by=people.insider),
         "assessments": [about], "opinions": [posted.opinion], "code": posted.private_code,
         "mandate": people.leader_mandate, "mandates": [people.leader_mandate], "reviewer": people.insider,

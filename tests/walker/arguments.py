@@ -26,6 +26,8 @@ from evaluation.plan.matching import bare_names, free_mandates
 from evaluation.points import actions as points
 from evaluation.points.schemes import presets as points_presets
 from evaluation.public import actions as public
+from evaluation.rectification import actions as rectification
+from evaluation.rectification.models import Item
 from evaluation.report import actions as report
 from evaluation.result import tally_actions
 from evaluation.review import actions as review
@@ -182,6 +184,10 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         points.show_quarter: {"year": 2026, "number": 1},
         public.edit_article: article,
         public.write_article: article,
+        rectification.decide_problem: {
+            "raised": lambda row: row.items.filter(is_proposal=True).first() or Item(assessment=row),
+            "reason": "过于笼统",
+        },
         report.remove_remark: {"remark": 0},
         report.resolve_remark: {"remark": 0},
         tally_actions.correct_tally: {"sheet": _sheet, "corrects": lambda row: getattr(row.tallies.last(), "pk", 0)},

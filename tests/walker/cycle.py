@@ -23,7 +23,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.points.models import PointsTable
 from evaluation.points.schemes import presets, table_data
 from evaluation.rectification import actions as rectification
-from evaluation.rectification.models import Item
+from evaluation.rectification.models import Decision, Dispute, Item
 from evaluation.report import actions as report
 from evaluation.report.models import DutyReport
 from evaluation.result.actions import acknowledge_result
@@ -224,6 +224,25 @@ class Cycle:
         mandate = update(make_deputy(self.people.town, self.term, "辞职者"), ended_on=self.today)
         about = factories.make_assessment(self.plan, mandate)
         return Item.objects.create(assessment=about, problem="走访偏少", source="opinion")
+
+    @cached_property
+    def proposed_item(self) -> Item:
+        return Item.objects.create(assessment=self.assessment, problem="学习不够", source="self", is_proposal=True)
+
+    @cached_property
+    def decision(self) -> Decision:
+        words = {"problem": "高速没有出口", "outcome": "not_taken_up", "reason": "属省级规划事项"}
+        return Decision.objects.create(assessment=self.assessment, by=self.by, **words)
+
+    @cached_property
+    def dispute(self) -> Dispute:
+        item = Item.objects.create(assessment=self.assessment, problem="路面积水", source="opinion", state="closed")
+        return item.disputes.create(opinion=self.opinion)
+
+    @cached_property
+    def approved_item(self) -> Item:
+        item = Item.objects.create(assessment=self.assessment, problem="调研不深", source="self", is_proposal=True)
+        return rectification.approve_item(item=item, by=self.by)
 
     # -- meetings
 

@@ -30,7 +30,7 @@ def planned(assessment, people, problem, days=90):
     item = actions.add_item(assessment=assessment, problem=problem, by=people.insider)
     due_on = timezone.localdate() + timedelta(days=days)
     facts = {"measure": "每月走访", "responsible": "唐小溪", "due_on": due_on, "lock_version": 0}
-    return actions.plan_item(item=item, by=people.deputy, **facts)
+    return actions.plan_item(item=item, by=people.insider, **facts)
 
 
 def signed_off(item, people):

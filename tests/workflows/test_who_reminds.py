@@ -8,27 +8,23 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.core.models import Notice
+from evaluation.core.models import Notice, Todo
 from evaluation.plan.models import Plan
 from evaluation.roster.models import Membership
-from tests.factories import make_assessment, make_plan
 from tests.people import People
-from workflows.overview.year import Year
 
 
 @pytest.mark.parametrize(
     ("role", "offered"), [("insider", True), ("colleague", True), ("presidium", False), ("superior", False)]
 )
 def test_who_is_offered_to_remind(
+    town_plan: Plan,
     people: People,
     signed_in: Callable[[Membership], Client],
-    monkeypatch: pytest.MonkeyPatch,
     role: str,
     offered: bool,  # noqa: FBT001 - a parameter of the test
 ) -> None:
-    plan = make_plan(people.town)
-    make_assessment(plan, people.deputy_mandate)
-    monkeypatch.setattr(Year, "next_deadline", (timezone.localdate() + timedelta(days=2), 3))
+    plan = town_plan
     page = signed_in(getattr(people, role)).get(reverse("year_of", args=[plan.code]))
     assert page.status_code == 200
     assert (reverse("remind_people", args=[plan.code]) in page.content.decode()) is offered
@@ -45,3 +41,18 @@ def test_the_answer_counts_the_reminders_that_were_sent(
     assert f"已发出{sent.count()}条催办提醒" in first
     assert people.other_deputy.user not in {notice.user for notice in sent}
     assert "未发出催办" in browser.post(address, todos, follow=True).content.decode()
+
+
+def test_the_number_on_the_button_is_the_number_ticked_behind_it(
+    town_plan: Plan, people: People, signed_in: Callable[[Membership], Client]
+) -> None:
+    browser, year = signed_in(people.insider), reverse("year_of", args=[town_plan.code])
+    address = reverse("remind_people", args=[town_plan.code])
+    Todo.objects.update(due_on=timezone.localdate() - timedelta(days=1))
+    own = Todo.objects.filter(pk=Todo.objects.earliest("pk").pk)
+    own.update(role="organiser", member=None, deputy=None)
+    ticked = browser.get(address).text.count(" checked")
+    assert ticked == Todo.objects.count() - 1 > 0
+    assert f"催办（{ticked}）" in browser.get(year).text
+    Todo.objects.update(role="organiser", member=None, deputy=None)
+    assert address not in browser.get(year).text, "nobody reminds themselves"

@@ -27,10 +27,12 @@ from evaluation.archive.contents import bundle_entries
 from evaluation.archive.models import Bundle, Paper, PrunedPapers
 from evaluation.archive.register import count_papers, filed_papers
 from evaluation.core import todos
-from evaluation.core.models import Todo
+from evaluation.core.models import AuditEvent, Todo
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import taking_part
 from evaluation.plan.states import PlanState
+from evaluation.rectification.account import accounts_of, counts_of
+from evaluation.rectification.models import Item
 from evaluation.report.models import ReportVersion
 from evaluation.roster.models import Membership, User
 from tests.evaluation.archive.agreement import contradictions_in
@@ -47,7 +49,8 @@ from workflows.jobs.runners.pruning import delete_what_is_over
 from workflows.overview.chart import draw
 from workflows.overview.inbox import lines, todos_of
 from workflows.processes import cycle_of
-from workflows.rehearsal import names
+from workflows.rehearsal import names, problems
+from workflows.rehearsal.texts import SPOKEN
 from workflows.rehearsal.year import NONE, play_year
 
 pytestmark = [pytest.mark.once, pytest.mark.first]  # test_every_page.py plays a year on the second database
@@ -156,6 +159,22 @@ def test_whoever_is_asked_finds_the_page_open(year: Played) -> None:
 def test_papers_agree_in_every_figure(year: Played) -> None:
     """People, ballots, votes, percentages, problems, dates. A third scheme: test_same_result.py."""
     assert contradictions_in(year.plan) == {}
+
+
+def test_five_problems_go_to_their_end_and_the_report_upward_accounts_for_them(year: Played) -> None:
+    upward, counts = texts_of(year.plan)["upward"], counts_of(accounts_of(year.plan.assessments.all()).values())
+    if year.scheme == "county":  # it has no rectification
+        assert counts.undecided == counts.raised
+        assert not [spoken for spoken in SPOKEN if spoken.text.rstrip("。") in upward]
+        return
+    followed = Item.objects.filter(problem__in=problems.FIVE.values())
+    assert [item.state for item in followed] == ["closed"] * 4
+    assert [item.problem for item in followed if item.is_disputed] == [problems.DISPUTED]
+    by_office = AuditEvent.objects.filter(action="rectification.add_item", role="organiser").values("target_id")
+    assert [item.problem for item in followed.filter(pk__in=by_office)] == [problems.LEFT_OUT]
+    assert (counts.undecided, counts.still_open, counts.raised) == (0, 0, counts.solved + 2)
+    assert f"共梳理问题{counts.raised}项，已办结{counts.solved}项，销号后群众有异议1项" in upward
+    assert f"{problems.NOT_TAKEN_UP}（{problems.WHY_NOT}）" in upward
 
 
 def test_papers_say_the_same_whenever_they_are_printed(year: Played) -> None:

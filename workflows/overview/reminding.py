@@ -36,9 +36,24 @@ def awaited(plan: Plan, by: Membership, kinds: Iterable[str] = ()) -> list[Await
     """What others have to do by a day of this plan, the earliest first; of a group leader's group only."""
     found = _dated(plan, by)
     found = found.filter(kind__in=kinds) if kinds else found
-    people = people_behind(found)
-    others = {todo: [person for person in behind if person.user_id != by.user_id] for todo, behind in people.items()}
+    others = _others(found, by)
     return [Awaited(line, others[line.todo.pk]) for line in lines(found) if others[line.todo.pk]]
+
+
+def to_chase(plan: Plan, by: Membership) -> int:
+    """How many to-dos the page of reminders has ticked."""
+    todos = list(_dated(plan, by))
+    own = {role.deputy_id for role in getattr(by.user, "roles_now", None) or by.user.memberships.all()}
+    # another deputy can always be told or called, so their hundreds of accounts are not read
+    others = _others([todo for todo in todos if not todo.deputy_id or todo.deputy_id in own], by)
+    days = [todo.due_on for todo in todos if todo.due_on and others.get(todo.pk, True)]
+    until = _next_of(days)
+    return sum(day <= until for day in days) if until else 0
+
+
+def _others(todos: Iterable[Todo], by: Membership) -> dict[int, list[Person]]:
+    people = people_behind(todos)
+    return {todo: [person for person in behind if person.user_id != by.user_id] for todo, behind in people.items()}
 
 
 def _dated(plan: Plan, by: Membership) -> QuerySet[Todo]:
@@ -48,7 +63,10 @@ def _dated(plan: Plan, by: Membership) -> QuerySet[Todo]:
 
 def next_day(found: Iterable[Awaited]) -> date | None:
     """The next day on which something is due; when all is late, the latest."""
-    days = [one.line.todo.due_on for one in found if one.line.todo.due_on]
+    return _next_of([one.line.todo.due_on for one in found if one.line.todo.due_on])
+
+
+def _next_of(days: list[date]) -> date | None:
     return min((day for day in days if day >= timezone.localdate()), default=max(days, default=None))
 
 

@@ -5,15 +5,13 @@ from typing import TYPE_CHECKING
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from evaluation.core.tables import number_of
 from evaluation.meeting.tally_models import way_of
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import assessments_seen_by, rules_of
 from evaluation.plan.states import Participation
 from evaluation.plan.subjects import subject_name
-from evaluation.rectification.models import Item
+from evaluation.rectification.account import accounts_of
 from evaluation.rectification.queries import lists_visible_to
-from evaluation.rectification.states import ItemState
 from evaluation.result.models import GradeCount
 from evaluation.result.queries import visible_to
 from evaluation.roster.models import Membership
@@ -36,9 +34,8 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
     deputies = seen.annotate(reads_items=Q(pk__in=lists_visible_to(reader).filter(plan=plan).values("pk")))
     listed = deputies.order_by("order", "pk").values_list(
         "pk", subject_name(), "group__name", "participation", "report__accepted__words_low", "reads_items",
-        number_of(Item.objects.all(), "assessment"),
-        number_of(Item.objects.filter(state=ItemState.CLOSED), "assessment"),
     )  # fmt: skip
+    accounts = accounts_of(lists_visible_to(reader).filter(plan=plan))
     heading = [
         _("Name"),
         _("Group"),
@@ -54,10 +51,11 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
     labels = {value: str(label) for value, label in Participation.choices}
     rows: list[list[Value]] = []
     by_hand: list[str | None] = []
-    for pk, name, group, part, words, reads_items, *items in listed:
+    for pk, name, group, part, words, reads_items in listed:
         *outcome, times_typed = results.get(pk, [None] * len(figures))
         votes = [counts.get((pk, grade)) for grade in rules.marks]
-        problems = items if reads_items else [None, None]
+        account = accounts[pk].counts
+        problems = [account.raised, account.solved] if reads_items else [None, None]
         rows.append([name, group, labels[part], words, *votes, *outcome, *problems])
         by_hand.append(None if times_typed is None else way_of(times_typed))
     if not rules.is_plain_vote:

@@ -13,6 +13,8 @@ from evaluation.core.tables import number_of
 from evaluation.plan.models import Assessment
 from evaluation.plan.queries import plans_seen_by
 from evaluation.plan.states import NO_YEAR, Participation, PlanState
+from evaluation.rectification.models import Item
+from evaluation.rectification.queries import standings
 from evaluation.result.models import Result
 from evaluation.result.publicity import public_results
 from evaluation.roster.models import Congress, Membership
@@ -37,6 +39,9 @@ class Subordinate:
     due_first: str | None = None  # a kind of to-do
     counted: int | None = None
     published: int | None = None
+    items_open: int | None = None
+    items_overdue: int | None = None
+    items_disputed: int | None = None
 
     @property
     def status(self) -> str:
@@ -79,8 +84,13 @@ def _progress() -> dict[str, Combinable]:
 
 
 def _results() -> dict[str, Combinable]:
+    shown = standings(timezone.localdate())
     public = Result.objects.filter(public_results(), assessment__participation=Participation.ACTIVE)
     return {
         "counted": _deputies(Q(result__isnull=False)),
         "published": number_of(public, "assessment__plan", "plan__pk"),
+        **{
+            f"items_{name}": number_of(Item.objects.filter(shown[name]), "assessment__plan", "plan__pk")
+            for name in ("open", "overdue", "disputed")
+        },
     }

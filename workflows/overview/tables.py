@@ -10,6 +10,7 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from documents.statements.problems import ProblemCounts
 from evaluation.core.tables import Column, NumberColumn, Table
 from evaluation.core.wording import labelled
 from evaluation.meeting.states import MeetingState
@@ -17,6 +18,7 @@ from evaluation.plan.poor_results import poor_grades
 from evaluation.plan.states import Participation
 from evaluation.plan.subject_column import SubjectColumn
 from evaluation.plan.subjects import subject_columns, subject_search
+from evaluation.rectification.account import accounts_of
 from evaluation.report.states import ReportState
 from evaluation.result.states import ResultState
 
@@ -67,6 +69,8 @@ def result(assessment: Any, year: Year) -> tuple[object, str]:
 
 def items(assessment: Any, _year: Year) -> tuple[object, str]:
     raised, closed = assessment.items_all, assessment.items_over
+    if assessment.items_disputed:
+        return gettext("%(over)s/%(of)s, disputed") % {"over": closed, "of": raised}, "late"
     if not raised:
         return None, ""
     if assessment.is_escalated:
@@ -127,6 +131,15 @@ class YearTable(Table):
         super().__init__(year.lines, exclude=year.stages_left_out)
         self.year, self.title = year, year.plan.title
 
+    def complete(self, rows: Sequence[Any]) -> None:
+        """Problems are counted for deputies who have an item or a result: until then opinions are still coming in."""
+        begun = [row for row in rows if row.items_all or getattr(row, "result", None)]
+        accounts = accounts_of(begun) if begun and "items" not in self.year.stages_left_out else {}
+        for row in rows:
+            counts = accounts[row.pk].counts if row.pk in accounts else ProblemCounts()
+            row.items_all, row.items_disputed = counts.raised, counts.disputed
+            row.items_over = counts.raised - counts.still_open - counts.undecided - (counts.disputed - counts.upheld)
+
     def render_name(self, record: Any, value: str) -> SafeString:
         parts = [escape(value)]
         if self.year.inside:
@@ -175,6 +188,9 @@ class SubordinatesTable(Table):
     counted = PartColumn(_("Counted"))
     published = NumberColumn(_("Results published"))
     late = NumberColumn(_("Late"))
+    items_open = NumberColumn(_("Open items"))
+    items_overdue = NumberColumn(_("Overdue items"))
+    items_disputed = NumberColumn(_("Disputed items"))
 
     def __init__(self, lines: Sequence[Subordinate]) -> None:
         super().__init__(lines)

@@ -1,4 +1,4 @@
-from datetime import timedelta
+from datetime import date, timedelta
 
 from django.contrib import messages
 from django.http import Http404, HttpResponse
@@ -32,7 +32,7 @@ from workflows.overview.home import HomePage
 from workflows.overview.inbox import done_by
 from workflows.overview.newcomer import newcomer
 from workflows.overview.onboarding import onboarding_steps
-from workflows.overview.reminding import awaited, next_day
+from workflows.overview.reminding import awaited, next_day, to_chase
 from workflows.overview.reminding import remind_people as remind
 from workflows.overview.results_table import results_table
 from workflows.overview.subordinates import ABOVE, progress_of_subordinates
@@ -134,6 +134,7 @@ def year_of(request: MemberRequest, code: str) -> HttpResponse:
     facts = {
         "deploying": deploying,
         "year": shown,
+        "to_chase": to_chase(plan, request.membership) if vars(plan)["reminds"] and shown.next_deadline else 0,
         "plan": plan,
         "drawing": draw(flow_of(plan), cycle_of(plan)),
     }
@@ -180,7 +181,8 @@ def remind_people(request: MemberRequest, code: str) -> HttpResponse:
             )
         return redirect("my_todos")
     found = awaited(plan, request.membership, request.GET.getlist("kind"))
-    return render(request, "workflows/remind.html", {"plan": plan, "awaited": found, "until": next_day(found)})
+    until = date.max if "kind" in request.GET else next_day(found)  # that button counts all who are asked for it
+    return render(request, "workflows/remind.html", {"plan": plan, "awaited": found, "until": until})
 
 
 @require_safe

@@ -219,7 +219,6 @@ def _lines(seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment]:
         meeting_state=Subquery(places.values("meeting__state")[:1]),
         opinions_kept=number_of(released(), "assessment"),
         items_all=number_of(Item.objects.all(), "assessment"),
-        items_over=number_of(Item.objects.filter(state__in=OVER), "assessment"),
     ).order_by("participation", "-is_late", "order", "pk")
 
 

@@ -4,11 +4,12 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from django.db.models import Count, F, Q, QuerySet, prefetch_related_objects
+from django.db.models import Count, F, QuerySet, prefetch_related_objects
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from documents.statements.problems import total_of
 from evaluation.core.patterns import patterns_of
 from evaluation.opinion import queries as opinions
 from evaluation.opinion.models import Opinion
@@ -17,8 +18,8 @@ from evaluation.opinion.states import OpinionState
 from evaluation.plan.proposal import covered
 from evaluation.plan.states import Stage
 from evaluation.plan.subjects import subject_columns
+from evaluation.rectification import overview
 from evaluation.rectification import queries as rectification
-from evaluation.rectification.states import ItemState
 from evaluation.result import queries as results
 from evaluation.result.models import Result
 from evaluation.result.presenters.result import chart_of
@@ -135,28 +136,23 @@ class YearCharts:
 
     @cached_property
     def rectification(self) -> Chart:
-        """Signed off, still in time, overdue: a bar a group. What was discontinued is only named in the title."""
-        late = Q(due_on__lt=self.year.today) & ~Q(state__in=OVER)
-        of_year = rectification.visible_to(self.reader).filter(assessment__plan=self.plan)
-        found = of_year.exclude(state=ItemState.ENDED)
-        counted = found.order_by("assessment__group__order").values_list("assessment__group__name")
-        rows = [
-            (name or self.plan.congress.name, [over, of - over - overdue, overdue])
-            for name, of, over, overdue in counted.annotate(
-                of=Count("pk"), over=Count("pk", filter=Q(state=ItemState.CLOSED)), overdue=Count("pk", filter=late)
-            )
-        ]
-        over, of = sum(numbers[0] for _name, numbers in rows), sum(sum(numbers) for _name, numbers in rows)
+        """A bar a group, of all the problems that were raised."""
+        rows = overview.of_groups(
+            rectification.lists_visible_to(self.reader).filter(plan=self.plan), self.plan.congress.name
+        )
+        counts, chart = total_of(row.counts for row in rows), overview.chart_of(rows, _("Group"))
+        over, of = counts.solved, counts.solved + counts.still_open
+        if counts.raised != of + counts.ended:
+            return chart
         title = _("All problems resolved (%(of)s)") % {"of": of}
         if not over:
             title = _("All problems are being addressed (%(of)s)") % {"of": of}
         elif over < of:
             title = _("%(open)s of %(of)s problems still open") % {"of": of, "open": of - over}
-        if ended := of_year.filter(state=ItemState.ENDED).count():
+        if counts.ended:
             words = _("Problems signed off: %(over)s, still open: %(open)s, discontinued: %(ended)s")
-            title = words % {"over": over, "open": of - over, "ended": ended}
-        series = [_("Signed off"), _("On schedule"), _("Overdue")]
-        return {"title": title, "head": _("Group"), "series": series, "patterns": SOLVED, "whole": True, "rows": rows}
+            title = words % {"over": over, "open": of - over, "ended": counts.ended}
+        return chart | {"title": title}
 
     @property
     def solved(self) -> tuple[int, int]:
@@ -168,7 +164,10 @@ class YearCharts:
     def in_work(self) -> list[str]:
         """The problems that are still being solved, the most urgent first."""
         found = rectification.visible_to(self.reader).filter(assessment__plan=self.plan).exclude(state__in=OVER)
-        return [item.problem for item in found.order_by(F("due_on").asc(nulls_last=True), "pk")[:MOST_IN_WORK]]
+        return [
+            item.problem
+            for item in found.filter(is_proposal=False).order_by(F("due_on").asc(nulls_last=True), "pk")[:MOST_IN_WORK]
+        ]
 
     def __iter__(self) -> Iterator[tuple[str, Chart]]:
         """(name, chart) of those that have anything to show."""

@@ -138,8 +138,8 @@ def deliver(world: World, todo: OpenTodo) -> None:
 def plan_items(world: World, todo: OpenTodo) -> None:
     about = todo.of_one
     head, problem, measure = UNITS[about.name]
-    for raised in candidates(about):
-        if not raised.problem.endswith("？"):
+    for raised in candidates(about, about.items.all()):
+        if raised.is_problem:
             add_item(assessment=about, problem=raised.problem, raised=raised.origin, by=world.organiser)
     for item in about.items.filter(state="open"):
         plan_item(

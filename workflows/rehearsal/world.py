@@ -34,6 +34,7 @@ from workflows.rehearsal.clock import Clock
 from workflows.rehearsal.mishaps import Mishap, Mishaps, mandate_of
 
 if TYPE_CHECKING:
+    from evaluation.opinion.actions.post_opinion import Posted
     from evaluation.plan.models import Assessment, Plan
     from evaluation.roster.models import Congress, Deputy, Mandate, Membership
 
@@ -55,7 +56,7 @@ class Office:
 
 OFFICES = {
     "county": Office("county", "yunlan", "云岚县人大常委会", Level.COUNTY),
-    "town": Office("town", "qinghe", "青禾镇人大", Level.TOWN),
+    "town": Office("town", "qinghe", "青禾镇人大", Level.TOWN, rules={"channels": ["visit", "forum", "web"]}),
     "departments": Office("departments", "yunlan", "云岚县人大常委会", Level.COUNTY),
 }
 TABLE_NAMES = {"deputies": "代表名册", "voters": "选民代表名单", "attendance": "应到人员名单"}
@@ -83,6 +84,7 @@ class World:
     remarks: Sequence[str] = texts.REMARKS  # on ballots
     chances: Mapping[str, Sequence[float]] = field(default_factory=dict)  # name → how often each grade is marked
     _deputies: "dict[int, Membership]" = field(default_factory=dict)
+    voters: "dict[str, Posted]" = field(default_factory=dict)  # who follow a problem, by the office's wording of it
 
     @property
     def scheme(self) -> str:

@@ -1,6 +1,14 @@
 """Actions on rectification items and on a deputy's list."""
 
 from evaluation.rectification.actions.alerts import NOT_SOLVED, OVERDUE, confirm_resolved, escalate_item
+from evaluation.rectification.actions.deciding import (
+    approve_item,
+    decide_problem,
+    take_back_approval,
+    take_back_decision,
+    unlist_item,
+)
+from evaluation.rectification.actions.disputes import accept_dispute, take_back_ruling, uphold_item
 from evaluation.rectification.actions.items import (
     end_item,
     hand_in_item,
@@ -18,11 +26,14 @@ from evaluation.rectification.actions.mistakes import correct_item, delete_item
 __all__ = [
     "NOT_SOLVED",
     "OVERDUE",
+    "accept_dispute",
     "add_item",
+    "approve_item",
     "carry_over_items",
     "close_list",
     "confirm_resolved",
     "correct_item",
+    "decide_problem",
     "delete_item",
     "end_item",
     "escalate_item",
@@ -35,4 +46,9 @@ __all__ = [
     "return_item",
     "sign_off_item",
     "suggest_item",
+    "take_back_approval",
+    "take_back_decision",
+    "take_back_ruling",
+    "unlist_item",
+    "uphold_item",
 ]

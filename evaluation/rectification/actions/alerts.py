@@ -7,20 +7,22 @@ from django.utils.translation import gettext_noop
 from evaluation.core.actions import atomic_action
 from evaluation.core.notices import announce
 from evaluation.core.texts import clean_text
+from evaluation.core.todos import refresh
 from evaluation.core.transitions import Logged, action
 from evaluation.opinion.actions import look_up
 from evaluation.opinion.errors import YearOver
 from evaluation.opinion.models import Opinion
+from evaluation.plan.models import Assessment
 from evaluation.rectification.errors import (
     NotNow,
 )
-from evaluation.rectification.models import Item
+from evaluation.rectification.models import Dispute, Item
 from evaluation.rectification.queries import (
     answerable_for,
     escalation_day,
 )
 from evaluation.rectification.raised import is_followed, items_of
-from evaluation.rectification.states import ItemState
+from evaluation.rectification.states import MAINTAINED, DisputeState, ItemState
 from evaluation.rectification.transitions import (
     ESCALATE,
 )
@@ -63,14 +65,29 @@ NOT_SOLVED = gettext_noop("A voter says this is not resolved: %(problem)s (%(nam
 def confirm_resolved(*, code: str, resolved: bool, by: Membership, note: str = "") -> Opinion:
     """Record whether the voter considers the problem resolved. Like the opinion itself, this is not logged.
 
-    A “no” notifies the organisers and reviewer, at most once per step. The deputy is not notified, as the timing could
-    identify the voter. Raises UnknownCode, YearOver.
+    A “no” puts the item before the office, and notifies the organisers and reviewer at most once per step. The deputy
+    is not notified, as the timing could identify the voter. A “yes” withdraws it. Raises UnknownCode, YearOver.
     """
     opinion = look_up(code)
     if not is_followed(opinion):
         raise YearOver
     opinion.resolved, opinion.resolved_note = resolved, clean_text(note, 300)
     opinion.save(update_fields=["resolved", "resolved_note"])
-    for item in () if resolved else items_of(opinion).exclude(state=ItemState.CARRIED_OVER):
+    current = list(items_of(opinion).exclude(state=ItemState.CARRIED_OVER))
+    if resolved:
+        Dispute.objects.filter(opinion=opinion, state__in=MAINTAINED).update(state=DisputeState.WITHDRAWN)
+    for item in () if resolved else current:
+        _dispute(item, opinion)
         _notify(item, NOT_SOLVED, f"not_solved:{item.pk}:{item.steps.count()}")
+    refresh(Assessment, {item.assessment_id for item in current})
     return opinion
+
+
+def _dispute(item: Item, opinion: Opinion) -> None:
+    """After a sign-off was upheld, only something new brings the item back."""
+    note, last = opinion.resolved_note, item.disputes.filter(opinion=opinion).last()
+    if last and last.state == DisputeState.WAITING:
+        last.note = note or last.note
+        last.save(update_fields=["note"])
+    elif not (last and last.state == DisputeState.UPHELD and note in {"", last.note}):
+        item.disputes.create(opinion=opinion, note=note)

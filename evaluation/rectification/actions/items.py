@@ -1,5 +1,6 @@
 """Actions on one item, from its measure to its sign-off."""
 
+from collections.abc import Sequence
 from datetime import date
 from typing import TYPE_CHECKING, cast
 
@@ -30,7 +31,7 @@ from evaluation.rectification.queries import (
     has_left_office,
     is_sealed,
 )
-from evaluation.rectification.states import ItemState
+from evaluation.rectification.states import DisputeState, ItemState
 from evaluation.rectification.transitions import (
     END,
     HAND_IN,
@@ -41,6 +42,7 @@ from evaluation.rectification.transitions import (
     RETURN,
     SIGN_OFF,
     SUGGEST,
+    speaks_for_office,
 )
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.states import SUBJECT_ROLES
@@ -51,6 +53,8 @@ from evaluation.suggestion.models import Suggestion
 if TYPE_CHECKING:
     from django.core.files.base import File
 
+    Files = File[bytes] | Sequence[File[bytes]] | None
+
 
 @action(PLAN)
 def plan_item(
@@ -58,7 +62,8 @@ def plan_item(
 ) -> Logged[Item]:
     """Set the measure, person responsible and deadline (整改方案). `lock_version` is an optimistic lock.
 
-    Only the office can change a deadline that has passed.
+    A deputy's deadline is a proposal, and replaces none that was approved. Only the office can change one that has
+    passed.
     Raises ChangedMeanwhile, WordsNeeded, DayPassed.
     """
     if item.lock_version != lock_version:
@@ -69,13 +74,17 @@ def plan_item(
     former = item.due_on
     if former and former != due_on and item.deadline.is_late(timezone.localdate()) and by.role in SUBJECT_ROLES:
         raise DayPassed(day=date_format(former, "DATE_FORMAT"))
-    if former != due_on:
+    approved = due_on if speaks_for_office(by, item.assessment) else item.approved_due_on
+    item.due_on, item.proposed_due_on = approved or due_on, None if approved == due_on else due_on
+    if former != item.due_on:
         item.escalated_at = None  # the new deadline can be escalated again
-    item.measure, item.responsible, item.due_on = measure.strip(), responsible.strip(), due_on
+    item.measure, item.responsible = measure.strip(), responsible.strip()
     item.lock_version += 1
     if item.state == ItemState.OPEN:
         item.state = ItemState.UNDER_WAY
-    item.save(update_fields=["measure", "responsible", "due_on", "escalated_at", "lock_version", "state"])
+    item.save(
+        update_fields=["measure", "responsible", "due_on", "proposed_due_on", "escalated_at", "lock_version", "state"]
+    )
     return Logged(item, {"words": item.measure, "due_on": due_on.isoformat()})
 
 
@@ -97,16 +106,16 @@ def suggest_item(*, item: Item, title: str, proposal: str, by: Membership) -> Lo
 
 
 @action(REPORT)
-def report_progress(*, item: Item, text: str, by: Membership, evidence: "File[bytes] | None" = None) -> Logged[Item]:
-    """Record progress, with an optional evidence file. Raises BadEvidence for a wrong type or size."""
+def report_progress(*, item: Item, text: str, by: Membership, evidence: "Files" = None) -> Logged[Item]:
+    """Record progress, with optional evidence files. Raises BadEvidence for a wrong type or size."""
     words = _words(text)
     check_day(by, item.assessment)
     _keep(item, evidence)
     return Logged(item, words)
 
 
-def _keep(item: Item, evidence: "File[bytes] | None") -> None:
-    if evidence is not None:
+def _keep(item: Item, files: "Files") -> None:
+    for evidence in files if isinstance(files, Sequence) else () if files is None else [files]:
         if not is_acceptable(evidence):
             raise BadEvidence
         name, data = (evidence.name or "")[:120], evidence.read()
@@ -119,7 +128,7 @@ def _keep(item: Item, evidence: "File[bytes] | None") -> None:
 
 
 @action(HAND_IN)
-def hand_in_item(*, item: Item, text: str, by: Membership, evidence: "File[bytes] | None" = None) -> Logged[Item]:
+def hand_in_item(*, item: Item, text: str, by: Membership, evidence: "Files" = None) -> Logged[Item]:
     """Submit an item for sign-off (整改情况报告), describing the action taken and its outcome."""
     words = _words(text)
     check_after(by, item, RETURN, gettext("That is the day on which the item was returned."))
@@ -143,7 +152,7 @@ def return_item(*, item: Item, remarks: str, by: Membership) -> Logged[Item]:
 
 @action(SIGN_OFF)
 def sign_off_item(*, item: Item, by: Membership, remarks: str = "") -> Logged[Item]:
-    """Sign an item off (销号)."""
+    """Sign an item off (销号), which also approves its place on the list."""
     check_after(by, item, HAND_IN, gettext("That is the day on which sign-off was requested."))
     return Logged(_settled(item), _words(remarks or "销号"))
 
@@ -162,8 +171,8 @@ def end_item(*, item: Item, by: Membership) -> Logged[Item]:
 
 
 def _settled(item: Item) -> Item:
-    item.after_sealing = is_sealed(item.assessment)
-    item.save(update_fields=["after_sealing"])
+    item.after_sealing, item.is_proposal = is_sealed(item.assessment), False
+    item.save(update_fields=["after_sealing", "is_proposal"])
     return item
 
 
@@ -186,6 +195,7 @@ def resume_item(*, item: Item, reason: str, by: Membership) -> Logged[Item]:
 def _reopened(item: Item, reason: str, by: Membership) -> Logged[Item]:
     lock_assessments(item.assessment)
     words = _words(reason)
+    item.disputes.filter(state=DisputeState.UPHELD).update(state=DisputeState.ACCEPTED, reason="")
     closing = closing_of(item.assessment)
     if closing and (closing.after_sealing or not is_sealed(item.assessment)):
         reopen(ListClosing, item.assessment, reason, by)

@@ -13,30 +13,36 @@ from evaluation.core.audit import log_events
 from evaluation.core.recording import check_not_before, entry_of, happened_at, recording_of
 from evaluation.core.todos import refresh
 from evaluation.core.transitions import Logged, action
+from evaluation.opinion.models import Opinion
+from evaluation.opinion.queries import counted_opinions
 from evaluation.plan.actions.closing import close, reopen
 from evaluation.plan.models import Assessment
+from evaluation.rectification.account import account_of
 from evaluation.rectification.days import check_day
 from evaluation.rectification.errors import (
     ListClosed,
     ListOpen,
+    NotReleased,
     StillOpen,
+    Undecided,
     WordsNeeded,
 )
-from evaluation.rectification.models import Item, ListClosing
+from evaluation.rectification.models import Decision, Dispute, Item, ListClosing
 from evaluation.rectification.queries import (
+    DONE,
     closing_of,
     is_sealed,
     left_open_before,
-    unresolved,
 )
-from evaluation.rectification.raised import FIELDS, Origin
-from evaluation.rectification.states import ItemSource, ItemState
+from evaluation.rectification.raised import FIELDS, Origin, key_of, link_to
+from evaluation.rectification.states import DisputeState, ItemSource, ItemState, Outcome
 from evaluation.rectification.transitions import (
     ADD,
     CARRY_OVER,
     CLOSE_LIST,
     REOPEN_LIST,
     SIGN_OFF,
+    speaks_for_office,
 )
 from evaluation.roster.models import Membership
 from evaluation.roster.states import SUBJECT_ROLES
@@ -54,20 +60,27 @@ def add_item(
     """Add a problem to the deputy's list, or return the existing item with the same text.
 
     `raised` is the opinion or comment it came from, and determines the source. Without it, an item added by a deputy
-    is always self-identified (自查), regardless of `source`.
-    Raises NotRectified if the plan has no rectification stage, and ListClosed if the list is closed.
+    is always self-identified (自查), regardless of `source`. What a deputy adds is a proposal.
+    Raises NotRectified if the plan has no rectification stage, ListClosed if the list is closed, and NotReleased.
     """
     if closing := closing_of(assessment):
         day = date_format(timezone.localdate(closing.closed_at), "DATE_FORMAT")
         raise ListClosed(name=assessment.subject.name, day=day)
     if not problem.strip():
         raise WordsNeeded(field=Item._meta.get_field("problem").verbose_name)  # noqa: SLF001 - Django documents it
-    name, origin = FIELDS.get(type(raised), ("", ItemSource.SELF if by.role in SUBJECT_ROLES else source))
+    if isinstance(raised, Opinion) and not counted_opinions(assessment).filter(pk=raised.pk).exists():
+        raise NotReleased
+    is_approved = speaks_for_office(by, assessment)
+    _name, origin = FIELDS.get(type(raised), ("", ItemSource.SELF if by.role in SUBJECT_ROLES else source))
     item, made = Item.objects.get_or_create(
         assessment=assessment,
         problem=problem.strip(),
-        defaults={"source": origin} | ({name: raised} if name else {}),
+        defaults={"source": origin, "is_proposal": not is_approved, **link_to(raised)},
     )
+    if not made and raised and is_approved and _is_unanswered(assessment, raised):
+        merged = {"outcome": Outcome.MERGED, "part_of": item, "problem": item.problem, **link_to(raised)}
+        Decision.objects.create(assessment=assessment, by=by, **merged)
+        return Logged(item, {"outcome": Outcome.MERGED.value}, item)
     if made and entry_of(by):
         check_day(by, assessment)
         item.made_at = happened_at(by)
@@ -75,13 +88,21 @@ def add_item(
     return Logged(item, {"source": item.source} if made else None, item)
 
 
+def _is_unanswered(assessment: Assessment, raised: Origin) -> bool:
+    return any(key_of(raised) in candidate.keys for candidate in account_of(assessment).unanswered)
+
+
 @action(CLOSE_LIST)
 def close_list(*, assessment: Assessment, by: Membership, leave_open: bool = False) -> Logged[Assessment]:
     """Close the deputy's list for the year. Idempotent.
 
-    Unresolved items raise StillOpen, unless `leave_open` says that they are followed on their own.
+    A problem without the office's decision raises Undecided. Items that are unresolved or await a ruling raise
+    StillOpen, unless `leave_open` says that they are followed on their own.
     """
-    still = unresolved(assessment).count()
+    account = account_of(assessment)
+    if account.in_the_way and closing_of(assessment) is None:
+        raise Undecided(name=assessment.subject.name, count=account.in_the_way)
+    still = sum(item.state not in DONE or item.awaits_ruling for item in account.items)
     if still and not leave_open:
         raise StillOpen(count=still)
     closing = close(ListClosing, assessment, by)
@@ -121,12 +142,18 @@ def carry_over_items(*, assessments: Sequence[Assessment], by: Membership) -> li
         Item.objects.create(
             assessment=coming[item.assessment.subject.deputy_id or 0], source=ItemSource.LAST_YEAR, came_from=item,
             opinion_id=item.opinion_id, problem=item.problem, measure=item.measure, responsible=item.responsible,
+            is_proposal=item.is_proposal,
         )
         for item in old
     ]  # fmt: skip
     for item in old:
         item.state, item.after_sealing = ItemState.CARRIED_OVER, is_sealed(item.assessment)
     Item.objects.bulk_update(old, ["state", "after_sealing"])
+    successors = {item.came_from_id: item.pk for item in new}
+    waiting = list(Dispute.objects.filter(item__in=old, state=DisputeState.WAITING))
+    for dispute in waiting:
+        dispute.item_id = successors[dispute.item_id]
+    Dispute.objects.bulk_update(waiting, ["item"])
     Step.objects.bulk_create(Step(case=item, by=by, action=CARRY_OVER.name) for item in old)
     log_events(by, CARRY_OVER.name, old)
     if new:

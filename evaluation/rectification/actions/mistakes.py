@@ -48,11 +48,16 @@ def delete_item(*, item: Item, by: Membership) -> Logged[None]:
     """Delete an item with its steps, evidence and scans. A comment that it came from can be listed again."""
     about = item.assessment
     logged: Facts = {"item": item.pk, "deputy": str(about), "problem": item.problem[:LOGGED], "state": item.state}
+    discard(item)
+    return Logged(None, logged, about)
+
+
+def discard(item: Item) -> None:
+    """The problems that were part of it await a decision again."""
     delete_files(item.evidence.all())
     delete_notices(item.congress_id, item.code)
     withdraw_recordings(recordings_of(item))
     item.delete()
-    return Logged(None, logged, about)
 
 
 @action(CORRECT)
@@ -88,8 +93,9 @@ def correct_item(
     _check_order(item, before)
     planned = item.steps.filter(action=PLAN.name).last()
     if planned and planned.pk in entries:
-        item.escalated_at = item.escalated_at if planned.due_on == item.due_on else None
-        item.measure, item.due_on = planned.words, planned.due_on
+        if str(planned.due_on or "") != before[f"step{planned.pk}_due_on"]:
+            item.due_on, item.proposed_due_on, item.escalated_at = planned.due_on, None, None
+        item.measure = planned.words
         item.responsible = responsible.strip() or item.responsible
     item.lock_version += 1
     item.save()

@@ -35,6 +35,15 @@ record_ledger      POST   set     403    404    403    404   404     404    403 
 correct_item       GET    200     403    404    403    404   404     404    403    404   | 404    404   404    | in
 correct_item       POST   422     403    404    403    404   404     404    403    404   | 404    404   404    | in
 delete_item        POST   set     403    404    403    404   404     404    403    404   | 404    404   404    | in
+rectification_overview GET 200    200    200    404    404   404     404    200    404   | 200    404   200    | in
+sign_off_items     GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
+sign_off_items     POST   set     set    set    set    set   set     set    set    set   | set    set   set    | in
+take_back_decision POST   set     set    404    403    404   404     404    403    404   | 404    404   404    | in
+take_back_approval POST   409     409    404    403    404   404     404    403    404   | 404    404   404    | in
+unlist_item        POST   409     409    404    403    404   404     404    403    404   | 404    404   404    | in
+rule_on_disputes   GET    200     200    404    403    404   404     404    403    404   | 404    404   404    | in
+rule_on_disputes   POST   422     422    404    403    404   404     404    403    404   | 404    404   404    | in
+take_back_ruling   POST   set     set    404    403    404   404     404    403    404   | 404    404   404    | in
 look_up            GET    200
 look_up            POST   404
 confirm_resolved        POST   404
@@ -54,8 +63,16 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     found: dict[str, dict[str, Any]] = {name: {"code": item.code} for name in names}
     for name in ("list_of_items", "add_item", "close_list", "reopen_list", "record_ledger"):
         found[name] = {"code": assessment.code}
-    for name in ("list_items", "close_lists", "look_up", "confirm_resolved"):
+    for name in (
+        "list_items",
+        "close_lists",
+        "look_up",
+        "confirm_resolved",
+        "rectification_overview",
+        "sign_off_items",
+    ):
         del found[name]
+    found["take_back_decision"] = {"code": assessment.code, "number": 1}
     return found | {"evidence": {"code": item.code, "number": item.evidence.get().pk}}
 
 

@@ -61,7 +61,8 @@ SENTENCES = {
     "无效": r"无效票(\d+)张",
     "述职人数": r"(\d+)名(?:[^，。、]{0,6}人大)?代表(?:向选民)?述职",
     "征求意见": r"征求意见(\d+)件|意见总数 \| (\d+)件",
-    "整改事项": r"整改事项共?(\d+)项|(\d+)项整改事项|共(?:梳理问题)?(\d+)项，已办结",
+    "整改事项": r"整改事项共?(\d+)项|(\d+)项整改事项",
+    "提出问题": r"(?:共梳理问题|共提出问题|类，共)(\d+)项，(?:已办结|处理意见未记录。)",
     "已办结": r"已办结(\d+)项",
     "评议意见": r"意见建议共(\d+)条",
     "交稿期限": rf"述职报告于({DAY})前送|于({DAY})前将述职报告送",
@@ -69,7 +70,7 @@ SENTENCES = {
 }
 COLUMNS = {
     "应到人数": "应到", "实到人数": "实到", "发出票数": "发出", "收回票数": "收回", "有效票数": "有效",
-    "无效票数": "无效", "测评结果": "等次", "问题数": "整改事项", "办结数": "已办结",
+    "无效票数": "无效", "测评结果": "等次", "问题数": "提出问题", "办结数": "已办结",
     "弃权": "弃权", "无效": "废行", "合计": "收回",
 }  # fmt: skip
 OF_A_MEETING = ("应到", "实到", "发出", "收回", "有效", "无效")
@@ -97,6 +98,9 @@ def _sentences(text: Text, known: Known) -> Iterator[Saying]:
         for fact, pattern in SENTENCES.items():
             for found in re.finditer(pattern, line):
                 yield _of(fact, YEAR if fact == "交稿期限" else text.about, known), next(filter(None, found.groups()))
+        if raised := re.search(r"(?:共梳理问题|类，共)(\d+)项，已办结", line):
+            apart = re.findall(r"(?:并入其他事项|未列入整改|处理意见未记录)(\d+)项", line)
+            yield ("整改事项", text.about), str(int(raised[1]) - sum(map(int, apart)))
         if text.about in known.meetings:
             yield from ((("会议日期", text.about), day) for day in re.findall(DAY, line))
         elif text.about in known.deputies:
@@ -202,7 +206,7 @@ def _names(text: Text, known: Known) -> Iterator[Saying]:
 def totals(said: Mapping[Fact, Collection[str]], known: Known) -> Iterator[Saying]:
     """What the year says follows from what its meetings and deputies say."""
     parts = dict.fromkeys(OF_A_MEETING, tuple(known.meetings)) | dict.fromkeys(
-        ("征求意见", "整改事项", "已办结"), known.deputies
+        ("征求意见", "提出问题", "整改事项", "已办结"), known.deputies
     )
     for fact, about in parts.items():
         if (fact, YEAR) in said:

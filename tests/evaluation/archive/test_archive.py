@@ -117,7 +117,7 @@ def test_a_problem_that_nobody_listed_yet_is_reported_upward(finished: Assessmen
         agenda_item=place, kind=RemarkKind.QUESTION, text="走访偏少", is_problem=True, by=people.insider
     )
     told = presidium_report(finished.plan)
-    assert ("走访偏少" in told.main_problems, told.problems) == (True, 0)
+    assert (told.main_problems, told.problems, told.undecided) == ((), 1, 1), "counted, but never in its raw words"
 
 
 def test_open_rectification_is_named_as_going_on_and_holds_up_nothing(

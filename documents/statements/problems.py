@@ -1,0 +1,72 @@
+"""What became of the problems that were raised."""
+
+from collections.abc import Iterable
+from dataclasses import astuple, dataclass
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from documents.facts.upward import OpenRow
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class ProblemCounts:
+    """Each problem is in exactly one of these, but for `upheld`, which is a part of `disputed`."""
+
+    solved: int = 0
+    disputed: int = 0  # signed off, but a voter says that it is not solved
+    upheld: int = 0  # the office has checked again and keeps the sign-off
+    merged: int = 0
+    not_taken_up: int = 0
+    carried: int = 0
+    ended: int = 0
+    undecided: int = 0
+    still_open: int = 0
+
+    @property
+    def raised(self) -> int:
+        return sum(astuple(self)) - self.upheld
+
+
+def total_of(counts: Iterable[ProblemCounts]) -> ProblemCounts:
+    columns = zip(*map(astuple, counts), strict=True)
+    return ProblemCounts(**dict(zip(ProblemCounts.__dataclass_fields__, map(sum, columns), strict=False)))
+
+
+def problems_accounted(counts: ProblemCounts, *, kinds: int = 0, still_open: Iterable["OpenRow"] = ()) -> str:
+    """One sentence whose figures add up; none if nothing was raised.
+
+    `kinds`: how many lines above stand for all problems. `still_open`: who has the open ones.
+    """
+    if not counts.raised:
+        return ""
+    if counts.undecided == counts.raised:
+        return f"评议中共提出问题{counts.raised}项，处理意见未记录。"
+    upheld = f"（其中经核实维持销号{counts.upheld}项）" if counts.upheld else ""
+    names = "、".join(map(_open_with, still_open))
+    others = (
+        ("销号后群众有异议", counts.disputed, upheld),
+        ("并入其他事项", counts.merged, ""),
+        ("未列入整改", counts.not_taken_up, ""),
+        ("转入以后年度", counts.carried, ""),
+        ("终止整改", counts.ended, ""),
+        ("处理意见未记录", counts.undecided, ""),
+        ("尚未办结", counts.still_open, names and f"：{names}"),
+    )
+    whole = f"上述问题归为{kinds}类，共{counts.raised}项" if kinds else f"共梳理问题{counts.raised}项"
+    parts = [f"{words}{count}项{detail}" for words, count, detail in others if count]
+    return "，".join([whole, f"已办结{counts.solved}项", *parts]) + "。"
+
+
+def _open_with(row: "OpenRow") -> str:
+    day = row.due_on
+    return f"{row.name}{row.items}项" + (f"（完成时限{day.year}年{day.month}月{day.day}日）" if day else "")
+
+
+def problems_not_taken_up(reasons: Iterable[tuple[str, str]]) -> str:
+    """Each problem in the office's words with its reason; nothing if there is none."""
+    named = [f"{_bare(problem)}（{_bare(reason)}）" for problem, reason in dict.fromkeys(reasons)]
+    return f"未列入整改的问题及理由：{'；'.join(named)}。" if named else ""
+
+
+def _bare(text: str) -> str:
+    return " ".join(text.split()).rstrip("。；;.")

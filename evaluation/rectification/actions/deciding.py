@@ -1,0 +1,124 @@
+"""The office's decisions: on a problem that was raised, on what a deputy proposes, and how each is taken back."""
+
+from datetime import date
+
+from django.utils.text import Truncator
+from django.utils.translation import gettext
+
+from evaluation.core.errors import ChangedMeanwhile
+from evaluation.core.texts import clean_text
+from evaluation.core.transitions import Logged, action
+from evaluation.plan.actions.common import reason_given
+from evaluation.plan.models import Assessment
+from evaluation.rectification.account import account_of
+from evaluation.rectification.actions.mistakes import discard
+from evaluation.rectification.errors import DecidedAlready, ListedTwice, NotOnTheList, OnlyForPoints, WordsNeeded
+from evaluation.rectification.models import Decision, Item
+from evaluation.rectification.points import Point
+from evaluation.rectification.raised import Origin, key_of, link_to
+from evaluation.rectification.states import ItemSource, ItemState, Outcome
+from evaluation.rectification.transitions import APPROVE, DECIDE, TAKE_BACK_APPROVAL, TAKE_BACK_DECISION, UNLIST
+from evaluation.roster.models import Membership
+
+LONGEST_PROBLEM = 2000
+LINKS = ("opinion_id", "remark_id", "written_id", "point")
+
+
+@action(DECIDE)
+def decide_problem(
+    *,
+    assessment: Assessment,
+    raised: Origin | Item,
+    problem: str,
+    by: Membership,
+    part_of: Item | None = None,
+    reason: str = "",
+    is_problem: bool = True,
+) -> Logged[Decision]:
+    """A problem gets no item of its own: it is `part_of` one, or there is a `reason` why it is not taken up.
+
+    `raised` may be an item that the deputy proposed, which leaves the list. `problem` is the office's wording.
+    Only a point of a review can be said to name no problem: everything else was marked as one by somebody.
+    Raises DecidedAlready, NotOnTheList, OnlyForPoints, WordsNeeded, ReasonMissing, WorkBegun.
+    """
+    account = account_of(assessment)
+    if not is_problem and not isinstance(raised, Point):
+        raise OnlyForPoints
+    if part_of and (part_of not in account.approved or part_of == raised):
+        raise NotOnTheList
+    outcome = Outcome.MERGED if part_of else Outcome.NOT_TAKEN_UP if is_problem else Outcome.NO_PROBLEM
+    decision = Decision(assessment=assessment, outcome=outcome, problem=_worded(problem), part_of=part_of, by=by)
+    decision.reason = reason_given(reason) if outcome == Outcome.NOT_TAKEN_UP else clean_text(reason, 200)
+    if isinstance(raised, Item):
+        if raised not in account.items or raised in account.approved:
+            raise DecidedAlready
+        links = {name: getattr(raised, name) for name in LINKS}
+        unlist_item(item=raised, by=by)
+    elif any(key_of(raised) in candidate.keys for candidate in account.unanswered):
+        links = link_to(raised)
+    else:
+        raise DecidedAlready
+    for name, link in links.items():
+        setattr(decision, name, link)
+    decision.save()
+    return Logged(decision, {"decision": decision.pk, "outcome": outcome.value})
+
+
+def _worded(problem: str) -> str:
+    if not problem.strip():
+        raise WordsNeeded(field=gettext("Problem"))
+    return clean_text(problem, LONGEST_PROBLEM)
+
+
+@action(TAKE_BACK_DECISION)
+def take_back_decision(*, decision: Decision, by: Membership) -> Logged[None]:
+    """The problem awaits a decision again. One that the deputy had found returns as a proposal."""
+    about = decision.assessment
+    logged = {"decision": decision.pk, "outcome": decision.outcome}
+    if not any(getattr(decision, name) for name in LINKS):
+        proposal = {"source": ItemSource.SELF, "is_proposal": True}
+        Item.objects.get_or_create(assessment=about, problem=decision.problem, defaults=proposal)
+    decision.delete()
+    return Logged(None, logged, about)
+
+
+@action(UNLIST)
+def unlist_item(*, item: Item, by: Membership) -> Logged[None]:
+    """Take an item off the list before work on it is reported. What led to it awaits a decision again."""
+    about, logged = item.assessment, {"item": item.pk, "state": item.state}
+    discard(item)
+    return Logged(None, logged, about)
+
+
+@action(APPROVE)
+def approve_item(
+    *, item: Item, by: Membership, problem: str = "", due_on: date | None = None, lock_version: int | None = None
+) -> Logged[Item]:
+    """Approve what the deputy proposed, in the office's words and with its deadline if they are given.
+
+    `lock_version` makes sure that it is the proposal that was read. Raises ChangedMeanwhile, ListedTwice.
+    """
+    if lock_version not in {None, item.lock_version}:
+        raise ChangedMeanwhile
+    if problem.strip() and problem.strip() != item.problem:
+        if item.assessment.items.filter(problem=problem.strip()).exists():
+            raise ListedTwice
+        item.problem = _worded(problem)
+        item.title = Truncator(item.problem).chars(60)
+    day = (due_on or item.proposed_due_on) if item.state != ItemState.OPEN else None
+    if day and day != item.due_on:
+        item.due_on, item.escalated_at = day, None
+    item.is_proposal, item.proposed_due_on = False, None
+    item.lock_version += 1
+    item.save()
+    return Logged(item, {"due_on": day.isoformat() if day else None})
+
+
+@action(TAKE_BACK_APPROVAL)
+def take_back_approval(*, item: Item, by: Membership) -> Logged[Item]:
+    """The item and its deadline are a proposal again, and leave the notice."""
+    item.is_proposal, item.proposed_due_on = item.came_from_id is None, item.due_on
+    item.lock_version += 1
+    item.save(update_fields=["is_proposal", "proposed_due_on", "lock_version"])
+    item.steps.filter(action=APPROVE.name).delete()
+    return Logged(item)

@@ -1,0 +1,119 @@
+"""The page on which the office rules on what voters say of an item, and the buttons that take a decision back."""
+
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.db import transaction
+from django.http import HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+from django.views.decorators.http import require_http_methods, require_POST
+
+from documents.forms import posted
+from evaluation.core.personal_details import without_details
+from evaluation.core.transitions import allowed
+from evaluation.core.views import answer
+from evaluation.rectification import actions
+from evaluation.rectification.actions.disputes import LONGEST_NOTE
+from evaluation.rectification.errors import DecidedAlready
+from evaluation.rectification.models import Item
+from evaluation.rectification.queries import DONE, lists_visible_to, visible_to
+from evaluation.rectification.states import DisputeState
+from evaluation.rectification.transitions import DECIDE, REOPEN
+from evaluation.roster.models import Membership
+from evaluation.roster.requests import MemberRequest
+
+
+class RulingForm(forms.Form):
+    """One ruling for all the answers that were shown. `notes`: each with the field for what the deputy reads."""
+
+    reason = forms.CharField(
+        label=gettext_lazy("What the office found"),
+        help_text=gettext_lazy("The voter reads this with the look-up code."),
+        max_length=200,
+        widget=forms.Textarea(attrs={"rows": 3}),
+    )
+
+    def __init__(self, data: Any, item: Item) -> None:
+        super().__init__(data)
+        waiting = item.disputes.filter(state=DisputeState.WAITING)
+        self.disputes = [dispute for dispute in waiting if data is None or f"note{dispute.pk}" in data]
+        for dispute in self.disputes:
+            self.fields[f"note{dispute.pk}"] = forms.CharField(
+                label=_("What the deputy reads of it"),
+                help_text=_("Leave out whatever could tell who wrote it."),
+                initial=without_details(dispute.note, spare=[item.assessment.subject.plain_name])[:LONGEST_NOTE],
+                max_length=LONGEST_NOTE,
+                required=False,
+                widget=forms.TextInput if dispute.note else forms.HiddenInput,
+            )
+        self.notes = [(dispute, self[f"note{dispute.pk}"]) for dispute in self.disputes]
+
+    @transaction.atomic
+    def save(self, *, reason: str, by: Membership, **notes: str) -> None:
+        if not self.disputes:
+            raise DecidedAlready
+        rule = actions.uphold_item if "uphold" in self.data else actions.accept_dispute
+        for dispute in self.disputes:
+            rule(dispute=dispute, reason=reason, passed_on=notes[f"note{dispute.pk}"], by=by)
+
+
+def _item(request: MemberRequest, code: str) -> Item:
+    item = get_object_or_404(visible_to(request.membership), code=code)
+    DECIDE.permit(request.membership, item.assessment)
+    return item
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def rule_on_disputes(request: MemberRequest, code: str) -> HttpResponse:
+    item = _item(request, code)
+    form, is_done = RulingForm(posted(request), item), item.state in DONE
+    return answer(
+        request,
+        form.save,
+        form,
+        template="rectification/ruling.html",
+        facts={"item": item, "is_done": is_done, "reopenable": allowed(request.membership, REOPEN, item)},
+        message=_("Decision saved. The voter can read it with the look-up code."),
+        then=redirect("item", code),
+    )
+
+
+@require_POST
+def take_back_ruling(request: MemberRequest, code: str) -> HttpResponse:
+    """The last ruling, for all the answers that it was given to."""
+    item = _item(request, code)
+    ruled = item.disputes.filter(state__in=[DisputeState.ACCEPTED, DisputeState.UPHELD]).order_by("ruled_on", "pk")
+    if last := ruled.last():
+        with transaction.atomic():
+            for dispute in ruled.filter(state=last.state, ruled_on=last.ruled_on, reason=last.reason):
+                actions.take_back_ruling(dispute=dispute, by=request.membership)
+        messages.success(request, _("Decision taken back."))
+    return redirect("item", code)
+
+
+@require_POST
+def take_back_decision(request: MemberRequest, code: str, number: int) -> HttpResponse:
+    about = get_object_or_404(lists_visible_to(request.membership), code=code)
+    DECIDE.permit(request.membership, about)
+    if decision := about.problem_decisions.filter(pk=number).first():
+        actions.take_back_decision(decision=decision, by=request.membership)
+        messages.success(request, _("Decision taken back."))
+    return redirect("list_of_items", code)
+
+
+@require_POST
+def take_back_approval(request: MemberRequest, code: str) -> HttpResponse:
+    item = actions.take_back_approval(item=_item(request, code), by=request.membership)
+    messages.success(request, _("Decision taken back."))
+    return redirect("list_of_items", item.assessment.code)
+
+
+@require_POST
+def unlist_item(request: MemberRequest, code: str) -> HttpResponse:
+    item = _item(request, code)
+    actions.unlist_item(item=item, by=request.membership)
+    messages.success(request, _("Taken off the list: %(problem)s") % {"problem": item.title})
+    return redirect("list_of_items", item.assessment.code)

@@ -1,0 +1,51 @@
+"""The problems of a year as its report upward tells them: in the office's words, and all of them counted."""
+
+from collections import Counter
+from collections.abc import Sequence
+from typing import Any
+
+from documents.facts.upward import OpenRow
+from evaluation.plan.models import Plan
+from evaluation.rectification.account import accounts_of, counts_of
+from evaluation.rectification.models import Item
+from evaluation.rectification.papers import reasons_given
+from evaluation.rectification.queries import DONE
+
+MAIN_PROBLEMS = 8  # default: a report names the main problems, not all
+
+
+def problems_of_year(plan: Plan) -> dict[str, Any]:
+    """The fields of `PresidiumReport` that are about problems."""
+    subjects = list(plan.assessments.select_related("mandate__deputy").order_by("order", "pk"))
+    by_subject = accounts_of(plan.assessments.all())
+    accounts = [by_subject[about.pk] for about in subjects]
+    counts = counts_of(accounts)
+    listed = sorted((item for account in accounts for item in account.approved), key=lambda item: item.pk)
+    worded = Counter(item.problem.strip().rstrip("。；;.？?！!") for item in listed)
+    # the lines stand for all problems only if every problem is an item, and every wording is named
+    kinds = len(worded) if len(listed) == counts.raised > len(worded) and len(worded) <= MAIN_PROBLEMS else 0
+    still_open = tuple(
+        _open_row(about.subject.name, unresolved)
+        for about in subjects
+        if (unresolved := [item for item in by_subject[about.pk].items if item.state not in DONE])
+    )
+    return {
+        "problems": counts.raised,
+        "closed": counts.solved,
+        "disputed": counts.disputed,
+        "upheld": counts.upheld,
+        "merged": counts.merged,
+        "not_taken_up": counts.not_taken_up,
+        "undecided": counts.undecided,
+        "carried": counts.carried,
+        "ended": counts.ended,
+        "kinds": kinds,
+        "main_problems": tuple(problem for problem, _times in worded.most_common(MAIN_PROBLEMS)),
+        "still_open": still_open,
+        "reasons": reasons_given(accounts),
+    }
+
+
+def _open_row(name: str, unresolved: Sequence[Item]) -> OpenRow:
+    days = [item.approved_due_on for item in unresolved]
+    return OpenRow(name=name, items=len(days), due_on=max(filter(None, days)) if all(days) else None)

@@ -1,0 +1,126 @@
+"""From the problems raised to the closed list. Five about one deputy are followed by their voters' codes.
+
+The deputy leaves one of them out, the office does not take up another, and a voter disputes a third.
+"""
+
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from evaluation.opinion.actions import make_poster, post_opinion, release_opinions
+from evaluation.opinion.queries import last_look_up_day
+from evaluation.plan.queries import rules_of
+from evaluation.plan.states import Stage
+from evaluation.plan.steps import has_step
+from evaluation.rectification import actions
+from evaluation.rectification.account import account_of
+from evaluation.rectification.raised import Candidate, is_followed, key_of
+from evaluation.roster.queries import system_membership
+from workflows.rehearsal import incidents, texts
+from workflows.rehearsal.mishaps import Mishap
+from workflows.rehearsal.open_todo import OpenTodo
+from workflows.rehearsal.play import plays
+from workflows.rehearsal.world import World
+
+if TYPE_CHECKING:
+    from evaluation.plan.models import Assessment
+
+DISPUTED, LEFT_OUT, NOT_TAKEN_UP = "通村公路边沟堵塞", "自来水夏季水压不足", "高速公路未设本地出口"
+# what the voter wrote → the office's wording
+FIVE = {
+    "进村那条路的边沟堵了，一下雨水就漫到路上。": DISPUTED,
+    "小广场的灯坏了两个月，晚上黑得很。": "文化广场照明损坏",
+    "卫生室下午总是没有人，拿药要白跑。": "村卫生室下午无人值守",
+    "一到夏天自来水就上不了二楼。": LEFT_OUT,
+    "高速从门口过，却没有给我们留个口子。": NOT_TAKEN_UP,
+}
+WHY_NOT = "属省级规划事项，已向上级交通部门反映"
+
+
+def raise_five(world: World, about: "Assessment") -> None:
+    """About the first deputy of a year that has rectification and the anonymous form."""
+    if world.voters or not has_step(about.plan, Stage.RECTIFICATION) or "web" not in rules_of(about.plan).channels:
+        return
+    poster, system = (
+        make_poster(plan=about.plan, assessment=about, by=world.organiser),
+        system_membership(world.congress),
+    )
+    for text, wording in FIVE.items():
+        world.voters[wording] = post_opinion(poster=poster, assessment=about, text=text, is_problem=True, by=system)
+    posted = [voter.opinion for voter in world.voters.values()]
+    release_opinions(assessment=about, opinions=posted, by=world.organiser)
+
+
+def _wording(world: World, opinion_id: int | None, otherwise: str) -> str:
+    return next((words for words, voter in world.voters.items() if voter.opinion.pk == opinion_id), otherwise)
+
+
+def _worded(world: World, raised: Candidate) -> str:
+    followed = (words for words, voter in world.voters.items() if key_of(voter.opinion) in raised.keys)
+    return next(followed, texts.AS_A_PROBLEM.get(raised.problem, raised.problem))
+
+
+@plays("rectification.list_problems")
+def list_problems(world: World, todo: OpenTodo) -> None:
+    actions.add_item(assessment=todo.of_one, problem=world.chance.choice(texts.PROBLEMS), by=world.organiser)
+
+
+@plays("rectification.plan_items")
+def plan_items(world: World, todo: OpenTodo) -> None:
+    """The deputy proposes what was raised and one finding of their own, each with a measure, a person and a date."""
+    about, by = todo.of_one, world.as_deputy(todo.of_one)
+    account = account_of(about)
+    if not any(item.measure for item in account.items):
+        for raised in account.undecided:
+            if _worded(world, raised) != LEFT_OUT:
+                actions.add_item(assessment=about, problem=raised.problem, raised=raised.origin, by=by)
+        actions.add_item(assessment=about, source="self", problem=world.chance.choice(texts.PROBLEMS), by=by)
+    late = world.mishaps.meets(Mishap.RECTIFICATION_NEXT_YEAR, about)
+    for item in about.items.filter(state="open"):
+        soon = world.clock.today + timedelta(days=world.chance.randint(5, 9))
+        actions.plan_item(
+            item=item,
+            measure="列出清单，逐月落实，结果告知提意见的群众。",
+            responsible=about.subject.name,
+            due_on=incidents.next_spring(world) if late else soon,
+            lock_version=item.lock_version,
+            by=by,
+        )
+
+
+@plays("rectification.decide_problems")
+def decide_problems(world: World, todo: OpenTodo) -> None:
+    """The office waits for the deputy's proposals, and lists what they leave out."""
+    about = todo.of_one
+    if about.mandate and not about.items.exists() and not about.subject.has_left():
+        plan_items(world, todo)
+    for raised in account_of(about).undecided:
+        actions.add_item(assessment=about, problem=_worded(world, raised), raised=raised.origin, by=world.organiser)
+
+
+@plays("rectification.approve_items")
+def approve_items(world: World, todo: OpenTodo) -> None:
+    about, by = todo.of_one, world.organiser
+    for item in account_of(about).proposals:
+        wording = _wording(world, item.opinion_id, texts.AS_A_PROBLEM.get(item.problem, item.problem))
+        if wording == NOT_TAKEN_UP:
+            actions.decide_problem(assessment=about, raised=item, problem=wording, reason=WHY_NOT, by=by)
+        else:
+            actions.approve_item(item=item, problem=wording, by=by)
+
+
+@plays("rectification.sign_off")
+def sign_off(world: World, todo: OpenTodo) -> None:
+    for item in todo.of_one.items.filter(state="handed_in"):
+        actions.sign_off_item(item=item, by=world.as_reviewer(todo.of_one))
+        voter = world.voters[DISPUTED] if world.voters and item.problem == DISPUTED else None
+        if voter and is_followed(voter.opinion) and world.clock.today <= last_look_up_day(voter.opinion):
+            note, system = "坡下那一段还是积水。", system_membership(world.congress)
+            actions.confirm_resolved(code=voter.private_code, resolved=False, note=note, by=system)
+
+
+@plays("rectification.rule_on_disputes")
+def rule_on_disputes(world: World, todo: OpenTodo) -> None:
+    reason = "经现场查看，边沟已全部疏通；坡下积水系路面沉降，已另行列入养护计划。"
+    for item in account_of(todo.of_one).awaiting_ruling:
+        for dispute in item.disputes.filter(state="waiting"):
+            actions.uphold_item(dispute=dispute, reason=reason, passed_on=dispute.note, by=world.organiser)

@@ -12,11 +12,15 @@ from babel.messages.catalog import Catalog, Message
 from babel.messages.mofile import write_mo
 from babel.messages.pofile import read_po
 
-from documents.vocabulary import other_subjects, reword, variant_for
+from documents.vocabulary import means_deputies, other_subjects, reword, variant_for
 
 ROOT = Path(__file__).resolve().parent.parent
 LAYERS = ("config", "workflows", "evaluation", "voting", "documents")
 VOCABULARY = ROOT / "documents" / "wording" / "vocabulary.toml"
+ABOUT_PLANS = frozenset(
+    {"workflows", "plan", "report", "opinion", "meeting", "result", "rectification", "archive", "single", "review"}
+    | {"recording", "core", "voting", "documents"}
+)
 
 
 def catalogues(root: Path = ROOT) -> list[Path]:
@@ -46,9 +50,19 @@ def _compile_variants(sources: list[Path], folder: Path) -> None:
     }
     if not any(_is_stale(mo, [*sources, VOCABULARY]) for mo in targets.values()):
         return
-    messages = [message for po in sources for message in _read(po) if message.id]
+    messages = messages_about_subjects(sources)
     for (language, subjects), mo in targets.items():
         _write(_reworded(messages, language, subjects), mo)
+
+
+def messages_about_subjects(sources: Iterable[Path]) -> list[Message]:
+    """Those that a page about units or projects may show. The others mean deputies wherever they stand."""
+    shown = (message for po in sources if po.parents[3].name in ABOUT_PLANS for message in _read(po))
+    return [
+        message
+        for message in shown
+        if message.id and message.context != "placeholder" and not means_deputies("".join(message.string or ""))
+    ]
 
 
 def _reworded(messages: Iterable[Message], language: str, subjects: str) -> Catalog:

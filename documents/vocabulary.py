@@ -41,6 +41,11 @@ def word_for(slot: str, subjects: str) -> str:
     return str(words[slot]) if slot in words else word_for(slot, words["like"])
 
 
+def means_deputies(chinese: str) -> bool:
+    """Whether a message speaks of what only deputies have, such as a term or a constituency."""
+    return any(word in chinese for word in _tables()["only_deputies_have"])
+
+
 @cache
 def _phrases(subjects: str, paper: str) -> tuple[re.Pattern[str], dict[str, str]]:
     tables = _tables()

@@ -104,7 +104,7 @@ class ListForm(forms.Form):
     file = UploadField(
         largest=LARGEST_FILE,
         label=_("Excel or CSV file"),
-        help_text=_("Columns: 代表 (deputy), 方式 (channel), 日期 (date), 意见 (opinion); optional: 地点, 是否问题."),
+        help_text=_("Columns: 评议对象 (who), 方式 (channel), 日期 (date), 意见 (opinion); optional: 地点, 是否问题."),
     )
 
 

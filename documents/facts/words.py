@@ -31,6 +31,7 @@ class Words:
     counted: str  # after a number that stands alone: 3人, 3个
     each: Annotated[str, P("每个对象", "each of them (每人 / 每个单位)")]
     title: str  # after a name: 代表, 同志
+    debate: str  # 评议; projects that are yet to be chosen get 审议
     signer: str  # before a signature
     hearing: str  # the item of an agenda: 代表述职
     oral: Annotated[str, P("汇报用语", "their speech, in a word (述职 / 汇报)")]

@@ -74,7 +74,7 @@ class IssueForm(LetterForm):
         super().__init__(*args, **kwargs)  # type: ignore[arg-type]  # Django's own signature
         if asks:
             hint = _("For example “云岭县人大常委会”. It is kept in the office's settings for later reports.")
-            self.fields["addressee"] = forms.CharField(label=_("Reported to"), max_length=80, help_text=hint)
+            self.fields["addressee"] = forms.CharField(label=_("Addressee"), max_length=80, help_text=hint)
         for name in ("signed_by", "signed_on", "printed_on"):
             self.fields[name].required = True
 

@@ -50,12 +50,12 @@ STAGE_WORDS = {
     Stage.REVIEW: ("审核报告", "审核{w.report}，提出修改意见。"),
     Stage.OPINIONS: ("征求意见", "通过{channels}等形式征求{asked}意见建议。"),
     Stage.CIRCULATION: ("印发报告", "将{w.report}发给参会人员。"),
-    Stage.MEETING: ("{w.review}", "召开{meeting}，听取{w.oral}，提问评议，进行无记名{w.vote}。"),
-    Stage.FEEDBACK: ("反馈结果", "向{concerned}反馈{w.vote}结果和评议意见。"),
+    Stage.MEETING: ("{w.review}", "召开{meeting}，听取{w.oral}，提问{debate}，进行无记名{w.vote}。"),
+    Stage.FEEDBACK: ("反馈结果", "向{concerned}反馈{w.vote}结果和{debate}意见。"),
     Stage.RECTIFICATION: ("整改提高", "针对问题制定措施，逐项整改销号。"),
     Stage.RATING_AGAIN: ("再次{w.vote}", "对{w.vote}未通过的，听取整改情况报告，再次进行{w.vote}。"),
     Stage.ARCHIVE: ("整理归档", "收集{w.review}材料，整理归档。"),
-    Stage.REPORTING: ("总结上报", "汇总{w.vote}结果和评议情况，形成报告上报。"),
+    Stage.REPORTING: ("总结上报", "汇总{w.vote}结果和{debate}情况，形成报告上报。"),
 }
 
 CHANNEL_WORDS = {"visit": "走访", "forum": "座谈", "station": "联络站接待", "telephone": "电话", "web": "网上填写"}
@@ -193,6 +193,8 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
     if plan.is_review:  # its opinions come before its reports
         dates = dict(sorted(dates.items(), key=lambda entry: entry[1][0]))
     shared = round_of(plan)
+    if shared.decides and not shared.rectifies:  # the preset's days for what follows a rating mean nothing then
+        dates = {stage: days for stage, days in dates.items() if stage not in {Stage.RECTIFICATION, Stage.RATING_AGAIN}}
     return ImplementationPlan(
         round=shared,
         **of_plan,
@@ -249,6 +251,7 @@ def schedule_row(stage: Stage, period: str, shared: Round) -> ScheduleRow:
     """What is done in a stage."""
     filled = {"w": shared.words, "meeting": shared.meeting_name, "channels": shared.channels}
     filled |= {"asked": "选区选民" if shared.about_deputies else "各方面", "concerned": concerned(shared)}
+    filled["debate"] = shared.words.debate
     name, work = (text.format(**filled) for text in STAGE_WORDS[stage])
     return ScheduleRow(stage=name, period=period, work=work)
 
@@ -272,7 +275,7 @@ def issuing_notice(plan: Plan, open_items: tuple[OpenItem, ...] = (), *, attache
     attached = implementation_plan(plan, open_items)
     approval = approval_of(plan)
     shared = attached.round
-    voters = f"各{shared.audience}" if not shared.by_committee else shared.audience
+    voters = f"各位{shared.voters_called}" if not shared.by_committee else shared.audience
     return IssuingNotice(
         round=shared,
         made_on=attached.made_on,

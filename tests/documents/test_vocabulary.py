@@ -7,7 +7,7 @@ import pytest
 from django.utils.formats import date_format, get_format
 from django.utils.translation import gettext, ngettext, npgettext, override, pgettext
 
-from config.catalogues import catalogues
+from config.catalogues import catalogues, messages_about_subjects
 from documents.facts import PAPERS, OfRound
 from documents.speaking import in_chinese, plain_language, speaking_of
 from documents.vocabulary import _tables, other_subjects, reword
@@ -53,22 +53,30 @@ def test_messages_are_reworded_in_both_languages_and_only_inside():
 def test_every_message_is_reworded_and_nothing_else_changes(language, subjects):
     def messages():
         for entry in entries():
+            key = entry.msgctxt, entry.msgid
             if not entry.msgid_plural:
-                yield pgettext(entry.msgctxt, entry.msgid) if entry.msgctxt else gettext(entry.msgid)
+                yield key, pgettext(*key) if entry.msgctxt else gettext(entry.msgid)
                 continue
             context = [entry.msgctxt] if entry.msgctxt else []
             for count in (1, 2):
-                yield (npgettext if context else ngettext)(*context, entry.msgid, entry.msgid_plural, count)
+                yield key, (npgettext if context else ngettext)(*context, entry.msgid, entry.msgid_plural, count)
 
     def others():
         required = gettext("This field is required.")  # Django's own
         return required, date_format(date(2026, 3, 5)), get_format("DATE_INPUT_FORMATS"), plain_language()
 
+    reworded = {(message.context, message.id[0] if message.pluralizable else message.id) for message in shown()}
     with override(language):
-        expected, unchanged = [reword(text, subjects) for text in messages()], others()
+        expected = [reword(text, subjects) if key in reworded else text for key, text in messages()]
+        unchanged = others()
         with speaking_of(subjects):
-            assert list(messages()) == expected
+            assert [text for _key, text in messages()] == expected
             assert others() == unchanged
+
+
+@cache
+def shown():
+    return messages_about_subjects(catalogues())
 
 
 @cache

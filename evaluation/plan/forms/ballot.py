@@ -15,8 +15,8 @@ from evaluation.plan.forms import ballot_lines as lines
 from evaluation.plan.forms.rules import VersionForm
 from evaluation.plan.kinds import BASES, VoterGroup
 from evaluation.plan.known_ballots import KNOWN_BALLOTS
-from evaluation.plan.parameters import PARAMETERS, Rules
-from evaluation.plan.states import Source
+from evaluation.plan.parameters import PARAMETERS, Rules, with_defaults
+from evaluation.plan.states import Source, Stage
 from evaluation.plan.validation import group_errors
 from voting.kinds import CHOSEN_OR_NOT, FOR_AGAINST, KINDS, MAX_SUBJECTS, PLAIN_BALLOT, BallotSpec
 from voting.rules import Threshold
@@ -180,7 +180,7 @@ class BallotForm(BallotFields, VersionForm):
     def __init__(
         self, data: Any, *, parameters: Mapping[str, Mapping[str, Any]], lock_version: int, subjects: str = ""
     ) -> None:
-        self.subjects, self.has_usual_voters = subjects, parameters["evaluators"]["source"] == Source.DEFAULT
+        self.subjects, self.parameters = subjects, with_defaults(parameters)
         self.rules = Rules.of(parameters)
         known = {"lock_version": lock_version, "basis": parameters.get("ballot", {}).get("basis", "")}
         super().__init__(data, initial=ChosenBallot(self.rules.ballot, self.rules.voter_groups).typed | known)
@@ -197,6 +197,15 @@ class BallotForm(BallotFields, VersionForm):
         if chosen.has_own_grades or scale != self.rules.scale:
             values |= {key: PARAMETERS[key].default for key in ("grading", "warnings") if getattr(self.rules, key)}
         parameters = {key: {"value": value, "basis": self.cleaned_data["basis"]} for key, value in values.items()}
-        if self.has_usual_voters and is_decision(self.subjects, chosen.spec):
-            parameters["evaluators"] = {"value": "deputies", "source": Source.DEFAULT.value, "basis": ""}
+        if is_decision(self.subjects, chosen.spec):
+            parameters |= self._usual_for_a_decision()
         return {"lock_version": self.cleaned_data["lock_version"], "parameters": parameters}
+
+    def _usual_for_a_decision(self) -> dict[str, dict[str, Any]]:
+        """Deputies choose, and nothing is rectified or rated again. What the office has set itself stays."""
+        stages = [stage for stage in self.rules.stages if stage != Stage.RECTIFICATION]
+        return {
+            key: {"value": value, "source": Source.DEFAULT.value, "basis": ""}
+            for key, value in {"evaluators": "deputies", "stages": stages, "after_poor": []}.items()
+            if self.parameters[key]["source"] != Source.LOCAL
+        }

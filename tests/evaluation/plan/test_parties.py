@@ -1,5 +1,7 @@
 """Papers name the parties that the office named, and cite the law that covers its level."""
 
+import re
+from dataclasses import replace
 from datetime import date
 from importlib import import_module
 
@@ -14,7 +16,7 @@ from evaluation.archive.letters import framed
 from evaluation.archive.models import Letter
 from evaluation.archive.papers import presidium_report
 from evaluation.plan.actions import add_step, copy_plan
-from evaluation.plan.models import Plan
+from evaluation.plan.models import Plan, SchemeText
 from evaluation.plan.papers import implementation_plan, round_of
 from evaluation.plan.parties import level_word, upward_parties
 from evaluation.plan.queries import rules_of
@@ -171,3 +173,24 @@ def test_a_county_level_city_puts_its_level_right(people, clerk):
     people.deputy_mandate.refresh_from_db()
     assert (people.town.level, people.deputy_mandate.level) == ("county", "county")
     assert level_word("county", people.town) == "市"
+
+
+def test_a_plan_that_chooses_projects_has_deputies_vote_and_nothing_to_improve(people, clerk):
+    Congress.objects.filter(pk=people.town.pk).update(level="county")
+    people.town.refresh_from_db()
+    plan = start_review(
+        congress=people.town, scheme="special_report", names=UNITS, meeting_on=day(70), by=people.insider
+    )
+    chosen = {"lock_version": plan.lock_version, "ballot_kind": "choose", "seats": 1}
+    assert clerk.post(reverse("edit_ballot", args=[plan.code]), chosen).status_code == 302
+    words = text_of(replace(implementation_plan(Plan.objects.get()), own_title="", items=()))
+    assert "县人大代表参加票决" in words
+    assert re.findall(".{0,6}(?:测评|评议|整改|改进|不足).{0,6}", words) == []
+
+
+def test_a_plan_that_retells_the_offices_scheme_adds_none_of_our_defaults(people):
+    plan, ours = make_plan(people.town), ("方可举行会议", "日内提出", "视为弃权")
+    assert all(words in text_of(implementation_plan(plan)) for words in ours)
+    SchemeText.objects.create(plan=plan, text="代表述职方案", is_of_record=True)
+    retold = text_of(implementation_plan(Plan.objects.get(pk=plan.pk)))
+    assert [words for words in ours if words in retold] == []

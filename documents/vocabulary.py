@@ -1,6 +1,7 @@
-"""The product's texts are written about deputies. For other subjects they are reworded by `wording/vocabulary.toml`.
+"""The words for each kind of subject, and the rewording of messages, which are written about deputies.
 
-Only fixed text is reworded, before anything is filled in: what people typed never changes.
+Both stand in `wording/vocabulary.toml`. Only fixed text is reworded, before anything is filled in: what people typed
+never changes. The wordings of papers are not reworded.
 """
 
 import re
@@ -49,13 +50,22 @@ def means_deputies(chinese: str) -> bool:
 @cache
 def _phrases(subjects: str, paper: str) -> tuple[re.Pattern[str], dict[str, str]]:
     tables = _tables()
-    if subjects == DECISION:
-        return _pattern(tables[DECISION]), tables[DECISION]
-    phrases = {kept: kept for kept in tables["kept"]} | tables["all"] | tables["only"].get(subjects, {})
+    phrases = (
+        {kept: kept for kept in tables["kept"]}
+        | tables["all"]
+        | tables["only"].get(MATTER if subjects == DECISION else subjects, {})
+    )
     phrases |= tables["papers"].get(paper, {})
     phrases = {old: _SLOT.sub(lambda slot: word_for(slot[1], subjects), new) for old, new in phrases.items()}
     phrases |= {_capital(old): _capital(new) for old, new in phrases.items() if old[0].islower()}
+    if subjects == DECISION:
+        phrases = {old: _of_a_decision(new) for old, new in phrases.items()} | tables[DECISION]
     return _pattern(phrases), phrases
+
+
+def _of_a_decision(text: str) -> str:
+    phrases: dict[str, str] = _tables()[DECISION]
+    return _pattern(phrases).sub(lambda match: phrases.get(match[0], match[0]), text)
 
 
 def _pattern(phrases: dict[str, str]) -> re.Pattern[str]:
@@ -69,10 +79,8 @@ def _capital(phrase: str) -> str:
 
 @lru_cache(maxsize=4096)
 def reword(text: str, subjects: str, paper: str = "") -> str:
-    """A fixed text of the product, for a plan with these subjects. `paper`: the kind of paper in which it stands."""
+    """A fixed text of the product, for a plan with these subjects. `paper`: NAME_OF_PAPER for such a name."""
     if subjects == DEPUTY:
         return text
-    if subjects == DECISION:
-        text = reword(text, MATTER, paper)
     pattern, phrases = _phrases(subjects, paper)
     return pattern.sub(lambda match: phrases.get(match[0], match[0]), text)

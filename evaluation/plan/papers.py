@@ -193,7 +193,7 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
     if plan.is_review:  # its opinions come before its reports
         dates = dict(sorted(dates.items(), key=lambda entry: entry[1][0]))
     shared = round_of(plan)
-    if shared.decides and not shared.rectifies:  # the preset's days for what follows a rating mean nothing then
+    if shared.decides and Stage.RECTIFICATION not in rules.stages:  # nothing is rated, so nothing is rated again
         dates = {stage: days for stage, days in dates.items() if stage not in {Stage.RECTIFICATION, Stage.RATING_AGAIN}}
     return ImplementationPlan(
         round=shared,

@@ -1,36 +1,67 @@
+import os
 import re
 from datetime import date
 from functools import cache
+from pathlib import Path
 
 import polib
 import pytest
 from django.utils.formats import date_format, get_format
 from django.utils.translation import gettext, ngettext, npgettext, override, pgettext
 
-from config.catalogues import catalogues, messages_about_subjects
+from config.catalogues import catalogues
 from documents.facts import PAPERS, OfRound
 from documents.speaking import in_chinese, plain_language, speaking_of
-from documents.vocabulary import _tables, other_subjects, reword
+from documents.vocabulary import other_subjects, reword
 from documents.wording import wording
+from evaluation.opinion.forms import ListForm
+from evaluation.opinion.sheet import OPINIONS
+from tests.documents.reworded import as_golden_text, dead_phrases, shown
 from tests.evaluation.review.words import about_deputies
 
 OF_A_PLAN = [kind for kind, facts in PAPERS.items() if issubclass(facts, OfRound) or kind == "archive_index"]
 PLACEHOLDER = re.compile(r"\{\{[^{}]*\}\}")
+FOR_DEPUTIES = re.compile(r"\{\{\?评议代表\}\}.*?\{\{/评议代表\}\}", re.DOTALL)
+WIDTHS = re.compile(r"^\[table [\d ]+", re.MULTILINE)
+REWORDED = Path(__file__).parents[1] / "golden" / "reworded"
 
 
-@pytest.mark.parametrize(
-    ("subjects", "never"), [("department", "代表|述职"), ("matter", "代表|述职"), ("official", "代表")]
-)
-def test_no_branch_of_any_paper_calls_another_subject_a_deputy(subjects, never):
-    left = {kind: about_deputies(PLACEHOLDER.sub("", wording(kind, subjects)), never) for kind in OF_A_PLAN}
+def test_no_branch_of_any_paper_has_a_word_that_differs_with_the_subjects():
+    fixed = {kind: PLACEHOLDER.sub("", FOR_DEPUTIES.sub("", wording(kind))) for kind in OF_A_PLAN}
+    left = {kind: about_deputies(text, "代表|述职|测评") for kind, text in fixed.items()}
     assert {kind: places for kind, places in left.items() if places} == {}
 
 
-def test_every_phrase_for_a_paper_still_stands_in_it():
-    """A sentence that was edited would otherwise be reworded word by word."""
-    papers = {kind: phrases for kind, phrases in _tables()["papers"].items() if kind in PAPERS}
-    gone = [phrase for kind, phrases in papers.items() for phrase in phrases if phrase not in wording(kind)]
-    assert gone == []
+@pytest.mark.parametrize("subjects", other_subjects())
+def test_the_source_of_a_wording_is_the_same_for_all_subjects(subjects):
+    for kind in PAPERS:
+        assert WIDTHS.sub("", wording(kind, subjects)) == WIDTHS.sub("", wording(kind)), kind
+
+
+def test_every_phrase_matches_something():
+    assert dead_phrases() == []
+
+
+@pytest.mark.parametrize("language", ["zh", "en"])
+def test_reworded_messages_say_what_was_read(language):
+    """After a deliberate change: GOLDEN_WRITE=1 pytest tests/documents/test_vocabulary.py, and read the difference."""
+    kept, said = REWORDED / f"{language}.txt", as_golden_text(language)
+    if os.environ.get("GOLDEN_WRITE"):
+        kept.write_text(said, encoding="utf-8")
+    assert said.splitlines() == kept.read_text(encoding="utf-8").splitlines()
+
+
+@pytest.mark.parametrize("subjects", ["deputy", *other_subjects()])
+@pytest.mark.parametrize("language", ["zh-hans", "en"])
+def test_the_opinion_import_reads_the_columns_that_its_page_asks_for(language, subjects):
+    with override(language), speaking_of(subjects):
+        asked = re.findall("[一-龥]+", re.split("[:：]", str(ListForm.base_fields["file"].help_text))[1])[:4]
+    assert [[word in column.words for column in OPINIONS.columns].count(True) for word in asked] == [1] * 4
+
+
+def test_a_role_keeps_its_name():
+    with speaking_of("department"):
+        assert gettext("Switch to deputy role") == "切换到代表身份"
 
 
 def test_placeholders_and_other_deputies_stay():
@@ -72,11 +103,6 @@ def test_every_message_is_reworded_and_nothing_else_changes(language, subjects):
         with speaking_of(subjects):
             assert [text for _key, text in messages()] == expected
             assert others() == unchanged
-
-
-@cache
-def shown():
-    return messages_about_subjects(catalogues())
 
 
 @cache

@@ -51,8 +51,8 @@ class NobodyInvited(Refusal):
     code = "duty.nobody_invited"
     status = 422
     what = _("The activity was not saved.")
-    why = _("The selected groups have no deputies in the current term.")
-    now = _("Choose other groups, or import the roster first.")
+    why = _("Nobody in the selected groups is a deputy on %(day)s.")
+    now = _("Check the day and the groups, or import the roster of that term first.")
 
 
 class NotUnderstood(Refusal):

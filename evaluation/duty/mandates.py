@@ -4,13 +4,20 @@ from collections import defaultdict
 from collections.abc import Iterable
 from datetime import date
 
+from django.db.models import Q
+
 from evaluation.roster.models import Mandate
-from evaluation.roster.seats import end_of, holds_seat
+from evaluation.roster.seats import end_of, holds_seat, seated, start_of
 
 
 def serves_on(mandate: Mandate, day: date) -> bool:
     """Work on the day on which a mandate ends, such as its last meeting, is still that mandate's."""
     return holds_seat(mandate, day) or end_of(mandate) == day
+
+
+def serving_on(day: date) -> Q:
+    """Selects the mandates of which `serves_on` is true."""
+    return seated(day) | (Q(ended_on=day) & ~Q(term__ended_on__lt=day))
 
 
 def mandate_on(mandate: Mandate, day: date) -> Mandate:
@@ -47,7 +54,7 @@ class MandatesByName:
 
 def span_of(mandate: Mandate, first: date, last: date) -> tuple[date, date]:
     """The first and the last day of service within these days."""
-    return max(mandate.started_on or mandate.term.started_on, first), min(end_of(mandate) or last, last)
+    return max(start_of(mandate), first), min(end_of(mandate) or last, last)
 
 
 def days_served(mandate: Mandate, first: date, last: date) -> int:

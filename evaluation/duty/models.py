@@ -67,6 +67,11 @@ class Activity(models.Model):
         return self.title
 
 
+class ListedAttendances(models.Manager["Attendance"]):
+    def get_queryset(self) -> "models.QuerySet[Attendance]":
+        return super().get_queryset().filter(unseated=False)
+
+
 class Attendance(models.Model):
     """One deputy at one activity. Invitation, leave, presence and speaking are recorded separately.
 
@@ -81,6 +86,11 @@ class Attendance(models.Model):
     presence = models.CharField(_("Present"), max_length=8, choices=Presence, default=Presence.UNKNOWN, blank=True)
     spoke = models.BooleanField(_("Spoke"), default=False)
     objection = models.CharField(_("Objection"), max_length=200, blank=True)  # cleared when the organiser replies
+    # The person held no seat on the activity's day. The row counts nowhere, and returns if that day is corrected.
+    unseated = models.BooleanField(default=False, db_default=False)
+
+    objects = ListedAttendances()
+    with_unseated = models.Manager()  # noqa: DJ012 - the default manager comes first
 
     class Meta:
         ordering = ["pk"]

@@ -17,8 +17,14 @@ from evaluation.duty.models import Activity, Attendance, DutyYear, Record
 from evaluation.duty.states import THERE, ActivityState, Answer, Origin, Presence, RecordState
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.queries import SEES_WHOLE_CONGRESS, of_visible_mandates, reads_personal_data
-from evaluation.roster.seats import not_ended
+from evaluation.roster.seats import not_ended, seated
 from evaluation.roster.states import Role
+
+# Nobody misses anything before the first day of their mandate, or after it has ended.
+ABSENT_WITHOUT_SEAT = Q(kind__in=(Kind.ABSENT, Kind.LEAVE, Kind.SESSION_LEAVE)) & (
+    Q(mandate__started_on__isnull=False, day__lt=F("mandate__started_on"))
+    | Q(mandate__ended_on__isnull=False, day__gt=F("mandate__ended_on"))
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +59,7 @@ def verified(congress: Congress, first: date, last: date, mandates: Collection[i
     records = Record.objects.filter(
         month__congress=congress, day__range=(first, last), state=RecordState.VERIFIED, **of
     )
-    yield from facts_of(records.exclude(item=OPENING_ITEM))
+    yield from facts_of(records.exclude(item=OPENING_ITEM).exclude(ABSENT_WITHOUT_SEAT))
 
 
 def facts_of(records: QuerySet[Record]) -> Iterator[Fact]:
@@ -155,7 +161,8 @@ def people_of(activity: Activity) -> QuerySet[Attendance]:
 
 def deputies_here(by: Membership, typed: str = "", activity: Activity | None = None) -> QuerySet[Mandate]:
     """Search deputies by partial name or pinyin prefix, listing those invited to `activity` first."""
-    here = Mandate.objects.filter(not_ended(), deputy__congress=by.congress_id).select_related("deputy", "group")
+    day = timezone.localdate(activity.begins_at) if activity else None
+    here = Mandate.objects.filter(seated(day), deputy__congress=by.congress_id).select_related("deputy", "group")
     if not typed:
         return here if activity is None else here.none()
     found = here.filter(reduce(or_, (Q(**{lookup: typed}) for lookup in by_name("deputy__"))))

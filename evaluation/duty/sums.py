@@ -12,7 +12,7 @@ from evaluation.duty.states import THERE, ActivityState, Answer, Presence
 from evaluation.roster.models import Congress
 
 SUMS = {
-    "invited": Count("pk", Q(invited=True)),
+    "invited": Count("pk", Q(invited=True) & ~Q(presence=Presence.UNKNOWN)),
     "came": Count("pk", Q(invited=True, presence__in=THERE)),
     "excused": Count("pk", Q(invited=True, presence=Presence.ABSENT, answer=Answer.EXCUSED)),
     "spoke": Count("pk", Q(spoke=True)),

@@ -4,7 +4,7 @@ from django.db.models import OuterRef, Q, QuerySet, Subquery
 
 from evaluation.library.models import Reading, Text
 from evaluation.roster.models import Congress, Mandate, Membership
-from evaluation.roster.seats import not_ended
+from evaluation.roster.seats import seated
 
 LEVELS_ABOVE = 3  # town → county → city → province
 
@@ -21,5 +21,5 @@ def texts_visible_to(by: Membership) -> QuerySet[Text]:
 def readers_of(text: Text, by: Membership) -> QuerySet[Mandate]:
     """The congress's deputies, annotated with the date they read the text."""
     read = Reading.objects.filter(text=text, mandate__deputy=OuterRef("deputy")).values("read_on")[:1]
-    here = Mandate.objects.filter(not_ended(), deputy__congress=by.congress_id).select_related("deputy", "group")
+    here = Mandate.objects.filter(seated(), deputy__congress=by.congress_id).select_related("deputy", "group")
     return here.annotate(read_on=Subquery(read)).order_by("group__order", "deputy__pinyin", "pk")

@@ -10,9 +10,11 @@ class MeetingConfig(AppConfig):
         from evaluation.core import audit  # noqa: PLC0415
         from evaluation.meeting import earlier_stages, events  # noqa: PLC0415
         from evaluation.meeting.staff_access import is_rated, staff_access  # noqa: PLC0415 - models are there only now
+        from evaluation.roster.seat_changes import on_seat_change  # noqa: PLC0415
         from voting.access import hooks  # noqa: PLC0415
 
         earlier_stages.add_conditions()
         hooks.staff_access, hooks.is_rated = staff_access, is_rated
         audit.on_event(events.on_event)
+        on_seat_change(events.on_seat_change)
         post_migrate.connect(events.after_upgrade, sender=self)

@@ -5,7 +5,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from django.db import DEFAULT_DB_ALIAS
-from django.db.models import F, Model
+from django.db.models import F, Model, Q
+from django.utils import timezone
 
 from evaluation.core.models import AuditEvent
 from evaluation.core.schema import lacks_migrations
@@ -16,13 +17,16 @@ from evaluation.meeting.models import Meeting, MeetingChange
 from evaluation.meeting.queries import agenda_of
 from evaluation.meeting.states import Changed, MeetingState
 from evaluation.plan.models import Assessment
+from evaluation.plan.states import Participation
 from evaluation.roster.models import Mandate, Membership, NameCorrection, RosterImport
 from evaluation.roster.queries import system_membership
+from evaluation.roster.seat_changes import SeatChange
+from evaluation.roster.seats import TERM_ENDED
 
 logger = logging.getLogger(__name__)
 SEATS = frozenset({
     "roster.end_mandate", "roster.resume_mandate", "roster.close_term", "roster.import_roster", "roster.undo_import",
-    "plan.publish_plan",
+    "roster.correct_term", "plan.publish_plan",
 })  # fmt: skip
 ROUND = frozenset({"plan.defer_assessment", "plan.withdraw_assessment", "plan.replace_assessment", "plan.rejoin_round"})
 
@@ -45,6 +49,17 @@ def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
             seat_restored(mandate)
     if action in SEATS:
         follow_seats(by.congress_id)
+
+
+def on_seat_change(change: SeatChange) -> None:
+    """A term lasts longer than was said: who left a plan or a meeting's list only because it had ended comes back."""
+    today = timezone.localdate()
+    regained = [pk for pk, move in change.moves.items() if move.gains(today) and move.before.first <= today]
+    left = Assessment.objects.filter(mandate__in=regained, participation=Participation.WITHDRAWN)
+    with_term = Q(pk__in=left.filter(participation_reason__in=TERM_ENDED).values("mandate"))
+    member = Q(deputy__as_standingmember__isnull=False) & ~Q(pk__in=left.values("mandate"))
+    for mandate in Mandate.objects.filter(with_term | member, pk__in=regained).select_related("deputy"):
+        seat_restored(mandate)
 
 
 def _delivery_changed(assessment: Assessment, by: Membership) -> None:

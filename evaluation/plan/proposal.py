@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 from fractions import Fraction
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, Q, QuerySet
 
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of, schedule_of
@@ -106,6 +106,10 @@ def eligible(plan: Plan, group_id: int | None = None) -> QuerySet[Mandate]:
     mandates = Mandate.objects.filter(
         not_ended(), deputy__congress=plan.congress_id, level__in=rules_of(plan).reporting_level
     ).select_related("deputy", "group", "term")
+    if plan.term_id:  # while the next term is entered ahead, two terms have mandates that have not ended
+        mandates = mandates.filter(
+            Q(term=plan.term_id) | ~Exists(Mandate.objects.filter(not_ended(), term=plan.term_id))
+        )
     if group_id is not None:
         mandates = mandates.filter(group_id=group_id)
     return mandates.order_by("group__order", "pk")

@@ -6,6 +6,7 @@ from hashlib import sha256
 from typing import Any, TypeVar
 
 from django.db.models import Q, QuerySet
+from django.utils import timezone
 
 from evaluation.core.per_page import once_per_page
 from evaluation.plan.from_text import scheme_in
@@ -18,6 +19,7 @@ from evaluation.roster.lapsing import in_force
 from evaluation.roster.models import Congress, Membership, Term
 from evaluation.roster.relations import while_in_office
 from evaluation.roster.states import Role
+from evaluation.roster.terms import term_of_year
 
 C = TypeVar("C", bound=Closing)
 
@@ -157,8 +159,10 @@ def due_on(plan: Plan, stage: Stage) -> date | None:
     return plan.schedule.filter(stage=stage).values_list("due_on", flat=True).first()
 
 
-def open_term(congress: Congress) -> Term | None:
-    """The term that runs now."""
+def open_term(congress: Congress, year: int | None = None) -> Term | None:
+    """The term of `year` as long as it lasts, although the next may have been entered; else the newest open one."""
+    if year and (term := term_of_year(congress.pk, year)) and (term.ended_on or date.max) >= timezone.localdate():
+        return term
     return congress.terms.filter(ended_on__isnull=True).order_by("-number").first()
 
 

@@ -3,15 +3,18 @@
 A year's ledger therefore always matches its records and table, and every correction stays visible.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator
 from datetime import date
 from decimal import Decimal
+from secrets import token_hex
 from typing import Any, NamedTuple
 
 from django.db import connection, transaction
 from django.db.models import Max, Sum
 from django.utils import timezone
 
+from evaluation.core import jobs
 from evaluation.points.appraised import appraised
 from evaluation.points.counting import CENT, Score, count
 from evaluation.points.facts import YearEntries, done_in
@@ -21,6 +24,8 @@ from evaluation.points.reports import reports_owed
 from evaluation.points.rules import LEAST_MONTHS, ZERO
 from evaluation.points.terms import months_served
 from evaluation.roster.models import Congress, Mandate
+from evaluation.roster.seat_changes import SeatChange
+from evaluation.roster.seats import NO_TENURE
 
 AT_ONCE = 200  # deputies in one transaction
 WHILE_WAITING = 600  # deputies; any county
@@ -54,6 +59,26 @@ def count_year(congress: Congress, year: int, progress: Callable[[int, int], obj
             added += _count(congress, year, table, everybody[start : start + AT_ONCE])
         progress(min(start + AT_ONCE, len(everybody)), len(everybody))
     return added
+
+
+def follow_seats(change: SeatChange) -> None:
+    """Count again at once where a mandate's days moved in a year that was counted for it."""
+    moved = [pk for pk, move in change.moves.items() if pk in change.seats and move.before != NO_TENURE]
+    scores = YearScore.objects.filter(mandate__in=moved).order_by().values_list("year", "mandate")
+    posted = Entry.objects.filter(mandate__in=moved).order_by().values_list("year", "mandate")
+    by_year = defaultdict(list)
+    for year, mandate in scores.union(posted):
+        if change.moves[mandate].touches_year(year):
+            by_year[year].append(mandate)
+    for year, mandates in by_year.items():
+        congress = Congress.objects.get(pk=change.congress_id)
+        if len(mandates) > WHILE_WAITING:
+            key, asked = f"points:seats:{token_hex(8)}", {"year": year, "congress": congress.pk}
+            jobs.enqueue(kind="points.count", key=key, congress_id=congress.pk, facts=asked)
+        elif table := table_of(congress, year):
+            _count(congress, year, table, mandates)
+        counted = counted_mandates(congress, year)
+        YearScore.objects.filter(year=year, mandate__in=mandates).exclude(mandate__in=counted).delete()
 
 
 def counts_quickly(congress: Congress, year: int) -> bool:

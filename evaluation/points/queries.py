@@ -32,7 +32,7 @@ def draft_of(congress: Congress) -> PointsTable | None:
 def counted_mandates(congress: Congress, year: int, term: Term | None = None) -> QuerySet[Mandate]:
     """The mandates that were held in the year, in whole or in part: of one term, or of all."""
     first, last = date(year, 1, 1), date(year, 12, 31)
-    begun = Q(started_on=None, term__started_on__lte=last) | Q(started_on__lte=last)
+    begun = (Q(started_on=None) | Q(started_on__lte=last)) & Q(term__started_on__lte=last)
     ended = Q(ended_on__lt=first) | Q(term__ended_on__lt=first)
     return Mandate.objects.filter(begun, Q(term=term) if term else Q(), deputy__congress=congress).exclude(ended)
 
@@ -127,7 +127,8 @@ def attendance_in(first: date, last: date, mandates: Collection[int]) -> dict[in
     """Attendance counts per invited deputy for a date range. For whole years, use `DutyYear`."""
     days = {"activity__begins_at__gte": start_of(first), "activity__begins_at__lt": start_of(last + timedelta(days=1))}
     held = Attendance.objects.filter(mandate__in=mandates, invited=True, activity__state=ActivityState.HELD, **days)
-    return {row.pop("mandate"): row for row in held.values("mandate").annotate(**ATTENDED)}
+    recorded = held.exclude(presence=Presence.UNKNOWN)
+    return {row.pop("mandate"): row for row in recorded.values("mandate").annotate(**ATTENDED)}
 
 
 def duty_years(year: int, mandates: Collection[int]) -> dict[int, DutyYear]:

@@ -1,6 +1,7 @@
 """Queries for the public site. Disabled sections are never shown. Each page takes at most five queries."""
 
 from datetime import date
+from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.http import Http404
@@ -17,7 +18,7 @@ from evaluation.public.models import Article, Picture, Site
 from evaluation.result.models import Result
 from evaluation.result.publicity import public_results
 from evaluation.roster.models import Congress, Mandate, Term
-from evaluation.roster.seats import not_ended
+from evaluation.roster.seats import seated
 from evaluation.station.models import Reception
 from evaluation.station.queries import staffed
 from evaluation.suggestion.models import Reply, Suggestion
@@ -50,7 +51,7 @@ def columns_in(articles: QuerySet[Article]) -> list[str]:
 
 def deputies_of(congress: Congress) -> QuerySet[Mandate]:
     """The mandates of serving deputies."""
-    found = Mandate.objects.filter(not_ended(), deputy__congress=congress)
+    found = Mandate.objects.filter(seated(), deputy__congress=congress)
     return found.select_related("deputy__profile", "group", "constituency").order_by(
         "group__order", "group__pk", "deputy__pinyin", "pk"
     )
@@ -59,7 +60,8 @@ def deputies_of(congress: Congress) -> QuerySet[Mandate]:
 def deeds_of(mandate: Mandate, congress: Congress, year: int) -> dict[str, int]:
     """Count a deputy's work in a year by kind label, excluding leave, lateness, absence and breaches."""
     found: dict[str, int] = {}
-    for fact in verified(congress, date(year, 1, 1), date(year, 12, 31), [mandate.pk]):
+    of_any_term: Any = Mandate.objects.filter(deputy=mandate.deputy_id).values("pk")  # a subquery
+    for fact in verified(congress, date(year, 1, 1), date(year, 12, 31), of_any_term):
         if fact.kind not in NO_DEED:
             label = str(Kind(fact.kind).label)
             found[label] = found.get(label, 0) + fact.quantity

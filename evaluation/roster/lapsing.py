@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from evaluation.core.audit import log_event
 from evaluation.core.models import AuditEvent
-from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.models import Deputy, Mandate, Membership, Term
 from evaluation.roster.seats import not_ended
 from evaluation.roster.states import GroupRole, Role
 
@@ -60,6 +60,31 @@ def restore_roles(mandate: Mandate, by: Membership) -> None:
     _restore(Membership.objects.filter(congress=by.congress_id, user__in=holders), by, mandate=mandate.pk)
 
 
+def restore_roles_of_term(term: Term, by: Membership) -> None:
+    """The term lasts longer than was said. Its deputies get back the roles that were ended all at once with it."""
+    closed_at = last_event_at(term, "roster.close_term")
+    if closed_at is None:
+        return
+    singly = AuditEvent.objects.filter(congress=term.congress_id, action=ENDED, at__gte=closed_at).values("target_id")
+    holders = Membership.objects.filter(deputy__in=term.mandates.filter(not_ended()).values("deputy")).values("user")
+    roles = Membership.objects.filter(
+        ~lapsed(), congress=term.congress_id, role__in=(Role.DEPUTY, *WITH_A_SEAT), ended_at__gte=closed_at,
+        user__in=holders, user__is_active=True,
+    )  # fmt: skip
+    for role in list(roles.exclude(pk__in=singly)):
+        _give_back(role, by)
+
+
+def end_roles_of(deputies: QuerySet[Deputy], by: Membership) -> None:
+    """These people were never deputies."""
+    _end(Membership.objects.filter(deputy__in=deputies, role__in=(Role.DEPUTY, *WITH_A_SEAT)), by)
+
+
+def last_event_at(term: Term, action: str) -> datetime | None:
+    events = AuditEvent.objects.filter(congress=term.congress_id, action=action, target_id=term.pk)
+    return events.order_by("pk").values_list("at", flat=True).last()
+
+
 @contextmanager
 def following_leaders(congress_id: int, by: Membership) -> Iterator[None]:
     """Around a change of the roster: whoever it takes the lead of a group from loses the leader's role for it."""
@@ -98,12 +123,16 @@ def _restore(roles: QuerySet[Membership], by: Membership, **reason: int) -> None
         ending = (
             AuditEvent.objects.filter(congress=by.congress_id, action=ENDED, target_id=role.pk).order_by("pk").last()
         )
-        same = Membership.objects.filter(user=role.user_id, congress=by.congress_id, role=role.role, group=role.group)
-        is_last = role == same.last() and not same.filter(ended_at=None).exists()
-        if ending and reason.items() <= ending.facts.items() and is_last:
-            role.ended_at = None
-            role.save(update_fields=["ended_at"])
-            log_event(by, "roster.grant_role", role, role=role.role, user=role.user_id)
+        if ending and reason.items() <= ending.facts.items():
+            _give_back(role, by)
+
+
+def _give_back(role: Membership, by: Membership) -> None:
+    same = Membership.objects.filter(user=role.user_id, congress=by.congress_id, role=role.role, group=role.group)
+    if role == same.last() and not same.filter(ended_at=None).exists():
+        role.ended_at = None
+        role.save(update_fields=["ended_at"])
+        log_event(by, "roster.grant_role", role, role=role.role, user=role.user_id)
 
 
 def _end(roles: QuerySet[Membership], by: Membership, **reason: int) -> None:

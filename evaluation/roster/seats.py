@@ -1,14 +1,25 @@
 """Whether somebody holds a seat on a day. Lists, agendas, ballots and roles ask here, with the day they are about.
 
-A seat is held from the first day of the mandate. On its end date it is no longer held, and it ends with its term.
+A seat is held from the first day of the mandate, but not before its term. On its end date it is no longer held, and it
+ends with its term. A term that another follows keeps its seats through its last day, so no day is without deputies.
 """
 
-from datetime import date
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date, timedelta
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
-from evaluation.roster.models import Mandate
+from evaluation.roster.models import Mandate, Term
+
+TERM_ENDED = ("The term ended.", "届满。")  # the `end_reason` that closing a term writes, in either language
+
+
+def _followed() -> QuerySet[Term]:
+    return Term.objects.filter(
+        Exists(Term.objects.filter(congress=OuterRef("congress"), number__gt=OuterRef("number")))
+    )
 
 
 def seated(day: date | None = None, mandate: str = "") -> Q:
@@ -17,29 +28,79 @@ def seated(day: date | None = None, mandate: str = "") -> Q:
     mandate   the path from the filtered model to its mandate, such as "assessment__mandate"
     """
     day, path = day or timezone.localdate(), f"{mandate}__" if mandate else ""
-    with_term = Q(**{f"{path}started_on": None, f"{path}term__started_on__lte": day})
-    return (Q(**{f"{path}started_on__lte": day}) | with_term) & not_ended(day, mandate)
+    begun = Q(**{f"{path}started_on": None}) | Q(**{f"{path}started_on__lte": day})
+    return begun & Q(**{f"{path}term__started_on__lte": day}) & not_ended(day, mandate)
 
 
 def not_ended(day: date | None = None, mandate: str = "") -> Q:
     """Like `seated`, but also mandates that begin later: somebody who was elected can be planned for."""
     day, path = day or timezone.localdate(), f"{mandate}__" if mandate else ""
     own, term = (Q(**{end: None}) | Q(**{f"{end}__gt": day}) for end in (f"{path}ended_on", f"{path}term__ended_on"))
-    return own & term
+    last_day = Q(**{f"{path}term__ended_on": day, f"{path}term__in": _followed()})
+    return (own & term) | (last_day & (own | Q(**{f"{path}ended_on": day})))
 
 
 def holds_seat(mandate: Mandate, day: date | None = None) -> bool:
     """`seated` for one mandate."""
     day = day or timezone.localdate()
-    return (mandate.started_on or mandate.term.started_on) <= day and not has_ended(mandate, day)
+    return start_of(mandate) <= day and not has_ended(mandate, day)
 
 
 def has_ended(mandate: Mandate, day: date | None = None) -> bool:
     """The opposite of `not_ended` for one mandate."""
-    end = end_of(mandate)
-    return end is not None and end <= (day or timezone.localdate())
+    end, day = end_of(mandate), day or timezone.localdate()
+    if day == end == mandate.term.ended_on:
+        return not _followed().filter(pk=mandate.term_id).exists()
+    return end is not None and end <= day
+
+
+def start_of(mandate: Mandate) -> date:
+    """The first day with the seat."""
+    return max(mandate.started_on or date.min, mandate.term.started_on)
 
 
 def end_of(mandate: Mandate) -> date | None:
-    """The first day without the seat, if it is known."""
+    """The end date of the mandate or of its term, whichever is earlier, if there is one."""
     return min(filter(None, [mandate.ended_on, mandate.term.ended_on]), default=None)
+
+
+@dataclass(frozen=True, slots=True)
+class Tenure:
+    """The days of one mandate, for work on a whole roster. `end` is `end_of`; `until` is the first day without it."""
+
+    first: date
+    end: date
+    until: date
+
+    def covers(self, day: date) -> bool:
+        """As `holds_seat`."""
+        return self.first <= day < self.until
+
+    def reaches(self, day: date) -> bool:
+        """Work on the day on which a mandate ends, such as its last meeting, is still that mandate's."""
+        return self.first <= day <= self.end
+
+
+NO_TENURE = Tenure(date.max, date.min, date.min)
+
+
+@dataclass(frozen=True, slots=True)
+class Seat:
+    deputy_id: int
+    level: str
+    group_id: int | None
+    tenure: Tenure
+
+
+def seats_of(congress_id: int, deputies: Iterable[int] | None = None) -> dict[int, Seat]:
+    """Mandate ID → seat, over all terms. One query."""
+    mandates = Mandate.objects.filter(Q() if deputies is None else Q(deputy__in=deputies), term__congress=congress_id)
+    rows = mandates.annotate(is_followed=Q(term__in=_followed())).values_list(
+        "pk", "deputy", "level", "group", "started_on", "ended_on", "term__started_on", "term__ended_on", "is_followed"
+    )
+    seats = {}
+    for pk, deputy, level, group, started_on, ended_on, opened_on, closed_on, is_followed in rows:
+        end = min(ended_on or date.max, closed_on or date.max)
+        until = end + timedelta(days=1) if is_followed and end == closed_on else end
+        seats[pk] = Seat(deputy, level, group, Tenure(max(started_on or opened_on, opened_on), end, until))
+    return seats

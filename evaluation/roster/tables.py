@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     from django.db.models import QuerySet
 
-    from evaluation.roster.models import ListedPerson, Mandate, PersonalLink, User
+    from evaluation.roster.models import ListedPerson, Mandate, PersonalLink, Term, User
 
 
 class RosterTable(Table):
@@ -93,7 +93,8 @@ class DeputiesTable(RosterTable):
     group = Column(_("Group"), accessor="group__name", order_by="group__order")
     group_role = Column("小组职务", visible=False)
     constituency = Column(_("Constituency"), accessor="constituency__name", order_by="constituency__name")
-    re_elected = Column("是否连任", visible=False)
+    re_elected = Column("是否连任", visible=False, empty_values=())
+    started_on = Column("任职起始日期", visible=False)
     phone = Column("联系电话", accessor="deputy__phone", visible=False)
     reported = NumberColumn(_("Reported"))
     ethnicity = Column("民族", accessor="deputy__ethnicity", visible=False)
@@ -121,8 +122,8 @@ class DeputiesTable(RosterTable):
     def value_constituency(self, value: str | None) -> str | None:
         return value
 
-    def value_re_elected(self, value: bool | None) -> str | None:  # noqa: FBT001
-        return {True: "是", False: "否", None: None}[value]
+    def value_re_elected(self, value: bool | None, record: Mandate | None = None) -> str | None:  # noqa: FBT001
+        return {True: "是", False: "否", None: None}[getattr(record, "is_re_elected", value)]
 
     def render_reported(self, record: Mandate) -> str:
         return join_words(sorted(self.years.get(record.pk, ())))
@@ -182,6 +183,7 @@ class PersonalLinksTable(Table):
 
 class TermsTable(Table):
     title = _("Terms")
+    last: Term | None = None
     number = Column(_("Term"))
     started_on = Column(_("Start date"))
     ended_on = Column(_("End date"))

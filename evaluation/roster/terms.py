@@ -35,6 +35,16 @@ def term_of_year(congress_id: int, year: int) -> Term | None:
     return next(iter(terms_in(congress_id, year)), None)
 
 
+def term_before(term: Term) -> Term | None:
+    return Term.objects.filter(congress=term.congress_id, number__lt=term.number).order_by("-number").first()
+
+
+def term_on(congress_id: int, day: date) -> Term | None:
+    """The term of that day. Before the first term it is the first, and after a closed one the last."""
+    terms = sorted(_terms_of(congress_id), key=lambda term: term.number)
+    return next((term for term in reversed(terms) if term.started_on <= day), next(iter(terms), None))
+
+
 def counting_day(term: Term, year: int | None = None) -> date:
     """The day on which a term's deputies are counted: its last in the year, or today if that is earlier."""
     last = term.ended_on - timedelta(days=1) if term.ended_on else date.max

@@ -3,10 +3,20 @@
 from functools import partial
 from typing import Any, cast
 
-from django.db.models import Model, Q
+from django.db.models import Exists, Model, OuterRef, Q
 
 from evaluation.core.transitions import Condition, Transition
-from evaluation.roster.errors import ImportBuiltOn, ImportInUse, MandateEnded, NotEnded, StillOpen, TermClosed
+from evaluation.core.way_back import REPEAT, Correction, Undo
+from evaluation.roster.errors import (
+    ImportBuiltOn,
+    ImportInUse,
+    MandateEnded,
+    NotEnded,
+    StillOpen,
+    TermClosed,
+    TermNotClosed,
+    TermNotLast,
+)
 from evaluation.roster.models import (
     Congress,
     Deputy,
@@ -57,9 +67,17 @@ RUNNING = [Condition(Q(ended_on=None), MandateEnded)]
 CREATE_CONGRESS = of_accounts("roster.create_congress")
 SET_OFFICE = of_congress("roster.set_office")
 OPEN_TO_PHONES = of_congress("roster.open_to_phones", who=staff(*HANDED_OVER, congress="pk"))
-OPEN_TERM = of_congress("roster.open_term")
-CORRECT_TERM = of_term("roster.correct_term")
-CLOSE_TERM = of_term("roster.close_term")
+OPEN_TERM = of_congress("roster.open_term", back=Undo("roster.take_back_term"))
+CORRECT_TERM = of_term("roster.correct_term", needs=(), locks=["congress"], back=REPEAT)
+CLOSE_TERM = of_term("roster.close_term", locks=["congress"], back=Undo("roster.reopen_term"))
+IS_LAST = Condition(
+    ~Q(Exists(Term.objects.filter(congress=OuterRef("congress"), number__gt=OuterRef("number")))), TermNotLast
+)
+of_last_term = partial(of_term, needs=[IS_LAST], locks=["congress"])
+REOPEN_TERM = of_last_term(
+    "roster.reopen_term", needs=[IS_LAST, Condition(~Q(ended_on=None), TermNotClosed)], back=Correction(CLOSE_TERM.name)
+)
+TAKE_BACK_TERM = of_last_term("roster.take_back_term", back=Correction(OPEN_TERM.name))
 
 STORE_TABLE = of_congress("roster.store_table")
 ANSWER_TABLE = of_table("roster.answer_table")
@@ -84,11 +102,13 @@ EDIT_DEPUTY = Transition(
     "roster.edit_deputy", rows=Deputy.objects.select_related("congress").all, who=staff(*OFFICE_ROLES)
 )
 GRANT_LEAVE = of_mandate("roster.grant_leave", who=office_or_leader(congress="deputy__congress"), needs=RUNNING)
-MOVE_MANDATE = of_mandate("roster.move_mandate", needs=RUNNING)
-END_MANDATE = of_mandate("roster.end_mandate", needs=RUNNING)
+MOVE_MANDATE = of_mandate("roster.move_mandate", needs=RUNNING, back=REPEAT)
+CORRECT_FIRST_DAY = of_mandate("roster.correct_first_day", back=REPEAT)
+END_MANDATE = of_mandate("roster.end_mandate", needs=RUNNING, back=Undo("roster.resume_mandate"))
 RESUME_MANDATE = of_mandate(
     "roster.resume_mandate",
     needs=[Condition(Q(term__ended_on=None), TermClosed), Condition(~Q(ended_on=None), NotEnded)],
+    back=Correction(END_MANDATE.name),
 )
 EDIT_LISTED_PERSON = of_list("roster.edit_listed_person")
 RESOLVE_SAME_PERSON = of_list("roster.resolve_same_person")

@@ -103,6 +103,8 @@ REASONS: dict[str, Promise] = {
         "details differ: %(columns)s. Correct or remove one of the rows."
     ),
     "end_undated": _("“%(words)s” has no date. %(name)s's mandate will continue unless you enter an end date."),
+    "start_undated": _("“%(words)s” has no date. %(name)s counts from the start of the term unless you enter a day."),
+    "start_impossible": _("%(name)s cannot have taken office on %(day)s: that is after today or after the end."),
     "mandate_ended": _("%(name)s's mandate for this term has ended and will not be changed."),
     "left_early": _("%(name)s left the previous term early, on %(day)s. Check that they were elected again."),
     "second_mandate": _("%(name)s already has a mandate at another level this term. A second will be added."),

@@ -15,7 +15,7 @@ from evaluation.core.photos import PhotosField
 from evaluation.core.wording import join_words
 from evaluation.opinion.rules import LONGEST
 from evaluation.roster.models import Department, DeputyGroup, Mandate, Membership
-from evaluation.roster.seats import not_ended
+from evaluation.roster.seats import not_ended, seated
 from evaluation.roster.states import Role
 from evaluation.station.actions.rota import Interval
 from evaluation.station.models import Concern, Station
@@ -148,7 +148,7 @@ class HearForm(forms.Form):
     def __init__(self, *args: Any, station: Station, to: str = "", **options: Any) -> None:
         super().__init__(*args, **options)
         field: Any = self.fields["to"]
-        field.queryset = station.deputies.filter(not_ended()).select_related("deputy")
+        field.queryset = station.deputies.filter(seated()).select_related("deputy")
         field.label_from_instance = lambda one: one.deputy.distinct_name
         field.initial = to
 

@@ -16,7 +16,7 @@ from evaluation.core.transitions import allowed
 from evaluation.core.wording import join_words
 from evaluation.duty.states import THERE
 from evaluation.roster.models import Membership
-from evaluation.roster.seats import not_ended
+from evaluation.roster.seats import seated
 from evaluation.roster.states import Role
 from evaluation.station.feedback import IS_SOLVED, used_reissued_code
 from evaluation.station.models import Concern, Reception, Station
@@ -124,7 +124,7 @@ class StationPage:
         if one.phone:
             yield _("Phone"), one.phone
         yield _("Liaison officer"), one.keeper.user if one.keeper else _("The office")
-        deputies = one.deputies.filter(not_ended()).select_related("deputy").order_by("deputy__pinyin", "pk")
+        deputies = one.deputies.filter(seated()).select_related("deputy").order_by("deputy__pinyin", "pk")
         yield _("Deputies"), join_words(each.deputy.distinct_name for each in deputies) or _("No one yet")
 
 

@@ -13,7 +13,7 @@ from evaluation.duty.models import Attendance
 from evaluation.duty.states import ActivityState
 from evaluation.opinion.actions.post_opinion import digest_of
 from evaluation.roster.models import Membership
-from evaluation.roster.seats import not_ended
+from evaluation.roster.seats import seated
 from evaluation.roster.states import Role
 from evaluation.station.errors import UnknownSlip
 from evaluation.station.models import Concern, LocalRules, Reception, Station
@@ -62,7 +62,7 @@ def stations_visible_to(by: Membership) -> QuerySet[Station]:
 def with_sums(stations: QuerySet[Station]) -> QuerySet[Station]:
     """Annotate with the numbers of pending concerns and assigned deputies."""
     of = OuterRef("pk")  # subqueries, because joins would multiply the counts
-    people = Station.deputies.through.objects.filter(not_ended(mandate="mandate"), station=of)
+    people = Station.deputies.through.objects.filter(seated(mandate="mandate"), station=of)
     waiting = Concern.objects.filter(station=of, state__in=WAITING).order_by()
     return stations.annotate(waiting=_count(waiting), people=_count(people)).order_by("name", "pk")
 

@@ -75,8 +75,8 @@ def _days(books: Books, year: int) -> dict[int, Shares]:
         day = timezone.localdate(begins)
         last = working_days_from(day, -books[station].on(day).announce_days)
         sums[station].update(
-            planned=1, held=state == ActivityState.HELD, recorded=state != ActivityState.PLANNED,
-            announced=bool(announced and announced <= last),
+            planned=1, held=int(state == ActivityState.HELD), recorded=int(state != ActivityState.PLANNED),
+            announced=int(bool(announced and announced <= last)),
         )  # fmt: skip
     return {
         pk: {

@@ -8,7 +8,7 @@ from evaluation.core.per_page import once_per_page
 from evaluation.core.transitions import NOBODY, Relation
 from evaluation.roster.models import Deputy, Mandate, Membership
 from evaluation.roster.queries import deputies_behind
-from evaluation.roster.seats import not_ended, seated
+from evaluation.roster.seats import seated
 from evaluation.roster.states import Role
 from evaluation.station.models import Station
 from evaluation.station.naming import OF_DEPUTY, OF_STAFF, pattern_of, titles_of_deputy
@@ -92,6 +92,6 @@ def kept_from(by: Membership) -> Q:
 
 
 def seated_on_the_day() -> Q:
-    """Match attendances of deputies whose mandate has not ended by the day of the activity."""
+    """Match attendances of deputies who hold their seat on the day of the activity."""
     day: Any = F("activity__begins_at__date")
-    return not_ended(day, "mandate")
+    return seated(day, "mandate")

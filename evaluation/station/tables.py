@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from datetime import date
 
 from django.db.models import Q, QuerySet
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
@@ -83,7 +84,7 @@ class StarsTable(Table):
     """Star ratings, computed only for the stations on the current page."""
 
     title = _("Station star ratings")
-    name = Column(_("Station name"), linkify=("station_stars", [A("code")]))
+    name = Column(_("Station name"))
     stars = Column(_("Stars"), accessor="pk")
     total = NumberColumn(_("Points scored"), accessor="pk")
 
@@ -94,6 +95,13 @@ class StarsTable(Table):
 
     def complete(self, rows: Sequence[Station]) -> None:
         self.ratings = {one.station.pk: one for one in rated(rows, self.year)}
+
+    def render_name(self, record: Station) -> str:
+        address = reverse("station_stars", args=[record.code], query={"year": self.year})
+        return format_html('<a href="{}">{}</a>', address, record.name)
+
+    def value_name(self, record: Station) -> str:
+        return record.name
 
     def render_stars(self, record: Station) -> str:
         return "★" * self.ratings[record.pk].stars or "—"

@@ -15,10 +15,11 @@ from evaluation.succession.models import ByElection
 
 
 def understaffed(congress_id: int) -> QuerySet[Activity]:
-    """Coming activities and reception days that invite somebody who will have left by then."""
+    """Coming activities and reception days that invite somebody who will have left by then, or have nobody left."""
     former = Attendance.objects.filter(~seated_on_the_day(), activity=OuterRef("pk"))
     coming = Activity.objects.filter(congress=congress_id, state=ActivityState.PLANNED, begins_at__gt=timezone.now())
-    return coming.filter(Exists(former))
+    anybody = Attendance.objects.filter(activity=OuterRef("pk"))
+    return coming.filter(Exists(former) | ~Exists(anybody))
 
 
 @dataclass(frozen=True, slots=True)

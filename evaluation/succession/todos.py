@@ -32,6 +32,7 @@ GO_ON = Kind(
 # what changes these to-dos without being about their rows
 ELSEWHERE = {
     "roster.close_term", "roster.end_mandate", "roster.resume_mandate", "roster.import_roster", "roster.undo_import",
+    "roster.reopen_term", "roster.take_back_term",
     transitions.SET_GROUNDS.name, transitions.OPEN_CASE.name, transitions.DELETE_CASE.name,
 }  # fmt: skip
 

@@ -8,7 +8,7 @@ from django.db.models import Exists, Model, OuterRef, Q
 from evaluation.core import todos
 from evaluation.core.recording import Recordable
 from evaluation.core.transitions import Condition, Facts, Relation, Transition
-from evaluation.core.way_back import Undo
+from evaluation.core.way_back import REPEAT, Correction, Undo
 from evaluation.roster.errors import TermClosed
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.relations import staff
@@ -40,8 +40,8 @@ class AddsStep(Transition[ExitCase]):
 
 of_congress = partial(Transition, rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 SET_GROUNDS = of_congress("succession.set_grounds")
-CHANGE_TERM = of_congress("succession.change_term")
-RESTAFF = of_congress("succession.restaff_stations")
+CHANGE_TERM = of_congress("succession.change_term", back=Undo("roster.take_back_term"))
+RESTAFF = of_congress("succession.restaff_stations", back=REPEAT)
 
 CASES_OF_MANDATE = ExitCase.objects.filter(mandate=OuterRef("pk"))
 OPEN_CASE = Transition(
@@ -94,11 +94,13 @@ BY_ELECT = Transition(
         Condition(VACATED, errors.SeatNotVacant),
         Condition(~FILLED, errors.SeatFilled),
     ],
+    back=Undo("succession.take_back_by_election"),
 )
 TAKE_BACK_BY_ELECTION = Transition(
     "succession.take_back_by_election",
     rows=lambda: ByElection.objects.select_related("successor__deputy__congress", "vacancy__deputy"),
     who=staff(Role.ORGANISER, congress="vacancy__term__congress"),
+    back=Correction(BY_ELECT.name),
 )
 
 RESUME_MANDATE.also_needs(Condition(~FILLED, errors.SeatFilled))

@@ -91,6 +91,11 @@ class Cycle:
         return self.people.term
 
     @cached_property
+    def closed_term_without_roster(self) -> roster.Term:
+        days = {"started_on": self.today - timedelta(days=90), "ended_on": self.today + timedelta(days=9)}
+        return roster.Term.objects.create(congress=self.people.district, number=roster.Term.objects.count(), **days)
+
+    @cached_property
     def group(self) -> roster.DeputyGroup:
         return self.people.first_group
 

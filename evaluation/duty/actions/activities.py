@@ -4,9 +4,9 @@ from collections.abc import Collection
 from datetime import datetime, timedelta
 from typing import NotRequired, TypedDict, Unpack
 
-from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.formats import date_format
 from django.utils.translation import gettext_noop
 
 from evaluation.core.errors import ChangedMeanwhile, ReasonMissing
@@ -15,11 +15,11 @@ from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.duty.errors import NobodyInvited
 from evaluation.duty.models import Activity, Attendance
+from evaluation.duty.seating import in_office, relist
 from evaluation.duty.states import Answer, Presence
 from evaluation.duty.transitions import CANCEL, EDIT, PLAN, REMIND
 from evaluation.roster.models import Congress, DeputyGroup, Mandate, Membership
-from evaluation.roster.queries import running_term
-from evaluation.roster.seats import not_ended
+from evaluation.roster.seats import seats_of
 from evaluation.roster.states import Role
 
 NOON = 12
@@ -109,26 +109,21 @@ def _write(activity: Activity, what: ActivityFields) -> None:
     named = [mandate.pk for mandate in what.get("mandates", ())]
     activity.by_name |= bool(named)
     activity.half_days = half_days(activity.begins_at, activity.ends_at)
+    is_new, seats, day = activity.pk is None, seats_of(activity.congress_id), timezone.localdate(activity.begins_at)
     activity.save()
     activity.groups.set(groups)
+    if not is_new:
+        relist(activity, seats)
     already_invited = set(activity.attendances.values_list("mandate_id", flat=True))
-    invited = (named or [*already_invited]) if activity.by_name else _mandates(activity.congress, groups)
+    expected = in_office(seats, day, activity.congress.level, {group.pk for group in groups})
+    invited = (named or [*already_invited]) if activity.by_name else list(expected.values())
     if not invited:
-        raise NobodyInvited
+        raise NobodyInvited(day=date_format(day))
     activity.attendances.filter(answer=Answer.OPEN, presence=Presence.UNKNOWN).exclude(mandate__in=invited).delete()
-    Attendance.objects.bulk_create(
-        (Attendance(activity=activity, mandate_id=pk) for pk in invited if pk not in already_invited), batch_size=1000
-    )
+    new = (Attendance(activity=activity, mandate_id=pk) for pk in invited if pk not in already_invited)
+    Attendance.objects.bulk_create(new, batch_size=1000, ignore_conflicts=True)  # with a row that was set aside
     activity.invited = activity.attendances.count()
     activity.save(update_fields=["invited"])
-
-
-def _mandates(congress: Congress, groups: Collection[DeputyGroup]) -> list[int]:
-    """Return one mandate ID per deputy, preferring the mandate at this congress's level."""
-    of_groups = Q(group__in=groups) if groups else Q()
-    running = Mandate.objects.filter(not_ended(), of_groups, term=running_term(congress))
-    rows = sorted(running.values_list("pk", "deputy_id", "level"), key=lambda row: (row[2] == congress.level, -row[0]))
-    return list({deputy: pk for pk, deputy, _level in rows}.values())
 
 
 def _when(activity: Activity) -> str:

@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
-from evaluation.core.errors import ReasonMissing
+from evaluation.core.errors import NotAllowed, ReasonMissing
 from evaluation.core.notices import announce
 from evaluation.core.recording import (
     check_not_before,
@@ -21,7 +21,9 @@ from evaluation.core.wording import join_clauses, join_words
 from evaluation.duty.attendance_sheet import ATTENDANCE, mark_of
 from evaluation.duty.attendance_text import Mark, read_line
 from evaluation.duty.errors import NotStarted, NotUnderstood
+from evaluation.duty.mandates import serving_on
 from evaluation.duty.models import Activity, Attendance
+from evaluation.duty.seating import count_list, is_listed
 from evaluation.duty.states import THERE, ActivityState, Answer, Presence
 from evaluation.duty.sums import sum_up
 from evaluation.duty.transitions import MARK_HELD, OBJECT_TO_LIST, RECORD_ATTENDANCE, RESOLVE_OBJECTION, SIGN_IN
@@ -32,10 +34,11 @@ from evaluation.roster.parsing.records import Reading, Record, read_records
 from evaluation.roster.parsing.rows import SHEET
 from evaluation.roster.parsing.sheets import UnreadableFile
 from evaluation.roster.queries import system_membership
-from evaluation.roster.seats import not_ended
+from evaluation.roster.seats import seated, seats_of
 from evaluation.roster.states import Role
 from evaluation.roster.wording import reason_on_sheet
 
+WRITTEN = ("answer", "presence", "spoke", "unseated")
 MOST_ERRORS = 10  # errors listed in one message
 CORRECTED = gettext_noop("Following your objection, you are now marked present at “%(title)s”")
 ATTENDANCE_UNCHANGED = gettext_noop("The office has checked your objection. Attendance for “%(title)s” is unchanged")
@@ -146,7 +149,9 @@ def sign_in(*, activity: Activity, by: Membership) -> Logged[Attendance]:
     _check_day(activity)
     found = activity.attendances.filter(mandate__deputy=by.deputy_id).first()
     if found is None:
-        mandate = Mandate.objects.filter(not_ended(), deputy=by.deputy_id)[0]
+        mandate = Mandate.objects.filter(seated(timezone.localdate(activity.begins_at)), deputy=by.deputy_id).first()
+        if mandate is None:
+            raise NotAllowed(role=by.get_role_display())
         found = Attendance(activity=activity, mandate=mandate, invited=False)
     if found.presence not in THERE:
         found.presence = Presence.PRESENT
@@ -199,8 +204,9 @@ def _check_day(activity: Activity) -> None:
 
 def _people(activity: Activity) -> dict[str, list[int]]:
     """Map deputies' names to mandate IDs. If several share a name, prefer those on the attendance list."""
-    listed = {one.deputy_id: one for one in Mandate.objects.filter(attendances__activity=activity)}
-    here = Mandate.objects.filter(not_ended(), deputy__congress=activity.congress_id).select_related("deputy")
+    listed = {one.deputy_id: one for one in Mandate.objects.filter(pk__in=activity.attendances.values("mandate"))}
+    day = timezone.localdate(activity.begins_at)
+    here = Mandate.objects.filter(serving_on(day), deputy__congress=activity.congress_id).select_related("deputy")
     found: dict[str, dict[int, int]] = defaultdict(dict)
     for one in here:
         for name in (one.deputy.name, one.deputy.distinct_name):
@@ -215,17 +221,23 @@ def _write(activity: Activity, marks: Mapping[int, Mark], rest: str) -> bool:
     """Save the marks and return whether everyone's attendance is now recorded."""
     known = {one.mandate_id: one for one in activity.attendances.all()}
     new = [Attendance(activity=activity, mandate_id=pk, invited=False) for pk in marks if pk not in known]
-    here = Mandate.objects.filter(deputy__congress=activity.congress_id, pk__in=[one.mandate_id for one in new])
-    ours = set(here.values_list("pk", flat=True))  # the IDs come from a form
-    new = [one for one in new if one.mandate_id in ours]
+    seats, day = seats_of(activity.congress_id), timezone.localdate(activity.begins_at)
     for one in (*known.values(), *new):
+        was_open = one.presence == Presence.UNKNOWN
         if mark := marks.get(one.mandate_id):
             _mark(one, mark)
-        if one.presence == Presence.UNKNOWN and (one.invited or not mark):  # a mark may say nothing about presence
+        if was_open and not is_listed(one, seats, day):  # also an ID from a form that is not of this congress
+            one.unseated = True
+        elif one.presence == Presence.UNKNOWN and (one.invited or not mark):  # a mark may say nothing about presence
             one.presence = Presence.ABSENT if rest == Presence.PRESENT and one.answer == Answer.EXCUSED else rest
-    Attendance.objects.bulk_update(known.values(), ["answer", "presence", "spoke"], batch_size=500)
-    Attendance.objects.bulk_create(new, batch_size=500)
-    return all(one.presence for one in known.values())
+    Attendance.objects.bulk_update(known.values(), WRITTEN, batch_size=500)
+    Attendance.objects.bulk_create(
+        [one for one in new if not one.unseated], batch_size=500,
+        update_conflicts=True, unique_fields=["mandate", "activity"], update_fields=WRITTEN,  # a row set aside
+    )  # fmt: skip
+    if any(one.unseated for one in known.values()):
+        count_list(activity)
+    return all(one.presence or one.unseated for one in known.values())
 
 
 def _mark(one: Attendance, mark: Mark) -> None:

@@ -10,6 +10,7 @@ from django.core.files.uploadedfile import UploadedFile
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
@@ -34,8 +35,9 @@ from evaluation.duty.transitions import (
     SIGN_IN,
 )
 from evaluation.duty.views.activities import activity_of
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.requests import MemberRequest, printed_address, safe_path
+from evaluation.roster.seats import seated
 from evaluation.roster.views.table_imports import receive_table
 
 ATTENDANCE = "duty/attendance.html"
@@ -142,7 +144,8 @@ def sign_in_desk(request: MemberRequest, code: str) -> HttpResponse:
     by, found = request.membership, activity_of(request.membership, code)
     check_form(request, RECORD_ATTENDANCE, found)
     if request.method == "POST":
-        chosen = get_object_or_404(deputies_here(by), pk=request.POST.get("mandate") or 0)
+        serving = Mandate.objects.filter(seated(timezone.localdate(found.begins_at)), term__congress=by.congress_id)
+        chosen = get_object_or_404(serving, pk=request.POST.get("mandate") or 0)
         actions.sign_in_at_desk(activity=found, mandate=chosen.pk, by=by)
         messages.success(request, _("%(name)s has checked in.") % {"name": chosen.deputy.distinct_name})
         return redirect("sign_in_desk", code)

@@ -36,6 +36,7 @@ def work_plan(request: MemberRequest, year: int) -> HttpResponse:
     known = published_for(by, year)
     facts = {
         "year": year, "published": known, "publishes": PUBLISH.role_may(by),
+        "previous": year - 1 if PLAN.role_may(by) and planned_in(by.congress, year - 1).exists() else None,
         "next": year + 1 if year <= timezone.localdate().year and PLAN.role_may(by) else None,
     }  # fmt: skip
     return render_list(request, WorkPlanTable(planned_in(by.congress, year)), "duty/work_plan.html", facts)

@@ -24,7 +24,7 @@ def create_plan(*, congress: Congress, scheme: str, year: int, by: Membership, t
         raise UnknownScheme(scheme=scheme)
     plan = Plan.objects.create(
         congress=congress,
-        term=open_term(congress),
+        term=open_term(congress, year),
         year=year,
         scheme=scheme,
         process=preset.process,
@@ -47,7 +47,7 @@ def copy_plan(*, plan: Plan, year: int, by: Membership) -> Logged[Plan]:
     usual = preset.parameters if preset else {}
     copy = Plan.objects.create(
         congress=plan.congress,
-        term=open_term(plan.congress),
+        term=open_term(plan.congress, year),
         year=year,
         scheme=plan.scheme,
         process=plan.process,

@@ -13,11 +13,12 @@ from evaluation.plan.errors import InvalidPlan, VoteFixesRules
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import FROZEN, PARAMETERS, with_defaults
 from evaluation.plan.parties import usual_evaluators
-from evaluation.plan.queries import open_term, taking_part
+from evaluation.plan.queries import taking_part
 from evaluation.plan.states import PlanState, Process, Source, Stage, SubjectKind
 from evaluation.plan.transitions import CREATE_FOR_MEETING, REVISE_FOR_MEETING
 from evaluation.plan.validation import find_errors
 from evaluation.roster.models import Congress, Membership
+from evaluation.roster.terms import term_on
 from voting.models import Poll
 from voting.states import State
 
@@ -41,7 +42,7 @@ def create_meeting_plan(
     """
     plan = Plan.objects.create(
         congress=congress,
-        term=open_term(congress),
+        term=term_on(congress.pk, day),
         year=day.year,
         process=Process.MEETING,
         subjects=SubjectKind(subjects).value,

@@ -40,7 +40,7 @@ def read_plan(
     moved = {"legal_basis": {**basis, "value": in_year(basis["value"], found.year, year)}}
     plan = Plan.objects.create(
         congress=congress,
-        term=open_term(congress),
+        term=open_term(congress, year),
         year=year,
         scheme=scheme.key,
         title=title_for(found, year) or default_title(year),

@@ -5,13 +5,12 @@ from functools import partial
 from django.contrib import messages
 from django.http import FileResponse, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
-from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.downloads import download
 from documents.forms import posted
-from evaluation.core.views import answer, check_form
+from evaluation.core.views import answer, check_form, year_so_far
 from evaluation.public import actions
 from evaluation.public.articles import as_inline_html
 from evaluation.public.forms import ArticleForm, PartsForm, ProfileForm
@@ -30,14 +29,14 @@ def public_site(request: MemberRequest) -> HttpResponse:
     by = request.membership
     SWITCH.permit_role(by)
     site = Site.objects.filter(congress=by.congress_id).first()
-    year = timezone.localdate().year
+    years = year_so_far(request)
     return answer(
         request,
         partial(actions.switch_parts, congress=by.congress),
         PartsForm(posted(request), initial={"parts": list(site.parts) if site else []}),
         template="public/site.html",
         facts=lambda: {
-            "site": site, "year": year, "lines": obligations_of(by.congress, year, site),
+            "site": site, **years, "lines": obligations_of(by.congress, years["year"], site),
             "awaiting": awaiting_approval(by.congress_id).count(),
             "articles": Article.objects.filter(congress=by.congress_id).defer("text")[:50],
         },

@@ -8,7 +8,6 @@ from django.core.paginator import Paginator
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, render
-from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_safe
@@ -16,6 +15,7 @@ from django.views.decorators.http import require_safe
 from evaluation.appraisal.public_file import public_years
 from evaluation.cases.promises import standing_badge
 from evaluation.core.tables import Table, render_list
+from evaluation.core.views import year_so_far
 from evaluation.duty.models import WorkPlan
 from evaluation.duty.queries import planned_in
 from evaluation.public import queries
@@ -72,15 +72,16 @@ def deputies(request: HttpRequest, site: Site) -> HttpResponse:
 @public(Part.DEPUTIES)
 def deputy(request: HttpRequest, site: Site, number: int) -> HttpResponse:
     mandate = get_object_or_404(queries.deputies_of(site.congress), pk=number)
-    year = timezone.localdate().year
+    years = year_so_far(request)
     contact = contact_of(mandate, site.parts)
     facts = {
         "mandate": mandate,
         "contact": contact,
         "facts": list(_facts_of(contact)),
         "stations": mandate.stations.all() if site.shows(Part.STATIONS) else [],
-        "deeds": queries.deeds_of(mandate, site.congress, year) if site.shows(Part.DUTY) else {},
-        "year": year,
+        "deeds": queries.deeds_of(mandate, site.congress, years["year"]) if site.shows(Part.DUTY) else {},
+        "shows_deeds": site.shows(Part.DUTY),
+        **years,
         "has_term": any(map(site.shows, OF_TERM)),
     }
     return render(request, "public/deputy.html", {"site": site, **facts})
@@ -180,6 +181,6 @@ def news_picture(_request: HttpRequest, site: Site, code: str, number: int) -> F
 
 @public()
 def must_be_public(request: HttpRequest, site: Site) -> HttpResponse:
-    year = timezone.localdate().year
-    facts = {"year": year, "lines": obligations_of(site.congress, year, site)}
+    years = year_so_far(request)
+    facts = {**years, "lines": obligations_of(site.congress, years["year"], site)}
     return render(request, "public/must_be_public.html", {"site": site, **facts})

@@ -6,7 +6,9 @@ from evaluation.roster.actions.congress import (
     create_congress,
     open_term,
     open_to_phones,
+    reopen_term,
     set_office,
+    take_back_term,
 )
 from evaluation.roster.actions.enrol import Contact, add_departments, enrol_deputies, enrol_voters
 from evaluation.roster.actions.import_roster import import_roster
@@ -14,6 +16,7 @@ from evaluation.roster.actions.links import enter_by_link, make_personal_link, r
 from evaluation.roster.actions.listed import edit_listed_person
 from evaluation.roster.actions.mandates import (
     add_deputy,
+    correct_first_day,
     edit_deputy,
     end_mandate,
     grant_leave,
@@ -34,6 +37,7 @@ __all__ = [
     "change_password",
     "choose_voters",
     "close_term",
+    "correct_first_day",
     "correct_term",
     "create_congress",
     "create_member",
@@ -55,6 +59,7 @@ __all__ = [
     "move_mandate",
     "open_term",
     "open_to_phones",
+    "reopen_term",
     "reset_password",
     "resolve_same_person",
     "resume_mandate",
@@ -62,5 +67,6 @@ __all__ = [
     "set_office",
     "set_user_active",
     "store_table",
+    "take_back_term",
     "undo_import",
 ]

@@ -1,25 +1,39 @@
 """A congress and its terms (届)."""
 
 from collections.abc import Mapping
+from contextlib import suppress
 from datetime import date, timedelta
 from functools import partial
 from types import MappingProxyType
 
 from django.db import transaction
+from django.db.models import Max, ProtectedError, Q
+from django.utils import timezone
+from django.utils.formats import date_format
 from django.utils.translation import gettext
 
 from evaluation.core import addresses
+from evaluation.core.audit import log_event
+from evaluation.core.errors import DayTooEarly
 from evaluation.core.transitions import Logged, action
-from evaluation.roster.errors import CodeTaken, TermBackwards, TermOpen
-from evaluation.roster.models import Congress, Mandate, Membership, Term
+from evaluation.roster.errors import CodeTaken, ImportInUse, MandateEndsEarlier, TermBackwards, TermInUse, TermOpen
+from evaluation.roster.lapsing import end_roles_of, last_event_at, restore_roles_of_term, restoring_leaders
+from evaluation.roster.models import Congress, Deputy, Mandate, Membership, RosterImport, Term
+from evaluation.roster.saving import mark_namesakes
+from evaluation.roster.saving.undoing import revert
+from evaluation.roster.seat_changes import changing_seats
+from evaluation.roster.seats import TERM_ENDED
 from evaluation.roster.states import Level
+from evaluation.roster.terms import term_before
 from evaluation.roster.transitions import (
     CLOSE_TERM,
     CORRECT_TERM,
     CREATE_CONGRESS,
     OPEN_TERM,
     OPEN_TO_PHONES,
+    REOPEN_TERM,
     SET_OFFICE,
+    TAKE_BACK_TERM,
 )
 
 
@@ -67,32 +81,47 @@ def open_to_phones(*, congress: Congress, opened: bool, by: Membership) -> Logge
 
 
 @action(OPEN_TERM)
-def open_term(*, congress: Congress, number: int, started_on: date, by: Membership) -> Logged[Term]:
-    """Open a new term, which resets mandates and duty report coverage. Raises TermOpen, TermBackwards."""
+def open_term(
+    *, congress: Congress, number: int, started_on: date, by: Membership, closing: bool = False
+) -> Logged[Term]:
+    """Open a new term, which resets mandates and duty report coverage. The term before it lasts until the eve.
+
+    `closing`: close a term that still runs. Raises TermOpen, TermBackwards, DayTooEarly.
+    """
     last = Term.objects.filter(congress=congress).order_by("-number").first()
+    is_running = last is not None and last.ended_on is None
     if last is not None:
-        if last.ended_on is None:
+        if is_running and not closing:
             raise TermOpen(number=last.number)
-        if number <= last.number or started_on <= last.ended_on:
+        if number <= last.number or started_on <= (last.ended_on or last.started_on):
             raise TermBackwards
-    term = Term.objects.create(congress=congress, number=number, started_on=started_on)
+    with changing_seats(congress.pk):
+        term = Term.objects.create(congress=congress, number=number, started_on=started_on)
+        closed = _end_on_the_eve(last, term) if last else 0
+    if last and is_running:
+        log_event(by, CLOSE_TERM.name, last, number=last.number, mandates=closed)
     return Logged(term, {"number": number}, term)
 
 
 @action(CORRECT_TERM)
 def correct_term(*, term: Term, started_on: date, by: Membership) -> Logged[Term]:
-    """Correct the start date of the current term and of mandates that began with it. Logs both dates.
+    """Move the start of a term, either way: with the mandates that began with it, and the end of the term before.
 
-    Raises TermBackwards.
+    Raises TermBackwards, DayTooEarly, MandateEndsEarlier.
     """
-    former = term.started_on
-    if Term.objects.filter(congress=term.congress_id, ended_on__gte=started_on).exclude(pk=term.pk).exists():
+    former, previous = term.started_on, term_before(term)
+    if term.ended_on and started_on >= term.ended_on:
         raise TermBackwards
-    if term.mandates.exclude(started_on=former).filter(ended_on__lt=started_on).exists():
-        raise TermBackwards
-    term.started_on = started_on
-    term.save(update_fields=["started_on"])
-    term.mandates.filter(started_on=former).update(started_on=started_on)
+    if ended := term.mandates.filter(ended_on__lt=started_on).select_related("deputy").first():
+        raise MandateEndsEarlier(name=ended.deputy.distinct_name, day=date_format(ended.ended_on or started_on))
+    with changing_seats(term.congress_id):
+        term.started_on = started_on
+        term.save(update_fields=["started_on"])
+        term.mandates.filter(started_on=former).update(started_on=started_on)
+        if previous:
+            _end_on_the_eve(previous, term)
+    if previous:
+        restore_roles_of_term(previous, by)
     return Logged(term, {"former": former.isoformat(), "now": started_on.isoformat()})
 
 
@@ -101,9 +130,77 @@ def close_term(*, term: Term, ended_on: date, by: Membership) -> Logged[Term]:
     """Close a term (换届) and every mandate that still runs in it. Raises TermBackwards."""
     if ended_on < term.started_on + timedelta(days=1):
         raise TermBackwards
-    term.ended_on = ended_on
-    term.save(update_fields=["ended_on"])
-    closed = Mandate.objects.filter(term=term, ended_on=None).update(
-        ended_on=ended_on, end_reason=gettext("The term ended.")
-    )
+    with changing_seats(term.congress_id):
+        closed = _set_end(term, ended_on)
     return Logged(term, {"number": term.number, "mandates": closed})
+
+
+@action(REOPEN_TERM)
+def reopen_term(*, term: Term, by: Membership) -> Logged[Term]:
+    """The last term was closed by mistake. It runs again, with the mandates that ended with it."""
+    with changing_seats(term.congress_id):
+        _set_end(term, None)
+    restore_roles_of_term(term, by)
+    return Logged(term, {"number": term.number})
+
+
+@action(TAKE_BACK_TERM)
+def take_back_term(*, term: Term, by: Membership) -> Logged[None]:
+    """Undo a change of term: the newest term goes with its roster, and the one before runs again. Raises TermInUse."""
+    previous, congress = term_before(term), term.congress
+    mandates, facts = (
+        set(term.mandates.values_list("pk", flat=True)),
+        {"number": term.number, "day": str(term.started_on)},
+    )
+    with restoring_leaders(congress.pk, by, last_event_at(term, OPEN_TERM.name) or timezone.now()):
+        with changing_seats(congress.pk, leaving=mandates):
+            if previous:
+                _set_end(previous, None)
+        _delete_with_roster(term, mandates, by)
+    if previous:
+        restore_roles_of_term(previous, by)
+    return Logged(None, facts, congress)
+
+
+def _delete_with_roster(term: Term, mandates: set[int], by: Membership) -> None:
+    """Its imports are undone where they still can be, which also restores the details of the re-elected."""
+    congress, people = term.congress, list(term.mandates.values_list("deputy", flat=True))
+    for done in RosterImport.objects.filter(congress=congress, undone_at=None).order_by("-pk"):
+        if mandates & set(map(int, [*done.created.get("Mandate", ()), *done.changed.get("Mandate", ())])):
+            with suppress(ImportInUse), transaction.atomic():
+                revert(done)
+            RosterImport.objects.filter(pk=done.pk).update(undone_at=timezone.now())
+    try:
+        term.mandates.all().delete()
+        Term.objects.filter(pk=term.pk).delete()
+    except ProtectedError:
+        raise TermInUse(number=term.number) from None
+    newcomers = Deputy.objects.filter(pk__in=people, mandates=None)
+    end_roles_of(newcomers, by)
+    for deputy in newcomers:
+        with suppress(ProtectedError):  # somebody with an account stays known, without a mandate
+            deputy.delete()
+    mark_namesakes(congress)
+
+
+def _end_on_the_eve(previous: Term, term: Term) -> int:
+    """Terms leave no gap, unless a whole term is missing between them. Raises TermBackwards, DayTooEarly."""
+    eve = term.started_on - timedelta(days=1)
+    if previous.ended_on and previous.ended_on < eve and previous.number + 1 < term.number:
+        return 0
+    if eve <= previous.started_on:
+        raise TermBackwards
+    last = previous.mandates.aggregate(day=Max("started_on"))["day"]
+    if last and eve < last:
+        first, event = last + timedelta(days=1), gettext("A mandate of the old term began the day before that.")
+        raise DayTooEarly(day=date_format(term.started_on), first=date_format(first), event=event)
+    return _set_end(previous, eve)
+
+
+def _set_end(term: Term, day: date | None) -> int:
+    """Give the term, and the mandates that last as long as it does, this end or none. Returns how many they are."""
+    with_term = term.mandates.filter(Q(ended_on=None) | Q(ended_on=term.ended_on, end_reason__in=TERM_ENDED))
+    count = with_term.update(ended_on=day, end_reason=gettext("The term ended.") if day else "")
+    term.ended_on = day
+    term.save(update_fields=["ended_on"])
+    return count

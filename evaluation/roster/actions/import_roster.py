@@ -9,6 +9,7 @@ from evaluation.roster.models import Congress, KnownRepeat, Membership, RosterIm
 from evaluation.roster.parsing import ParsedTable
 from evaluation.roster.saving import mark_namesakes, save_deputies, save_listed
 from evaluation.roster.saving.undoing import difference, rows_of
+from evaluation.roster.seat_changes import changing_seats
 from evaluation.roster.transitions import IMPORT
 
 UNDOABLE_IMPORTS = 5  # imports that can be undone: they hold telephone numbers, so older ones are removed
@@ -39,7 +40,7 @@ def import_roster(
     if shown and shown != preview.digest:
         raise PreviewStale
     if preview.kind == "deputies" and preview.term is not None:
-        with following_leaders(congress.pk, by):
+        with following_leaders(congress.pk, by), changing_seats(congress.pk):
             save_deputies(congress, preview.term, preview.steps)
         mark_namesakes(congress)
     else:

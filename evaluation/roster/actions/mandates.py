@@ -4,19 +4,27 @@ from collections.abc import Mapping
 from datetime import date
 
 from django.db.models import F
+from django.utils import timezone
+from django.utils.formats import date_format
+from django.utils.translation import gettext
 
 from evaluation.core.errors import ChangedMeanwhile
+from evaluation.core.recording import check_event_day
 from evaluation.core.transitions import Logged, action
-from evaluation.roster.errors import NameOnRoster, TermBackwards
+from evaluation.roster.errors import MandateEndsEarlier, NameOnRoster, TermBackwards
 from evaluation.roster.lapsing import end_lapsed_roles, following_leaders, restore_roles
 from evaluation.roster.models import Congress, Constituency, Deputy, DeputyGroup, Mandate, Membership
 from evaluation.roster.pinyin import initials_of, pinyin_of
 from evaluation.roster.queries import running_term
 from evaluation.roster.saving import mark_namesakes
 from evaluation.roster.saving.names import record_correction
+from evaluation.roster.seat_changes import changing_seats
+from evaluation.roster.seats import end_of, start_of
 from evaluation.roster.states import GroupRole, Level
+from evaluation.roster.terms import term_on
 from evaluation.roster.transitions import (
     ADD_DEPUTY,
+    CORRECT_FIRST_DAY,
     EDIT_DEPUTY,
     END_MANDATE,
     GRANT_LEAVE,
@@ -51,15 +59,20 @@ def add_deputy(
     started_on: date | None = None,
     namesake: bool = False,
 ) -> Logged[Mandate]:
-    """Enter one deputy (a by-election) with a mandate in the running term. Raises NoTerm.
+    """Enter one deputy (a by-election) with a mandate in the newest term that had begun by then. Raises NoTerm.
 
     Raises NameOnRoster for a name that is there, unless somebody said that this is a `namesake`.
     """
     if not namesake and Deputy.objects.filter(congress=congress, name=name).exists():
         raise NameOnRoster(name=name)
     term = running_term(congress)
+    if started_on and started_on < term.started_on and term.started_on > timezone.localdate():
+        term = term_on(congress.pk, started_on) or term  # the next term was entered ahead
     deputy = Deputy.objects.create(congress=congress, name=name, pinyin=pinyin_of(name), initials=initials_of(name))
-    mandate = Mandate.objects.create(deputy=deputy, term=term, level=level, started_on=started_on or term.started_on)
+    ending = {"ended_on": term.ended_on, "end_reason": gettext("The term ended.")} if term.ended_on else {}
+    with changing_seats(congress.pk):
+        first = started_on or term.started_on
+        mandate = Mandate.objects.create(deputy=deputy, term=term, level=level, started_on=first, **ending)
     mark_namesakes(congress)
     return Logged(mandate, {"level": level}, deputy)
 
@@ -121,11 +134,26 @@ def move_mandate(
     return Logged(mandate, {"was": was, "group": mandate.group_id, "group_role": group_role})
 
 
+@action(CORRECT_FIRST_DAY)
+def correct_first_day(*, mandate: Mandate, started_on: date, by: Membership) -> Logged[Mandate]:
+    """Correct the first day of a mandate, in any term. Raises DayInFuture, DayTooEarly, MandateEndsEarlier."""
+    former, end = start_of(mandate), end_of(mandate)
+    if started_on != mandate.term.started_on:
+        check_event_day(started_on, mandate.term.started_on, gettext("That is the first day of the term."))
+    if end and end < started_on:
+        raise MandateEndsEarlier(name=mandate.deputy.distinct_name, day=date_format(end))
+    mandate.started_on = started_on
+    with changing_seats(mandate.term.congress_id):
+        mandate.save(update_fields=["started_on"])
+    return Logged(mandate, {"former": former.isoformat(), "now": started_on.isoformat()})
+
+
 @action(RESUME_MANDATE)
 def resume_mandate(*, mandate: Mandate, by: Membership) -> Logged[Mandate]:
     """Resume a mandate that was ended by mistake. The audit log keeps both events."""
     mandate.ended_on, mandate.end_reason = None, ""
-    mandate.save(update_fields=["ended_on", "end_reason"])
+    with changing_seats(mandate.term.congress_id):
+        mandate.save(update_fields=["ended_on", "end_reason"])
     restore_roles(mandate, by)
     return Logged(mandate)
 
@@ -137,6 +165,7 @@ def end_mandate(*, mandate: Mandate, ended_on: date, reason: str, by: Membership
         raise TermBackwards
     mandate.ended_on = ended_on
     mandate.end_reason = reason
-    mandate.save(update_fields=["ended_on", "end_reason"])
+    with changing_seats(mandate.term.congress_id):
+        mandate.save(update_fields=["ended_on", "end_reason"])
     end_lapsed_roles(mandate, by)
     return Logged(mandate)

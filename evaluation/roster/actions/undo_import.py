@@ -4,13 +4,15 @@ from evaluation.core.transitions import Logged, action
 from evaluation.roster.lapsing import restoring_leaders
 from evaluation.roster.models import Membership, RosterImport
 from evaluation.roster.saving.undoing import revert
+from evaluation.roster.seat_changes import changing_seats, release_seats
 from evaluation.roster.transitions import UNDO_IMPORT
 
 
 @action(UNDO_IMPORT)
 def undo_import(*, done: RosterImport, by: Membership) -> Logged[None]:
     """Undo a whole import. Raises ImportInUse if other data already depends on it."""
-    with restoring_leaders(done.congress_id, by, done.made_at):
+    release_seats(done.congress_id, [int(pk) for pk in done.created.get("Mandate", ())])
+    with restoring_leaders(done.congress_id, by, done.made_at), changing_seats(done.congress_id):
         revert(done)
     done.undone_at = timezone.now()
     done.save(update_fields=["undone_at"])

@@ -6,12 +6,15 @@ from datetime import date
 
 from django.db.models import F, Subquery
 
+from evaluation.core.recording import event_day_error
 from evaluation.roster.comparing.persons import Identified, Identifier
 from evaluation.roster.comparing.steps import Answers, Change, Step, differences
 from evaluation.roster.models import Congress, Deputy, Mandate, Term
 from evaluation.roster.parsing import DeputyRow, Finding, Severity
 from evaluation.roster.parsing.identity import Marks, marks_of
-from evaluation.roster.parsing.remarks import last_day
+from evaluation.roster.parsing.remarks import first_day, last_day
+from evaluation.roster.re_election import with_re_election
+from evaluation.roster.seats import start_of
 
 PERSONAL = ("sex", "birth_month", "party", "ethnicity", "education", "employer_title", "category", "township", "phone")
 
@@ -21,7 +24,7 @@ def compare(
 ) -> tuple[list[Step[DeputyRow, Deputy]], list[Finding], Identified[DeputyRow, Deputy]]:
     """Few queries for any number of people."""
     mandates: dict[int, list[Mandate]] = {}
-    fetched = Mandate.objects.filter(term=term).select_related("group", "constituency")
+    fetched = with_re_election(Mandate.objects.filter(term=term)).select_related("group", "constituency", "term")
     for mandate in fetched.prefetch_related("prior_reports"):
         mandates.setdefault(mandate.deputy_id, []).append(mandate)
     steps: list[Step[DeputyRow, Deputy]] = []
@@ -37,10 +40,24 @@ def compare(
         step.first = entry.first
         steps.append(step)
         findings.extend(_odd(step, held))
+        findings.extend(_impossible_start(step, term))
         if step.new_mandate and not held and entry.person and entry.person.pk in left:
             about: dict[str, str | int] = {"name": entry.row.name, "day": left[entry.person.pk].isoformat()}
             findings.append(Finding(Severity.WARNING, "left_early", entry.row.row, facts=about))
     return steps, findings, identified
+
+
+def first_day_in(term: Term, row: DeputyRow) -> date:
+    """A month counts from its first day, and somebody elected before the term from the term's."""
+    return max(date.fromisoformat(first_day(row.started_on)), term.started_on) if row.started_on else term.started_on
+
+
+def _impossible_start(step: Step[DeputyRow, Deputy], term: Term) -> Iterable[Finding]:
+    row, day = step.row, first_day_in(term, step.row)
+    end = last_day(row.ended_on) or str((step.mandate and step.mandate.ended_on) or date.max)
+    if day != term.started_on and (event_day_error(day) or end < day.isoformat()):
+        about: dict[str, str | int] = {"name": row.name, "day": row.started_on, "field": "started_on"}
+        yield Finding(Severity.ERROR, "start_impossible", row.row, facts=about)
 
 
 def _left_early(congress: Congress, term: Term) -> dict[int, date]:
@@ -67,6 +84,8 @@ def _step(row: DeputyRow, deputy: Deputy | None, held: list[Mandate]) -> Step[De
         recorded = {prior.year for prior in mandate.prior_reports.all()}
         step.new_years = tuple(year for year in row.reported if year not in recorded)
         step.changes += _of_mandate(mandate, row)
+    if row.started_on and not (known := start_of(mandate).isoformat()).startswith(row.started_on):
+        step.changes += differences([("started_on", known, first_day_in(mandate.term, row).isoformat())])
     return step
 
 
@@ -76,7 +95,7 @@ def _of_mandate(mandate: Mandate, row: DeputyRow) -> list[Change]:
             ("group", mandate.group.name if mandate.group else "", row.group),
             ("group_role", mandate.group_role, row.group_role),
             ("constituency", mandate.constituency.name if mandate.constituency else "", row.constituency),
-            ("re_elected", mandate.re_elected, row.re_elected),
+            ("re_elected", vars(mandate)["is_re_elected"], row.re_elected),
             ("ended_on", None, last_day(row.ended_on)),
             ("end_reason", mandate.end_reason, row.end_reason),
             ("leave_reason", mandate.leave_reason, row.leave_reason),

@@ -1,11 +1,13 @@
+from collections.abc import Sequence
 from typing import Any
 
 from django import forms
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.roster.models import Congress, Constituency, Deputy, DeputyGroup
+from evaluation.roster.models import Congress, Constituency, Deputy, DeputyGroup, Mandate
 from evaluation.roster.parsing.cells import read_month, read_name
+from evaluation.roster.seats import start_of
 from evaluation.roster.states import EXPLAINED_LEVELS, GroupRole, Level
 
 DATE = forms.DateInput(format="%Y-%m-%d", attrs={"type": "date"})  # what browsers read, in every language
@@ -32,6 +34,25 @@ class DeputyForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
             "email",
             "lock_version",
         ]
+
+    def __init__(self, *args: Any, mandates: Sequence[Mandate] = (), **kwargs: Any) -> None:
+        """`mandates` each get a field for their first day; that of the first is `started_on`."""
+        super().__init__(*args, **kwargs)
+        self.mandates = {f"started_on_{row.pk}" if place else "started_on": row for place, row in enumerate(mandates)}
+        for name, mandate in self.mandates.items():
+            about = {"number": mandate.term.number, "level": mandate.get_level_display()}
+            self.fields[name] = forms.DateField(
+                label=_("First day in office (%(level)s, term %(number)s)") % about, initial=start_of(mandate),
+                help_text=_("After a by-election, the day of the election. Absences before it do not count."),
+                required=False, widget=DATE,
+            )  # fmt: skip
+
+    def clean(self) -> dict[str, Any]:
+        """`first_days`: mandate → its corrected first day."""
+        data = super().clean() or {}
+        typed = {mandate: data.pop(name, None) for name, mandate in self.mandates.items()}
+        days = {mandate: day for mandate, day in typed.items() if day and day != start_of(mandate)}
+        return data | {"first_days": days} if days else data
 
     def clean_name(self) -> str:
         return clean_name(self.cleaned_data["name"])

@@ -41,6 +41,10 @@ def _row(reader: Reader, level: str) -> DeputyRow | None:
     if remark.end_reason and not ended_on and "ended_on" not in reader.line.cells:
         about = {"name": name, "words": remark.end_reason, "field": "ended_on"}
         reader.findings.warn("end_undated", reader.line.row, reader.header.word("remark"), **about)
+    started_on = reader.typed("started_on", _day_or_month, cells.read_day(remark.started_on) or "")
+    if remark.start_words and not started_on and "started_on" not in reader.line.cells:
+        about = {"name": name, "words": remark.start_words, "field": "started_on"}
+        reader.findings.warn("start_undated", reader.line.row, reader.header.word("remark"), **about)
     sex, birth_month = reader.sex_and_birth(marks)
     leave = str(reader.typed("leave_reason", str, remark.leave_reason))
     roles = [*marks, *(text for _column, text in reader.line.cell_texts)]  # a leader is often named in a remark
@@ -61,8 +65,9 @@ def _row(reader: Reader, level: str) -> DeputyRow | None:
         group_role=reader.closed("group_role", cells.GROUP_ROLES, "")
         or next(filter(None, map(cells.role_in, roles)), ""),
         constituency=reader.text("constituency"),
-        re_elected=reader.parsed("re_elected", _re_elected, None),
+        re_elected=reader.parsed("re_elected", _re_elected, remark.re_elected),
         reported=reader.typed("reported", cells.read_years, remark.reported),
+        started_on=started_on,
         ended_on=ended_on,
         end_reason=remark.end_reason if ended_on else "",
         leave_reason=leave,

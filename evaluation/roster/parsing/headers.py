@@ -40,6 +40,7 @@ WORDS: dict[str, tuple[str, ...]] = {
     "level": ("代表层级", "层级", "代表级别"),
     "re_elected": ("是否连任", "连任", "连任情况"),
     "reported": ("已述职年度", "述职年度", "已述职年份"),
+    "started_on": ("任职起始日期", "当选日期", "当选时间", "当选年月", "补选日期", "补选时间", "任期开始时间"),
     "ended_on": ("代表资格终止时间", "终止时间", "离任时间", "辞职时间"),
     "trade": ("身份", "行业", "身份职业"),
     "village": ("村社区", "村", "社区", "所在村", "村居", "所属村社区", "住址"),
@@ -57,6 +58,7 @@ LIKE = (
     ("group", re.compile(r"代表团$")),
     ("constituency", re.compile(r"选区")),
     ("level", re.compile(r"代表(?:层级|级别|层次)")),
+    ("started_on", re.compile(r"^(?!.*[首初]次).*(?:[当补增]选.{0,4}|任代表|任期开始|任期起始)(?:日期|时间|年月)$")),
     ("reported", re.compile(r"^(?:已|曾).*述职.*年")),
 )
 _JOINERS = re.compile(r"[及和与]")  # 单位及职务, 单位和职务 and 单位职务 are the same column

@@ -1,4 +1,4 @@
-"""Facts about a deputy that offices write as a remark: “2025年3月辞去代表职务”, “2024年已述职”, “请假”.
+"""Facts about a deputy that offices write as a remark: “2025年3月辞去代表职务”, “2024年已述职”, “2026年8月补选”.
 
 Only what is said of the mandate itself counts: who leaves another post (“辞去村主任职务”) stays a deputy, and who is
 to report (“2026年述职对象”) has not reported. The preview shows each as a proposal that can be declined.
@@ -24,6 +24,11 @@ _NOT_REPORTED = re.compile(
 _LEAVE = re.compile(r"请.{0,2}假|(?:病|产|事|休|长)假|外出(?:学习|培训|务工)|挂职")
 _NO_LEAVE = re.compile(r"销假|(?:[未没不无]|没有)(?:请.{0,2}假|[病产事休长]假|外出|挂职)|[已曾]请")
 _NOT_ENDED = re.compile(r"(?:[未没拟]|没有)被?(?:辞|罢免|撤销|终止|调[离出]|迁[出离])")
+_ELECTED = re.compile(
+    rf"[当补增]选(?:为[^,;。]{{0,16}}{_DEPUTY}|[^,;。]{{0,12}}{_DEPUTY}|产生|为?)[\d年月日.\-/():于]*$|^[\d年月日.\-/]+起?任{_DEPUTY}$"
+)
+_NOT_ELECTED = re.compile(r"[未没拟待将需]|计划|[首初]次")
+_RE_ELECTED = re.compile(r"(?:系|属于?)?(不是|非|未)?连任(?:代表)?|(新任|新当选)(?:代表)?")
 _DONE = frozenset(["√", "✓", "✔", "是", "已", "已述职", "完成", "已完成"])
 _YEAR = re.compile(r"20\d{2}|(?<!\d)\d\d(?=年)")
 
@@ -37,12 +42,16 @@ class Remark:
     end_reason: str = ""
     leave_reason: str = ""
     leave_until: str = ""
+    started_on: str = ""
+    start_words: str = ""  # set without `started_on` where a by-election is named without its month
+    re_elected: bool | None = None
 
 
 def remark_of(texts: Iterable[str]) -> Remark:
     """What the remarks of one line say together."""
     reported: set[int] = set()
-    ended_on = end_reason = leave_reason = leave_until = ""
+    ended_on = end_reason = leave_reason = leave_until = started_on = start_words = ""
+    re_elected = None
     for clause in (clause for text in texts for clause in _CLAUSE.split(text)):
         days = ["-".join(part.zfill(2) for part in day if part) for day in _DAY.findall(clause)]
         if _REPORTED.search(clause) and not _NOT_REPORTED.search(clause):
@@ -51,13 +60,23 @@ def remark_of(texts: Iterable[str]) -> Remark:
             end_reason, ended_on = clause, days[-1] if days else ended_on
         elif _LEAVE.search(clause) and not _NO_LEAVE.search(clause):
             leave_reason, leave_until = clause, days[-1] if days and re.search("[至到]", clause) else leave_until
-    return Remark(tuple(sorted(reported)), ended_on, end_reason, leave_reason, leave_until)
+        elif _ELECTED.search(clause) and not _NOT_ELECTED.search(clause) and (days or "当选" not in clause):
+            start_words, started_on = clause, days[-1] if days else started_on
+        if said := _RE_ELECTED.fullmatch(clause.strip()):
+            re_elected = not any(said.groups())
+    years = tuple(sorted(reported))
+    return Remark(years, ended_on, end_reason, leave_reason, leave_until, started_on, start_words, re_elected)
 
 
 def as_remark(header: str, text: str) -> str:
     """“√” below 2024年述职 → 2024年已述职; any other text as it is."""
     year = re.fullmatch(r"(20\d{2})年?度?已?述职(?:情况)?", header)
     return f"{year[1]}年已述职" if year and text in _DONE else text
+
+
+def first_day(month_or_day: str) -> str:
+    """2026-08 → 2026-08-01; a whole date as it is."""
+    return f"{month_or_day}-01" if month_or_day.count("-") == 1 else month_or_day
 
 
 def last_day(month_or_day: str) -> str:

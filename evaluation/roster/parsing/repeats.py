@@ -16,7 +16,7 @@ R = TypeVar("R", bound=AnyRow)
 # facts without a column of their own
 WORDS = {"votes": "出席/列席", "reported": "已述职年度", "ended_on": "终止时间", "end_reason": "终止原因"}
 WORDS |= {"group": "小组", "group_role": "小组职务", "level": "代表层级", "leave_reason": "请假", "leave_until": "请假"}
-WORDS |= {"sex": "性别", "birth_month": "出生年月"}
+WORDS |= {"sex": "性别", "birth_month": "出生年月", "started_on": "当选日期", "re_elected": "是否连任"}
 PLACE = ("row", "entitlement")
 
 

@@ -49,6 +49,7 @@ class DeputyRow:
     leave_until: str = ""  # as ended_on
     ethnicity: str = ""
     education: str = ""
+    started_on: str = ""  # as ended_on
 
 
 @dataclass(frozen=True, slots=True)

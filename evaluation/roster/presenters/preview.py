@@ -14,6 +14,7 @@ from evaluation.roster.parsing import Finding
 from evaluation.roster.parsing.cells import text_of
 from evaluation.roster.parsing.headers import WORDS, fields_of
 from evaluation.roster.parsing.reader import CHOICES, value_question
+from evaluation.roster.parsing.remarks import first_day
 from evaluation.roster.presenters.account import FileAccount, Question
 from evaluation.roster.presenters.voting import VotingGroup, voting_groups
 from evaluation.roster.states import GroupRole, Level, Sex
@@ -31,6 +32,7 @@ CLOSED: dict[str, dict[str, Any]] = {
 }
 # facts that are usually noted in a remark and have no column
 FROM_REMARKS = {"ended_on": gettext_lazy("Mandate ended on"), "leave_reason": gettext_lazy("On leave")}
+FROM_REMARKS |= {"started_on": gettext_lazy("First day in office")}
 HIDDEN = ("identity", "remark")  # read, and kept nowhere
 
 
@@ -158,6 +160,7 @@ class PreviewPage:
         for row in (step.row for step in self.preview.steps if self.preview.kind == "deputies"):
             facts = {
                 "reported": join_clauses(_reported(row.reported)),
+                "started_on": row.started_on and _since(row.started_on),
                 "ended_on": row.ended_on and _("mandate ended on %(day)s") % {"day": row.ended_on},
                 "leave_reason": row.leave_reason and _("on leave"),
             }
@@ -231,9 +234,15 @@ def _about(row: Any) -> list[str]:
     if phone := getattr(row, "phone", ""):
         words.append(_("phone %(number)s") % {"number": phone})
     words += _reported(getattr(row, "reported", ()))
+    if started_on := getattr(row, "started_on", ""):
+        words.append(_since(started_on))
     if getattr(row, "ended_on", ""):
         words.append(_("mandate ended: %(reason)s") % {"reason": row.end_reason or row.ended_on})
     return [word for word in words if word]
+
+
+def _since(month_or_day: str) -> str:
+    return _("in office from %(day)s") % {"day": first_day(month_or_day)}
 
 
 def _reported(years: Iterable[int]) -> list[str]:

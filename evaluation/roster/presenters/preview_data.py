@@ -54,6 +54,7 @@ def _person(step: Step[Any, Any]) -> dict[str, Any]:
         **{name: getattr(row, name, None) or None for name in FACTS},
         "votes": bool(row.votes) if hasattr(row, "votes") else None,  # a guest who votes does more harm than a question
         "reported": list(getattr(row, "reported", ())) or None,
+        **({"started_on": row.started_on} if getattr(row, "started_on", "") else {}),
         "ended_on": getattr(row, "ended_on", None) or None,
     }
 

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from django.db.models import QuerySet
 
 from evaluation.roster.models import Mandate, Term
+from evaluation.roster.re_election import with_re_election
 from evaluation.roster.seats import not_ended, seated
 from evaluation.roster.terms import counting_day
 
@@ -41,12 +42,14 @@ def composition_of(term: Term, year: int | None = None) -> Composition:
 def composition_among(mandates: QuerySet[Mandate], *, by_seat: bool = False) -> Composition:
     """`by_seat`: somebody with two mandates counts twice, as they must where several rosters are added up."""
     rows = list(
-        mandates.order_by("group__order", "pk").values_list(
+        with_re_election(mandates)
+        .order_by("group__order", "pk")
+        .values_list(
             "deputy_id",
             "deputy__sex",
             "deputy__party",
             "deputy__category",
-            "re_elected",
+            "is_re_elected",
             "level",
             "group__name",
             "deputy__township",

@@ -1,6 +1,7 @@
 from collections.abc import Iterable
 
 from evaluation.roster.comparing import Step
+from evaluation.roster.comparing.deputies import first_day_in
 from evaluation.roster.models import Congress, Constituency, Deputy, DeputyGroup, Mandate, PriorReport, Term
 from evaluation.roster.parsing import DeputyRow
 from evaluation.roster.parsing.remarks import last_day
@@ -61,7 +62,7 @@ def _new_mandate(
         group_role=row.group_role or GroupRole.MEMBER,
         constituency=places.get(row.constituency),
         re_elected=row.re_elected,
-        started_on=term.started_on,
+        started_on=first_day_in(term, row),
         ended_on=last_day(row.ended_on) or None,
         end_reason=row.end_reason,
         leave_reason=row.leave_reason,

@@ -14,6 +14,7 @@ OF_MANDATE = (
     "group_role",
     "constituency",
     "re_elected",
+    "started_on",
     "ended_on",
     "end_reason",
     "leave_reason",

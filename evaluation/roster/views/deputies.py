@@ -1,6 +1,7 @@
 """Views of the deputies: the list, one person, changes by hand."""
 
 from copy import copy
+from datetime import date
 from functools import partial
 
 from django.contrib import messages
@@ -8,36 +9,43 @@ from django.db.models import F, Q
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.formats import localize
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms import posted
+from evaluation.core.actions import atomic_action
 from evaluation.core.tables import render_list, statistics_as_excel, wants_excel
 from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.audiences import READ_DUTY_FILES
 from evaluation.roster.forms.deputies import AddDeputyForm, DeputyForm, EndMandateForm, LeaveForm, MoveForm
-from evaluation.roster.models import Deputy, Mandate, Term
+from evaluation.roster.models import Deputy, Mandate, Membership, Term
 from evaluation.roster.presenters.composition import parts_of
+from evaluation.roster.re_election import with_re_election
 from evaluation.roster.reported import reported_years
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.seats import has_ended, not_ended
 from evaluation.roster.states import Role
 from evaluation.roster.tables import DeputiesTable
+from evaluation.roster.terms import term_on
 
 
 @require_safe
 def deputies(request: MemberRequest) -> HttpResponse:
-    """The deputies of the latest term, or of `?term=`, by group. For a running term the file has those who serve."""
+    """The deputies of today's term, or of `?term=`, by group. For a running term the file has those who serve."""
     by = request.membership
     terms = list(Term.objects.filter(congress=by.congress_id).order_by("-number"))
-    term = next((term for term in terms if str(term.number) == request.GET.get("term")), next(iter(terms), None))
+    begun = next((term for term in terms if term.started_on <= timezone.localdate()), next(iter(terms), None))
+    term = next((term for term in terms if str(term.number) == request.GET.get("term")), begun)
     group = request.GET.get("group", "")
     mandates = queries.listed_mandates(by, term, group=group)
-    table = DeputiesTable(
-        mandates.filter(not_ended()) if wants_excel(request) and term and not term.ended_on else mandates
+    is_running = term and (term.ended_on or date.max) > timezone.localdate()
+    rows = (
+        with_re_election(mandates.filter(not_ended()) if is_running else mandates) if wants_excel(request) else mandates
     )
+    table = DeputiesTable(rows)
     table.years = reported_years(mandates)
     if not table.years:
         table.columns.hide("reported")
@@ -77,7 +85,7 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
         (_("Phone"), person.phone),
         (_("Email"), person.email),
     ]
-    held = list(mandates.select_related("term", "group", "constituency"))
+    held = list(with_re_election(mandates).select_related("term", "group", "constituency"))
     years = reported_years(held)
     facts = {
         "person": person,
@@ -97,12 +105,20 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
 @only_who_may(transitions.EDIT_DEPUTY)
 def edit_deputy(request: MemberRequest, number: int) -> HttpResponse:
     person = _person(request, number)
+    mandates = list(person.mandates.select_related("term").order_by("-term__number", "pk"))
+
+    @atomic_action
+    def save(
+        *, by: Membership, lock_version: int, first_days: dict[Mandate, date] | None = None, **details: str
+    ) -> None:
+        actions.edit_deputy(deputy=person, lock_version=lock_version, facts=details, by=by)
+        for mandate, day in (first_days or {}).items():
+            actions.correct_first_day(mandate=mandate, started_on=day, by=by)
+
     return answer(
         request,
-        lambda by, lock_version, **facts: actions.edit_deputy(
-            deputy=person, lock_version=lock_version, facts=facts, by=by
-        ),
-        DeputyForm(posted(request), instance=copy(person)),
+        save,
+        DeputyForm(posted(request), instance=copy(person), mandates=mandates),
         template="roster/edit_deputy.html",
         facts={"person": person},
         message=_("Changes saved."),
@@ -193,7 +209,7 @@ def end_mandate(request: MemberRequest, number: int) -> HttpResponse:
 @only_for(Role.ADMINISTRATOR, Role.ORGANISER, Role.PRESIDIUM)
 def composition(request: MemberRequest) -> HttpResponse:
     """Of whom the deputies are made up: published figures, as tables and charts, or as one Excel table."""
-    term = queries.latest_term(request.membership)
+    term = term_on(request.membership.congress_id, timezone.localdate())
     made_of = queries.composition_of(term) if term else None
     parts = parts_of(made_of) if made_of else []
     if wants_excel(request):

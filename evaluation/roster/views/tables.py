@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -125,7 +126,10 @@ def confirm_table(request: MemberRequest, number: int) -> HttpResponse:
     _remember_confirmed(request, number)
     numbers = {"created": len(done.created), "changed": len(done.changed)}
     messages.success(request, _("Spreadsheet imported: %(created)s created, %(changed)s changed.") % numbers)
-    return redirect(LIST_OF[done.kind or "deputies"])
+    is_ahead = done.term is not None and done.term.started_on > timezone.localdate()
+    return redirect(
+        reverse(LIST_OF[done.kind or "deputies"], query={"term": done.term.number} if done.term and is_ahead else None)
+    )
 
 
 def _needs_a_look(before: Preview, after: Preview) -> bool:

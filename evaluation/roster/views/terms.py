@@ -1,7 +1,9 @@
 """Views of the congress itself: its terms, and the congresses below it."""
 
 from functools import partial
+from itertools import pairwise
 
+from django.forms import Form
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -11,7 +13,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.forms import posted
 from evaluation.core.tables import render_list
-from evaluation.core.views import answer, only_who_may
+from evaluation.core.views import answer, check_form, only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.forms.office import CloseTermForm, CongressForm, CorrectTermForm, OpenTermForm
 from evaluation.roster.models import Term, UploadedTable, User
@@ -19,16 +21,30 @@ from evaluation.roster.passwords import initial_password
 from evaluation.roster.read_for import read_uploaded
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.setting_up import set_up_subordinate
+from evaluation.roster.states import Role
 from evaluation.roster.tables import CongressesTable, TermsTable
+from evaluation.roster.terms import term_before
 
 
 @require_safe
 @only_who_may(transitions.OPEN_TERM)
 def terms(request: MemberRequest) -> HttpResponse:
     found = Term.objects.filter(congress=request.membership.congress).order_by("-number")
-    return render_list(
-        request, TermsTable(found), "roster/terms.html", {"running": found.filter(ended_on=None).exists()}
-    )
+    table, newest_first = TermsTable(found), list(found)
+    table.last = next(iter(newest_first), None)
+    after_gap = [
+        term
+        for term, previous in pairwise(newest_first)
+        if previous.ended_on and (term.started_on - previous.ended_on).days > 1 and term.number == previous.number + 1
+    ]
+    context = {"running": any(term.ended_on is None for term in newest_first), "after_gap": after_gap}
+    return render_list(request, table, "roster/terms.html", context)
+
+
+def _list_asked(request: MemberRequest) -> str:
+    """The page from which a term is being put right."""
+    is_guided = request.GET.get("from") == "term_change" and request.membership.role == Role.ORGANISER
+    return "term_change" if is_guided else "terms"
 
 
 @require_http_methods(["GET", "POST"])
@@ -54,16 +70,48 @@ def open_term(request: MemberRequest) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 @only_who_may(transitions.CORRECT_TERM)
 def correct_term(request: MemberRequest, number: int) -> HttpResponse:
-    """The first day of the running term was taken down wrongly."""
-    term = get_object_or_404(Term, congress=request.membership.congress, number=number, ended_on=None)
+    """The first day of a term was taken down wrongly."""
+    term = get_object_or_404(Term, congress=request.membership.congress, number=number)
     return answer(
         request,
         partial(actions.correct_term, term=term),
         CorrectTermForm(posted(request), initial={"started_on": term.started_on}),
         template="roster/correct_term.html",
-        facts={"term": term},
+        facts={"term": term, "previous": term_before(term), "back": _list_asked(request)},
         message=_("Start date corrected. Both dates stay on record."),
+        then=redirect(_list_asked(request)),
+    )
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(transitions.REOPEN_TERM)
+def reopen_term(request: MemberRequest, number: int) -> HttpResponse:
+    term = get_object_or_404(Term, congress=request.membership.congress, number=number)
+    check_form(request, transitions.REOPEN_TERM, term)
+    return answer(
+        request,
+        partial(actions.reopen_term, term=term),
+        Form(posted(request)),
+        template="roster/reopen_term.html",
+        facts={"term": term, "back": "terms"},
+        message=_("The term runs again."),
         then=redirect("terms"),
+    )
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(transitions.TAKE_BACK_TERM)
+def take_back_term(request: MemberRequest, number: int) -> HttpResponse:
+    term, back = get_object_or_404(Term, congress=request.membership.congress, number=number), _list_asked(request)
+    check_form(request, transitions.TAKE_BACK_TERM, term)
+    return answer(
+        request,
+        partial(actions.take_back_term, term=term),
+        Form(posted(request)),
+        template="roster/take_back_term.html",
+        facts={"term": term, "previous": term_before(term), "mandates": term.mandates.count(), "back": back},
+        message=_("Term taken back."),
+        then=redirect(back),
     )
 
 

@@ -6,6 +6,8 @@ from enum import StrEnum
 from itertools import cycle, islice
 
 from django.utils import timezone
+from django.utils.formats import date_format
+from django.utils.translation import gettext
 
 from evaluation.core.calendar import SHANGHAI, is_working_day, working_days_from
 from evaluation.core.transitions import Logged, action
@@ -15,7 +17,7 @@ from evaluation.duty.models import Activity
 from evaluation.duty.states import Presence
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import system_membership
-from evaluation.roster.seats import not_ended
+from evaluation.roster.seats import holds_seat
 from evaluation.station.errors import NobodyAssigned, NoReception, NothingToAnnounce
 from evaluation.station.models import Reception, Station
 from evaluation.station.queries import coming
@@ -47,20 +49,24 @@ def days_of(first: date, every: str, times: int) -> Iterator[date]:
 def plan_rota(
     *, station: Station, by: Membership, first: date, every: str, times: int, begins: time, ends: time, people: int
 ) -> Logged[list[Reception]]:
-    """Schedule `times` reception days, rotating through the station's deputies `people` at a time.
+    """Schedule `times` reception days, rotating `people` at a time through those in office on each day.
 
     Each deputy gets an invitation and a calendar entry. Raises NobodyAssigned.
     """
-    deputies = list(station.deputies.filter(not_ended()).order_by("pk"))
+    deputies, made = list(station.deputies.select_related("term").order_by("pk")), []
     if not deputies:
         raise NobodyAssigned
-    people = min(people, len(deputies))
-    turns = islice(cycle(deputies), people * station.receptions.count() % len(deputies), None)
-    days = days_of(first, every, times)
-    made = [
-        Reception(station=station, activity=_plan(station, day, begins, ends, list(islice(turns, people))))
-        for day in days
-    ]
+    for turn, day in enumerate(days_of(first, every, times), station.receptions.count()):
+        team = [mandate for mandate in deputies if holds_seat(mandate, day)]
+        if not team:
+            why = gettext("None of this station's deputies is in office on %(day)s.")
+            raise NobodyAssigned(
+                why=why, now=gettext("Choose its deputies first, or schedule fewer days."), day=date_format(day)
+            )
+        size = min(people, len(team))
+        start = size * turn % len(team)
+        on_duty = list(islice(cycle(team), start, start + size))
+        made.append(Reception(station=station, activity=_plan(station, day, begins, ends, on_duty)))
     return Logged(Reception.objects.bulk_create(made), {"days": times}, station)
 
 

@@ -4,13 +4,12 @@ from functools import partial
 
 from django.http import HttpResponse
 from django.shortcuts import redirect
-from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.forms import posted
 from evaluation.core.tables import render_list
 from evaluation.core.transitions import allowed
-from evaluation.core.views import answer
+from evaluation.core.views import answer, year_so_far
 from evaluation.roster.requests import MemberRequest
 from evaluation.station import actions
 from evaluation.station.forms import EquipmentForm
@@ -24,24 +23,25 @@ from evaluation.station.views.stations import station_of
 
 @require_safe
 def stars(request: MemberRequest) -> HttpResponse:
-    """List year-to-date ratings, sorted by name to avoid implying a ranking."""
-    year = timezone.localdate().year
-    table = StarsTable(stations_visible_to(request.membership), year)
-    return render_list(request, table, "station/stars.html", {"year": year, "scheme": scheme()})
+    """List the ratings of `?year=`, sorted by name to avoid implying a ranking."""
+    years = year_so_far(request)
+    table = StarsTable(stations_visible_to(request.membership), years["year"])
+    return render_list(request, table, "station/stars.html", {**years, "scheme": scheme()})
 
 
 @require_http_methods(["GET", "POST"])
 def station_stars(request: MemberRequest, code: str) -> HttpResponse:
-    found, year = station_of(request.membership, code), timezone.localdate().year
+    found, years = station_of(request.membership, code), year_so_far(request)
+    year = years["year"]
     if request.method == "POST":
         EQUIP.permit(request.membership, found)
     [rating] = rated([found], year)
-    facts = {"rating": rating, "year": year, "scheme": scheme(), "says": allowed(request.membership, EQUIP, found)}
+    facts = {"rating": rating, **years, "scheme": scheme(), "says": allowed(request.membership, EQUIP, found)}
     return answer(
         request,
         partial(actions.declare_equipment, station=found, year=year),
         EquipmentForm(posted(request), initial={"lines": rating.equipment}),
         template="station/station_stars.html",
         facts=facts,
-        then=redirect("station_stars", code),
+        then=redirect(request.get_full_path()),
     )

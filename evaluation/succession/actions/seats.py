@@ -3,25 +3,24 @@
 from collections import Counter
 from collections.abc import Collection, Mapping
 from contextlib import suppress
-from datetime import date, timedelta
+from datetime import date
 
 from django.db import transaction
-from django.db.models import Max, ProtectedError
+from django.db.models import ProtectedError
 from django.utils import timezone
-from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
-from evaluation.core.errors import DayTooEarly
 from evaluation.core.recording import check_event_day
 from evaluation.core.transitions import Facts, Logged, action
 from evaluation.duty.actions import edit_activity
 from evaluation.duty.errors import NobodyInvited
 from evaluation.duty.models import Activity, Attendance
-from evaluation.duty.states import ActivityState, Presence
-from evaluation.roster.actions import add_deputy, close_term, open_term
+from evaluation.duty.states import THERE, ActivityState, Presence
+from evaluation.roster.actions import add_deputy, open_term
 from evaluation.roster.models import Congress, Deputy, Mandate, Membership, Term
 from evaluation.roster.saving import mark_namesakes
-from evaluation.roster.seats import has_ended, holds_seat
+from evaluation.roster.seat_changes import SeatChange, changing_seats, release_seats
+from evaluation.roster.seats import has_ended, holds_seat, seated
 from evaluation.roster.states import Level
 from evaluation.station.models import Station
 from evaluation.succession import transitions
@@ -45,6 +44,14 @@ def record_by_election(
     `deputy`: the successor is on the roster already. Raises NameOnRoster, HoldsASeat, DayInFuture, DayTooEarly.
     """
     check_event_day(elected_on, mandate.ended_on, _("That is the day on which the seat fell vacant."))
+    with changing_seats(by.congress_id):
+        held = _fill(mandate, name, elected_on, deputy, by, namesake=namesake)
+    return Logged(held, {"day": elected_on.isoformat(), "successor": held.successor_id})
+
+
+def _fill(
+    mandate: Mandate, name: str, elected_on: date, deputy: Deputy | None, by: Membership, *, namesake: bool
+) -> ByElection:
     if deputy is None:
         level, is_new = Level(mandate.level), True
         successor = add_deputy(
@@ -58,15 +65,14 @@ def record_by_election(
     successor.group_id = successor.group_id or mandate.group_id
     successor.constituency_id = successor.constituency_id or mandate.constituency_id
     successor.save(update_fields=["started_on", "group", "constituency"])
-    held = ByElection.objects.create(
+    return ByElection.objects.create(
         vacancy=mandate, successor=successor, elected_on=elected_on, made_mandate=is_new, former_start=former_start
     )
-    return Logged(held, {"day": elected_on.isoformat(), "successor": successor.pk})
 
 
 def _could_succeed(successor: Mandate, vacancy: Mandate) -> bool:
-    """Added by hand or by an import, which gives no first day: then nothing may show earlier service."""
-    served = successor.attendances.filter(activity__begins_at__date__lt=vacancy.ended_on).exists()
+    """Added by hand or by an import, perhaps without a first day: then nothing may show earlier service."""
+    served = successor.attendances.filter(activity__begins_at__date__lt=vacancy.ended_on, presence__in=THERE).exists()
     return successor.ended_on is None and not served and not ByElection.objects.filter(successor=successor).exists()
 
 
@@ -78,25 +84,30 @@ def take_back_by_election(*, by_election: ByElection, by: Membership) -> Logged[
     by_election.delete()
     if by_election.made_mandate:
         with suppress(ProtectedError), transaction.atomic():
+            release_seats(person.congress_id, [successor.pk])
             Mandate.objects.filter(pk=successor.pk).delete()
             Deputy.objects.filter(pk=person.pk, mandates=None).delete()
             is_gone = True
         mark_namesakes(person.congress)
     else:
-        Mandate.objects.filter(pk=successor.pk).update(started_on=by_election.former_start)
+        with changing_seats(person.congress_id):
+            Mandate.objects.filter(pk=successor.pk).update(started_on=by_election.former_start)
     return Logged(is_gone, former, by_election.vacancy)
+
+
+def follow_first_days(change: SeatChange) -> None:
+    """A by-election is dated by its successor's first day. Raises DayTooEarly."""
+    moved = [pk for pk, move in change.moves.items() if pk in change.seats and move.before.first != move.after.first]
+    for held in ByElection.objects.filter(successor__in=moved).select_related("vacancy", "successor"):
+        held.elected_on = held.successor.started_on or held.elected_on
+        check_event_day(held.elected_on, held.vacancy.ended_on, _("That is the day on which the seat fell vacant."))
+        held.save(update_fields=["elected_on"])
 
 
 @action(transitions.CHANGE_TERM)
 def change_term(*, congress: Congress, number: int, started_on: date, by: Membership) -> Logged[Term]:
     """Open term `number`, and close the running one on the day before. Raises TermBackwards, DayTooEarly."""
-    for running in Term.objects.filter(congress=congress, ended_on=None):
-        last = running.mandates.aggregate(day=Max("started_on"))["day"]
-        if last and started_on <= last:
-            first, event = last + timedelta(days=1), _("A mandate of the old term began the day before that.")
-            raise DayTooEarly(day=date_format(started_on), first=date_format(first), event=event)
-        close_term(term=running, ended_on=started_on - timedelta(days=1), by=by)
-    return Logged(open_term(congress=congress, number=number, started_on=started_on, by=by), None)
+    return Logged(open_term(congress=congress, number=number, started_on=started_on, closing=True, by=by), None)
 
 
 @action(transitions.RESTAFF)
@@ -126,7 +137,9 @@ def _pass_on_turns(station: Station, team: list[Mandate], by: Membership) -> int
         invited = [row.mandate for row in activity.attendances.select_related("mandate__term")]
         staying = [mandate for mandate in invited if not has_ended(mandate, day)]
         free = (mandate for mandate in team if mandate not in staying and holds_seat(mandate, day))
-        joining = sorted(free, key=lambda mandate: (turns[mandate.pk], mandate.pk))[: len(invited) - len(staying)]
+        joining = sorted(free, key=lambda mandate: (turns[mandate.pk], mandate.pk))[
+            : (len(invited) or 1) - len(staying)
+        ]
         turns.update(mandate.pk for mandate in joining)
         if staying or joining:
             _invite(activity, staying + joining, by)
@@ -139,7 +152,7 @@ def _invite(activity: Activity, people: list[Mandate], by: Membership) -> None:
     day = timezone.localdate(activity.begins_at)
     with transaction.atomic():
         former = activity.attendances.filter(activity__state=ActivityState.PLANNED, presence=Presence.UNKNOWN)
-        former.filter(mandate__ended_on__lte=day).delete()
+        former.exclude(seated(day, "mandate")).update(unseated=True)
         edit_activity(
             activity=activity, lock_version=activity.lock_version, kind=activity.kind, title=activity.title,
             place=activity.place, begins_at=activity.begins_at, ends_at=activity.ends_at, notes=activity.notes,

@@ -124,7 +124,7 @@ class Checklist(TermChange):
     @property
     def waits_for_old_term(self) -> bool:
         """The new term was entered ahead: former deputies keep their roles until their last day."""
-        return bool(self.new and self.old and self.old.ended_on and self.old.ended_on > timezone.localdate())
+        return bool(self.new and self.new.started_on > timezone.localdate())
 
     def of_term(self) -> list[Task]:
         has_roster = bool(self.new and self.seats["people"])

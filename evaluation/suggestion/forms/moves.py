@@ -52,7 +52,7 @@ class NumberForm(MoveForm):
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
-        series, number = next_number(self.suggestion.congress, self.suggestion.kind)
+        series, number = next_number(self.suggestion.congress, self.suggestion.kind, self.suggestion.term_id)
         self.fields["series"].initial, self.fields["number"].initial = series, number
 
 

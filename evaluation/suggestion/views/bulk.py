@@ -99,13 +99,15 @@ def accept_several(request: MemberRequest) -> HttpResponse:
     by = request.membership
     ACCEPT.permit_role(by)
     waiting = listed(ACCEPT.open_to(by).filter(from_voters=False)).order_by("clock_from", "pk")
+    term_id = waiting.values_list("term", flat=True).first()  # a session belongs to one term: the oldest goes first
+    waiting, (series, first) = waiting.filter(term=term_id), next_number(by.congress, term_id=term_id)
 
     def rows(keys: set[int] | None) -> Iterable[BulkRow]:
         suggestions = waiting.filter(pk__in=keys) if keys else waiting[:A_PAGE]
-        for number, suggestion in enumerate(suggestions, next_number(by.congress)[1]):
+        for number, suggestion in enumerate(suggestions, first):
             yield BulkRow(suggestion.pk, suggestion, vars(suggestion)["first_signer"], typed={"number": number})
 
-    shared = SharedForm(request, day=_("Accepted on"), series=next_number(by.congress)[0])
+    shared = SharedForm(request, day=_("Accepted on"), series=series)
     step = AcceptRowForm, actions.accept, "suggestion/accept_several.html"
     return _answer(request, shared, _chosen(request, "chosen"), rows, step)
 

@@ -88,6 +88,10 @@ correct_term       GET    200     404    404    404    404   404     404    404 
 correct_term       POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
 close_term         GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
 close_term         POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
+reopen_term        GET    409     404    404    404    404   404     404    404    409   | 404    404   404    | in
+reopen_term        POST   409     404    404    404    404   404     404    404    409   | 404    404   404    | in
+take_back_term     GET    200     404    404    404    404   404     404    404    200   | 404    404   404    | in
+take_back_term     POST   409     404    404    404    404   404     404    404    409   | 404    404   404    | in
 congresses         GET    404     404    404    404    404   404     404    404    200   | 404    404   404    | in
 create_congress    GET    404     404    404    404    404   404     404    404    200   | 404    404   404    | in
 create_congress    POST   404     404    404    404    404   404     404    404    422   | 404    404   404    | in
@@ -148,6 +152,8 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         "erase_user": person,
         "end_role": {"number": people.teller.pk},
         "correct_term": {"number": people.term.number},
+        "reopen_term": {"number": people.term.number},
+        "take_back_term": {"number": people.term.number},
         "close_term": {"number": people.term.number},
         "revoke_personal_link": {"number": card.pk},
     }

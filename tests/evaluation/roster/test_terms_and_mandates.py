@@ -65,13 +65,14 @@ def test_the_first_day_of_a_term_is_set_right_with_its_mandates(people: People) 
     )  # fmt: skip
 
 
-def test_a_first_day_stays_after_the_term_before_and_within_a_term_that_runs(people: People) -> None:
+def test_a_first_day_stays_within_its_term_and_after_the_first_of_the_term_before(people: People) -> None:
     close_term(term=people.term, ended_on=date(2026, 12, 1), by=people.insider)
-    with pytest.raises(TermClosed):
-        correct_term(term=people.term, started_on=date(2021, 11, 3), by=people.insider)
+    with pytest.raises(TermBackwards):
+        correct_term(term=people.term, started_on=date(2026, 12, 1), by=people.insider)
+    correct_term(term=people.term, started_on=date(2021, 11, 3), by=people.insider)
     new = open_term(congress=people.town, number=16, started_on=date(2026, 12, 2), by=people.insider)
     with pytest.raises(TermBackwards):
-        correct_term(term=new, started_on=date(2026, 12, 1), by=people.insider)
+        correct_term(term=new, started_on=date(2021, 11, 3), by=people.insider)
 
 
 def test_two_terms_never_run_at_once(people: People) -> None:

@@ -9,6 +9,7 @@ import time_machine
 from django.urls import reverse
 
 from evaluation.core.errors import DayInFuture, DayTooEarly
+from evaluation.duty.actions import add_record
 from evaluation.figures.statistics import all_parts
 from evaluation.public.models import Site
 from evaluation.roster.actions import add_deputy, end_mandate, resume_mandate
@@ -173,7 +174,12 @@ def test_a_successor_takes_the_seat_and_its_turns_and_is_found_as_a_by_election(
     assert rota(station) == [["苏映荷"], ["路新"], ["苏映荷"]]
     with pytest.raises(errors.SeatFilled):
         resume_mandate(mandate=vacancy, by=people.insider)
-    assert take_back_by_election(by_election=seat.by_election, by=people.insider) is False  # invited by now
+    assert take_back_by_election(by_election=seat.by_election, by=people.insider) is True  # only invited so far
+    held = record_by_election(mandate=vacancy, name="路远", elected_on=date(2026, 12, 20), by=people.insider)
+    restaff(office)
+    assert rota(station) == [["苏映荷"], ["路远"], ["苏映荷"]]
+    add_record(mandate=held.successor, kind="visit_voters", day=date(2026, 12, 21), title="走访", by=people.insider)
+    assert take_back_by_election(by_election=held, by=people.insider) is False
 
 
 @pytest.mark.parametrize(("day", "refusal"), [(9, DayTooEarly), (10, None), (26, None), (27, DayInFuture)])

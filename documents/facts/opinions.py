@@ -57,6 +57,12 @@ class VisitRecord(OfDeputy):
     visited: Annotated[str, P("走访对象", "who was visited, without names (村民6户)")]
     opinions: Annotated[tuple[str, ...], P("意见建议", "opinions given, one entry each")]
 
+    @property
+    def group_or_office(
+        self,
+    ) -> Annotated[str, P("小组或职务", "their group if it keeps the papers, else their office")]:
+        return self.group if self.round.run_by_groups else self.mandate
+
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class SpeechRow:

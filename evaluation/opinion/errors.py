@@ -124,3 +124,10 @@ class ReasonMissing(Refusal):
     what = _("Nothing was saved.")
     why = _("The voter is told why an opinion was set aside, and no reason was entered.")
     now = _("Enter the reason, then select the button again.")
+
+
+class CarriesItem(Refusal):
+    code = "opinion.carries_item"
+    what = _("Nothing was saved.")
+    why = _("The rectification of its group is linked to a ticked opinion, and would move with it.")
+    now = _("Move the whole group, or take the opinion out of its group and check the rectification list.")

@@ -9,6 +9,7 @@ from documents.errors import Refusal
 from evaluation.opinion.actions.import_opinions import errors_in, import_opinions
 from evaluation.opinion.checks import check_open
 from evaluation.opinion.models import Opinion
+from evaluation.opinion.queries import is_cited
 from evaluation.opinion.sheet import OPINIONS, channel_words, row_of
 from evaluation.opinion.states import OpinionState
 from evaluation.opinion.transitions import IMPORT
@@ -80,11 +81,5 @@ class OpinionsImporter(Importer):
                 check_open(assessment)
         except Refusal as closed:
             raise ImportBuiltOn(why=closed.sentences()[0]) from closed
-        links = Opinion._meta.get_fields(include_hidden=True)  # noqa: SLF001 - Django documents it
-        is_cited = any(
-            link.related_model._default_manager.filter(**{f"{link.field.name}__in": made}).exists()  # type: ignore[union-attr]  # noqa: SLF001 - as above
-            for link in links
-            if link.auto_created and not link.concrete
-        )
-        if is_cited or made.exclude(state=OpinionState.UNREAD, topic=None, is_checked=False).exists():
+        if is_cited(made) or made.exclude(state=OpinionState.UNREAD, topic=None, is_checked=False).exists():
             raise ImportBuiltOn

@@ -118,6 +118,16 @@ def topics_of_office(congress_id: int) -> TopicList:
     return topic_list(tuple(OwnTopic.objects.filter(congress=congress_id).values_list("title", "words")))
 
 
+def is_cited(rows: QuerySet[Opinion]) -> bool:
+    """Whether a later stage refers to one of them, as a rectification item does."""
+    links = Opinion._meta.get_fields(include_hidden=True)  # noqa: SLF001 - Django documents it
+    return any(
+        link.related_model._default_manager.filter(**{f"{link.field.name}__in": rows}).exists()  # type: ignore[union-attr]  # noqa: SLF001 - as above
+        for link in links
+        if link.auto_created and not link.concrete
+    )
+
+
 def closing_of(assessment: Assessment) -> CollectionClosing | None:
     """The closing of the collection about a deputy; None while it is open."""
     return current_closing(CollectionClosing, assessment)

@@ -10,7 +10,7 @@ from documents.wording import wording
 
 CONDITION = re.compile(r"\{\{[?^]")
 IN_A_LINE, IN_A_FILE = 3, 32
-WITH_A_LONG_LINE = {"presidium_report", "visit_record"}
+WITH_A_LONG_LINE = {"presidium_report"}
 
 
 @pytest.mark.parametrize("kind", sorted(PAPERS.keys() - WITH_A_LONG_LINE))

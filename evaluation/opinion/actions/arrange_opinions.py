@@ -1,11 +1,12 @@
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from evaluation.core.personal_details import without_numbers
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
-from evaluation.opinion.errors import TitleMissing
-from evaluation.opinion.models import OpinionTopic
+from evaluation.opinion.errors import CarriesItem, TitleMissing
+from evaluation.opinion.models import Opinion, OpinionTopic
+from evaluation.opinion.queries import is_cited
 from evaluation.opinion.rules import LONGEST_TITLE
 from evaluation.opinion.states import Nature, OpinionState
 from evaluation.opinion.transitions import ARRANGE
@@ -35,10 +36,11 @@ def arrange_opinions(
 ) -> Logged[list[int | None]]:
     """Group, move, merge and title opinions, and say what they are. It releases none. Returns each placing's topic.
 
-    A topic that loses all its opinions stays stored, and no list shows it. Raises TitleMissing, TextTooLong.
+    An emptied topic stays stored, and no list shows it. Raises CarriesItem, TitleMissing, TextTooLong.
     """
     topics = {topic.pk: topic for topic in assessment.topics.all()}
     movable = assessment.opinions.exclude(state__in=[OpinionState.SET_ASIDE, OpinionState.REFERRED])
+    grouped = dict(movable.exclude(topic=None).values_list("pk", "topic"))
     homes: list[int | None] = []
     for placing in placings:
         values: dict[str, object] = {
@@ -47,6 +49,7 @@ def arrange_opinions(
         }
         topic = None
         if placing.title is not None:
+            _check_links(placing, grouped)
             topic = topics.get(placing.topic or 0) or OpinionTopic(
                 assessment=assessment, order=len(topics) + 1, listed_as=placing.listed_as
             )
@@ -57,6 +60,15 @@ def arrange_opinions(
         movable.filter(pk__in=placing.opinions).update(**values)
         homes.append(topic.pk if topic else None)
     return Logged(homes, {"opinions": sum(len(placing.opinions) for placing in placings)} if placings else None)
+
+
+def _check_links(placing: Placing, grouped: Mapping[int, int]) -> None:
+    """An item answers the topic of the one opinion that it names, so it would go along and answer the wrong one."""
+    moving = set(placing.opinions)
+    staying = {topic for number, topic in grouped.items() if number not in moving} - {placing.topic}
+    leaving = [number for number in moving if grouped.get(number) in staying]
+    if leaving and is_cited(Opinion.objects.filter(pk__in=leaving)):
+        raise CarriesItem
 
 
 def _entitle(topic: OpinionTopic, typed: str) -> None:

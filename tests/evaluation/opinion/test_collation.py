@@ -11,6 +11,7 @@ from evaluation.opinion.models import Opinion, OpinionTopic
 from evaluation.opinion.papers import opinion_summary
 from evaluation.opinion.queries import summary
 from evaluation.plan.models import Assessment, Plan
+from evaluation.rectification.models import Item
 from evaluation.roster.models import Membership
 from tests.evaluation.opinion.screen import Screen
 from tests.factories import make_assessment, make_plan
@@ -218,3 +219,13 @@ def test_queries_do_not_grow_with_the_opinions(about: Assessment, opens: Opens) 
         return opening, len(pressed)
 
     assert queries(2) == queries(25)
+
+
+def test_an_item_does_not_move_to_another_group_with_one_opinion(about: Assessment, opens: Opens) -> None:
+    lamp, dark, dry, _low = arrive(about, "路灯不亮", "夜里摸黑", "常停水", "水压太小")
+    screen = opens().press("release_all")
+    Item.objects.create(assessment=about, problem=LAMPS, source="opinion", opinion=lamp)
+    assert screen.press(f"move:{screen.key_of(dry)}", lamp).answer.status_code == 409
+    assert summary(about) == [(LAMPS, 2), (WATER, 2)]
+    screen.press(f"move:{screen.key_of(dry)}", lamp, dark)
+    assert summary(about) == [(WATER, 4)]

@@ -17,12 +17,13 @@ from evaluation.appraisal.states import AppraisalState
 from evaluation.core import todos
 from evaluation.duty.mandates import days_served
 from evaluation.meeting.standings import NO_FIGURE
+from evaluation.points.ledger import counts_quickly
 from evaluation.points.models import YearScore
 from evaluation.points.queries import counted_mandates, table_of
 from evaluation.points.rules import band_of, ranks_of
 from evaluation.points.terms import months_served
 from evaluation.result.models import Result
-from evaluation.roster.models import Congress, Mandate
+from evaluation.roster.models import Congress, Mandate, Membership
 
 Scores = dict[str, Decimal]
 NOT_IN_IT = "该代表已不在本次考核范围内。"
@@ -35,6 +36,18 @@ def work_out_open(congress: Congress) -> None:
         waiting = Appraisal.objects.select_for_update(no_key=True).filter(congress=congress, state=AppraisalState.OPEN)
         for appraisal in waiting:
             work_out(appraisal)
+
+
+def follow_corrected_days(by: Membership, action: str, _targets: object) -> None:
+    """Audit listener: who is appraised, and who served long enough, depends on the days of the mandates."""
+    is_correction = action in {
+        "roster.correct_first_day",
+        "roster.correct_term",
+        "roster.reopen_term",
+        "roster.take_back_term",
+    }
+    if is_correction and counts_quickly(by.congress, timezone.localdate().year):  # else the daily count does it
+        work_out_open(by.congress)
 
 
 def work_out(appraisal: Appraisal) -> None:

@@ -3,8 +3,9 @@
 from collections import defaultdict
 from collections.abc import Collection, Mapping
 from datetime import date
+from typing import Any
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, F, OuterRef, Q
 from django.utils import timezone
 
 from evaluation.duty.kinds import OPENING_ITEM
@@ -74,16 +75,25 @@ def follow_seats(change: SeatChange) -> None:
     only_new = all(move.before == NO_TENURE for move in moves)
     has_lost = Exists(Attendance.with_unseated.filter(activity=OuterRef("pk"), unseated=True))
     activities = Activity.objects.filter(congress=change.congress_id).select_related("congress")
+    day_held: Any = F("activity__begins_at__date")
+    too_early = Q(mandate__term__started_on__gt=day_held) | Q(mandate__started_on__gt=day_held)
+    strays = Attendance.objects.filter(too_early | Q(mandate__ended_on__lt=day_held), mandate__in=change.moves)
+    wrong = set() if only_new else set(strays.order_by().values_list("activity", flat=True).distinct())
     for activity in activities.annotate(has_lost=has_lost):
         day = timezone.localdate(activity.begins_at)
         takes_new = activity.state == ActivityState.PLANNED or activity.has_lost
-        if (only_new and not takes_new) or not any(move.touches(day) for move in moves):
+        is_touched = any(move.touches(day) for move in moves)
+        if (only_new and not takes_new) or not (is_touched or activity.pk in wrong):
             continue
         listed = relist(activity, seats, change.deputies)
         if not activity.by_name:
             expected = in_office(seats, day, activity.congress.level, {row.pk for row in activity.groups.all()})
             moved = ((pk, change.moves.get(pk)) for deputy, pk in expected.items() if deputy not in listed)
-            joining = (pk for pk, move in moved if move and move.gains(day) and (takes_new or move.before != NO_TENURE))
+            joining = (
+                pk
+                for pk, move in moved
+                if move and (move.gains(day) or not is_touched) and (takes_new or move.before != NO_TENURE)
+            )
             Attendance.objects.bulk_create((Attendance(activity=activity, mandate_id=pk) for pk in joining), 1000)
         mere_invitations = Attendance.with_unseated.filter(activity=activity, presence=Presence.UNKNOWN)
         mere_invitations.filter(mandate__in=change.leaving).delete()

@@ -18,7 +18,7 @@ from evaluation.core import jobs
 from evaluation.points.appraised import appraised
 from evaluation.points.counting import CENT, Score, count
 from evaluation.points.facts import YearEntries, done_in
-from evaluation.points.models import Entry, PointsTable, YearScore
+from evaluation.points.models import Entry, PointsTable, Seal, YearScore
 from evaluation.points.queries import counted_mandates, table_of
 from evaluation.points.reports import reports_owed
 from evaluation.points.rules import LEAST_MONTHS, ZERO
@@ -63,6 +63,8 @@ def count_year(congress: Congress, year: int, progress: Callable[[int, int], obj
 
 def follow_seats(change: SeatChange) -> None:
     """Count again at once where a mandate's days moved in a year that was counted for it."""
+    sealed = Seal.objects.filter(congress=change.congress_id).aggregate(last=Max("last_entry", default=0))["last"]
+    Entry.objects.filter(mandate__in=change.leaving, pk__gt=sealed).delete()  # of a mandate that never was
     moved = [pk for pk, move in change.moves.items() if pk in change.seats and move.before != NO_TENURE]
     scores = YearScore.objects.filter(mandate__in=moved).order_by().values_list("year", "mandate")
     posted = Entry.objects.filter(mandate__in=moved).order_by().values_list("year", "mandate")

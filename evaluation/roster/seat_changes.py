@@ -52,21 +52,20 @@ def on_seat_change(listener: Callable[[SeatChange], None], *, first: bool = Fals
 
 
 @contextmanager
-def changing_seats(congress_id: int, *, leaving: Collection[int] = ()) -> Iterator[None]:
-    """Around a change of days. `leaving`: mandates that will be deleted afterwards, so nothing should stay on them."""
+def changing_seats(congress_id: int, *, leaving: Collection[int] = (), checking: bool = False) -> Iterator[None]:
+    """Around a change of days. `leaving`: mandates that will be deleted afterwards, so nothing should stay on them.
+
+    `checking`: report every mandate, so that lists which were wrong already are put right too.
+    """
     before = seats_of(congress_id)
     yield
     after = seats_of(congress_id)
-    known, gone = before | after, set(leaving)
+    gone = set(leaving)
     seats = {pk: seat for pk, seat in after.items() if pk not in gone}
-    moves = {
-        pk: move
-        for pk in after
-        if (move := Move(*(side[pk].tenure if pk in side else NO_TENURE for side in (before, seats)))).before
-        != move.after
-    }
+    every = {pk: Move(*(side[pk].tenure if pk in side else NO_TENURE for side in (before, seats))) for pk in after}
+    moves = {pk: move for pk, move in every.items() if checking or move.before != move.after}
     if moves:
-        change = SeatChange(congress_id, moves, seats, {known[pk].deputy_id for pk in moves})
+        change = SeatChange(congress_id, moves, seats, {after[pk].deputy_id for pk in moves})
         for listener in _listeners:
             listener(change)
 

@@ -54,6 +54,21 @@ def has_ended(mandate: Mandate, day: date | None = None) -> bool:
     return end is not None and end <= day
 
 
+def runs_on(mandate: Mandate) -> bool:
+    """It has no end of its own, and its term is not over, although the next may have been entered ahead."""
+    return mandate.ended_on is None or (mandate.end_reason in TERM_ENDED and not has_ended(mandate))
+
+
+def running() -> Q:
+    """Selects the mandates of which `runs_on` is true."""
+    return Q(ended_on=None) | (Q(end_reason__in=TERM_ENDED) & not_ended())
+
+
+def in_open_term() -> Q:
+    """Selects the mandates of a term that is not closed, or only for a change of term that is still to come."""
+    return Q(term__ended_on=None) | Q(term__in=_followed(), term__ended_on__gte=timezone.localdate())
+
+
 def start_of(mandate: Mandate) -> date:
     """The first day with the seat."""
     return max(mandate.started_on or date.min, mandate.term.started_on)

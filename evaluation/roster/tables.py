@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     from django.db.models import QuerySet
 
-    from evaluation.roster.models import ListedPerson, Mandate, PersonalLink, Term, User
+    from evaluation.roster.models import ListedPerson, Mandate, PersonalLink, User
 
 
 class RosterTable(Table):
@@ -183,7 +183,6 @@ class PersonalLinksTable(Table):
 
 class TermsTable(Table):
     title = _("Terms")
-    last: Term | None = None
     number = Column(_("Term"))
     started_on = Column(_("Start date"))
     ended_on = Column(_("End date"))

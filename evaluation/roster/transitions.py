@@ -31,6 +31,7 @@ from evaluation.roster.models import (
     User,
 )
 from evaluation.roster.relations import administrator_of_user, ender, home_of_user, office_or_leader, staff
+from evaluation.roster.seats import in_open_term, running
 from evaluation.roster.states import HANDED_OVER, OFFICE_ROLES, Role
 
 
@@ -43,6 +44,20 @@ class OfList(Transition[Congress]):
     def lock(self, by: Membership, subject: Model) -> tuple[Congress, Model]:
         congress, _same = super().lock(by, subject)
         return congress, type(subject)._default_manager.get(pk=subject.pk)  # noqa: SLF001 - Django documents it
+
+
+class OfRunning(Transition[Mandate]):
+    """`needs` cannot say that a mandate still runs, as the days move on."""
+
+    def conditions(self, by: Membership) -> list[Condition]:
+        return [*super().conditions(by), Condition(running(), MandateEnded)]
+
+
+class OfEnded(Transition[Mandate]):
+    """For a mandate that ended early, as long as its term lasts."""
+
+    def conditions(self, by: Membership) -> list[Condition]:
+        return [*self.people(by), Condition(in_open_term(), TermClosed), Condition(~running(), NotEnded), *self.needs]
 
 
 def mandates() -> Any:
@@ -62,7 +77,7 @@ of_term = partial(
     Transition, rows=Term.objects.select_related("congress").all, who=staff(*OFFICE_ROLES),
     needs=[Condition(Q(ended_on=None), TermClosed)],
 )  # fmt: skip
-RUNNING = [Condition(Q(ended_on=None), MandateEnded)]
+of_running = partial(OfRunning, rows=mandates, who=staff(*OFFICE_ROLES, congress="deputy__congress"))
 
 CREATE_CONGRESS = of_accounts("roster.create_congress")
 SET_OFFICE = of_congress("roster.set_office")
@@ -101,13 +116,14 @@ ADD_DEPUTY = of_congress("roster.add_deputy")
 EDIT_DEPUTY = Transition(
     "roster.edit_deputy", rows=Deputy.objects.select_related("congress").all, who=staff(*OFFICE_ROLES)
 )
-GRANT_LEAVE = of_mandate("roster.grant_leave", who=office_or_leader(congress="deputy__congress"), needs=RUNNING)
-MOVE_MANDATE = of_mandate("roster.move_mandate", needs=RUNNING, back=REPEAT)
+GRANT_LEAVE = of_running("roster.grant_leave", who=office_or_leader(congress="deputy__congress"))
+MOVE_MANDATE = of_running("roster.move_mandate", back=REPEAT)
 CORRECT_FIRST_DAY = of_mandate("roster.correct_first_day", back=REPEAT)
-END_MANDATE = of_mandate("roster.end_mandate", needs=RUNNING, back=Undo("roster.resume_mandate"))
-RESUME_MANDATE = of_mandate(
+END_MANDATE = of_running("roster.end_mandate", back=Undo("roster.resume_mandate"))
+RESUME_MANDATE = OfEnded(
     "roster.resume_mandate",
-    needs=[Condition(Q(term__ended_on=None), TermClosed), Condition(~Q(ended_on=None), NotEnded)],
+    rows=mandates,
+    who=staff(*OFFICE_ROLES, congress="deputy__congress"),
     back=Correction(END_MANDATE.name),
 )
 EDIT_LISTED_PERSON = of_list("roster.edit_listed_person")

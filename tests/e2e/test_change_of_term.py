@@ -10,10 +10,10 @@ from evaluation.roster.models import Term
 from evaluation.succession.actions.seats import change_term
 
 
-@pytest.mark.parametrize("window", ["desk", "phone"])
-def test_a_change_of_term_is_moved_and_taken_back(request, people, window):
+@pytest.mark.parametrize("device", ["desk", "phone"])
+def test_a_change_of_term_is_moved_and_taken_back(desk, phone, people, device):
     change_term(congress=people.town, number=16, started_on=localdate() + timedelta(days=9), by=people.insider)
-    clerk = request.getfixturevalue(window)(people.insider).opens(reverse("terms")).sees("撤销本届")
+    clerk = {"desk": desk, "phone": phone}[device](people.insider).opens(reverse("terms")).sees("撤销本届")
     clerk.opens(reverse("term_change")).presses("更正首日").writes("开始日期", str(localdate())).presses("更正首日")
     assert Term.objects.get(pk=people.term.pk).ended_on == localdate() - timedelta(days=1)
     clerk.presses("撤销本届").sees("第15届继续").presses("撤销本届").sees("这一届已撤销")

@@ -13,6 +13,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import list_fingerprint, rules_of
 from evaluation.plan.transitions import CHOOSE
 from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.seats import runs_on
 from evaluation.roster.states import Role
 
 
@@ -54,7 +55,7 @@ def mandate_errors(plan: Plan, mandate: Mandate, listed: Collection[int]) -> lis
             mandate.level not in rules_of(plan).reporting_level,
             _("%(name)s is a deputy at “%(level)s” level, which this plan does not cover."),
         ),
-        (mandate.ended_on is not None, _("%(name)s's mandate has ended.")),
+        (not runs_on(mandate), _("%(name)s's mandate has ended.")),
     ]
     return [words % facts for is_wrong, words in checks if is_wrong]
 

@@ -15,7 +15,7 @@ from django.utils.translation import gettext
 from evaluation.core import addresses
 from evaluation.core.audit import log_event
 from evaluation.core.errors import DayTooEarly
-from evaluation.core.transitions import Logged, action
+from evaluation.core.transitions import Facts, Logged, action
 from evaluation.roster.errors import CodeTaken, ImportInUse, MandateEndsEarlier, TermBackwards, TermInUse, TermOpen
 from evaluation.roster.lapsing import end_roles_of, last_event_at, restore_roles_of_term, restoring_leaders
 from evaluation.roster.models import Congress, Deputy, Mandate, Membership, RosterImport, Term
@@ -114,7 +114,7 @@ def correct_term(*, term: Term, started_on: date, by: Membership) -> Logged[Term
         raise TermBackwards
     if ended := term.mandates.filter(ended_on__lt=started_on).select_related("deputy").first():
         raise MandateEndsEarlier(name=ended.deputy.distinct_name, day=date_format(ended.ended_on or started_on))
-    with changing_seats(term.congress_id):
+    with changing_seats(term.congress_id, checking=True):
         term.started_on = started_on
         term.save(update_fields=["started_on"])
         term.mandates.filter(started_on=former).update(started_on=started_on)
@@ -148,10 +148,8 @@ def reopen_term(*, term: Term, by: Membership) -> Logged[Term]:
 def take_back_term(*, term: Term, by: Membership) -> Logged[None]:
     """Undo a change of term: the newest term goes with its roster, and the one before runs again. Raises TermInUse."""
     previous, congress = term_before(term), term.congress
-    mandates, facts = (
-        set(term.mandates.values_list("pk", flat=True)),
-        {"number": term.number, "day": str(term.started_on)},
-    )
+    mandates = set(term.mandates.values_list("pk", flat=True))
+    facts: Facts = {"number": term.number, "day": term.started_on.isoformat()}
     with restoring_leaders(congress.pk, by, last_event_at(term, OPEN_TERM.name) or timezone.now()):
         with changing_seats(congress.pk, leaving=mandates):
             if previous:

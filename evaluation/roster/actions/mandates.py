@@ -151,7 +151,8 @@ def correct_first_day(*, mandate: Mandate, started_on: date, by: Membership) -> 
 @action(RESUME_MANDATE)
 def resume_mandate(*, mandate: Mandate, by: Membership) -> Logged[Mandate]:
     """Resume a mandate that was ended by mistake. The audit log keeps both events."""
-    mandate.ended_on, mandate.end_reason = None, ""
+    mandate.ended_on = mandate.term.ended_on
+    mandate.end_reason = gettext("The term ended.") if mandate.ended_on else ""
     with changing_seats(mandate.term.congress_id):
         mandate.save(update_fields=["ended_on", "end_reason"])
     restore_roles(mandate, by)

@@ -26,7 +26,7 @@ from evaluation.roster.presenters.composition import parts_of
 from evaluation.roster.re_election import with_re_election
 from evaluation.roster.reported import reported_years
 from evaluation.roster.requests import MemberRequest
-from evaluation.roster.seats import has_ended, not_ended
+from evaluation.roster.seats import has_ended, in_open_term, not_ended, runs_on
 from evaluation.roster.states import Role
 from evaluation.roster.tables import DeputiesTable
 from evaluation.roster.terms import term_on
@@ -93,6 +93,8 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
         "known": [(what, value) for what, value in known if value],
         "missing": [what for what, value in known if not value],
         "mandates": held,
+        "running": [mandate for mandate in held if runs_on(mandate)],
+        "in_open_term": mandates.filter(in_open_term()),
         "reported": [(mandate, sorted(years[mandate.pk])) for mandate in held],
         "may_change": transitions.EDIT_DEPUTY.role_may(request.membership),
         "may_note": transitions.GRANT_LEAVE.role_may(request.membership),

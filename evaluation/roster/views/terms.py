@@ -30,8 +30,7 @@ from evaluation.roster.terms import term_before
 @only_who_may(transitions.OPEN_TERM)
 def terms(request: MemberRequest) -> HttpResponse:
     found = Term.objects.filter(congress=request.membership.congress).order_by("-number")
-    table, newest_first = TermsTable(found), list(found)
-    table.last = next(iter(newest_first), None)
+    table, newest_first = TermsTable(found.annotate(is_last=transitions.IS_LAST.holds)), list(found)
     after_gap = [
         term
         for term, previous in pairwise(newest_first)

@@ -7,22 +7,23 @@ import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
+from evaluation.appraisal.actions import begin_appraisal
 from evaluation.appraisal.actions.term_change import end_old_accounts
 from evaluation.core.errors import DayInFuture, DayTooEarly
 from evaluation.duty.actions import add_record, edit_activity, plan_activity, record_attendance, record_sentence
 from evaluation.duty.errors import NobodyInvited
-from evaluation.duty.models import DutyYear
+from evaluation.duty.models import Activity, DutyYear
 from evaluation.duty.queries import verified
 from evaluation.figures.statistics import all_parts
-from evaluation.plan.actions import create_plan
+from evaluation.plan.actions import choose_deputies, create_plan
 from evaluation.plan.proposal import eligible
 from evaluation.points.actions import adopt_table, draw_up_table
 from evaluation.points.ledger import count_year
-from evaluation.points.models import YearScore
+from evaluation.points.models import Entry, YearScore
 from evaluation.points.schemes import presets
 from evaluation.public.queries import deputies_of
 from evaluation.roster import actions
-from evaluation.roster.errors import TableErrors, TermInUse, TermNotLast
+from evaluation.roster.errors import MandateEnded, TableErrors, TermInUse, TermNotLast
 from evaluation.roster.models import Deputy, Mandate, Membership, RosterImport, Term
 from evaluation.roster.seats import holds_seat, seated, seats_of
 from evaluation.station.actions import plan_rota
@@ -102,6 +103,43 @@ def test_a_term_entered_ahead_changes_no_list_of_today(people, signed_in):
     plan = create_plan(congress=people.town, scheme="town", year=2027, by=people.insider)
     assert {mandate.term.number for mandate in (*eligible(plan), *deputies_of(people.town))} == {15}
     assert signed_in(people.insider).get(reverse("deputies")).context["term"].number == 15
+
+
+def test_the_old_term_is_worked_in_until_a_change_entered_ahead(people):
+    change(people, date(2027, 9, 1))
+    by, mandate = people.insider, Mandate.objects.get(pk=people.leader_mandate.pk)
+    choose_deputies(plan=create_plan(congress=people.town, scheme="town", year=2027, by=by), mandates=[mandate], by=by)
+    with time_machine.travel("2027-08-30T10:00:00+08:00"):
+        actions.end_mandate(mandate=mandate, ended_on=date(2027, 1, 10), reason="调离", by=by)
+    with time_machine.travel("2027-08-31T10:00:00+08:00"):
+        assert actions.resume_mandate(mandate=mandate, by=by).ended_on == date(2027, 8, 31)
+        assert actions.grant_leave(mandate=mandate, reason="病假", by=by).leave_reason
+    with time_machine.travel("2027-09-01T10:00:00+08:00"), pytest.raises(MandateEnded):
+        actions.end_mandate(mandate=mandate, ended_on=date(2027, 1, 10), reason="调离", by=by)
+
+
+def test_a_list_stored_with_the_wrong_term_is_put_right_by_saving_the_start_date(people):
+    new = change(people, date(2027, 1, 8))
+    activity = activity_on(people, date(2027, 1, 10), "present")
+    moved = details(date(2026, 12, 8))
+    Activity.objects.filter(pk=activity.pk).update(begins_at=moved["begins_at"], ends_at=moved["ends_at"])
+    actions.correct_term(term=new, started_on=new.started_on, by=people.insider)
+    assert (listed(activity), DutyYear.objects.get(mandate=people.deputy_mandate, year=2026).came) == (OLD, 1)
+
+
+def test_points_that_were_only_counted_do_not_hold_a_term(people):
+    by = people.insider
+    adopt_table(
+        table=draw_up_table(congress=people.town, rules=presets()["shigu"], by=by), year=2026, basis="会议", by=by
+    )
+    activity_on(people, date(2027, 1, 10), "present")
+    count_year(people.town, 2027)
+    before = list(YearScore.objects.order_by("mandate").values_list("mandate", "points"))
+    new = change(people, date(2027, 1, 8))
+    count_year(people.town, 2027)
+    assert Entry.objects.filter(mandate__term=new).exists()
+    actions.take_back_term(term=new, by=by)
+    assert list(YearScore.objects.order_by("mandate").values_list("mandate", "points")) == before
 
 
 def test_a_day_before_any_term_has_nobody_to_invite(people):
@@ -237,11 +275,13 @@ def test_absences_before_a_corrected_first_day_count_nowhere(people, signed_in):
         }
         return office.post(reverse("edit_deputy", args=[mandate.deputy_id]), typed).status_code
 
-    before = counted()
+    appraisal = begin_appraisal(congress=people.town, year=2026, scheme="rongchang", by=by)
+    before, judged = counted(), list(appraisal.deputy_appraisals.filter(mandate=mandate).values())
     assert correct("2026-08-20") == 302
     assert ["唐小溪" in listed(activity) for activity in activities] == [False, True, True]
     assert (before[:2], counted()[:2]) == ((4, 3), (2, 2))
     assert counted()[2] > before[2]
+    assert list(appraisal.deputy_appraisals.filter(mandate=mandate).values()) != judged
     assert [correct(day) for day in ("2024-10-31", "2027-01-15", "2027-01-14", "2024-11-01")] == [422, 422, 302, 302]
     assert counted() == before
 

@@ -35,7 +35,7 @@ class Wording:
 
     label: Promise
     button: Promise
-    host: Promise
+    host: Promise | str
     wall: Promise | str = ""
 
 

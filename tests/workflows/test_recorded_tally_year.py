@@ -59,7 +59,7 @@ def test_a_county_year_goes_on_from_a_sheet_and_its_papers_claim_no_more(county_
         assert not [claim for claim in CLAIMS if claim in text], kind
     for words in (
         "应到32人，实到31人",
-        "唐小溪述职。",
+        "会议听取了唐小溪的述职报告。",
         "阿依古丽·买买提以书面形式述职",
         "监票人简票",
         "已当场宣布",

@@ -229,6 +229,12 @@ class Attendee(models.Model):
         return self.name.endswith(NUMBERED) and self.name.removesuffix(NUMBERED).isdecimal()
 
     @property
+    def presence_label(self) -> str:
+        """After a meeting on paper, that nobody checked a person in does not mean that they stayed away."""
+        is_unknown = self.meeting.state == MeetingState.CLOSED and not self.meeting.poll_code
+        return str(_("Attendance not recorded")) if is_unknown and self.presence == Presence.EXPECTED else self.get_presence_display()
+
+    @property
     def ref(self) -> str:
         """How the vote's own list refers to this person."""
         return f"attendee:{self.pk}"

@@ -61,7 +61,7 @@ class PeopleTable(Table):
     capacity = Column(_("Attending as"), accessor="person__capacity")
     why = Column(_("Basis"), exclude_from_export=True)
     votes = Column(_("Votes"), accessor="person__votes", visible=False)
-    presence = Column(_("Attendance status"), accessor="person__get_presence_display", visible=False)
+    presence = Column(_("Attendance status"), accessor="person__presence_label", visible=False)
     signed_in_at = Column(_("Check-in time"), accessor="person__signed_in_at", visible=False)
     late = Column(_("Late"), accessor="person__late", visible=False)
     leave_reason = Column(_("Reason for leave"), accessor="person__leave_reason", visible=False)

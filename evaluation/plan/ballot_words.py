@@ -1,6 +1,7 @@
 """A plan's ballot in words: what it is, how it is marked, and how the result follows. Papers activate zh-hans."""
 
 from collections.abc import Iterator, Sequence
+from typing import assert_never
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext, pgettext_lazy
@@ -51,15 +52,7 @@ def groups_words(groups: Sequence[VoterGroup]) -> str:
 def how_to_mark(rules: Rules) -> str:
     """What voters are told, on the ballot and by the chair."""
     spec, blank_abstains = rules.ballot, rules.blank_is == "abstain"
-    names = {"criteria": _criteria(spec), "grades": join_words(rules.scale)}
-    first = {
-        "grade": _("Choose one of these in each row: %(grades)s"),
-        "criteria": _("Give each name one grade for each of %(criteria)s. The grades are %(grades)s"),
-        "score": _("Give each name a whole number for each of %(criteria)s"),
-        "for_against": _("Choose one of these in each row: %(grades)s"),
-        "choose": _("Tick those you are in favour of, and leave the others blank"),
-    }[spec.kind] % names
-    sentences = [first]
+    sentences = [_what_to_mark(spec) % {"criteria": _criteria(spec), "grades": join_words(rules.scale)}]
     if spec.most_choices:
         sentences.append(_("A ballot with more than %s votes in favour is invalid") % spec.most_choices)
     if spec.kind == "criteria":
@@ -74,6 +67,20 @@ def how_to_mark(rules: Rules) -> str:
         whole = rules.void_scope == "ballot"
         sentences.append((_("%s makes the whole ballot invalid") if whole else _("%s is invalid")) % wrong)
     return _sentences([*sentences, *_void_rules(spec)])
+
+
+def _what_to_mark(spec: BallotSpec) -> str:
+    match spec.kind:
+        case "grade" | "for_against":
+            return _("Choose one of these in each row: %(grades)s")
+        case "criteria":
+            return _("Give each name one grade for each of %(criteria)s. The grades are %(grades)s")
+        case "score":
+            return _("Give each name a whole number for each of %(criteria)s")
+        case "choose":
+            return _("Tick those you are in favour of, and leave the others blank")
+        case _:
+            assert_never(spec.kind)
 
 
 def how_counted(rules: Rules) -> str:

@@ -11,6 +11,7 @@ from documents.facts import (
     Totals,
     ZeroReport,
 )
+from documents.facts.words import words_of
 from documents.speaking import in_chinese
 from documents.vocabulary import DEPUTY, reword
 from evaluation.meeting.ballot_papers import ballot_grid, blank_results_grid, counting_grid
@@ -100,8 +101,9 @@ def leftover_words(poll: Poll, vocabulary: str = DEPUTY) -> str:
     """印制=发出+销毁, and how many are missing for which reason."""
     paper = poll.printed_figures
     issued = sum(issued_by_channel(poll).values())
-    what = "测评票" if not offers_phones(poll) else "投票码和纸质测评票" if poll.printed_paper else "投票码"
-    words = f"共印制{reword(what, vocabulary)}{paper.printed}张，发出{issued}张，当众销毁{paper.destroyed}张"
+    ballot = words_of(vocabulary).ballot
+    what = ballot if not offers_phones(poll) else f"投票码和纸质{ballot}" if poll.printed_paper else "投票码"
+    words = f"共印制{what}{paper.printed}张，发出{issued}张，当众销毁{paper.destroyed}张"
     return f"{words}，缺少{paper.missing}张，原因：{poll.missing_reason}。" if paper.missing else f"{words}。"
 
 

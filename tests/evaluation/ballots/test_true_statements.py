@@ -4,6 +4,8 @@ import re
 from dataclasses import replace
 
 import pytest
+from io import BytesIO
+from openpyxl import load_workbook
 from django.urls import reverse
 
 from documents.papers import render
@@ -122,3 +124,11 @@ def test_the_page_that_offers_the_letters_shows_unread_comments(clerk):
     assert asking not in page_text(clerk, "single_meeting", meeting.code)
     assessment.voter_remarks.create(text="多来走访", state=RemarkState.UNREAD)
     assert asking in page_text(clerk, "single_meeting", meeting.code)
+
+
+def test_nobody_is_listed_as_absent_from_a_meeting_without_check_in(clerk):
+    meeting = hold_with(clerk, "", 1)
+    record(clerk, meeting, 30, (30,))
+    sheet = load_workbook(BytesIO(clerk.get(reverse("attendees", args=[meeting.code]), {"format": "xlsx"}).content))
+    cells = {cell for row in sheet.worksheets[0].values for cell in row}
+    assert ("未记录" in cells, "未到" in cells) == (True, False)

@@ -66,8 +66,8 @@ class FeedbackLetter(OfDeputy):
         return feedback.request(self)
 
     @property
-    def thanks(self) -> Annotated[str, P("致谢", "closing thanks to a deputy; otherwise empty")]:
-        return feedback.thanks(self.round)
+    def closing(self) -> Annotated[str, P("结束语", "last sentence of the letter")]:
+        return feedback.closing(self.round)
 
     def as_signed_on(self, day: date) -> "FeedbackLetter":
         """With the deadlines of that day. A last day to object that was set later gives way to its rule."""

@@ -134,6 +134,10 @@ class MeetingRecord(OfMinutes):
 class MeetingSummary(OfMinutes):
     """会议纪要: what the meeting did, for those who were not there."""
 
+    @property
+    def who_attended(self) -> Annotated[str, P("出席情况", "voters present by name, or else their number")]:
+        return "、".join(self.present) or f"{self.round.voters.called}{self.present_count}人"
+
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class CommentRow:

@@ -76,7 +76,9 @@ def _first_kept(blocks: list[Block], begin: int, signature: int) -> int:
     others: set[str] = set()
     for at in range(signature - 1, begin - 1, -1):
         block, conditions = blocks[at], _conditions(blocks, at)
-        if not isinstance(block, Paragraph) or block.style != "Body" or len(block.text) < _MIN_LENGTH:
+        if not isinstance(block, Paragraph) or block.style != "Body":
+            continue
+        if len(block.text) < _MIN_LENGTH and not block.text.endswith("}}"):  # a statement is longer than its name
             continue
         if not conditions or conditions[0] in others:
             return at

@@ -35,7 +35,7 @@ def on_the_ballot(shared: "Round") -> str:
         case "for_against":
             return "逐一表示赞成或反对"
         case "choose":
-            return f"从中选出{form.seats}项"
+            return f"选出{form.seats}{shared.words.measure}{shared.words.noun}"
         case _:
             assert_never(form.kind)
 

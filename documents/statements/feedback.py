@@ -98,5 +98,7 @@ def request(letter: "FeedbackLetter") -> str:
     return f"请{you}认真研究上述意见，在今后的{shared.words.duty}中加以改进。" if letter.heard else ""
 
 
-def thanks(shared: "Round") -> str:
-    return "感谢您为履行代表职务付出的努力，感谢您对述职评议工作的支持。" if shared.about_deputies else ""
+def closing(shared: "Round") -> str:
+    if shared.about_deputies:
+        return "感谢您为履行代表职务付出的努力，感谢您对述职评议工作的支持。"
+    return f"感谢{shared.words.you}对人大工作的支持。"

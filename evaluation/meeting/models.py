@@ -232,7 +232,11 @@ class Attendee(models.Model):
     def presence_label(self) -> str:
         """After a meeting on paper, that nobody checked a person in does not mean that they stayed away."""
         is_unknown = self.meeting.state == MeetingState.CLOSED and not self.meeting.poll_code
-        return str(_("Attendance not recorded")) if is_unknown and self.presence == Presence.EXPECTED else self.get_presence_display()
+        return (
+            str(_("Attendance not recorded"))
+            if is_unknown and self.presence == Presence.EXPECTED
+            else self.get_presence_display()
+        )
 
     @property
     def ref(self) -> str:

@@ -121,7 +121,9 @@ def make_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
         places = {result.assessment.code: result.assessment for result in results}
         numbered = enumerate((subject.ref for subject in own.subjects()), start=1)
         take_over_remarks(first, own, {number: places[ref] for number, ref in numbered if ref in places})
-    source: dict[str, str | int] = {"poll": poll.code, "round": poll.round} if poll else {"tally": tally.pk if tally else 0}
+    source: dict[str, str | int] = (
+        {"poll": poll.code, "round": poll.round} if poll else {"tally": tally.pk if tally else 0}
+    )
     return Logged(results, {"results": len(made), **source})
 
 

@@ -13,7 +13,7 @@ from documents.facts import (
 )
 from documents.facts.words import words_of
 from documents.speaking import in_chinese
-from documents.vocabulary import DEPUTY, reword
+from documents.vocabulary import DEPUTY
 from evaluation.meeting.ballot_papers import ballot_grid, blank_results_grid, counting_grid
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.paper_facts import offers_phones, on_ballot, trial_ballots, where

@@ -86,8 +86,11 @@ def scene_of(meeting: Meeting, table: int = 0, *, signed_in: bool = False) -> Sc
     in_hall = tally and timezone.localdate() in {tally.notified_on, timezone.localdate(tally.recorded_at)}
     if tally and (signed_in or in_hall) and (outcomes := recorded_outcomes(tally)):
         tables = [page for page in pages_of(outcomes) if not page.one]
-        words = tally.way + (f" · {_('Tally corrected')}" if tally.corrects_id else "")
-        ballots = joint_ballots(meeting) or Ballots(tally.issued, tally.returned, tally.valid, tally.invalid)
+        joint = joint_ballots(meeting)  # the other boxes may have been counted in another way
+        words = " · ".join(
+            filter(None, ["" if joint else tally.way, _("Tally corrected") if tally.corrects_id else ""])
+        )
+        ballots = joint or Ballots(tally.issued, tally.returned, tally.valid, tally.invalid)
         return Scene("table", words, result=tables[table % len(tables)], ballots=ballots)
     if meeting.state == MeetingState.CLOSED:
         return Scene("words", _("The meeting is closed. Thank you."))

@@ -2,11 +2,11 @@
 
 import re
 from dataclasses import replace
+from io import BytesIO
 
 import pytest
-from io import BytesIO
-from openpyxl import load_workbook
 from django.urls import reverse
+from openpyxl import load_workbook
 
 from documents.papers import render
 from evaluation.archive.papers import result_bulletin

@@ -10,6 +10,7 @@ from documents.statements import chair
 from documents.statements.ballot import note_on_ballot, who_votes
 from documents.statements.count import BLANK, BoxCount, Count, ballots, vote_stands
 from documents.statements.result import blank_results, results, the_rule, will_be_told
+from documents.statements.speeches import last_item
 
 HIGH_ROWS, ROOMY_ROWS = 14, 8  # that fit on a ballot
 
@@ -117,6 +118,7 @@ class HostScript(OfMeeting, OralAndWritten):
     dropped: tuple[str, ...] = ()  # on the printed ballots, and no longer rated
     cast: int | None = None  # by phone so far
     is_way_open: bool = False  # nobody has said whether the vote is on paper or by phone
+    speeches: tuple[str, ...] = ()  # of "investigation" and "pledge", those that the plan foresees
     votes_only: bool = False  # a further hall or a run-off, where nobody reports
 
     @property
@@ -200,6 +202,21 @@ class HostScript(OfMeeting, OralAndWritten):
     @property
     def at_leadership(self) -> Annotated[str, P("讲话主持词", "the chair's words before the leader speaks")]:
         return self._at("leadership")
+
+    @property
+    def at_investigation(
+        self,
+    ) -> Annotated[str, P("调查主持词", "the chair's call for the investigation, if any")]:
+        return self._at("investigation") if "investigation" in self.speeches else ""
+
+    @property
+    def last_item(self) -> Annotated[str, P("会末议程", "heading of what is said after the vote; may be empty")]:
+        return last_item(pledge="pledge" in self.speeches, leadership=self.round.leader_remarks)
+
+    @property
+    def at_last_item(self) -> Annotated[str, P("会末主持词", "the chair's calls for responses and a leader's remarks")]:
+        calls = (self._at("pledge") * ("pledge" in self.speeches), self.at_leadership * self.round.leader_remarks)
+        return "\n".join(filter(None, calls))
 
     @property
     def at_close(self) -> Annotated[str, P("散会主持词", "the chair's words at the close")]:

@@ -8,6 +8,7 @@ from documents.facts.meeting import OfMeeting, OutcomeRow
 from documents.facts.recorded import Announcement, Recorded, Way
 from documents.statements import proceedings
 from documents.statements.count import BoxCount, Count
+from documents.statements.speeches import SpeechRow, last_item, paragraphs_of
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -61,6 +62,7 @@ class OfMinutes(OfMeeting, ReportingDeputies):
     way: Way = ""
     recorded: Recorded = ""
     announcement: Announcement = ""
+    speeches: tuple[SpeechRow, ...] = ()  # those of the leadership stand in `leaders` too
     joint: Count | None = None  # where several boxes are counted together: all of them, or until then this one
 
     @property
@@ -98,7 +100,7 @@ class OfMinutes(OfMeeting, ReportingDeputies):
 
     @property
     def who_reported(self) -> Annotated[str, P("述职情况", "who reported and how, and who did not")]:
-        return proceedings.who_reported(self)
+        return "\n".join((*paragraphs_of(self.speeches, "investigation"), proceedings.who_reported(self)))
 
     @property
     def what_was_said(self) -> Annotated[str, P("发言情况", "questions, comments and answers, as paragraphs")]:
@@ -111,6 +113,14 @@ class OfMinutes(OfMeeting, ReportingDeputies):
     @property
     def what_leaders_said(self) -> Annotated[str, P("讲话情况", "leaders' remarks, or that they spoke; may be empty")]:
         return "\n".join(self.leaders) or ("与会领导作了讲话。" if self.leader_spoke else "")
+
+    @property
+    def pledges(self) -> Annotated[str, P("表态情况", "the responses of those evaluated; may be empty")]:
+        return "\n".join(paragraphs_of(self.speeches, "pledge"))
+
+    @property
+    def last_item(self) -> Annotated[str, P("会末议程", "heading of what is said after the vote; may be empty")]:
+        return last_item(pledge=bool(self.pledges), leadership=bool(self.what_leaders_said))
 
     @property
     def what_was_skipped(self) -> Annotated[str, P("未进行情况", "steps that were skipped, as a sentence")]:

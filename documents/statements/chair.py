@@ -17,6 +17,7 @@ from documents.statements.proceedings import (
     voting_on,
 )
 from documents.statements.result import will_be_told
+from documents.statements.speeches import ADDRESSES
 
 if TYPE_CHECKING:
     from documents.facts import DeputyRow, HostScript, Round
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
 
 StepKind = Literal[
     "sign_in", "quorum", "scrutineers", "box", "report", "questions", "slips", "open_vote", "close_vote", "count",
-    "certify", "announce", "private", "leadership", "close",
+    "certify", "announce", "private", "leadership", "close", "investigation", "pledge",
 ]  # fmt: skip
 Voting = Literal["paper", "phone", "both", "undecided"]
 # an office words these about deputies
@@ -77,6 +78,8 @@ def _usual(step: StepKind, script: "HostScript", speaker: "DeputyRow | None") ->
             if script.voting == "phone":
                 return f"本次{vote}用手机投票，不设实物票箱。"
             return "请监票人当众打开票箱检查。（稍停）经检查，票箱内没有任何物品。请监票人封箱。"
+        case "investigation":
+            return "下面，请调查组报告调查情况。"
         case "report":
             return _call(script, speaker) if speaker else ""
         case "questions":
@@ -98,6 +101,8 @@ def _usual(step: StepKind, script: "HostScript", speaker: "DeputyRow | None") ->
             return f"下面宣布{vote}结果。"
         case "private":
             return will_be_told(shared)
+        case "pledge":
+            return f"下面，请{shared.words.party}作表态发言。"
         case "leadership":
             return f"下面，请{script.leader}同志讲话。" if script.leader else "下面，请领导讲话。"
         case "close":
@@ -132,11 +137,13 @@ def _opening(script: "HostScript") -> str:
     enough = f"，达到规定的{script.quorum}人，可以开会" if script.quorum else ""
     parts = [
         "通过监票人、计票人名单",
+        *([ADDRESSES["investigation"]] if "investigation" in script.speeches else []),
         *(() if script.votes_only else (words.hearing, f"{discussing(shared)}和提问")),
         words.secret_vote + "并宣布结果" * shared.announced,
+        *([ADDRESSES["pledge"]] if "pledge" in script.speeches else []),
         *(["领导讲话"] if shared.leader_remarks and not script.votes_only else []),
     ]
-    agenda = "；".join(f"{number}是{part}" for number, part in zip("一二三四五", parts, strict=False))
+    agenda = "；".join(f"{number}是{part}" for number, part in zip("一二三四五六七", parts, strict=False))
     lines = (
         f"{shared.voters.greeting}{others}：",
         f"本次会议{attendance(shared.voters.called, script.due, script.present or BLANK)}{enough}。现在开会。",

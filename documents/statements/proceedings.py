@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Literal, assert_never, cast
 
 from documents.statements.count import ballots
 from documents.statements.result import results, was_told
+from documents.statements.speeches import ADDRESSES
 
 if TYPE_CHECKING:
     from documents.facts import MeetingRecord, ResultBulletin, Round, SpokenRow
@@ -45,6 +46,7 @@ def discussing(shared: "Round") -> str:
 def agenda_words(words: "Words", *, decides: bool = False) -> dict[str, str]:
     """By the parts of a plan's sequence."""
     return {
+        **ADDRESSES,
         "report": f"听取{'代表' * (words.noun == '代表')}{words.report}",
         "questions": "提问和审议" if decides else "提问和评议",
         "vote": f"无记名{words.secret_vote}",
@@ -54,7 +56,8 @@ def agenda_words(words: "Words", *, decides: bool = False) -> dict[str, str]:
 
 def agenda_items(shared: "Round", sequence: Iterable[str]) -> tuple[str, ...]:
     vote, names = shared.words.vote, agenda_words(hall_words(shared), decides=shared.decides)
-    items = [names[part] for part in sequence]
+    parts = dict.fromkeys((*sequence, *["leadership"] * shared.leader_remarks))
+    items = [names[part] for part in parts]
     at = items.index(names["vote"]) + 1 if names["vote"] in items else len(items)
     outcome = f"宣布{vote}结果" if shared.announced else f"说明{vote}结果会后反馈"
     return ("清点到会人数，通过监票人、计票人", *items[:at], outcome, *items[at:])

@@ -233,7 +233,7 @@ class SkipForm(forms.Form):
 
     skipped = forms.CharField(required=False, max_length=200)
 
-    def __init__(self, *args: Any, remark: RemarkForm | None = None, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, remark: forms.Form | None = None, **kwargs: Any) -> None:
         """`remark` was typed at this step and is saved with it."""
         super().__init__(*args, **kwargs)
         self.remark = remark

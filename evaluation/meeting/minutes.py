@@ -4,6 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 from documents.facts import Invitation, LeaveRequest, MeetingRecord, MeetingSummary, ReplySlip, SpokenRow
+from documents.statements.speeches import paragraphs_of
 from evaluation.meeting import steps
 from evaluation.meeting.boxes import joint_boxes
 from evaluation.meeting.models import Meeting, Remark, on_agenda
@@ -57,9 +58,10 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
     present, on_leave, absent = voters_by_presence(meeting)
     issued, returned, valid, invalid = read_out(poll_of(meeting))
     remarks, respell, joint = remarks_at(meeting), respelling(meeting), joint_boxes(meeting)
+    course = proceedings(meeting)
     minutes = (
         where(meeting)
-        | proceedings(meeting)
+        | course
         | {
             "correction": correction_note(meeting),
             "time": clock_words(meeting),
@@ -72,7 +74,10 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
             "spoken": tuple(
                 _spoken(remark, meeting, respell) for remark in remarks if remark.kind != RemarkKind.LEADERSHIP
             ),
-            "leaders": tuple(respell(remark.text) for remark in remarks if remark.kind == RemarkKind.LEADERSHIP),
+            "leaders": (
+                *(respell(remark.text) for remark in remarks if remark.kind == RemarkKind.LEADERSHIP),
+                *paragraphs_of(course["speeches"], "leadership"),
+            ),
             "way": way_words(poll_of(meeting), vocabulary_of(meeting.plan), joint),
             "joint": joint,
             "issued": issued,

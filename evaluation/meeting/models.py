@@ -17,6 +17,7 @@ from evaluation.meeting.states import (
     Presence,
     RemarkKind,
     SignInMethod,
+    SpeechKind,
     VotingBy,
 )
 from evaluation.meeting.tally_models import RecordedRow, RecordedTally  # noqa: F401 - Django looks for models here
@@ -289,6 +290,22 @@ class Remark(models.Model):
     @cached_property
     def meeting(self) -> Meeting:
         return self.agenda_item.meeting
+
+
+class Speech(models.Model):
+    """Who addressed the whole hall, and the main points. Either may be unknown, but not both."""
+
+    meeting = models.ForeignKey(Meeting, models.CASCADE, related_name="speeches")
+    kind = models.CharField(max_length=14, choices=SpeechKind)
+    speaker = models.CharField(max_length=60, blank=True)
+    text = models.TextField(blank=True)
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [models.CheckConstraint(condition=~models.Q(speaker="", text=""), name="speech_not_empty")]
+
+    def __str__(self) -> str:
+        return self.speaker or self.text[:30]
 
 
 class StepDone(models.Model):

@@ -1,8 +1,9 @@
 """What happened at a meeting, from its run sheet and its list: the minutes say this and no more."""
 
-from typing import Any
+from typing import Any, cast
 
 from documents.facts.minutes import ReasonRow
+from documents.statements.speeches import ADDRESSES, Address, SpeechRow
 from documents.vocabulary import reword
 from evaluation.meeting import steps
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting, StepDone, line_of
@@ -42,8 +43,15 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
                     name=reword("向{name}代表提问", meeting.plan.subjects).format(name=name), reason=respell(reason)
                 )
             )
-    if reason := _skipped(done.get(steps.LEADERSHIP)):
-        skipped.append(ReasonRow(name="领导讲话", reason=respell(reason)))
+    speeches = [
+        SpeechRow(cast("Address", row.kind), respell(row.speaker), respell(row.text)) for row in meeting.speeches.all()
+    ]
+    for kind, name in ADDRESSES.items():
+        is_minuted = any(row.kind == kind for row in speeches)
+        if (reason := _skipped(done.get(kind))) and not is_minuted:
+            skipped.append(ReasonRow(name=name, reason=respell(reason)))
+        elif kind in done and kind != steps.LEADERSHIP and not is_minuted:
+            speeches.append(SpeechRow(kind))
     return {
         "reporting": tuple(spoke),
         "written": tuple(written),
@@ -55,6 +63,7 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
         ),
         "skipped": tuple(skipped),
         "excused": tuple(ReasonRow(name=person.name, reason=_leave(person)) for person in excused),
+        "speeches": tuple(speeches),
         "leader_spoke": steps.LEADERSHIP in done and not _skipped(done[steps.LEADERSHIP]),
         "opened": (steps.SIGN_IN if is_short(meeting) else steps.QUORUM) in done,
         "closed": steps.CLOSE in done,

@@ -58,6 +58,14 @@ class RemarkKind(TextChoices):
     LEADERSHIP = "leadership", _("Leaders' remarks")
 
 
+class SpeechKind(TextChoices):
+    """What somebody says to the whole hall. Each is also a step of the run sheet and a part of a plan's sequence."""
+
+    INVESTIGATION = "investigation", _("Investigation report")
+    PLEDGE = "pledge", _("Response of those evaluated")
+    LEADERSHIP = "leadership", _("Leaders' remarks")
+
+
 class SignInMethod(TextChoices):
     LIST = "list", _("From the list")
     CODE = "code", _("By invitation code")

@@ -13,6 +13,7 @@ SIGN_IN = "sign_in"
 QUORUM = "quorum"
 SCRUTINEERS = "scrutineers"
 BOX = "box"
+INVESTIGATION = "investigation"
 REPORT = "report"
 QUESTIONS = "questions"
 SLIPS = "slips"
@@ -22,11 +23,14 @@ COUNT = "count"
 CERTIFY = "certify"
 ANNOUNCE = "announce"
 PRIVATE = "private"
+PLEDGE = "pledge"
 LEADERSHIP = "leadership"
 CLOSE = "close"
 
 # in which the vote's own officers act, with their PINs
 BY_OFFICERS = frozenset({OPEN_VOTE, CLOSE_VOTE, COUNT, CERTIFY})
+# in which somebody addresses the whole hall
+SPEECHES = frozenset({INVESTIGATION, PLEDGE, LEADERSHIP})
 # what the hall has seen of the vote is never taken back
 NEVER_UNDONE = frozenset({OPEN_VOTE, CLOSE_VOTE, COUNT, CERTIFY, ANNOUNCE, PRIVATE, CLOSE})
 
@@ -51,13 +55,13 @@ class Step:
     @property
     def can_be_skipped(self) -> bool:
         """A deputy who fell ill this morning does not stop the meeting; a reason goes on record."""
-        return self.kind in {REPORT, QUESTIONS, LEADERSHIP}
+        return self.kind in {REPORT, QUESTIONS, *SPEECHES}
 
 
 def steps_of(sequence: Sequence[str], orders: Iterable[int], announce: Announce, *, leadership: bool) -> list[Step]:
     """The steps of a meeting.
 
-    sequence    the plan's own order of "report", "questions", "vote", "leadership"
+    sequence    the plan's own order of "report", "questions", "vote" and `SPEECHES`
     orders      places on the agenda
     leadership  whether the plan foresees remarks of the leadership, should the sequence not name them
     """
@@ -70,7 +74,7 @@ def steps_of(sequence: Sequence[str], orders: Iterable[int], announce: Announce,
 
 def shortened(every: Iterable[Step]) -> list[Step]:
     """The run sheet of a single meeting: the check-in also checks the quorum, and the opening the box."""
-    return [step for step in every if step.kind not in {QUORUM, BOX, QUESTIONS, LEADERSHIP}]
+    return [step for step in every if step.kind not in {QUORUM, BOX, QUESTIONS, *SPEECHES}]
 
 
 def _body(sequence: Sequence[str], places: list[int], announce: Announce) -> Iterator[Step]:
@@ -85,5 +89,5 @@ def _body(sequence: Sequence[str], places: list[int], announce: Announce) -> Ite
         elif part == "vote":
             outcome = Step(ANNOUNCE if announce == "on_the_spot" else PRIVATE)
             yield from (Step(SLIPS), Step(OPEN_VOTE), Step(CLOSE_VOTE), Step(COUNT), Step(CERTIFY), outcome)
-        elif part == LEADERSHIP:
-            yield Step(LEADERSHIP)
+        elif part in SPEECHES:
+            yield Step(part)

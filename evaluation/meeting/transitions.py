@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from evaluation.core.audit import log_event
 from evaluation.core.errors import NotYourself
 from evaluation.core.transitions import NOBODY, Condition, Facts, Transition, who_may
+from evaluation.core.way_back import REPEAT, Correction, Undo
 from evaluation.core.wording import join_words
 from evaluation.meeting.errors import BeingEvaluated, NotInPractice, PracticeOnly, WrongState
 from evaluation.meeting.models import AgendaItem, Meeting
@@ -153,6 +154,10 @@ PAUSE_CLOCK = helping("meeting.pause_clock", within={UNDER_WAY})
 STOP_CLOCK = helping("meeting.stop_clock", within={UNDER_WAY})
 ADD_REMARK = helping("meeting.add_remark", within={UNDER_WAY, CLOSED})  # minutes are completed after the meeting, too
 CHANGE_REMARK = helping("meeting.change_remark", within={UNDER_WAY, CLOSED})
+minuting = partial(helping, within={UNDER_WAY, CLOSED})
+ADD_SPEECH = minuting("meeting.add_speech", back=Undo("meeting.remove_speech"))
+CHANGE_SPEECH = minuting("meeting.change_speech", back=REPEAT)
+REMOVE_SPEECH = minuting("meeting.remove_speech", back=Correction("meeting.add_speech"))
 
 # what belongs to no meeting yet
 CREATE: Transition[Plan] = Transition(

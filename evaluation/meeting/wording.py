@@ -51,6 +51,9 @@ WORDING = {
     steps.BOX: Wording(
         _("Box inspected and sealed"), _("Box shown and sealed"), _usual("box"), _("Inspecting and sealing the box")
     ),
+    steps.INVESTIGATION: Wording(
+        _("Investigation report"), _("Report heard: continue"), _usual("investigation"), _("Investigation report")
+    ),
     steps.REPORT: Wording(_("Deputy's report"), _("%(name)s has finished: continue"), _usual("report")),
     steps.QUESTIONS: Wording(
         _("Questions to a deputy"), _("No more questions for %(name)s: continue"), _usual("questions")
@@ -77,6 +80,12 @@ WORDING = {
     ),
     steps.PRIVATE: Wording(
         _("Result kept for private feedback"), _("Hold results for private feedback"), _usual("private")
+    ),
+    steps.PLEDGE: Wording(
+        _("Response of those evaluated"),
+        _("Responses heard: continue"),
+        _usual("pledge"),
+        _("Response of those evaluated"),
     ),
     steps.LEADERSHIP: Wording(
         _("Leaders' remarks"), _("Remarks finished: continue"), _usual("leadership"), _("Leaders' remarks")

@@ -143,9 +143,11 @@ class Rules:
         Section.MEETING,
         _("Meeting procedure"),
         choices={
+            "investigation": _("Investigation report"),
             "report": _("Reports"),
             "questions": _("Comments or questions"),
             "vote": _("Secret vote"),
+            "pledge": _("Response of those evaluated"),
             "leadership": _("Leaders' remarks"),
         },
         edited=False,

@@ -11,7 +11,13 @@ from evaluation.plan.share_words import share_words, threshold_words
 from evaluation.plan.wording import votes_for
 
 USUAL = words_of(DEPUTY)
-PARTS = {"report": "听取{words.hearing}", "questions": "进行{words.debate}和提问", "vote": "组织{words.secret_vote}"}
+PARTS = {
+    "investigation": "听取调查报告",
+    "report": "听取{words.hearing}",
+    "questions": "进行{words.debate}和提问",
+    "vote": "组织{words.secret_vote}",
+    "pledge": "听取表态发言",
+}
 AFTER_POOR = {"talk": "予以约谈", "report_again": "次年再次述职"}
 
 

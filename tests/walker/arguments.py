@@ -17,7 +17,7 @@ from evaluation.archive.attachments import Attachment
 from evaluation.duty import actions as duty
 from evaluation.library import actions as library
 from evaluation.meeting import actions as meeting
-from evaluation.meeting.models import AgendaItem, Attendee, Remark
+from evaluation.meeting.models import AgendaItem, Attendee, Remark, Speech
 from evaluation.opinion import actions as opinion
 from evaluation.opinion.states import Nature
 from evaluation.plan import actions as plan
@@ -86,6 +86,7 @@ def _by_name(world: World) -> dict[str, Any]:
         "remark": lambda row: (
             Remark.objects.filter(agenda_item__meeting=row).first() or Remark(agenda_item=AgendaItem(meeting=row))
         ),
+        "speech": lambda row: row.speeches.first() or Speech(meeting=row),
         "person": lambda row: VoterRep.objects.filter(congress=row).first() or VoterRep(congress=row),
         "deputy": people.deputy_mandate.deputy, "user": people.deputy.user,
         "mandates": [people.deputy_mandate], "group": people.second_group, "constituency": people.constituency,
@@ -145,6 +146,8 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         duty.sign_in_at_desk: {"mandate": people.deputy_mandate.pk},
         library.add_text: {"shelf": "law", "text": "办法\n第一条 内容"},
         meeting.add_remark: {"kind": "question"},
+        meeting.add_speech: {"kind": "leadership", "text": "要求"},
+        meeting.change_speech: {"kind": "pledge", "text": "表态"},
         meeting.add_vote: {"group": "分会场", "voters": 5},
         meeting.agree_scrutineers: {
             "people": lambda row: [

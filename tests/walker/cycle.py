@@ -277,6 +277,7 @@ class Cycle:
         hall = self._make_hall().call().arrive().do("sign_in")
         meeting.start_clock(agenda_item=hall.place(), by=self.by)
         meeting.add_remark(agenda_item=hall.place(), kind=RemarkKind.QUESTION, text="路灯？", by=self.by)
+        meeting.add_speech(meeting=hall.fresh(), kind="leadership", text="抓好整改。", by=self.by)
         return hall.hand_out().fresh()
 
     @cached_property

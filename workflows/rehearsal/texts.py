@@ -88,3 +88,11 @@ def report(chance: Random, items: list[str]) -> str:
     lines.append(f"{NUMERALS[len(asked)]}、存在的不足和改进措施")
     lines.append(f"一是{'；二是'.join(chance.sample(SHORTCOMINGS, 2))}。今后将逐项改进，努力做到让群众满意。")
     return "\n".join(lines)
+
+
+# step of the run sheet → who speaks, and the main points
+SPEECHES = {
+    "investigation": ("调查组组长祝溪", "调查组听取了情况介绍，查阅了有关资料，走访了部分群众。"),
+    "pledge": ("", "诚恳接受评议意见，逐项制定措施，按期报告整改情况。"),
+    "leadership": ("祝溪", "要把会上提出的意见一条一条落实好，办理结果及时向群众反馈。"),
+}

@@ -24,6 +24,7 @@ from evaluation.meeting.actions.prepare import (
 )
 from evaluation.meeting.actions.roll import hand_out_slips, take_back_slip
 from evaluation.meeting.actions.run_sheet import close_meeting, do_step, turn_wall, undo_step
+from evaluation.meeting.actions.speeches import add_speech, change_speech, remove_speech
 from evaluation.meeting.actions.vote import AgreedOfficer, agree_scrutineers, call_vote
 from evaluation.meeting.actions.vote_steps import (
     OfficerPin,
@@ -48,6 +49,7 @@ __all__ = [
     "PaperCount",
     "SheetRow",
     "add_remark",
+    "add_speech",
     "add_vote",
     "agree_scrutineers",
     "call_vote",
@@ -55,6 +57,7 @@ __all__ = [
     "certify_vote",
     "change_meeting",
     "change_remark",
+    "change_speech",
     "close_meeting",
     "correct_name",
     "count_released_vote",
@@ -75,6 +78,7 @@ __all__ = [
     "pause_clock",
     "record_leave",
     "recount_paper",
+    "remove_speech",
     "reopen_meeting",
     "resolve_namesakes",
     "set_agenda",

@@ -189,7 +189,7 @@ def cancel_meeting(*, meeting: Meeting, reason: str, by: Membership) -> Logged[M
     poll = poll_of(meeting)
     if poll is not None and poll.state in (*WITH_BALLOTS, *SIGNED):
         raise BallotsInBox
-    if Remark.objects.filter(agenda_item__meeting=meeting).exists():
+    if Remark.objects.filter(agenda_item__meeting=meeting).exists() or meeting.speeches.exists():
         raise HasMinutes
     agenda = meeting.deputies.values_list("assessment__code", flat=True)
     facts = {"agenda": " ".join(agenda)}

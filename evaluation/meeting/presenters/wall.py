@@ -31,7 +31,7 @@ from evaluation.meeting.wording import WORDING
 from evaluation.plan.papers import round_of
 
 WITH_ATTENDANCE = frozenset({steps.SIGN_IN, steps.QUORUM, steps.SCRUTINEERS, steps.BOX})
-AFTER_THE_VOTE = frozenset({steps.ANNOUNCE, steps.LEADERSHIP, steps.CLOSE})
+AFTER_THE_VOTE = frozenset({steps.ANNOUNCE, steps.PLEDGE, steps.LEADERSHIP, steps.CLOSE})
 
 
 @dataclass(frozen=True, slots=True)

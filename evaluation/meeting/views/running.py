@@ -1,6 +1,7 @@
 """Views of the run sheet: one page that leads through the meeting, and its buttons."""
 
 from functools import partial
+from typing import TYPE_CHECKING
 
 from django.contrib import messages
 from django.db import transaction
@@ -23,6 +24,7 @@ from evaluation.meeting.models import Meeting
 from evaluation.meeting.officers_form import OfficersForm
 from evaluation.meeting.presenters.run_sheet import sheet_of
 from evaluation.meeting.queries import open_step, poll_of
+from evaluation.meeting.speech_forms import StepSpeechForm
 from evaluation.meeting.transitions import (
     AGREE_SCRUTINEERS,
     DO_STEP,
@@ -39,6 +41,9 @@ from voting.codes import grouped
 from voting.paper_errors import TooFewInChannel
 from voting.specs import PrintedSlips, ZeroReport
 from voting.states import Role as Office
+
+if TYPE_CHECKING:
+    from django.forms import Form
 
 LONGEST_NUMBER = 4  # digits of a page
 
@@ -77,7 +82,9 @@ def do_step(request: MemberRequest, code: str) -> HttpResponse:
     about = (
         meeting.deputies.filter(order=order[:LONGEST_NUMBER]).first() if order.isdecimal() and remark.typed else None
     )
-    typed = {"remark_form": remark} if about else {}
+    speech = StepSpeechForm(request.POST)
+    has_speech = step in steps.SPEECHES and speech.typed
+    typed: dict[str, Form] = {"remark_form": remark} if about else {"speech_form": speech} if has_speech else {}
 
     @transaction.atomic
     def do(*, skipped: str, by: Membership) -> None:
@@ -85,10 +92,18 @@ def do_step(request: MemberRequest, code: str) -> HttpResponse:
             raise ReasonMissing
         if about:
             actions.add_remark(agenda_item=about, by=by, **remark.cleaned_data)
+        if has_speech:
+            actions.add_speech(meeting=meeting, by=by, **speech.cleaned_data)
         actions.do_step(meeting=meeting, step=step, skipped=skipped, by=by)
 
     return SHEET.press(
-        request, code, do, SkipForm(request.POST, remark=remark if about else None), message="", then=None, **typed
+        request,
+        code,
+        do,
+        SkipForm(request.POST, remark=next(iter(typed.values()), None)),
+        message="",
+        then=None,
+        **typed,
     )
 
 

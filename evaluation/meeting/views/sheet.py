@@ -27,6 +27,7 @@ from evaluation.meeting.queries import (
     poll_of,
 )
 from evaluation.meeting.short_forms import form_for, tellers_form
+from evaluation.meeting.speech_forms import StepSpeechForm
 from evaluation.meeting.transitions import CALL_VOTE
 from evaluation.meeting.views.common import Page
 from evaluation.roster.requests import MemberRequest
@@ -46,7 +47,7 @@ OFFICERS_ACTIONS = {
 # what was printed is looked at once there are scrutineers to look
 BEFORE_SCRUTINEERS = frozenset({steps.SIGN_IN, steps.QUORUM})
 # the results stand on the wall, and the clerk turns the pages
-ON_THE_WALL = frozenset({steps.ANNOUNCE, steps.LEADERSHIP, steps.CLOSE})
+ON_THE_WALL = frozenset({steps.ANNOUNCE, steps.PLEDGE, steps.LEADERSHIP, steps.CLOSE})
 # somebody may still draw a ballot until the box is opened
 DRAWING_STILL = frozenset({steps.CLOSE_VOTE, steps.COUNT})
 PRACTISED_BY = {steps.OPEN_VOTE: "open_trial", steps.CLOSE_VOTE: "end_trial_vote"}
@@ -127,6 +128,8 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "tellers_form": tellers_form(meeting, poll) if leads and kind == steps.COUNT else None,
         "acting": acting_at(meeting, poll) if kind == steps.SCRUTINEERS else [],
         "remark_form": StepRemarkForm(),
+        "speech_form": StepSpeechForm(initial={"kind": kind}) if kind in steps.SPEECHES else None,
+        "speeches": meeting.speeches.filter(kind=kind),
         "printed_ballots": printed_ballots(meeting, poll),
         "changes": changes_of(meeting) if leads and kind in BEFORE_SCRUTINEERS | {steps.BOX, steps.SLIPS} else None,
         "waiting": voters if kind == steps.SLIPS and not short_form else [],

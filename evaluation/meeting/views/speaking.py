@@ -4,18 +4,23 @@ from functools import partial
 
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404
+from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from evaluation.meeting import actions
 from evaluation.meeting.forms import AnswerForm, RemarkForm, StepRemarkForm
 from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.meeting.queries import agenda_of
+from evaluation.meeting.speech_forms import SpeechForm, StepSpeechForm
 from evaluation.meeting.states import MeetingState
 from evaluation.meeting.transitions import (
     ADD_REMARK,
+    ADD_SPEECH,
     CHANGE_REMARK,
+    CHANGE_SPEECH,
     MAKE_READY,
     PAUSE_CLOCK,
+    REMOVE_SPEECH,
     START_CLOCK,
     STOP_CLOCK,
     AtMeeting,
@@ -51,7 +56,9 @@ def stop_clock(request: MemberRequest, code: str, order: int) -> HttpResponse:
 def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     agenda = agenda_of(meeting).prefetch_related("remarks")
     printed = meeting.state == MeetingState.CLOSED and MAKE_READY.may(request.membership, meeting)
-    return {"meeting": meeting, "agenda": agenda, "printed": printed}
+    speeches = [(speech, SpeechForm.of(speech)) for speech in meeting.speeches.all()]
+    new_speech = SpeechForm(auto_id="speech-%s")
+    return {"meeting": meeting, "agenda": agenda, "printed": printed, "speeches": speeches, "speech_form": new_speech}
 
 
 MINUTES = Page("minutes", "meeting/minutes.html", _facts)
@@ -82,3 +89,30 @@ def change_remark(request: MemberRequest, code: str, order: int, remark: int) ->
     changed = get_object_or_404(_item(request, code, order, CHANGE_REMARK).remarks, pk=remark)
     form = AnswerForm({"text": changed.text, "answer": changed.answer, **request.POST.dict()})
     return MINUTES.press(request, code, partial(actions.change_remark, remark=changed), form)
+
+
+@require_POST
+def add_speech(request: MemberRequest, code: str) -> HttpResponse:
+    """From the run sheet or the minutes."""
+    do = partial(actions.add_speech, meeting=meeting_of(request, code, ADD_SPEECH))
+    if not pressed_there(request):
+        form = SpeechForm(request.POST, auto_id="speech-%s")
+        return MINUTES.press(request, code, do, form, message=_("Saved to the minutes."), speech_form=form)
+    form = StepSpeechForm(request.POST)
+    return SHEET.press(request, code, do, form, speech_form=form)
+
+
+@require_POST
+def change_speech(request: MemberRequest, code: str, speech: int) -> HttpResponse:
+    meeting = meeting_of(request, code, CHANGE_SPEECH)
+    changed = get_object_or_404(meeting.speeches, pk=speech)
+    form, do = SpeechForm.of(changed, request.POST), partial(actions.change_speech, speech=changed)
+    typed = [(each, form if each == changed else SpeechForm.of(each)) for each in meeting.speeches.all()]
+    return MINUTES.press(request, code, do, form, message=_("Saved to the minutes."), speeches=typed)
+
+
+@require_POST
+def remove_speech(request: MemberRequest, code: str, speech: int) -> HttpResponse:
+    removed = get_object_or_404(meeting_of(request, code, REMOVE_SPEECH).speeches, pk=speech)
+    do = partial(actions.remove_speech, speech=removed)
+    return MINUTES.press(request, code, do, message=_("Removed from the minutes."))

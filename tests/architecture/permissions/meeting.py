@@ -68,6 +68,9 @@ start_clock        POST   409     409     404    403    404    404    409    403
 pause_clock        POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 stop_clock         POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 add_remark         POST   422     422     404    403    404    404    422    403    403    | 404    404    404    | in
+add_speech         POST   422     422     404    403    404    404    422    403    403    | 404    404    404    | in
+change_speech      POST   422     422     404    403    404    404    422    403    403    | 404    404    404    | in
+remove_speech      POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 change_remark      POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 drop_attendee      POST   set     set     404    403    404    404    403    403    403    | 404    404    404    | in
 set_entitled       POST   set     set     404    403    404    404    403    403    403    | 404    404    404    | in
@@ -121,6 +124,7 @@ NAMES = [
     "open_trial",
     "end_trial_vote",
     "minutes",
+    "add_speech",
     "hall_reached",
     "wall",
     "wall_now",
@@ -143,11 +147,13 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     place = meeting.deputies.get()
     person = Attendee.objects.create(meeting=meeting, name="卢采风", votes=True)
     remark = Remark.objects.create(agenda_item=place, kind="question", text="今年走访几次？", by=people.insider)
+    speech = meeting.speeches.create(kind="leadership", text="抓好整改。")
     code, order = {"code": meeting.code}, {"code": meeting.code, "order": 1}
     found: dict[str, dict[str, Any]] = dict.fromkeys(NAMES, code)
     found |= dict.fromkeys(("start_clock", "pause_clock", "stop_clock", "add_remark", "set_delivery_at_turn"), order)
     return found | {
         "change_remark": {**order, "remark": remark.pk},
+        **dict.fromkeys(("change_speech", "remove_speech"), code | {"speech": speech.pk}),
         "drop_attendee": {**code, "person": person.code},
         "set_entitled": {**code, "person": person.code},
         "arrive": {"person": person.code},

@@ -1,0 +1,38 @@
+"""What was said to the whole hall: the investigation report, the responses of those evaluated, a leader's remarks."""
+
+from collections.abc import Iterable
+from typing import Literal, NamedTuple, assert_never
+
+Address = Literal["investigation", "pledge", "leadership"]
+ADDRESSES: dict[Address, str] = {"investigation": "听取调查报告", "pledge": "表态发言", "leadership": "领导讲话"}
+
+
+class SpeechRow(NamedTuple):
+    """An empty speaker or text was not recorded."""
+
+    kind: Address
+    speaker: str = ""
+    text: str = ""
+
+
+def paragraphs_of(speeches: Iterable[SpeechRow], kind: Address) -> list[str]:
+    """Who spoke, then the main points as they were typed."""
+    texts = (f"{_who_spoke(speech)}{speech.text}" for speech in speeches if speech.kind == kind)
+    return [line.strip() for text in texts for line in text.splitlines() if line.strip()]
+
+
+def _who_spoke(speech: SpeechRow) -> str:
+    match speech.kind:
+        case "investigation":
+            return f"{speech.speaker}作了调查报告。" if speech.speaker else "会议听取了调查报告。"
+        case "pledge":
+            return f"{speech.speaker}作了表态发言。" if speech.speaker else "会议听取了表态发言。"
+        case "leadership":
+            return f"{speech.speaker}作了讲话。" if speech.speaker else ""
+        case _:
+            assert_never(speech.kind)
+
+
+def last_item(*, pledge: bool, leadership: bool) -> str:
+    """The heading of what is said after the vote; empty if nothing is."""
+    return "和".join([ADDRESSES["pledge"]] * pledge + [ADDRESSES["leadership"]] * leadership)

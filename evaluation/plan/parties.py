@@ -159,6 +159,6 @@ def _is_own_body(name: str, congress: Congress) -> bool:
 def _does_the_work(plan: Plan, rules: Rules) -> str:
     """In a town without a staff office: the groups that held the meetings, else its chair (地方组织法 art. 18)."""
     groups = set(plan.assessments.exclude(group=None).values_list("group__name", flat=True))
-    if groups and rules.evaluators == Electorate.VOTERS and not plan.is_single_meeting:
+    if groups and rules.evaluators == "voters" and not plan.is_single_meeting:
         return str(groups.pop()) if len(groups) == 1 else "各代表小组"
     return "主席" if plan.congress.level == Level.TOWN else "常委会办公室"

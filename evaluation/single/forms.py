@@ -53,6 +53,10 @@ def _label(name: str) -> Any:
     return PARAMETERS[name].label
 
 
+def _help(name: str) -> Any:
+    return PARAMETERS[name].help
+
+
 def _as_in_plan(name: str, widget: type[forms.Widget] = forms.Select) -> forms.ChoiceField:
     return forms.ChoiceField(label=_label(name), choices=list(PARAMETERS[name].choices.items()), widget=widget)
 
@@ -99,7 +103,7 @@ class OutlineForm(BallotFields):
         required=False,
     )
     voters_name = forms.CharField(
-        label=_label("voters_name"), help_text=PARAMETERS["voters_name"].help, max_length=20, required=False
+        label=_label("voters_name"), help_text=_help("voters_name"), max_length=20, required=False
     )
     minutes_limit = forms.IntegerField(label=_label("minutes_limit"), min_value=0, max_value=120, required=False)
     blank_is = _as_in_plan("blank_is")

@@ -1,5 +1,7 @@
 """Reading a file for a congress."""
 
+import re
+
 from django.utils import timezone
 
 from evaluation.roster.comparing import Answers
@@ -7,6 +9,7 @@ from evaluation.roster.errors import UnreadableTable
 from evaluation.roster.models import Congress, KnownAnswer, UploadedTable
 from evaluation.roster.parsing import KINDS, Kind, ParsedTable, ReadOptions, read_table
 from evaluation.roster.parsing.sheets import UnreadableFile
+from evaluation.roster.states import Level
 
 MEMORY = "rosters"
 
@@ -18,8 +21,12 @@ def read_for(
     columns = dict(congress.known_columns.values_list("word", "field"))
     known = KnownAnswer.objects.filter(congress=congress, memory=MEMORY)
     answers = {**dict(known.values_list("question", "answer")), **(answers or {})}
+    city = re.search("[^省市州]+市(?=人大|人民代表大会|$)", congress.name) if congress.level == Level.COUNTY else None
+    year = timezone.localdate().year
     try:
-        return read_table(data, ReadOptions(kind, congress.level, columns, answers, name, timezone.localdate().year))
+        return read_table(
+            data, ReadOptions(kind, congress.level, columns, answers, name, year, city[0] if city else "")
+        )
     except UnreadableFile as unreadable:
         raise UnreadableTable.of(unreadable) from unreadable
 

@@ -14,10 +14,9 @@ from documents.wording import wording
 
 CONDITION = re.compile(r"\{\{[?^]")
 IN_A_LINE, IN_A_FILE = 3, 32
-WITH_A_LONG_LINE = {"presidium_report"}
 
 
-@pytest.mark.parametrize("kind", sorted(PAPERS.keys() - WITH_A_LONG_LINE))
+@pytest.mark.parametrize("kind", PAPERS)
 def test_a_wording_has_few_conditions(kind: str) -> None:
     lines = wording(kind).splitlines()
     assert [line for line in lines if len(CONDITION.findall(line)) > IN_A_LINE] == []

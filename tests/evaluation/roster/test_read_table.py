@@ -6,6 +6,7 @@ import pytest
 from openpyxl import Workbook
 
 from evaluation.roster.parsing import ParsedTable, ReadOptions, read_table
+from evaluation.roster.read_for import read_for
 from tests.tables import DEPUTY_HEADER, TOWN_ROSTER, Row, csv_of, workbook
 
 
@@ -275,3 +276,10 @@ def test_people_are_grouped_by_the_villages_above_them_where_no_group_is_named()
 def test_deputies_are_recognised_by_any_word_for_them(title: str, header: Row, name: str) -> None:
     data = workbook((title,), header, ("唐小溪", "女", "城关代表团"))
     assert read_table(data, ReadOptions(level="town", name=name)).kind == "deputies"
+
+
+@pytest.mark.parametrize(("title", "level"), [("江源市第八届人大代表名册", "county"), ("临江市人大代表名册", "city")])
+def test_the_deputies_of_a_county_level_city_are_of_the_level_of_a_county(people, title, level):
+    people.town.name, people.town.level = "江源市人民代表大会", "county"
+    table = read_for(people.town, workbook((title,), ("姓名", "性别"), ("柳承安", "男")))
+    assert [row.level for row in table.rows] == [level]

@@ -149,6 +149,12 @@ def take_back_term(*, term: Term, by: Membership) -> Logged[None]:
     """Undo a change of term: the newest term goes with its roster, and the one before runs again. Raises TermInUse."""
     previous, congress = term_before(term), term.congress
     mandates = set(term.mandates.values_list("pk", flat=True))
+    if mandates and previous is None:
+        why, now = (
+            gettext("It is the only term, and it has a roster."),
+            gettext("Correct its start date, or undo the import of the roster first."),
+        )
+        raise TermInUse(why=why, now=now, number=term.number)
     facts: Facts = {"number": term.number, "day": term.started_on.isoformat()}
     with restoring_leaders(congress.pk, by, last_event_at(term, OPEN_TERM.name) or timezone.now()):
         with changing_seats(congress.pk, leaving=mandates):

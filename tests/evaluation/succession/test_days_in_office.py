@@ -234,6 +234,11 @@ def test_a_change_of_term_is_taken_back_with_its_roster_roles_and_turns(people, 
     assert (stored(people), [listed(activity) for activity in activities]) == before
 
 
+def test_the_only_term_keeps_its_roster(people):
+    with pytest.raises(TermInUse, match="唯一"):
+        actions.take_back_term(term=people.term, by=people.insider)
+
+
 def test_a_term_with_work_of_its_own_stays(people):
     new = change(people, date(2027, 1, 8))
     activity_on(people, date(2027, 1, 10), "present")

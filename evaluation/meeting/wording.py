@@ -106,4 +106,6 @@ def step_label(step: Step, name: str = "") -> str:
 def default_sentence(kind: str) -> SafeString:
     """An example of the usual words, and the places that an office may write into its own; in HTML."""
     places = ((f"{{{{{PLACEHOLDERS[name]}}}}}",) for name in own_lines.PLACES_AT.get(kind, ()))
-    return format_html("{} {}", WORDING[kind].host, format_html_join(" ", "<code>{}</code>", places))
+    return format_html(
+        '<span lang="zh-Hans">{}</span> {}', WORDING[kind].host, format_html_join(" ", "<code>{}</code>", places)
+    )

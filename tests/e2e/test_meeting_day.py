@@ -229,7 +229,7 @@ def test_from_the_sign_in_to_the_result(here: Hall, people: People, desk: Opens,
     wall.sees_not("满意")
 
     # the host has every sentence to read, and the clerk turns the wall's pages to it
-    clerk.sees("发出测评票7张，收回5张").sees("满意4票，基本满意1票").presses("显示第一位")
+    clerk.sees("发出测评票7张，收回5张").sees("“满意”4票、“基本满意”1票").presses("显示第一位")
     expect(scene).to_contain_text("第1位")
     fits(wall.looks())
     clerk.presses("下一页").presses("宣布完毕，继续")

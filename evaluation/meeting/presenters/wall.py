@@ -68,6 +68,7 @@ class Scene:
     vote_address: str = ""
     result: ResultPage | None = None
     ballots: Ballots | None = None
+    is_chairs: bool = False  # the chair's words are Chinese whoever reads them
 
 
 def heading_of(meeting: Meeting) -> str:
@@ -101,7 +102,7 @@ def scene_of(meeting: Meeting, table: int = 0, *, signed_in: bool = False) -> Sc
     if step.kind in AFTER_THE_VOTE and (scene := _after_the_vote(meeting, done)):
         return scene
     if void := void_words(meeting, step):
-        return Scene("words", void)
+        return Scene("words", void, is_chairs=True)
     return _SCENES.get(step.kind, _words)(meeting, step)
 
 
@@ -146,7 +147,7 @@ def _vote(meeting: Meeting, _step: Step) -> Scene:
 def _after_the_vote(meeting: Meeting, done: Iterable[str]) -> Scene | None:
     """The page that the clerk has turned to, from the announcement to the end; the whole table if it was none."""
     if steps.PRIVATE in done:
-        return Scene("words", sentence(meeting, Step(steps.PRIVATE)))
+        return Scene("words", sentence(meeting, Step(steps.PRIVATE)), is_chairs=True)
     if not meeting.wall_page and steps.ANNOUNCE not in done:
         return None
     outcomes = to_announce(meeting)
@@ -162,5 +163,5 @@ _SCENES: dict[str, Callable[[Meeting, Step], Scene]] = {
     steps.REPORT: _speech,
     steps.QUESTIONS: _speech,
     steps.CLOSE_VOTE: _vote,
-    steps.PRIVATE: lambda meeting, step: Scene("words", sentence(meeting, step)),
+    steps.PRIVATE: lambda meeting, step: Scene("words", sentence(meeting, step), is_chairs=True),
 }

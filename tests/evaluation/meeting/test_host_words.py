@@ -3,12 +3,15 @@
 from collections.abc import Callable
 
 import pytest
+from django.test import Client
+from django.urls import reverse
 
 from evaluation.meeting.actions import word_host
 from evaluation.meeting.errors import UnknownPlaceholder
 from evaluation.meeting.presenters.script import sentence
 from evaluation.meeting.queries import host_words
 from evaluation.meeting.steps import Step
+from tests.architecture.reading import Page
 from tests.evaluation.meeting.hall import Hall
 
 pytestmark = pytest.mark.django_db
@@ -37,3 +40,15 @@ def test_what_nobody_knows_is_refused(hall: Callable[..., Hall]) -> None:
     with pytest.raises(UnknownPlaceholder):
         word_host(congress=here.people.town, words={"box": "请验箱。", "close": "感谢{{姓名}}。"}, by=here.by)
     assert host_words(here.meeting.plan.congress_id) == {}
+
+
+def test_english_pages_mark_the_chairs_words_as_chinese(
+    hall: Callable[..., Hall], signed_in: Callable[..., Client]
+) -> None:
+    here = hall("town").to_certified(*["00"] * 6)
+    client, code = signed_in(here.people.insider), here.meeting.code
+    client.post(reverse("set_language"), {"language": "en"})
+    for path in (reverse("word_host"), reverse("run_sheet", args=[code]), reverse("wall", args=[code])):
+        page = client.get(path).text
+        assert "结果" in page
+        assert not [words for words in Page(path, page).words if "结果" in words], path

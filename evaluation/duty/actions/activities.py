@@ -18,6 +18,7 @@ from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.seating import in_office, relist
 from evaluation.duty.states import Answer, Presence
 from evaluation.duty.transitions import CANCEL, EDIT, PLAN, REMIND
+from evaluation.roster.errors import NoTerm
 from evaluation.roster.models import Congress, DeputyGroup, Mandate, Membership
 from evaluation.roster.seats import seats_of
 from evaluation.roster.states import Role
@@ -102,7 +103,7 @@ def half_days(begins_at: datetime, ends_at: datetime) -> int:
 
 
 def _write(activity: Activity, what: ActivityFields) -> None:
-    """Save the activity and update its invitations. Raises NobodyInvited."""
+    """Save the activity and update its invitations. Raises NoTerm, NobodyInvited."""
     groups = [activity.group] if activity.group else list(what["groups"])
     for name in ("kind", "title", "place", "begins_at", "ends_at", "notes", "in_plan"):
         setattr(activity, name, what[name])
@@ -117,6 +118,8 @@ def _write(activity: Activity, what: ActivityFields) -> None:
     already_invited = set(activity.attendances.values_list("mandate_id", flat=True))
     expected = in_office(seats, day, activity.congress.level, {group.pk for group in groups})
     invited = (named or [*already_invited]) if activity.by_name else list(expected.values())
+    if not invited and not activity.congress.terms.exists():
+        raise NoTerm(congress=activity.congress.name)
     if not invited:
         raise NobodyInvited(day=date_format(day))
     activity.attendances.filter(answer=Answer.OPEN, presence=Presence.UNKNOWN).exclude(mandate__in=invited).delete()

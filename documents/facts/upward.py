@@ -160,6 +160,7 @@ class PresidiumReport(OfYear):
     undecided: Annotated[int, P("未记录处理意见数", "problems for which no decision is on record")] = 0
     reasons: Annotated[str, P("未列入整改", "the problems not taken up, and why; may be empty")] = ""
     upheld: int = 0  # of those disputed
+    has_list: bool = True  # the plan has a rectification stage
     archived: Annotated[bool, P("已归档", "the year's archive is sealed")] = False
     has_letterhead: bool = True  # who reports has one
 
@@ -203,7 +204,7 @@ class PresidiumReport(OfYear):
         counts = ProblemCounts(
             solved=self.closed, still_open=self.in_hand, **{name: getattr(self, name) for name in names}
         )
-        return problems_accounted(counts, kinds=self.kinds, still_open=self.still_open)
+        return problems_accounted(counts, kinds=self.kinds, still_open=self.still_open, has_list=self.has_list)
 
     @property
     def all_reviewed(self) -> Annotated[bool, P("全部审核", "every duty report was accepted")]:

@@ -24,7 +24,7 @@ class ProblemCounts:
 
     @property
     def raised(self) -> int:
-        return sum(astuple(self)) - self.upheld
+        return int(sum(astuple(self))) - self.upheld
 
 
 def total_of(counts: Iterable[ProblemCounts]) -> ProblemCounts:
@@ -32,15 +32,18 @@ def total_of(counts: Iterable[ProblemCounts]) -> ProblemCounts:
     return ProblemCounts(**dict(zip(ProblemCounts.__dataclass_fields__, map(sum, columns), strict=False)))
 
 
-def problems_accounted(counts: ProblemCounts, *, kinds: int = 0, still_open: Iterable["OpenRow"] = ()) -> str:
+def problems_accounted(
+    counts: ProblemCounts, *, kinds: int = 0, still_open: Iterable["OpenRow"] = (), has_list: bool = True
+) -> str:
     """One sentence whose figures add up; none if nothing was raised.
 
     `kinds`: how many lines above stand for all problems. `still_open`: who has the open ones.
+    `has_list`: the plan keeps rectification lists here, so that a decision is expected.
     """
     if not counts.raised:
         return ""
     if counts.undecided == counts.raised:
-        return f"评议中共提出问题{counts.raised}项，处理意见未记录。"
+        return f"评议中共提出问题{counts.raised}项{'，处理意见未记录' if has_list else ''}。"
     upheld = f"（其中经核实维持销号{counts.upheld}项）" if counts.upheld else ""
     names = "、".join(map(_open_with, still_open))
     others = (

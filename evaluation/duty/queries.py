@@ -219,3 +219,11 @@ def people_in(by: Membership, year: int) -> QuerySet[DutyYear]:
     seen = here if by.role in SEES_WHOLE_CONGRESS else here.filter(of_visible_mandates(by))
     people = seen.select_related("mandate__deputy", "mandate__group")
     return people.order_by("mandate__group__order", "mandate__deputy__pinyin", "pk")
+
+
+def yet_to_reply(activity: Activity) -> QuerySet[Membership]:
+    """The accounts of invited deputies who have not replied: whom a reminder reaches."""
+    silent = activity.attendances.filter(answer=Answer.OPEN).values("mandate__deputy")
+    return Membership.objects.filter(
+        congress=activity.congress_id, role=Role.DEPUTY, deputy__in=silent, ended_at=None, user__is_active=True
+    )

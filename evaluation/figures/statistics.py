@@ -18,9 +18,11 @@ from evaluation.duty.models import DutyYear, Record
 from evaluation.duty.queries import SUMS_OF_YEARS
 from evaluation.duty.states import ActivityState
 from evaluation.figures.totals import totals_of
+from evaluation.plan.models import Assessment
 from evaluation.points.work import verified_records, work_by_year
-from evaluation.rectification.overview import by_congress
+from evaluation.rectification.account import accounts_of, counts_of
 from evaluation.rectification.presenters import named_counts
+from evaluation.rectification.queries import FOLLOWED
 from evaluation.roster.models import Congress
 from evaluation.roster.presenters.composition import Line, Part, parts_of, per_cent
 from evaluation.roster.queries.composition import composition_of
@@ -121,8 +123,8 @@ def _stations(congress: Congress, year: int) -> Iterator[Part]:
 
 
 def _problems(congress: Congress, year: int) -> Iterator[Part]:
-    (row,) = by_congress([congress], year)
-    (_raised, total), *ends = named_counts(row.counts)
+    lists = Assessment.objects.filter(plan__congress=congress, plan__year=year, plan__state__in=FOLLOWED)
+    (_raised, total), *ends = named_counts(counts_of(accounts_of(lists).values()))
     if total:
         yield Part(
             _("Problems raised in evaluations: %(count)s") % {"count": total},

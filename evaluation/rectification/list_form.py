@@ -135,8 +135,8 @@ class ListForm(ProblemForm):
         super().__init__(data)
         self.assessment, self.page = assessment, page or ListPage(assessment, by)
         self.ticked = data.getlist("raised") if data else []
-        before_office = [*self.page.account.proposals, *self.page.candidates] if self.page.decides else []
-        self.rows = [ProblemRow(data, about, self.page) for about in before_office]
+        before_office: list[Candidate | Item] = [*self.page.account.proposals, *self.page.candidates]
+        self.rows = [ProblemRow(data, about, self.page) for about in before_office if self.page.decides]
         self.listed = {_key(item): item for item in self.page.account.approved}
         others = {key: item.problem for key, item in self.listed.items()}
         others |= {row.key: row.initial["wording"] for row in self.rows if self.page.may_add}

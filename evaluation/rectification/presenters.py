@@ -17,7 +17,7 @@ from evaluation.cases.models import Step
 from evaluation.core.models import Recording, Todo
 from evaluation.core.personal_details import marks_in, without_details
 from evaluation.core.recording import recordings_of
-from evaluation.core.transitions import allowed, may_record
+from evaluation.core.transitions import Transition, allowed, allowed_among, may_record
 from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Assessment
 from evaluation.plan.presenters import history_of_closings
@@ -58,7 +58,7 @@ from evaluation.roster.models import Membership
 from evaluation.roster.states import SUBJECT_ROLES
 
 MOST_TO_CHOOSE = 100  # deputies in the menu of lists; a search by name finds the others
-PUBLIC_WORDS = {step.name for step in (PLAN, SUGGEST, REPORT, HAND_IN, SIGN_OFF)}
+PUBLIC_WORDS = {step.name for step in (PLAN, APPROVE, SUGGEST, REPORT, HAND_IN, SIGN_OFF)}
 
 
 class ItemPage:
@@ -70,12 +70,17 @@ class ItemPage:
         self.reader = reader
 
     @cached_property
+    def _offered(self) -> list[Transition[Item]]:
+        buttons = (PLAN, SUGGEST, SIGN_OFF, REOPEN, END, RESUME, CORRECT, TAKE_BACK_APPROVAL, UNLIST)
+        return allowed_among(self.reader, buttons, self.item)
+
+    @cached_property
     def workable(self) -> bool:
-        return allowed(self.reader, PLAN, self.item)
+        return PLAN in self._offered
 
     @cached_property
     def suggestible(self) -> bool:
-        return allowed(self.reader, SUGGEST, self.item) or may_record(self.reader, SUGGEST, self.item)
+        return SUGGEST in self._offered or may_record(self.reader, SUGGEST, self.item)
 
     @property
     def under_way(self) -> bool:
@@ -83,7 +88,7 @@ class ItemPage:
 
     @cached_property
     def decidable(self) -> bool:
-        return allowed(self.reader, SIGN_OFF, self.item)
+        return SIGN_OFF in self._offered
 
     @cached_property
     def waiting(self) -> list[Item]:
@@ -94,19 +99,19 @@ class ItemPage:
 
     @cached_property
     def reopenable(self) -> bool:
-        return allowed(self.reader, REOPEN, self.item)
+        return REOPEN in self._offered
 
     @cached_property
     def endable(self) -> bool:
-        return allowed(self.reader, END, self.item) and has_left_office(self.item.assessment)
+        return END in self._offered and has_left_office(self.item.assessment)
 
     @cached_property
     def resumable(self) -> bool:
-        return allowed(self.reader, RESUME, self.item)
+        return RESUME in self._offered
 
     @property
     def correctable(self) -> bool:
-        return CORRECT.role_may(self.reader) and allowed(self.reader, CORRECT, self.item)
+        return CORRECT in self._offered
 
     @cached_property
     def why_kept(self) -> str:
@@ -194,9 +199,9 @@ class ItemPage:
     @cached_property
     def hidden_from_voters(self) -> list[str]:
         """The entries that a voter's look-up page shows with something masked."""
-        if not (self.item.opinion_id or self.item.parts.exclude(opinion=None).exists()):
-            return []
-        entries = self.item.steps.filter(action__in=PUBLIC_WORDS).values_list("words", flat=True)
+        steps = self.item.steps.filter(action__in=PUBLIC_WORDS)
+        followed = Exists(self.item.parts.exclude(opinion=None))
+        entries = (steps if self.item.opinion_id else steps.filter(followed)).values_list("words", flat=True)
         return [words for words in entries if marks_in(words, spare=[self.subject.plain_name])]
 
     @property
@@ -213,9 +218,9 @@ class ItemPage:
             return []
         offered = {
             ("take_back_ruling", _("Take back the answer to the voter")): bool(self.rulings),
-            ("take_back_approval", _("Take back the approval")): allowed(self.reader, TAKE_BACK_APPROVAL, self.item),
+            ("take_back_approval", _("Take back the approval")): TAKE_BACK_APPROVAL in self._offered,
             ("unlist_item", _("Take off the list, with its measure, and decide anew")): (
-                allowed(self.reader, UNLIST, self.item) and (not self.correctable or bool(self.why_kept))
+                UNLIST in self._offered and (not self.correctable or bool(self.why_kept))
             ),
         }
         return [button for button, is_offered in offered.items() if is_offered]

@@ -42,7 +42,8 @@ def disputes() -> QuerySet[Dispute]:
 def with_disputes(rows: QuerySet[Item]) -> QuerySet[Item]:
     """Each with `awaits_ruling` and `is_disputed`."""
     waiting = Exists(Dispute.objects.filter(item=OuterRef("pk"), state=DisputeState.WAITING))
-    return rows.annotate(awaits_ruling=waiting, is_disputed=ExpressionWrapper(DISPUTED, BooleanField()))
+    cached = {"awaits_ruling": waiting, "is_disputed": ExpressionWrapper(DISPUTED, BooleanField())}
+    return rows.annotate(**cached)
 
 
 def standings(today: date) -> dict[str, Q]:

@@ -84,7 +84,8 @@ def keys_of(row: Item | Decision) -> set[str]:
 
 
 def with_topic(rows: QuerySet[Any]) -> QuerySet[Any]:
-    return rows.annotate(topic=F("opinion__topic"))
+    annotated: QuerySet[Any] = rows.annotate(topic=F("opinion__topic"))
+    return annotated
 
 
 def raised_about(assessments: Sequence[int] | QuerySet[Assessment]) -> dict[int, list[Candidate]]:

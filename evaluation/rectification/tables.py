@@ -25,6 +25,8 @@ class ItemsTable(Table):
         "is_proposal",
         "proposed_due_on",
         "assessment__code",
+        "assessment__plan__year",
+        "assessment__group__name",
         *subject_columns("assessment__"),
     )
     search = "problem__icontains", *subject_search("assessment__", spelt=False)
@@ -40,6 +42,8 @@ class ItemsTable(Table):
     state = TemplateColumn(_("Status"), "rectification/state.html", exclude_from_export=False)
     due_on = TemplateColumn(_("Due"), "rectification/due.html", exclude_from_export=False)
 
+    year = Column(_("Year"), accessor="assessment__plan__year")
+    group = Column(_("Group"), accessor="assessment__group__name", visible=False)
     is_disputed = Column(_("Disputed"), visible=False)
 
     def value_is_disputed(self, record: Item) -> str:

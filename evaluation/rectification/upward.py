@@ -6,6 +6,8 @@ from typing import Any
 
 from documents.facts.upward import OpenRow
 from evaluation.plan.models import Plan
+from evaluation.plan.states import Stage
+from evaluation.plan.steps import has_step
 from evaluation.rectification.account import accounts_of, counts_of
 from evaluation.rectification.models import Item
 from evaluation.rectification.papers import reasons_given
@@ -39,6 +41,7 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
         "undecided": counts.undecided,
         "carried": counts.carried,
         "ended": counts.ended,
+        "has_list": has_step(plan, Stage.RECTIFICATION),
         "kinds": kinds,
         "main_problems": tuple(problem for problem, _times in worded.most_common(MAIN_PROBLEMS)),
         "still_open": still_open,

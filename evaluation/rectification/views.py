@@ -55,7 +55,7 @@ LONGEST_NUMBER = 10
 
 def page_of(request: MemberRequest, code: str) -> ItemPage:
     """The item as the current user may see it, or 404."""
-    return ItemPage(get_object_or_404(visible_to(request.membership), code=code), request.membership)
+    return ItemPage(get_object_or_404(with_disputes(visible_to(request.membership)), code=code), request.membership)
 
 
 def assessment_of(by: Membership, code: str) -> Assessment:

@@ -105,7 +105,7 @@ def test_the_tables_of_the_office(people: People, signed_in: Callable[[Membershi
     assert card.digest not in told
     below = rows(signed_in(people.superior), "subordinates")
     assert people.town.name in {line[0] for line in below}
-    assert all(len(line) == 10 for line in below)
+    assert all(len(line) == 13 for line in below)
 
 
 def test_all_of_a_preview_not_only_the_lines_that_the_page_shows(

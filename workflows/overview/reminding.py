@@ -1,6 +1,6 @@
 """催办: whoever leads the year sees who is late or due next, and reminds whom they choose."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -34,19 +34,18 @@ class Awaited:
 
 def awaited(plan: Plan, by: Membership, kinds: Iterable[str] = ()) -> list[Awaited]:
     """What others have to do by a day of this plan, the earliest first; of a group leader's group only."""
-    found = _dated(plan, by)
+    found = dated_todos(plan, by)
     found = found.filter(kind__in=kinds) if kinds else found
     others = _others(found, by)
     return [Awaited(line, others[line.todo.pk]) for line in lines(found) if others[line.todo.pk]]
 
 
-def to_chase(plan: Plan, by: Membership) -> int:
-    """How many to-dos the page of reminders has ticked."""
-    todos = list(_dated(plan, by))
+def to_chase(todos: Sequence[Todo], by: Membership) -> int:
+    """How many of `dated_todos` the page of reminders has ticked."""
     own = {role.deputy_id for role in getattr(by.user, "roles_now", None) or by.user.memberships.all()}
     # another deputy can always be told or called, so their hundreds of accounts are not read
     others = _others([todo for todo in todos if not todo.deputy_id or todo.deputy_id in own], by)
-    days = [todo.due_on for todo in todos if todo.due_on and others.get(todo.pk, True)]
+    days = [todo.due_on for todo in todos if todo.due_on and (todo.pk not in others or others[todo.pk])]
     until = _next_of(days)
     return sum(day <= until for day in days) if until else 0
 
@@ -56,7 +55,7 @@ def _others(todos: Iterable[Todo], by: Membership) -> dict[int, list[Person]]:
     return {todo: [person for person in behind if person.user_id != by.user_id] for todo, behind in people.items()}
 
 
-def _dated(plan: Plan, by: Membership) -> QuerySet[Todo]:
+def dated_todos(plan: Plan, by: Membership) -> QuerySet[Todo]:
     found = Todo.objects.filter(period=period_of(plan), due_on__isnull=False).order_by("due_on", "pk")
     return found if by.role in SEES_WHOLE_CONGRESS else found.filter(group=by.group_id or 0)
 

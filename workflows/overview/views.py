@@ -32,7 +32,7 @@ from workflows.overview.home import HomePage
 from workflows.overview.inbox import done_by
 from workflows.overview.newcomer import newcomer
 from workflows.overview.onboarding import onboarding_steps
-from workflows.overview.reminding import awaited, next_day, to_chase
+from workflows.overview.reminding import awaited, dated_todos, next_day, to_chase
 from workflows.overview.reminding import remind_people as remind
 from workflows.overview.results_table import results_table
 from workflows.overview.subordinates import ABOVE, progress_of_subordinates
@@ -130,11 +130,12 @@ def year_of(request: MemberRequest, code: str) -> HttpResponse:
         if deploying is None:
             return HttpResponse(headers={"HX-Refresh": "true"})
         return render(request, "workflows/deploying.html", {"deploying": deploying})
-    shown = Year(plan, request.membership)
+    dated = list(dated_todos(plan, request.membership)) if vars(plan)["reminds"] else None
+    shown = Year(plan, request.membership, dated=dated)
     facts = {
         "deploying": deploying,
         "year": shown,
-        "to_chase": to_chase(plan, request.membership) if vars(plan)["reminds"] and shown.next_deadline else 0,
+        "to_chase": to_chase(dated, request.membership) if dated else 0,
         "plan": plan,
         "drawing": draw(flow_of(plan), cycle_of(plan)),
     }

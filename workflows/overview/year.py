@@ -53,8 +53,14 @@ def steps_with_days() -> "Prefetch[Any]":
 class Year:
     """A plan as its overview shows it to one reader. A superior congress sees progress and what was published."""
 
-    def __init__(self, plan: Plan, reader: Membership, asked: set[str] | None = None) -> None:
-        """`plan`: one of `plans_seen_by(reader)`. `asked`: the stages with open to-dos, if they are known already."""
+    def __init__(
+        self, plan: Plan, reader: Membership, asked: set[str] | None = None, dated: Sequence[Todo] | None = None
+    ) -> None:
+        """`plan`: one of `plans_seen_by(reader)`.
+
+        If they are known already: `asked`, the stages with open to-dos; `dated`, the reader's view of those with a day.
+        """
+        self._dated = dated
         self.plan, self.reader, self._known = plan, reader, asked
         self.today = timezone.localdate()
         self.rules = rules_of(plan)
@@ -201,7 +207,8 @@ class Year:
         if not self.inside:
             return None
         whose = Q(group=self.reader.group_id) if self.reader.role == Role.GROUP_LEADER else Q()
-        due = dict(_due_by_day(period_of(self.plan), whose=whose))
+        known = None if self._dated is None else Counter(todo.due_on for todo in self._dated)
+        due: dict[Any, int] = dict(_due_by_day(period_of(self.plan), whose=whose) if known is None else known)
         day = min((day for day in due if day >= self.today), default=max(due, default=None))
         return (day, sum(count for last, count in due.items() if last <= day)) if day else None
 

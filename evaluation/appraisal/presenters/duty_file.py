@@ -23,7 +23,7 @@ from evaluation.points.queries import scores_of
 from evaluation.points.wording import number
 from evaluation.points.work import WorkRow, repeated_in_ledger, verified_records, work_by_year
 from evaluation.rectification.models import Item
-from evaluation.rectification.queries import DONE
+from evaluation.rectification.queries import DONE, with_disputes
 from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.result.models import Result
 from evaluation.result.queries import visible_to as results_visible_to
@@ -91,6 +91,8 @@ class FileYear:
         words = self.items[0].problem
         if open_items:
             return Summary(words, _("%(count)s still open") % {"count": len(open_items)}, "wait")
+        if any(item.is_disputed for item in self.items):
+            return Summary(words, _("Disputed"), "wait")
         return Summary(words, _("All completed"), "ok")
 
     @property
@@ -166,7 +168,8 @@ class DutyFile:
         results = results_visible_to(self.reader).select_related(None).select_related("tally")
         for result in results.filter(assessment__in=abouts):
             abouts[result.assessment_id].result = result
-        for item in items_visible_to(self.reader).select_related(None).filter(assessment__in=abouts).order_by("pk"):
+        listed = items_visible_to(self.reader).select_related(None).filter(assessment__in=abouts)
+        for item in with_disputes(listed).order_by("pk"):
             abouts[item.assessment_id].items.append(item)
 
     def _records(self, years: dict[int, FileYear]) -> None:

@@ -15,6 +15,7 @@ from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.duty.errors import NobodyInvited
 from evaluation.duty.models import Activity, Attendance
+from evaluation.duty.queries import yet_to_reply
 from evaluation.duty.seating import in_office, relist
 from evaluation.duty.states import Answer, Presence
 from evaluation.duty.transitions import CANCEL, EDIT, PLAN, REMIND
@@ -72,10 +73,7 @@ def edit_activity(
 @action(REMIND)
 def remind_invited(*, activity: Activity, by: Membership) -> Logged[Activity]:
     """Remind invited deputies who have not replied, at most once a day."""
-    silent = activity.attendances.filter(answer=Answer.OPEN).values("mandate__deputy")
-    people = Membership.objects.filter(
-        congress=activity.congress_id, role=Role.DEPUTY, deputy__in=silent, ended_at=None, user__is_active=True
-    )
+    people = yet_to_reply(activity)
     notices = announce(
         congress_id=activity.congress_id, to=people.values_list("user", flat=True),
         key=f"activity:{activity.pk}:{timezone.localdate()}", text=ASKED_AGAIN,

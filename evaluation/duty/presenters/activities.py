@@ -12,7 +12,7 @@ from evaluation.core.recording import (
 from evaluation.core.transitions import allowed
 from evaluation.core.wording import join_words
 from evaluation.duty.models import Activity, Attendance
-from evaluation.duty.queries import sums_of
+from evaluation.duty.queries import sums_of, yet_to_reply
 from evaluation.duty.recording import attendance_readers
 from evaluation.duty.states import ActivityState, Answer
 from evaluation.duty.transitions import ANSWER, CANCEL, DECIDE_LEAVE, EDIT, RECORD_ATTENDANCE, REMIND, RESOLVE_OBJECTION
@@ -83,7 +83,9 @@ class ActivityPage:
     @cached_property
     def silent(self) -> int:
         """The number of deputies this user can remind to reply."""
-        return self.sums["unanswered"] if not self.has_come and allowed(self.reader, REMIND, self.activity) else 0
+        if not self.sums["unanswered"] or self.has_come or not allowed(self.reader, REMIND, self.activity):
+            return 0
+        return yet_to_reply(self.activity).values("user").distinct().count()
 
     @cached_property
     def cancellable(self) -> bool:

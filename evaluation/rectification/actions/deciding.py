@@ -7,7 +7,7 @@ from django.utils.translation import gettext
 
 from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.texts import clean_text
-from evaluation.core.transitions import Logged, action
+from evaluation.core.transitions import Facts, Logged, action
 from evaluation.plan.actions.common import reason_given
 from evaluation.plan.models import Assessment
 from evaluation.rectification.account import account_of
@@ -74,7 +74,7 @@ def _worded(problem: str) -> str:
 def take_back_decision(*, decision: Decision, by: Membership) -> Logged[None]:
     """The problem awaits a decision again. One that the deputy had found returns as a proposal."""
     about = decision.assessment
-    logged = {"decision": decision.pk, "outcome": decision.outcome}
+    logged: Facts = {"decision": decision.pk, "outcome": decision.outcome}
     if not any(getattr(decision, name) for name in LINKS):
         proposal = {"source": ItemSource.SELF, "is_proposal": True}
         Item.objects.get_or_create(assessment=about, problem=decision.problem, defaults=proposal)
@@ -85,7 +85,8 @@ def take_back_decision(*, decision: Decision, by: Membership) -> Logged[None]:
 @action(UNLIST)
 def unlist_item(*, item: Item, by: Membership) -> Logged[None]:
     """Take an item off the list before work on it is reported. What led to it awaits a decision again."""
-    about, logged = item.assessment, {"item": item.pk, "state": item.state}
+    about = item.assessment
+    logged: Facts = {"item": item.pk, "state": item.state}
     discard(item)
     return Logged(None, logged, about)
 

@@ -74,8 +74,11 @@ def test_only_who_has_not_answered_is_reminded_and_once_a_day(people: People) ->
         remind_invited(activity=activity, by=people.insider)
     told = Notice.objects.values_list("user", flat=True)
     assert sorted(told) == sorted({people.colleague_as_deputy.user_id, people.other_deputy.user_id})
-    assert ActivityPage(activity, people.insider).silent == activity.attendances.filter(answer=Answer.OPEN).count()
+    assert ActivityPage(activity, people.insider).silent == len(told)
     assert not ActivityPage(activity, people.deputy).silent
+    people.other_deputy.ended_at = timezone.now()
+    people.other_deputy.save()
+    assert ActivityPage(activity, people.insider).silent == 1, "a deputy without an account gets no reminder"
 
 
 def test_leave_is_asked_with_a_reason_and_granted_by_somebody_else(people: People) -> None:

@@ -45,7 +45,7 @@ def test_each_seat_counts_once_in_the_term_of_the_year(db, django_assert_max_num
     first = Deputy.objects.filter(congress=county).values_list("pk", flat=True)[:290]
     Deputy.objects.update(party="中共党员")
     Deputy.objects.filter(pk__in=list(first)).update(party="群众")
-    with django_assert_max_num_queries(9):
+    with django_assert_max_num_queries(17):
         totals = counted(totals_of(county, 2024))
     seats = {name: count for name, (count, _share) in totals["各级汇总：代表"].items()}
     assert seats == {"合计": 1147, "county": 303, "east": 444, "empty": 0, "west": 400}

@@ -1,8 +1,10 @@
 """No problem that was raised can vanish, and only the office decides."""
 
 from datetime import timedelta
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -257,3 +259,16 @@ def test_a_line_of_a_paper_ledger_answers_what_was_raised(assessment, five, peop
     }
     sign_in(people.insider).post(reverse("record_ledger", args=[assessment.code]), typed)
     assert account_of(assessment).counts == ProblemCounts(still_open=1, undecided=4)
+
+
+@pytest.mark.parametrize(("state", "brought"), [("running", True), ("sealed", False)])
+def test_an_upgrade_brings_earlier_answers_and_deadlines_before_the_office(five, people, state, brought):
+    solved(five[ROAD], people.insider)
+    own = planned(listed(five[LAMPS], people.insider), people.deputy)
+    planned(listed(five[CLINIC], people.insider), people.insider)
+    Item.objects.update(proposed_due_on=None)
+    Opinion.objects.filter(text=ROAD).update(resolved=False, resolved_note="还积水")
+    Plan.objects.update(state=state)
+    import_module("evaluation.rectification.migrations.0005_earlier_answers").bring_before_office(apps, None)
+    assert [dispute.note for dispute in Dispute.objects.all()] == ["还积水"] * brought
+    assert list(Item.objects.exclude(proposed_due_on=None)) == [own] * brought

@@ -34,3 +34,4 @@ def test_the_sentence_adds_up():
     )
     assert problems_accounted(total_of([])) == ""
     assert problems_accounted(ProblemCounts(undecided=2)) == "评议中共提出问题2项，处理意见未记录。"
+    assert problems_accounted(ProblemCounts(undecided=2), has_list=False) == "评议中共提出问题2项。"

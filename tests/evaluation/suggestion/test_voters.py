@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from evaluation.core.transitions import allowed
 from evaluation.opinion.actions import make_poster, post_opinion
-from evaluation.rectification.actions import add_item, suggest_item
+from evaluation.rectification.actions import accept_dispute, add_item, suggest_item
 from evaluation.rectification.transitions import SUGGEST
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import system_membership
@@ -41,8 +41,10 @@ def test_the_voter_sees_every_step_and_can_say_not_solved(
     assert "七盏路灯已全部更换。" in seen
     assert people.deputy.user.name not in seen
     voter.post(reverse("confirm_resolved"), {"code": code, "resolved": "no", "note": "昨晚还是黑的"})
-    page = signed_in(people.deputy).get(reverse("suggestion", args=[suggestion.code])).content.decode()
-    assert "昨晚还是黑的" in page
+    deputy, address = signed_in(people.deputy), reverse("suggestion", args=[suggestion.code])
+    assert "昨晚还是黑的" not in deputy.get(address).text, "the office reads it first"
+    accept_dispute(dispute=item.disputes.get(), reason="继续督办", passed_on="昨晚还是黑的", by=people.insider)
+    assert "昨晚还是黑的" in deputy.get(address).text
     reopened = actions.reopen(suggestion=suggestion, reason="选民反映仍然不亮", by=people.deputy)
     assert reopened.state == State.NOT_SATISFIED
 

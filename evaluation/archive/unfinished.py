@@ -28,6 +28,7 @@ from evaluation.result.models import Result
 FIRST = (report.DRAFT, report.REVISE, report.REVIEW, result.GIVE_RESULT, result.ANSWER)
 # to-dos whose names begin so outlive the year. Every other one is cut off, and only if whoever seals says so
 GOES_ON = ("rectification.", "outcome.talk", "outcome.decide")
+OF_PROBLEMS = {kind.name for kind in (rectification.DECIDE, rectification.APPROVE, rectification.RULE)}
 NAMED = 6
 
 
@@ -80,7 +81,7 @@ def unfinished(plan: Plan, *, stored: bool = False) -> Unfinished:
     others = [
         _line(title_of(name), people)
         for name, people in names.items()
-        if name.startswith(GOES_ON) and not name.startswith("rectification.")
+        if name in OF_PROBLEMS or (name.startswith(GOES_ON) and not name.startswith("rectification."))
     ]
     return Unfinished(first, running, [*going_on(plan), *planning, *others])
 

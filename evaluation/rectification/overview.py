@@ -27,7 +27,7 @@ from evaluation.roster.models import Congress, Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 
-YEARS = 5  # earlier ones are shown as long as they have an open item
+YEARS = 5  # the latest with a plan; earlier ones are shown as long as they have an open item
 READERS = (Role.ORGANISER, Role.PRESIDIUM, Role.GROUP_LEADER)
 PATTERNS = ("g1", "g0", "sand", "gx", "g4", "g2", "g5")
 
@@ -67,7 +67,7 @@ def by_year(reader: Membership) -> list[Standing]:
     lists = lists_visible_to(reader).exclude(plan__state=PlanState.DRAFT)
     still_open = Item.objects.filter(standings(timezone.localdate())["open"], assessment__in=lists.order_by())
     years = {*still_open.order_by().values_list("assessment__plan__year", flat=True).distinct()}
-    years |= {timezone.localdate().year - ago for ago in range(-1, YEARS)}
+    years |= {*lists.order_by("-plan__year").values_list("plan__year", flat=True).distinct()[:YEARS]}
     rows = standings_by(lists.filter(plan__year__in=years), "plan__year")
     return [_named(rows[year], year, year=year) for year in sorted(rows, reverse=True)]
 
@@ -167,7 +167,7 @@ def rectification_overview(request: MemberRequest) -> HttpResponse:
     way = request.GET.get("by", "") if request.GET.get("by") in ways else "year"
     lists = Assessment.objects.filter(plan__congress__in=lower) if way == "congress" else lists_visible_to(reader)
     followed = lists.filter(plan__state__in=FOLLOWED).order_by("-plan__year")
-    years = list(followed.values_list("plan__year", flat=True).distinct())
+    years = [] if way == "year" else list(followed.values_list("plan__year", flat=True).distinct())
     year = years[0] if years and "year" not in request.GET else year_asked(request)
     rows = by_year(reader) if way == "year" else by_group(reader, year) if way == "group" else by_congress(lower, year)
     context = {"ways": ways, "way": way, "years": years, "year": year, "days": DUE_WITHIN}

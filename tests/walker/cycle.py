@@ -235,6 +235,12 @@ class Cycle:
         return Item.objects.create(assessment=self.assessment, problem="学习不够", source="self", is_proposal=True)
 
     @cached_property
+    def assessment_with_a_proposal(self) -> Assessment:
+        about = factories.make_assessment(self._make_plan(), self.mandate)
+        about.items.create(problem="学习不够", source="self", is_proposal=True)
+        return about
+
+    @cached_property
     def decision(self) -> Decision:
         words = {"problem": "高速没有出口", "outcome": "not_taken_up", "reason": "属省级规划事项"}
         return Decision.objects.create(assessment=self.assessment, by=self.by, **words)

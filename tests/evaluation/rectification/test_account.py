@@ -12,6 +12,7 @@ from django.utils import timezone
 from documents.papers import render
 from documents.statements.problems import ProblemCounts
 from evaluation.archive.papers import presidium_report
+from evaluation.archive.unfinished import unfinished
 from evaluation.core.errors import ChangedMeanwhile, NotAllowed
 from evaluation.core.models import Todo
 from evaluation.core.recording import recording
@@ -73,6 +74,7 @@ def test_a_list_with_an_undecided_problem_cannot_be_closed_singly_or_with_others
     for text in (ROAD, LAMPS, CLINIC):
         solved(five[text], office)
     assert asked("organiser") == {"decide_problems"}
+    assert [line for line in unfinished(assessment.plan).going_on if "确定处理意见" in line], "whoever seals is told"
     with pytest.raises(Undecided, match="还有2个问题"):
         actions.close_list(assessment=assessment, leave_open=True, by=office)
     for text in (WATER, EXIT):

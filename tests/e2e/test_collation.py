@@ -86,7 +86,7 @@ def test_forty_untidy_opinions_are_collated_in_twenty_clicks(people: People, des
     group("退休金").get_by_label("勾选整组").click()
     presses("把勾选的移入本组", group("新农合"), "已将3条移入")
     clerk.presses("改写", within=line("有事肯帮忙"))
-    expect(line("有事肯帮忙").get_by_label("给代表看的文字")).to_be_focused()
+    expect(line("有事肯帮忙").get_by_label("转告时使用的文字")).to_be_focused()
     page.keyboard.press("Control+a")
     page.keyboard.insert_text("热心为群众办事")
     presses("全部通过", None, "已审核37条")

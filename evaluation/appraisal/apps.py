@@ -6,7 +6,7 @@ class AppraisalConfig(AppConfig):
     label = "appraisal"
 
     def ready(self) -> None:
-        from evaluation.appraisal import todos  # noqa: F401, PLC0415 - registers to-dos once models are loaded
+        from evaluation.appraisal import reversals, todos  # noqa: F401, PLC0415 - they need the loaded models
         from evaluation.appraisal.working_out import follow_corrected_days  # noqa: PLC0415
         from evaluation.core.audit import on_event  # noqa: PLC0415
 

@@ -102,3 +102,17 @@ class RepliedBefore(Refusal):
     what = _("This objection has already had a reply.")
     why = _("The deputy has been sent it.")
     now = _("Reload the page to read it.")
+
+
+class NotTheLatestReply(Refusal):
+    code = "appraisal.not_the_latest_reply"
+    what = _("The reply was not taken back.")
+    why = _("There is no reply, or the deputy has objected again since.")
+    now = _("Reply to the objection that is waiting.")
+
+
+class NoCheckAsked(Refusal):
+    code = "appraisal.no_check_asked"
+    what = _("The check was not withdrawn.")
+    why = _("The deputies have not been asked to check this appraisal.")
+    now = _("Go back and reload the page.")

@@ -41,6 +41,8 @@ class Step(models.Model):
     words = models.TextField(blank=True)  # a reason, or what was done
     due_on = models.DateField(null=True, blank=True)  # the deadline set by this step
     recording = models.ForeignKey("core.Recording", models.PROTECT, null=True, blank=True, related_name="+")
+    changes = models.JSONField(null=True, blank=True)  # `changes.Change`s; null: it stored none
+    undone_action = models.CharField(max_length=60, blank=True, default="", db_default="")  # once it is taken back
 
     class Meta:
         ordering = ["pk"]

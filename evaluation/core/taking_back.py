@@ -18,6 +18,13 @@ def delete_files(rows: Iterable[Any]) -> None:
         transaction.on_commit(partial(row.file.delete, save=False))
 
 
+def delete_images(rows: Iterable[Any]) -> None:
+    """The same for rows that have an `image`."""
+    for row in rows:
+        row.delete()
+        transaction.on_commit(partial(row.image.delete, save=False))
+
+
 def delete_notices(congress_id: int, code: str) -> None:
     """The notifications that lead to a page of the deleted row with this code."""
     Notice.objects.filter(congress=congress_id, link__contains=f"/{code}/").delete()

@@ -15,9 +15,13 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class Undo:
-    """After that transition, pages and papers say what they said before. Only the history and the log differ."""
+    """After that transition, pages and papers say what they said before. Only the history and the log differ.
+
+    `or_by` is for those who may not use `by`, as a deputy withdraws an entry that the office would delete.
+    """
 
     by: str
+    or_by: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,9 +34,10 @@ class Correction:
 class Harmless(Enum):
     NO_CHANGE = auto()  # it only calculates, prints or reminds
     REPEAT = auto()  # doing it again with the right values corrects it
+    REDO = auto()  # it takes back one of several kinds of step, and that step can be done again
 
 
-NO_CHANGE, REPEAT = Harmless
+NO_CHANGE, REPEAT, REDO = Harmless
 
 
 class Ground(Enum):

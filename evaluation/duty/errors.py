@@ -108,3 +108,17 @@ class RepliedTooLate(Refusal):
     what = _("Nothing was saved.")
     why = _("The activity was on %(day)s, so a reply cannot be later than that.")
     now = _("Enter the day on which the deputy replied, or correct the attendance instead.")
+
+
+class DeputiesReplied(Refusal):
+    code = "duty.deputies_replied"
+    what = _("The activity was not deleted.")
+    why = _("Deputies have replied to the invitation.")
+    now = _("Cancel it with a reason instead.")
+
+
+class NotTheOfficesEntry(Refusal):
+    code = "duty.not_the_offices_entry"
+    what = _("The entry was not deleted.")
+    why = _("Only an entry that the office made, and that the deputy has not objected to, can be deleted.")
+    now = _("Stop counting it with a reason instead.")

@@ -201,6 +201,7 @@ class Decision(models.Model):
     record = models.ForeignKey(Record, models.CASCADE, related_name="decisions")
     at = models.DateTimeField(auto_now_add=True)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
+    state_before = models.CharField(max_length=12, blank=True, default="", db_default="")  # empty in older rows
     state_after = models.CharField(max_length=12, choices=RecordState)
     reason = models.CharField(_("Reason"), max_length=12, choices=Reason, blank=True)
     words = models.CharField(_("Further details"), max_length=300, blank=True)

@@ -1,6 +1,6 @@
 """Permission relations for activities and records. Each returns a Q matching the rows related to a member."""
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q, Subquery
 
 from evaluation.core.transitions import NOBODY, Relation, through
 from evaluation.duty.models import Decision
@@ -64,3 +64,20 @@ def decided_before(by: Membership) -> Q:
         return NOBODY
     decided = Decision.objects.filter(by__user=by.user_id).exclude(state_after=RecordState.DISPUTED)
     return Q(pk__in=decided.values("record"))
+
+
+def _latest_decision(**lookups: object) -> Q:
+    """Match records whose latest decision is like this, unless their source has withdrawn them since."""
+    latest = Decision.objects.filter(record=OuterRef(OuterRef("pk"))).order_by("-pk").values("pk")[:1]
+    decision = Decision.objects.filter(pk=Subquery(latest), **lookups)
+    stands = Q(Exists(decision)) & ~Q(state=RecordState.WITHDRAWN)
+    return stands | Q(Exists(decision.filter(state_after=RecordState.WITHDRAWN)))
+
+
+def decision_taker(by: Membership) -> Q:
+    """Whoever made the latest decision, and the office for any but a deputy's own word or one about oneself."""
+    if by.role == Role.ORGANISER:
+        return rechecker(by) & ~oneself(by) & _latest_decision(by__role__in=[Role.ORGANISER, Role.GROUP_LEADER])
+    if by.role == Role.GROUP_LEADER:
+        return checker(by) & _latest_decision(by=by.pk)
+    return own(by) & _latest_decision(by=by.pk) if by.role == Role.DEPUTY else NOBODY

@@ -13,7 +13,7 @@ from evaluation.core.recording import (
     happened_on,
 )
 from evaluation.core.transitions import Condition, Facts, Transition
-from evaluation.core.way_back import NO_CHANGE, REPEAT, Correction
+from evaluation.core.way_back import NO_CHANGE, REDO, REPEAT, Correction, Undo
 from evaluation.duty import recording
 from evaluation.duty.errors import (
     AlreadyStarted,
@@ -21,15 +21,17 @@ from evaluation.duty.errors import (
     NoLeaveAsked,
     NothingObjected,
     NotNow,
+    NotTheOfficesEntry,
     ObjectedBefore,
     RecordNotNow,
     SecondPerson,
 )
-from evaluation.duty.models import Activity, Attendance, Decision, Month, Record
+from evaluation.duty.models import Activity, Attendance, Decision, Month, Record, WorkPlan
 from evaluation.duty.relations import (
     adder,
     checker,
     decided_before,
+    decision_taker,
     deputy_of_congress,
     holder,
     of_activity,
@@ -38,7 +40,7 @@ from evaluation.duty.relations import (
     planner,
     rechecker,
 )
-from evaluation.duty.states import ActivityState, Answer, RecordState
+from evaluation.duty.states import ActivityState, Answer, Origin, RecordState
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.relations import staff
 from evaluation.roster.seats import not_ended
@@ -72,23 +74,30 @@ class BeforeStart(Transition[Attendance]):
 
 of_held = partial(Transition, rows=activities, who=holder, not_now=NotNow)
 
-PLAN = Transition("duty.plan_activity", rows=Congress.objects.all, who=planner)
+PLAN = Transition("duty.plan_activity", rows=Congress.objects.all, who=planner, back=Undo("duty.delete_activity"))
 SET_RULES = Transition(
     "duty.set_rules", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"), back=REPEAT
 )
-PUBLISH = Transition("duty.publish_work_plan", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
+PUBLISH = Transition(
+    "duty.publish_work_plan",
+    rows=Congress.objects.all,
+    who=staff(Role.ORGANISER, congress="pk"),
+    back=Undo("duty.withdraw_work_plan"),
+)
 EDIT = of_held("duty.edit_activity", within={PLANNED}, back=REPEAT)
 REMIND = of_held("duty.remind_invited", within={PLANNED}, back=NO_CHANGE)
-CANCEL = of_held("duty.cancel_activity", within={PLANNED}, to=CANCELLED)
+CANCEL = of_held("duty.cancel_activity", within={PLANNED}, to=CANCELLED, back=Undo("duty.restore_activity"))
 RECORD_ATTENDANCE = of_held("duty.record_attendance", within={PLANNED, HELD}, back=REPEAT)
-MARK_HELD = of_held("duty.mark_held", within={PLANNED}, to=HELD)  # once everyone's attendance is recorded
+MARK_HELD = of_held(
+    "duty.mark_held", within={PLANNED}, to=HELD, back=Undo("duty.reopen_activity")
+)  # once everyone's attendance is recorded
 SIGN_IN = of_held("duty.sign_in", within={PLANNED}, who=deputy_of_congress, back=Correction("duty.record_attendance"))
 
 # Attendance changes log no audit events, because there are millions of rows.
 ANSWER = BeforeStart("duty.answer_invitation", rows=attendances, who=own, recorded=recording.FOR_INVITED, back=REPEAT)
 DECIDE_LEAVE = Transition(
     "duty.decide_leave", rows=attendances, who=of_activity(holder), never=oneself,
-    needs=[Condition(Q(answer=Answer.LEAVE_ASKED), NoLeaveAsked)],
+    needs=[Condition(Q(answer=Answer.LEAVE_ASKED), NoLeaveAsked)], back=Undo("duty.take_back_leave_decision"),
 )  # fmt: skip
 
 OBJECT_TO_LIST = Transition(
@@ -134,18 +143,78 @@ ADD = Transition(
     rows=Mandate.objects.select_related("deputy__congress").all,
     who=adder,
     recorded=recording.FOR_NEW_RECORD,
+    back=Undo("duty.delete_record", "duty.withdraw_record"),
 )
-WITHDRAW = of_record("duty.withdraw_record", who=own, within={CLAIMED}, to=WITHDRAWN, recorded=recording.FOR_CLAIMANT)
-CHECK = of_record("duty.check_record", who=checker, never=oneself, within={CLAIMED}, to=CHECKED)
-REFUSE = of_record("duty.refuse_record", who=checker, never=oneself, within={CLAIMED}, to=NOT_COUNTED)
+WITHDRAW = of_record(
+    "duty.withdraw_record",
+    who=own,
+    within={CLAIMED},
+    to=WITHDRAWN,
+    recorded=recording.FOR_CLAIMANT,
+    back=Undo("duty.take_back_decision"),
+)
+CHECK = of_record(
+    "duty.check_record", who=checker, never=oneself, within={CLAIMED}, to=CHECKED, back=Undo("duty.take_back_decision")
+)
+REFUSE = of_record(
+    "duty.refuse_record",
+    who=checker,
+    never=oneself,
+    within={CLAIMED},
+    to=NOT_COUNTED,
+    back=Undo("duty.take_back_decision"),
+)
 COUNT_AT_ONCE = of_record(  # where the office has decided that one check is enough
     "duty.count_after_one_check", who=checker, never=oneself, within={CHECKED}, to=VERIFIED,
     needs=[Condition(Q(congress__duty_rules__one_check=True), SecondPerson)],
+    back=Correction("duty.take_back_decision"),
 )  # fmt: skip
-VERIFY = second_look("duty.verify_record", within={CHECKED, DISPUTED}, to=VERIFIED)
-REJECT = second_look("duty.reject_record", within={CHECKED, DISPUTED}, to=NOT_COUNTED)
-STRIKE = of_record("duty.strike_record", who=rechecker, never=oneself, within={VERIFIED}, to=NOT_COUNTED)
+VERIFY = second_look(
+    "duty.verify_record", within={CHECKED, DISPUTED}, to=VERIFIED, back=Undo("duty.take_back_decision")
+)
+REJECT = second_look(
+    "duty.reject_record", within={CHECKED, DISPUTED}, to=NOT_COUNTED, back=Undo("duty.take_back_decision")
+)
+STRIKE = of_record(
+    "duty.strike_record",
+    who=rechecker,
+    never=oneself,
+    within={VERIFIED},
+    to=NOT_COUNTED,
+    back=Undo("duty.take_back_decision"),
+)
 OBJECT = of_record(
     "duty.object_to_record", who=own, within={VERIFIED, NOT_COUNTED}, to=DISPUTED, recorded=recording.FOR_CLAIMANT,
-    needs=[Condition(~Q(Exists(OBJECTIONS)), ObjectedBefore)],
+    needs=[Condition(~Q(Exists(OBJECTIONS)), ObjectedBefore)], back=Undo("duty.take_back_decision"),
 )  # fmt: skip
+
+# -- mistakes
+DELETE_ACTIVITY = of_held(
+    "duty.delete_activity",
+    within={PLANNED, CANCELLED},
+    back=Correction("duty.plan_activity"),
+)
+RESTORE_ACTIVITY = of_held(
+    "duty.restore_activity",
+    within={CANCELLED},
+    to=PLANNED,
+    back=Correction("duty.cancel_activity"),
+)
+REOPEN_ACTIVITY = of_held("duty.reopen_activity", within={HELD}, to=PLANNED, back=Correction("duty.record_attendance"))
+TAKE_BACK_LEAVE_DECISION = Transition(
+    "duty.take_back_leave_decision", rows=attendances, who=of_activity(holder), never=oneself,
+    needs=[Condition(Q(answer__in=[Answer.EXCUSED, Answer.NOT_EXCUSED]) & ~Q(leave_reason=""), NoLeaveAsked)],
+    back=Correction("duty.decide_leave"),
+)  # fmt: skip
+WITHDRAW_WORK_PLAN = Transition(
+    "duty.withdraw_work_plan",
+    rows=WorkPlan.objects.all,
+    who=staff(Role.ORGANISER),
+    back=Correction("duty.publish_work_plan"),
+)
+_typed_by_office = Q(origin__in=[Origin.OFFICE, Origin.LEDGER]) & ~Q(state=WITHDRAWN) & ~Q(Exists(OBJECTIONS))
+DELETE_RECORD = of_record(
+    "duty.delete_record", who=rechecker, never=oneself, needs=[Condition(_typed_by_office, NotTheOfficesEntry)],
+    back=Correction("duty.add_record"),
+)  # fmt: skip
+TAKE_BACK_DECISION = of_record("duty.take_back_decision", who=decision_taker, back=REDO)

@@ -13,7 +13,10 @@ from evaluation.core.recording import (
     acting_deputy_id,
     discard_recording,
     happened_on,
+    recordings_of,
+    withdraw_recordings,
 )
+from evaluation.core.reversals import given_reason
 from evaluation.core.search import pairs_of
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
@@ -22,7 +25,7 @@ from evaluation.duty.kinds import Kind
 from evaluation.library.articles import parse
 from evaluation.library.errors import HasReaders, NothingToAdd, NoTitle, TooManyArticles
 from evaluation.library.models import Article, Reading, Text, TextWords
-from evaluation.library.transitions import ADD, READ, REMOVE
+from evaluation.library.transitions import ADD, READ, REMOVE, TAKE_BACK_READING, WITHDRAW
 from evaluation.roster.models import Congress, Mandate, Membership
 
 if TYPE_CHECKING:
@@ -83,10 +86,36 @@ def remove_text(*, text: Text, by: Membership) -> Logged[str]:
     """Delete a text that was added by mistake. Raises HasReaders."""
     if text.readings.exists():
         raise HasReaders
-    title, number = text.title, text.pk
-    text.delete()
-    todos.refresh(Text, [number])
-    return Logged(title, None)
+    _delete(text)
+    return Logged(text.title, None)
+
+
+@action(WITHDRAW)
+def withdraw_text(*, text: Text, by: Membership, reason: str) -> Logged[None]:
+    """Delete a text that deputies have read. Reading it no longer counts. Raises ReasonMissing."""
+    facts = {"title": text.title, "reason": given_reason(reason)}
+    records.take_back(f"reading:{pk}" for pk in text.readings.values_list("pk", flat=True))
+    withdraw_recordings(recordings_of(text))
+    _delete(text)
+    return Logged(None, facts)
+
+
+def _delete(text: Text) -> None:
+    """The version that it replaced is the current one again."""
+    Text.objects.filter(pk=text.pk).delete()
+    versions = Text.objects.filter(congress=text.congress_id, title=text.title)
+    is_last = text.is_current and not versions.filter(is_current=True).exists()
+    restored = list(versions.order_by("-pk").values_list("pk", flat=True)[:1]) if is_last else []
+    versions.filter(pk__in=restored).update(is_current=True)
+    todos.refresh(Text, [text.pk, *restored])
+
+
+@action(TAKE_BACK_READING)
+def take_back_reading(*, reading: Reading, by: Membership) -> Logged[None]:
+    records.take_back([f"reading:{reading.pk}"])
+    withdraw_recordings(recordings_of(reading.text).filter(action=READ.name, deputy=reading.mandate.deputy_id))
+    Reading.objects.filter(pk=reading.pk).delete()
+    return Logged(None, {"mandate": reading.mandate_id}, reading.text)
 
 
 @action(READ)

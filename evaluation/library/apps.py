@@ -7,4 +7,4 @@ class LibraryConfig(AppConfig):
 
     def ready(self) -> None:
         """Register reading to-dos, which need the models to be loaded."""
-        from evaluation.library import todos  # noqa: F401, PLC0415
+        from evaluation.library import reversals, todos  # noqa: F401, PLC0415

@@ -29,4 +29,11 @@ class HasReaders(Refusal):
     code = "library.has_readers"
     what = _("The document was not removed.")
     why = _("Deputies have read it and it is on their duty records.")
-    now = _("Upload a new version instead. This one will be listed under earlier versions.")
+    now = _("Upload a new version instead, or withdraw this one with a reason.")
+
+
+class NoReaders(Refusal):
+    code = "library.no_readers"
+    what = _("The document was not removed.")
+    why = _("Nobody has read it, so there is nothing to withdraw.")
+    now = _("Select “Remove from library” on its page.")

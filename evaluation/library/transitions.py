@@ -1,15 +1,18 @@
 """Permissions for the library."""
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 
 from documents.names import marked
+from evaluation.core.models import Recording
 from evaluation.core.recording import (
     Owner,
     Recordable,
 )
-from evaluation.core.transitions import NOBODY, Transition
+from evaluation.core.transitions import NOBODY, Condition, Transition
 from evaluation.core.way_back import Correction, Undo
-from evaluation.library.models import Text
+from evaluation.duty.relations import oneself, own
+from evaluation.library.errors import NoReaders
+from evaluation.library.models import Reading, Text
 from evaluation.roster.models import Congress, Deputy, Mandate, Membership
 from evaluation.roster.queries import deputies_behind
 from evaluation.roster.relations import staff
@@ -39,7 +42,7 @@ ADD = Transition(
     "library.add_text",
     rows=Congress.objects.all,
     who=staff(Role.ORGANISER, congress="pk"),
-    back=Undo("library.remove_text"),
+    back=Undo("library.remove_text", "library.withdraw_text"),
 )
 REMOVE = Transition(
     "library.remove_text",
@@ -52,4 +55,31 @@ READ = Transition(
     rows=Text.objects.select_related("congress").all,
     who=reader,
     recorded=Recordable(_recorder, lambda _text: [], deputies=_other_deputies),
+    back=Undo("library.take_back_reading"),
+)
+
+
+def _reader_or_recorder(by: Membership) -> Q:
+    """The deputy, and the office for a reading that it recorded."""
+    if by.role != Role.ORGANISER:
+        return own(by)
+    recorded = Recording.objects.filter(
+        congress=by.congress_id, action=READ.name, target_type="library.text", target_id=OuterRef("text"),
+        deputy=OuterRef("mandate__deputy"), withdrawn_at=None,
+    )  # fmt: skip
+    return Q(Exists(recorded)) & ~oneself(by)
+
+
+WITHDRAW = Transition(
+    "library.withdraw_text",
+    rows=REMOVE.rows,
+    who=REMOVE.who,
+    needs=[Condition(Q(Exists(Reading.objects.filter(text=OuterRef("pk")))), NoReaders)],
+    back=Correction("library.add_text"),
+)
+TAKE_BACK_READING = Transition(
+    "library.take_back_reading",
+    rows=Reading.objects.select_related("text", "mandate__deputy").all,
+    who=_reader_or_recorder,
+    back=Correction("library.read_text"),
 )

@@ -62,7 +62,7 @@ def text(request: MemberRequest, code: str) -> HttpResponse:
     facts = {
         "text": found, "articles": found.articles.all(), "versions": versions.exclude(pk=found.pk),
         "reads": READ.role_may(by), "read": found.readings.filter(mandate__deputy=by.deputy_id or 0).first(),
-        "removes": allowed(by, REMOVE, found), "leads": by.role in LEADING,
+        "removes": allowed(by, REMOVE, found) and not found.readings.exists(), "leads": by.role in LEADING,
     }  # fmt: skip
     return render(request, "library/text.html", facts)
 

@@ -6,7 +6,7 @@ class PointsConfig(AppConfig):
     label = "points"
 
     def ready(self) -> None:
-        from evaluation.points import todos  # noqa: F401, PLC0415 - registers to-dos once models are loaded
+        from evaluation.points import reversals, todos  # noqa: F401, PLC0415 - registers to-dos once models are loaded
         from evaluation.points.ledger import follow_seats  # noqa: PLC0415
         from evaluation.roster.seat_changes import on_seat_change  # noqa: PLC0415
 

@@ -73,3 +73,10 @@ class LedgerBusy(Refusal):
     what = _("Another ledger is still being imported.")
     why = _("Until it is in, rows that both have would count twice.")
     now = _("Wait for it to finish, or undo it. Then confirm this one.")
+
+
+class NotInThatState(Refusal):
+    code = "points.not_in_that_state"
+    what = _("Nothing was changed.")
+    why = _("It has not been adopted or published, or that was taken back already.")
+    now = _("Go back and reload the page.")

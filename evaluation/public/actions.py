@@ -10,13 +10,15 @@ from django.utils import timezone
 
 from documents.errors import Refusal
 from evaluation.core.photos import shrunk, small_photo
+from evaluation.core.reversals import given_reason
+from evaluation.core.taking_back import delete_images
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action, allowed
 from evaluation.public.errors import NoPhotograph, PreviewOutdated
 from evaluation.public.models import Approval, Article, Picture, Profile, Site
 from evaluation.public.preview import version_of
 from evaluation.public.states import Part
-from evaluation.public.transitions import AGREE, APPROVE, EDIT, SWITCH, WITHHOLD, WRITE
+from evaluation.public.transitions import AGREE, APPROVE, DELETE, EDIT, SWITCH, WITHHOLD, WRITE
 from evaluation.roster.models import Congress, Deputy, Membership
 from evaluation.suggestion.actions import publish
 from evaluation.suggestion.models import Suggestion
@@ -74,6 +76,15 @@ def edit_article(
         transaction.on_commit(partial(picture.image.storage.delete, picture.image.name or ""))
         picture.delete()
     return Logged(_save(article, content), {"public": content["is_public"]})
+
+
+@action(DELETE)
+def delete_article(*, article: Article, by: Membership, reason: str = "") -> Logged[None]:
+    """Delete it with its photos. One that is public needs a reason. Raises ReasonMissing."""
+    facts = {"title": article.title, "reason": given_reason(reason, is_needed=article.published_at is not None)}
+    delete_images(article.pictures.all())
+    Article.objects.filter(pk=article.pk).delete()
+    return Logged(None, facts)
 
 
 def _add_pictures(article: Article, photos: "Sequence[File[bytes]]") -> None:

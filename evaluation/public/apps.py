@@ -7,4 +7,4 @@ class PublicConfig(AppConfig):
 
     def ready(self) -> None:
         """Register prompts, which need the models to be loaded."""
-        from evaluation.public import asks  # noqa: F401, PLC0415
+        from evaluation.public import asks, reversals  # noqa: F401, PLC0415

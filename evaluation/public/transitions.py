@@ -3,7 +3,7 @@
 from django.db.models import Q
 
 from evaluation.core.transitions import NOBODY, Condition, Transition
-from evaluation.core.way_back import REPEAT, Correction
+from evaluation.core.way_back import REPEAT, Correction, Undo
 from evaluation.public.errors import NotPublishable
 from evaluation.public.models import Article
 from evaluation.roster.models import Congress, Deputy, Membership
@@ -23,9 +23,20 @@ def oneself_or_office(by: Membership) -> Q:
 SWITCH = Transition(
     "public.switch_parts", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"), back=REPEAT
 )
-WRITE = Transition("public.write_article", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
+WRITE = Transition(
+    "public.write_article",
+    rows=Congress.objects.all,
+    who=staff(Role.ORGANISER, congress="pk"),
+    back=Undo("public.delete_article"),
+)
 EDIT = Transition(
     "public.edit_article", rows=Article.objects.select_related("congress").all, who=staff(Role.ORGANISER), back=REPEAT
+)
+DELETE = Transition(
+    "public.delete_article",
+    rows=EDIT.rows,
+    who=EDIT.who,
+    back=Correction("public.write_article"),
 )
 AGREE = Transition(
     "public.save_profile", rows=Deputy.objects.select_related("congress").all, who=oneself_or_office, back=REPEAT

@@ -7,19 +7,21 @@ from django.utils import timezone
 from django.utils.translation import gettext_noop
 
 from evaluation.core.errors import ReasonMissing
-from evaluation.core.models import Recording, Scan
+from evaluation.core.models import Notice, Recording, Scan
 from evaluation.core.notices import announce
 from evaluation.core.recording import delete_scan, save_scans
+from evaluation.core.reversals import given_reason
 from evaluation.core.scans import ScannedFile
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.recording.errors import ScansSealed
 from evaluation.recording.queries import is_sealed
-from evaluation.recording.transitions import ANSWER, CHANGE_SCANS, DISPUTE
+from evaluation.recording.transitions import ANSWER, CHANGE_SCANS, DISPUTE, TAKE_BACK_ANSWER, WITHDRAW_DISPUTE
 from evaluation.roster.models import Membership
 
 LONGEST = 500
 ANSWERED = gettext_noop("The office has answered your dispute of an entry made for you.")
+ANSWER_TAKEN_BACK = gettext_noop("The office has taken back its reply to your objection: %(reason)s")
 
 
 @action(DISPUTE)
@@ -43,6 +45,32 @@ def answer_dispute(*, recording: Recording, text: str, by: Membership) -> Logged
         link=reverse("recording", args=[recording.code]),
     )
     return Logged(recording)
+
+
+@action(WITHDRAW_DISPUTE)
+def withdraw_dispute(*, recording: Recording, by: Membership) -> Logged[Recording]:
+    recording.dispute, recording.disputed_at, recording.disputed_by = "", None, None
+    recording.save(update_fields=["dispute", "disputed_at", "disputed_by"])
+    return Logged(recording)
+
+
+@action(TAKE_BACK_ANSWER)
+def take_back_answer(*, recording: Recording, reason: str, by: Membership) -> Logged[Recording]:
+    """The dispute waits for an answer again. Raises ReasonMissing."""
+    words, key = given_reason(reason), f"dispute-answered:{recording.code}"
+    Notice.objects.filter(congress=recording.congress_id, about=key).delete()
+    announce(
+        congress_id=recording.congress_id,
+        to=[recording.disputed_by.user_id] if recording.disputed_by else [],
+        key=f"{key}:{recording.answered_at:%Y%m%d%H%M%S}",
+        text=ANSWER_TAKEN_BACK,
+        facts={"reason": words},
+        link=reverse("recording", args=[recording.code]),
+        outward=False,
+    )
+    recording.answer, recording.answered_at = "", None
+    recording.save(update_fields=["answer", "answered_at"])
+    return Logged(recording, {"reason": words})
 
 
 @action(CHANGE_SCANS)

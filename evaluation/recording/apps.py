@@ -6,4 +6,4 @@ class RecordingConfig(AppConfig):
     label = "recording"
 
     def ready(self) -> None:
-        from evaluation.recording import asks  # noqa: F401, PLC0415 - models wait for all apps
+        from evaluation.recording import asks, reversals  # noqa: F401, PLC0415 - models wait for all apps

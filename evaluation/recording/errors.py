@@ -29,3 +29,10 @@ class ScansSealed(Refusal):
     what = _("Nothing was saved.")
     why = _("This entry belongs to a year whose archive is sealed.")
     now = _("Add the paper to the archive as a supplement.")
+
+
+class NotAnswered(Refusal):
+    code = "recording.not_answered"
+    what = _("The reply was not taken back.")
+    why = _("There is no reply, or it was taken back already.")
+    now = _("Go back and reload the page.")

@@ -7,3 +7,4 @@ READERS = frozenset({Role.ORGANISER, Role.GROUP_LEADER, Role.DEPUTY, Role.DEPART
 
 add_menu_entry(BESIDE_NAME, "list_recordings", _("Recorded entries"), READERS, order=15)
 add_guide(Chapter.EVALUATION, "record-for-somebody", order=25, paths=["recorded"])
+add_guide(Chapter.START, "take-back-a-mistake", order=90, paths=["take-back"])

@@ -1,6 +1,6 @@
 from django.urls import path
 
-from evaluation.recording import views
+from evaluation.recording import take_back, views
 
 urlpatterns = [
     path("recorded/", views.list_recordings, name="list_recordings"),
@@ -9,4 +9,5 @@ urlpatterns = [
     path("recorded/<slug:code>/scans/", views.change_scans, name="change_scans"),
     path("recorded/<slug:code>/dispute/", views.dispute_recording, name="dispute_recording"),
     path("recorded/<slug:code>/answer/", views.answer_dispute, name="answer_dispute"),
+    path("take-back/<str:name>/<int:number>/", take_back.take_back, name="take_back"),
 ]

@@ -86,3 +86,10 @@ class TooManyFiles(Refusal):
     what = _("Nothing was imported because there are %(count)s files.")
     why = _("You can import up to %(limit)s files at a time.")
     now = _("Choose only this year's duty reports, or import them in batches.")
+
+
+class RevisedSince(Refusal):
+    code = "report.revised_since"
+    what = _("The review was not taken back.")
+    why = _("The text has been revised since it was returned.")
+    now = _("Have it submitted again, then review it.")

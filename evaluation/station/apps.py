@@ -7,4 +7,4 @@ class StationConfig(AppConfig):
 
     def ready(self) -> None:
         """Register prompts, to-dos, private titles, voter feedback and links, which need the loaded models."""
-        from evaluation.station import asks, feedback, links, privacy, todos  # noqa: F401, PLC0415
+        from evaluation.station import asks, feedback, links, privacy, reversals, todos  # noqa: F401, PLC0415

@@ -64,3 +64,24 @@ class UnknownSlip(Refusal):
     what = _("That look-up code was not found.")
     why = _("It may be mistyped, or the station may have given you a new receipt.")
     now = _("Check your receipt and try again, or phone the station and quote your receipt number.")
+
+
+class StationInUse(Refusal):
+    code = "station.in_use"
+    what = _("The station was not deleted.")
+    why = _("It has received concerns or held a reception day, and these stay on record.")
+    now = _("Edit the station instead.")
+
+
+class NoSuchDays(Refusal):
+    code = "station.no_such_days"
+    what = _("Nothing was changed.")
+    why = _("The station has no such reception days ahead.")
+    now = _("Go back and reload the page.")
+
+
+class AlreadyAnnounced(Refusal):
+    code = "station.already_announced"
+    what = _("The activity was not deleted.")
+    why = _("This reception day has been announced to voters.")
+    now = _("Cancel it with a reason instead.")

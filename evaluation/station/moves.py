@@ -24,7 +24,7 @@ _ALL = (
     ),
     Move(
         "set-aside", transitions.SET_ASIDE_IT, actions.set_aside, forms.WordsForm, _("Decline concern"),
-        _("For abuse, advertising or meaningless messages. The reason is kept on record."),
+        _("For duplicates, abuse, advertising or meaningless messages. The reason is kept on record."),
     ),
     Move(
         "longer", transitions.LENGTHEN, actions.lengthen, forms.WordsForm, _("Extend reply deadline"),

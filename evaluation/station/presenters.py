@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 
 from evaluation.cases.history import WITH_RECORDING, public_step
 from evaluation.cases.models import Step
+from evaluation.cases.taking_back import name_of_step, words_of_step
 from evaluation.core.personal_details import without_numbers
 from evaluation.core.recording import recordings_of
 from evaluation.core.transitions import allowed
@@ -134,15 +135,15 @@ def _names_organiser(concern: Concern, member: Membership) -> bool:
 
 def _name_of(concern: Concern, step: Step, steps: list[Step]) -> object:
     if _names_organiser(concern, step.by):
-        return _("%(what)s (by somebody whom the text names)") % {"what": STEPS[step.action]}
+        return _("%(what)s (by somebody whom the text names)") % {"what": name_of_step(step, STEPS)}
     if step.action in IS_SOLVED and used_reissued_code(step, steps):
         return _("%(what)s (with a reissued code)") % {"what": STEPS[step.action]}
-    return STEPS[step.action]
+    return name_of_step(step, STEPS)
 
 
 def _for_voter(step: Step) -> str:
     """Forwarding is stored as “unit：note”. The note is not for the voter."""
-    return step.words.partition("：")[0] if step.action == "station.pass_on" else step.words
+    return step.words.partition("：")[0] if step.action == "station.pass_on" else words_of_step(step)
 
 
 class ConcernPage:
@@ -178,6 +179,8 @@ class ConcernPage:
         return words if masked == words or self.reads_phone else masked
 
     def _note(self, step: Step, steps: list[Step]) -> str:
+        if not words_of_step(step):
+            return ""
         if step.action in IS_SOLVED:
             return self._as_read(step.words)
         later_words = (other.words for other in steps if other.action in IS_SOLVED)

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import gettext as _
 
+from evaluation.cases.taking_back import standing_steps
 from evaluation.core.recording import THE_OFFICE, Owner, Recordable, check_not_before
 from evaluation.core.transitions import NOBODY
 from evaluation.roster.models import Mandate, Membership
@@ -20,7 +21,7 @@ from evaluation.station.wording import STEPS
 
 def check_order(concern: Concern, by: Membership) -> None:
     """Raise DayTooEarly if the recorded day lies before the concern's last step."""
-    step = concern.steps.exclude(action="station.new_slip").last()
+    step = standing_steps().filter(case=concern.pk).last()
     name = STEPS[step.action] if step else _("Received by station")
     earliest = step.at if step else concern.made_on
     check_not_before(by, earliest, _("That is the day of the step “%(step)s”.") % {"step": name})

@@ -4,6 +4,7 @@ from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
+from evaluation.cases.taking_back import latest_step
 from evaluation.core.per_page import once_per_page
 from evaluation.core.transitions import NOBODY, Relation
 from evaluation.roster.models import Deputy, Mandate, Membership
@@ -47,6 +48,19 @@ def handler(by: Membership) -> Q:
     if by.role == Role.DEPARTMENT:
         return Q(department=by.department_id or 0)
     return at_station(Role.KEEPER, Role.DEPUTY)(by)
+
+
+def step_taker(by: Membership) -> Q:
+    """Whoever made the latest step, and the office for its own and the liaison officer's.
+
+    The office also takes back a voter's “resolved”, which gains it nothing, but never their “not resolved”.
+    """
+    if by.role == Role.ORGANISER:
+        return handler(by) & latest_step(
+            Q(by__role__in=[Role.ORGANISER, Role.KEEPER]) | Q(action="station.confirm_solved")
+        )
+    is_handler = by.role in {Role.KEEPER, Role.DEPUTY, Role.DEPARTMENT}
+    return handler(by) & latest_step(by=by.pk) if is_handler else NOBODY
 
 
 def named(by: Membership) -> Q:

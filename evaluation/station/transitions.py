@@ -1,23 +1,28 @@
 """Permissions and state transitions for stations and concerns."""
 
 from functools import partial
-from typing import cast
+from typing import Any, cast
 
-from django.db.models import Model, Q, QuerySet
+from django.db.models import Exists, Model, OuterRef, Q, QuerySet
 
+from evaluation.cases.promises import Today
+from evaluation.cases.taking_back import PASSED_OVER, has_step
 from evaluation.cases.transitions import OfCase
 from evaluation.core.recording import (
     entry_of,
 )
 from evaluation.core.transitions import Condition, Facts, Transition
-from evaluation.core.way_back import REPEAT, Correction
+from evaluation.core.way_back import REDO, REPEAT, Correction, Undo
+from evaluation.duty.states import ActivityState
+from evaluation.duty.transitions import DELETE_ACTIVITY
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
 from evaluation.station import recording
-from evaluation.station.errors import NotNow
-from evaluation.station.models import Concern, Station
-from evaluation.station.relations import assigned_deputy, at_station, handler, kept_from, named
+from evaluation.station.earlier_steps import DERIVABLE
+from evaluation.station.errors import AlreadyAnnounced, NoSuchDays, NotNow, StationInUse
+from evaluation.station.models import Concern, Reception, Station
+from evaluation.station.relations import assigned_deputy, at_station, handler, kept_from, named, step_taker
 from evaluation.station.states import State
 from evaluation.station.sums import INDIRECT, sum_up
 
@@ -31,14 +36,14 @@ def stations() -> QuerySet[Station]:
     return Station.objects.select_related("congress")
 
 
-ADD = of_congress("station.add_station")
+ADD = of_congress("station.add_station", back=Undo("station.delete_station"))
 SET_RULES = of_congress("station.set_rules", back=REPEAT)
 EDIT = Transition("station.edit_station", rows=stations, who=office, back=REPEAT)
 
 # -- the desk
 of_desk = partial(Transition, rows=stations, who=at_station(Role.KEEPER, field="pk"))
-PLAN_ROTA = of_desk("station.plan_rota")
-ANNOUNCE = of_desk("station.announce_rota")
+PLAN_ROTA = of_desk("station.plan_rota", back=Correction("station.remove_planned_days"))
+ANNOUNCE = of_desk("station.announce_rota", back=Undo("station.take_back_announcement"))
 EQUIP = of_desk("station.declare_equipment", back=REPEAT)
 CLOSE_DAY = of_desk("station.close_day", back=Correction("duty.record_attendance"))
 HEAR = Transition(
@@ -56,6 +61,9 @@ def concerns() -> QuerySet[Concern]:
 
 class OfConcern(OfCase[Concern]):
     """Also updates the totals for the year in which the concern was received."""
+
+    def touches(self, case: Concern) -> list[QuerySet[Any]]:
+        return [] if self.name in PASSED_OVER else [Concern.objects.filter(pk=case.pk)]
 
     def lock(self, by: Membership, subject: Model) -> tuple[Concern, Model]:
         concern, changed = super().lock(by, subject)
@@ -82,6 +90,7 @@ of = partial(
     never=kept_from,
     not_now=NotNow,
     recorded=recording.FOR_DESK,
+    back=Undo("station.take_back_step"),
 )
 ANSWER = of("station.answer", who=handler, within={HEARD, PASSED_ON}, to=ANSWERED, recorded=recording.FOR_HANDLER)
 PASS_ON = of("station.pass_on", within={HEARD, PASSED_ON}, to=PASSED_ON)
@@ -107,5 +116,33 @@ CONFIRM = of(
 # a voter can contradict a “resolved” that came through the office, but not their own
 REOPEN = of(
     "station.reopen", who=staff(), within={ANSWERED, TAKEN_UP, SOLVED}, to=HEARD, recorded=recording.FOR_VOTER,
-    needs=[Condition(~Q(state=SOLVED) | INDIRECT, NotNow)],
+    needs=[Condition(~Q(state=SOLVED) | INDIRECT, NotNow)], back=Correction("station.answer"),
 )  # fmt: skip
+
+
+def days_ahead() -> QuerySet[Reception]:
+    return Reception.objects.filter(activity__state=ActivityState.PLANNED, activity__ends_at__date__gte=Today())
+
+
+def _has_days(*, announced: bool) -> Condition:
+    days = days_ahead().filter(station=OuterRef("pk"), announced_on__isnull=not announced)
+    return Condition(Q(Exists(days)), NoSuchDays)
+
+
+# -- mistakes
+TAKE_BACK_STEP = of("station.take_back_step", who=step_taker, needs=[has_step(DERIVABLE)], recorded=None, back=REDO)
+TAKE_BACK_ANNOUNCEMENT = of_desk(
+    "station.take_back_announcement",
+    needs=[_has_days(announced=True)],
+    back=Correction("station.announce_rota"),
+)
+REMOVE_DAYS = of_desk(
+    "station.remove_planned_days",
+    needs=[_has_days(announced=False)],
+    back=Correction("station.plan_rota"),
+)
+DELETE = Transition(
+    "station.delete_station", rows=stations, who=office, back=Correction("station.add_station"),
+    needs=[Condition(~Q(Exists(Concern.objects.filter(station=OuterRef("pk")))), StationInUse)],
+)  # fmt: skip
+DELETE_ACTIVITY.also_needs(Condition(Q(reception__announced_on=None), AlreadyAnnounced))

@@ -15,6 +15,7 @@ STEPS = {
     "station.take_up": _("Taken up by a deputy as a suggestion"),
     "station.release": _("Back at the station: the suggestion was not pursued"),
     "station.lengthen": _("Extend reply deadline"),
+    "station.take_back_step": _("Step taken back"),
     "station.new_slip": _("New receipt issued"),
     "station.confirm_solved": _("Voter feedback: resolved"),
     "station.reopen": _("Voter feedback: not resolved"),

@@ -7,4 +7,4 @@ class SuggestionConfig(AppConfig):
 
     def ready(self) -> None:
         """Register to-dos and private titles, which need the models to be loaded."""
-        from evaluation.suggestion import asks, privacy, todos  # noqa: F401, PLC0415
+        from evaluation.suggestion import asks, privacy, reversals, todos  # noqa: F401, PLC0415

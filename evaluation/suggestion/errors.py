@@ -115,3 +115,17 @@ class PromiseNotDue(Refusal):
     what = _("The suggestion's status has not changed.")
     why = _("The unit still has time to keep its promise.")
     now = _("You can do this once the promised day has passed or been postponed.")
+
+
+class ReplyIsPublic(Refusal):
+    code = "suggestion.reply_is_public"
+    what = _("The step was not taken back.")
+    why = _("The reply is on the public pages.")
+    now = _("Take the suggestion off the public pages first.")
+
+
+class StillReferredTo(Refusal):
+    code = "suggestion.still_referred_to"
+    what = _("The suggestion was not deleted.")
+    why = _("A voter's concern or a rectification item was settled through it.")
+    now = _("Withdraw it instead.")

@@ -150,7 +150,7 @@ _ALL = (
     ),
     Move(
         "withdraw", transitions.WITHDRAW, actions.withdraw, forms.WithdrawForm, _("Withdraw"),
-        _("Handling will stop. You cannot undo this."), is_aside=True,
+        _("Handling will stop, and it no longer counts on duty records."), is_aside=True,
     ),
 )  # fmt: skip
 MOVES = {move.name: move for move in _ALL}

@@ -14,6 +14,7 @@ from evaluation.cases.history import WITH_RECORDING, public_step
 from evaluation.cases.models import Photo, Promise
 from evaluation.cases.promises import CURRENT, standing_badge, with_standing
 from evaluation.cases.states import Outcome
+from evaluation.cases.taking_back import name_of_step, words_of_step
 from evaluation.core.transitions import allowed
 from evaluation.core.wording import join_words
 from evaluation.roster.models import Membership
@@ -283,13 +284,17 @@ class SuggestionPage:
     def steps(self) -> list[dict[str, object]]:
         """The history, newest first."""
         found = self.suggestion.steps.select_related("by__user", "by__department", *WITH_RECORDING).order_by("-pk")
-        seen = found if self.is_involved else found.exclude(action="suggestion.rate")
+        seen = (
+            found
+            if self.is_involved
+            else found.exclude(action="suggestion.rate").exclude(undone_action="suggestion.rate")
+        )
         return [
             {
                 "at": step.at,
-                "what": STEPS[step.action],
+                "what": name_of_step(step, STEPS),
                 "who": step.by.department or step.by.user,
-                "note": step.words if self.is_involved or step.action not in NOTES else "",
+                "note": words_of_step(step) if self.is_involved or step.action not in NOTES else "",
                 "recording": step.recording,
             }
             for step in seen

@@ -15,7 +15,7 @@ NOTES = frozenset(
     f"suggestion.{name}"
     for name in (
         "return", "take_back", "give_back", "give_opinion", "record_contact", "ask_for_time", "handle_again", "rate",
-        "reopen",
+        "reopen", "take_back_step",
     )
 )  # fmt: skip
 VOTER_READS = frozenset(PUBLIC_STEPS) - NOTES  # on the page of their look-up code

@@ -3,8 +3,10 @@
 Signers and units use subqueries, because conditions on a shared join would all have to match the same row.
 """
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 
+from evaluation.cases.taking_back import latest_step
+from evaluation.core.models import Recording
 from evaluation.core.transitions import NOBODY
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import deputies_behind
@@ -12,6 +14,7 @@ from evaluation.roster.relations import staff
 from evaluation.roster.seats import not_ended
 from evaluation.roster.states import Role
 from evaluation.suggestion.models import Handling, Signer
+from evaluation.suggestion.states import State
 
 office = staff(Role.ORGANISER)
 
@@ -89,3 +92,25 @@ def office_or_committee(by: Membership) -> Q:
 def withdrawer(by: Membership) -> Q:
     """The lead signer, or the office at the written request of all signers."""
     return first_signer(by) | office(by)
+
+
+def step_taker(by: Membership) -> Q:
+    """Whoever made the latest step, and the office for any that it entered. Nobody takes back another's own word.
+
+    The office cannot open a draft, so it does not take a submission back: it returns or deletes the suggestion.
+    """
+    mine = latest_step(by=by.pk)
+    if by.role == Role.ORGANISER:
+        entered = (office(by) & mine) | (recorder(by) & latest_step(by__role=Role.ORGANISER))
+        return entered & ~Q(state=State.DRAFT) & ~latest_step(action="suggestion.submit")
+    parties = (relation(by) for relation in (_signed, department, delegation_leader))
+    involved = next((party for party in parties if party != NOBODY), None)
+    return involved & mine if involved else NOBODY
+
+
+def deleter(by: Membership) -> Q:
+    """The lead signer for a draft, and the office for what it entered from paper."""
+    if by.role == Role.ORGANISER:
+        papers = Recording.objects.filter(action="suggestion.write", target_type="suggestion.suggestion")
+        return recorder(by) & Q(Exists(papers.filter(target_id=OuterRef("pk"), withdrawn_at=None)))
+    return first_signer(by) & Q(state=State.DRAFT) if by.role == Role.DEPUTY else NOBODY

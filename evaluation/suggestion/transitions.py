@@ -1,28 +1,33 @@
 """Permissions and state transitions for suggestions and motions."""
 
 from functools import partial
+from typing import Any
 
 from django.db.models import Exists, Model, OuterRef, Q, QuerySet
 
 from evaluation.cases.models import Promise
 from evaluation.cases.promises import delayed
 from evaluation.cases.states import Outcome
+from evaluation.cases.taking_back import PASSED_OVER, has_step
 from evaluation.cases.transitions import OfCase
 from evaluation.core.recording import (
     entry_of,
 )
 from evaluation.core.transitions import Condition, Transition
-from evaluation.core.way_back import REPEAT, Undo
+from evaluation.core.way_back import REDO, REPEAT, Correction, Undo
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
 from evaluation.suggestion import recording
+from evaluation.suggestion.changes import touched_by
+from evaluation.suggestion.earlier_steps import DERIVABLE
 from evaluation.suggestion.errors import NoMoreTime, NoOpenPromise, NotNow, PromiseNotDue
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.relations import (
     asked_to_sign,
     co_signer,
     delegation_leader,
+    deleter,
     department,
     first_signer,
     leading_department,
@@ -30,6 +35,7 @@ from evaluation.suggestion.relations import (
     office_or_committee,
     other_department,
     signer,
+    step_taker,
     withdrawer,
     writer,
 )
@@ -64,6 +70,9 @@ def suggestions() -> QuerySet[Suggestion]:
 class OfSuggestion(OfCase[Suggestion]):
     """Also keeps recorded days in the order of the steps."""
 
+    def touches(self, case: Suggestion) -> list[QuerySet[Any]]:
+        return [] if self.name in PASSED_OVER else touched_by(self.name, case)
+
     def lock(self, by: Membership, subject: Model) -> tuple[Suggestion, Model]:
         suggestion, changed = super().lock(by, subject)
         if entry_of(by):
@@ -71,7 +80,7 @@ class OfSuggestion(OfCase[Suggestion]):
         return suggestion, changed
 
 
-of = partial(OfSuggestion, rows=suggestions, not_now=NotNow)
+of = partial(OfSuggestion, rows=suggestions, not_now=NotNow, back=Undo("suggestion.take_back_step"))
 by_office = partial(of, who=office, recorded=recording.ENTERED_LATE)
 by_first_signer = partial(of, who=first_signer, recorded=recording.FOR_FIRST_SIGNER)
 by_lead_unit = partial(of, who=leading_department, recorded=recording.FOR_LEAD_UNIT)
@@ -87,6 +96,7 @@ WRITE = Transition(
     rows=Mandate.objects.select_related("deputy__congress", "term").all,
     who=writer,
     recorded=recording.FOR_AUTHOR,
+    back=Undo("suggestion.delete"),
 )
 EDIT = by_first_signer("suggestion.edit", within={DRAFT}, back=REPEAT)
 SIGN = of("suggestion.sign", who=asked_to_sign, within={DRAFT}, recorded=recording.FOR_ASKED_SIGNER)
@@ -94,7 +104,9 @@ SIGN_AS_DELEGATION = of(
     "suggestion.sign_as_delegation", who=delegation_leader, within={DRAFT}, recorded=recording.FOR_DELEGATION,
     needs=[Condition(Q(delegation_signed_at=None), NotNow)],
 )  # fmt: skip
-SUBMIT = by_first_signer("suggestion.submit", within={DRAFT}, to=SUBMITTED)
+SUBMIT = by_first_signer(
+    "suggestion.submit", within={DRAFT}, to=SUBMITTED, back=Undo("suggestion.take_back_step", "suggestion.return")
+)
 WITHDRAW = of(
     "suggestion.withdraw",
     who=withdrawer,
@@ -110,7 +122,7 @@ REOPEN = of(
 )  # fmt: skip
 
 # -- the office of the congress
-RETURN = by_office("suggestion.return", within={SUBMITTED}, to=DRAFT)
+RETURN = by_office("suggestion.return", within={SUBMITTED}, to=DRAFT, back=Correction("suggestion.submit"))
 TREAT_AS_LETTER = by_office("suggestion.treat_as_letter", within={SUBMITTED}, to=LETTER)
 ACCEPT = by_office(
     "suggestion.accept", within={SUBMITTED}, to=NUMBERED,
@@ -157,7 +169,9 @@ TAKE_NAME_OFF = of(
 
 # -- handling units
 RECEIVE = by_lead_unit("suggestion.receive", within={HANDED_OVER}, to=HANDLING)
-GIVE_BACK = by_lead_unit("suggestion.give_back", within={HANDED_OVER}, to=NUMBERED)
+GIVE_BACK = by_lead_unit(
+    "suggestion.give_back", within={HANDED_OVER}, to=NUMBERED, back=Correction("suggestion.hand_over")
+)
 RECORD_CONTACT = of("suggestion.record_contact", who=department, within={HANDLING}, recorded=recording.FOR_UNIT)
 GIVE_OPINION = of(
     "suggestion.give_opinion",
@@ -172,3 +186,10 @@ ASK_FOR_TIME = by_lead_unit(
 ANSWER = by_lead_unit("suggestion.answer", within={HANDLING}, to=ANSWERED)
 KEEP_PROMISE = by_lead_unit("suggestion.keep_promise", within=FOLLOWING_PROMISE, to=ANSWERED, needs=[has_promise])
 MOVE_PROMISE = by_lead_unit("suggestion.move_promise", within=FOLLOWING_PROMISE, needs=[has_promise])
+
+# -- mistakes: a step that was taken back is simply done again
+TAKE_BACK_STEP = of("suggestion.take_back_step", who=step_taker, needs=[has_step(DERIVABLE)], back=REDO)
+DELETE = Transition(
+    "suggestion.delete", rows=suggestions, who=deleter, within={DRAFT, SUBMITTED}, not_now=NotNow,
+    back=Correction("suggestion.write"),
+)  # fmt: skip

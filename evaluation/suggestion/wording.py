@@ -23,6 +23,7 @@ STEPS = {
     "suggestion.extend": _("Extension granted"),
     "suggestion.answer": _("Replied"),
     "suggestion.undone_answer": _("Replied (taken back later)"),
+    "suggestion.take_back_step": _("Step taken back"),
     "suggestion.undo_answer": _("Reply taken back"),
     "suggestion.rate": _("Rated"),
     "suggestion.close_rating": _("Continued without remaining ratings"),
@@ -104,6 +105,7 @@ TAKEN_BACK = gettext_noop("The office has recalled a suggestion from your unit: 
 LONGER = gettext_noop("The handling deadline has been extended to %(date)s: %(title)s")
 ASKS_LONGER = gettext_noop("%(department)s has requested an extension: %(title)s")
 ANSWERED = gettext_noop("Your suggestion has a reply. Say whether you are satisfied: %(title)s")
+STEP_TAKEN_BACK = gettext_noop("A step was taken back. Open it to see which, and why: %(title)s")
 REPLY_UNDONE = gettext_noop("The unit has taken back its reply and will reply again: %(title)s")
 PROMISE_KEPT = gettext_noop("A promise has been kept. Say whether the problem is resolved: %(title)s")
 ASKS_POSTPONEMENT = gettext_noop("The unit reports a delay and asks to postpone its promise to %(date)s: %(title)s")

@@ -41,6 +41,7 @@ pytestmark = pytest.mark.sweep
 NOT_RECORDED = {
     "duty.sign_in": "it says that the deputy's own phone was at the door; the office records attendance instead",
     "recording.dispute_recording": "it is the owner's check on the office",
+    "recording.withdraw_dispute": "it is the owner's check on the office",
     "roster.create_congress": "an administrator's work on the installation, which is never done on paper",
     "roster.create_user": "an administrator's work on accounts, which is never done on paper",
     "roster.erase_user": "an administrator's work on accounts, which is never done on paper",

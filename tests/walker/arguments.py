@@ -29,6 +29,7 @@ from evaluation.public import actions as public
 from evaluation.rectification import actions as rectification
 from evaluation.rectification.models import Item
 from evaluation.report import actions as report
+from evaluation.report.models import PassageRemark
 from evaluation.result import tally_actions
 from evaluation.review import actions as review
 from evaluation.roster import actions as roster
@@ -126,6 +127,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         plan.choose_subjects: {"names": [TypedName("镇农技站", "田守望")]},
         review.record_step: {"step": "investigation", "day": today, "text": "调查情况。"},
         appraisal.begin_appraisal: {"scheme": "rongchang"},
+        appraisal.delete_appraisal: {"reason": "年度有误"},
         appraisal.edit_scheme: {"rules": lambda row: row.scheme},
         appraisal.set_exemption: {"is_exempt": True},
         appraisal.take_earlier_years: {"data": workbook(("姓名", "年度", "得分"), ("唐小溪", 2018, 80))},
@@ -185,13 +187,16 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         points.enter_points: {"line": "station_duty"},
         points.import_ledger: {"rows": []},
         points.show_quarter: {"year": 2026, "number": 1},
+        public.delete_article: {"reason": "重复发布"},
         public.edit_article: article,
         public.write_article: article,
         rectification.decide_problem: {
             "raised": lambda row: row.items.filter(is_proposal=True).first() or Item(assessment=row),
             "reason": "过于笼统",
         },
-        report.remove_remark: {"remark": 0},
+        report.remove_remark: {
+            "remark": lambda row: getattr(PassageRemark.objects.filter(version__report=row).last(), "pk", 0)
+        },
         report.resolve_remark: {"remark": 0},
         tally_actions.correct_tally: {"sheet": _sheet, "corrects": lambda row: getattr(row.tallies.last(), "pk", 0)},
         tally_actions.record_tally: {"sheet": _sheet},

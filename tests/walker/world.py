@@ -16,9 +16,9 @@ from evaluation.archive.models import KeptCopy, Paper, UpwardReport
 from evaluation.core.models import Call, GroupChat, Job, Notice, Recording
 from evaluation.core.recording import recording as as_recorder
 from evaluation.duty import actions as duty
-from evaluation.duty.models import Activity, Attendance, Record
-from evaluation.library.actions import add_text
-from evaluation.library.models import Text
+from evaluation.duty.models import Activity, Attendance, Record, WorkPlan
+from evaluation.library.actions import add_text, read_text
+from evaluation.library.models import Reading, Text
 from evaluation.meeting.models import Meeting
 from evaluation.plan.actions import create_meeting_plan
 from evaluation.plan.actions.bare_names import TypedName, add_name
@@ -29,7 +29,7 @@ from evaluation.points.ledger import count_year
 from evaluation.points.models import PointsTable, Quarter
 from evaluation.points.schemes import presets
 from evaluation.public.models import Article
-from evaluation.report.actions import open_report, submit_report
+from evaluation.report.actions import extend_report, open_report, submit_report
 from evaluation.report.models import DutyReport
 from evaluation.result.actions import feed_back, raise_objection
 from evaluation.result.models import Publication, Result, Talk
@@ -260,6 +260,87 @@ class World(Cycle):
     def concern(self) -> Concern:
         return station.hear(station=self.station, text="路灯坏了三盏。", by=self.by).concern
 
+    # -- what can be taken back
+
+    @cached_property
+    def work_plan(self) -> WorkPlan:
+        facts = {"published_at": timezone.now(), "published_by": self.by}
+        return WorkPlan.objects.create(congress=self.people.town, year=self.today.year - 1, **facts)
+
+    @cached_property
+    def appraisal_being_checked(self) -> Appraisal:
+        return self.deputy_appraisal.appraisal
+
+    @cached_property
+    def answered_recording(self) -> Recording:
+        twin = Recording.objects.get(pk=self.recording.pk)
+        twin.pk, twin.code, twin.dispute, twin.answer = None, "ANSWERED", "日期不对", "已核对"
+        twin.disputed_at = twin.answered_at = timezone.now()
+        twin.save()
+        return twin
+
+    @cached_property
+    def call_made(self) -> Call:
+        notice = Notice.objects.create(congress=self.people.town, user=self.user, about="called", text="Good day")
+        return Call.objects.create(notice=notice, made_at=timezone.now(), made_by=self.by)
+
+    @cached_property
+    def resolved_job(self) -> Job:
+        facts = {"key": "resolved", "facts": {"resolved_from": "failed"}, "finished_at": timezone.now()}
+        return Job.objects.create(kind="points.count", congress=self.people.town, state=Job.State.DONE, **facts)
+
+    @cached_property
+    def granted_leave(self) -> Attendance:
+        invited = factories.make_activity(self.by, days=4).attendances.get(mandate=self.mandate)
+        return update(invited, answer="excused", leave_reason="出差")
+
+    @cached_property
+    def record_by_office(self) -> Record:
+        title = f"接待第{Record.objects.count()}人"
+        return duty.add_record(mandate=self.mandate, kind="visit_voters", day=self.today, title=title, by=self.by)
+
+    @cached_property
+    def answered_objection(self) -> AppraisalObjection:
+        reply = {"reply": "已核对", "replied_at": timezone.now(), "replied_by": self.by}
+        return self.deputy_appraisal.appraisal.objections.create(
+            mandate=self.people.leader_mandate, words="少计", **reply
+        )
+
+    @cached_property
+    def recorded_objection(self) -> AppraisalObjection:
+        mandate = Mandate.objects.get(deputy=self.people.other_leader.deputy_id)
+        made = self.deputy_appraisal.appraisal.objections.create(mandate=mandate, words="漏记")
+        Recording.objects.create(
+            congress=self.people.town, action="appraisal.object", target_type="appraisal.appraisalobjection",
+            target_id=made.pk, happened_on=self.today, entered_by=self.by, deputy=mandate.deputy,
+        )  # fmt: skip
+        return made
+
+    @cached_property
+    def extended_report(self) -> DutyReport:
+        later = factories.make_plan(self.people.town, year=next(self.cast.years))
+        opened = open_report(assessment=factories.make_assessment(later, self.mandate), by=self.by)
+        return extend_report(report=opened, due_on=self.today + timedelta(days=400), reason="住院", by=self.by)
+
+    @cached_property
+    def announced_station(self) -> Station:
+        made = factories.make_station(self.by, self.mandate, name=f"第{Station.objects.count() + 1}联络站")
+        times = {"every": "week", "times": 1, "begins": time(9), "ends": time(11), "people": 1}
+        station.plan_rota(station=made, first=self.today + timedelta(days=30), by=self.by, **times)
+        station.announce_rota(station=made, by=self.by)
+        return made
+
+    @cached_property
+    def reading(self) -> Reading:
+        text = add_text(
+            congress=self.people.town, shelf="law", text="办法\n第一条 内容", read_by=self.today, by=self.by
+        )
+        return read_text(text=text, by=self.people.deputy)
+
+    @cached_property
+    def text_with_reader(self) -> Text:
+        return self.reading.text
+
     # -- library, public site and notifications
 
     @cached_property
@@ -292,6 +373,7 @@ class World(Cycle):
     def disputed_recording(self) -> Recording:
         twin = Recording.objects.get(pk=self.recording.pk)
         twin.pk, twin.code, twin.disputed_at = None, "DISPUTED", timezone.now()
+        twin.dispute = "日期不对"
         twin.save()
         return twin
 
@@ -312,7 +394,9 @@ class World(Cycle):
     @cached_property
     def job(self) -> Job:
         key = f"mail:{Job.objects.count()}"
-        return Job.objects.create(kind="notice.mail", key=key, congress=self.people.town, state=Job.State.FAILED)
+        return Job.objects.create(
+            kind="notice.mail", key=key, facts={"notice": 0}, congress=self.people.town, state=Job.State.FAILED
+        )
 
     @cached_property
     def chat(self) -> GroupChat:

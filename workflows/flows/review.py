@@ -65,7 +65,12 @@ class ReviewFlow(flow.Flow):
         stage=Stage.REVIEW,
         early=True,
         asks=[report.DRAFT, report.REVISE, report.REVIEW],
-        undone_by=["report.return_report", "report.take_back_submission", "plan.rejoin_round"],
+        undone_by=[
+            "report.return_report",
+            "report.take_back_review",
+            "report.take_back_submission",
+            "plan.rejoin_round",
+        ],
     ).Next(this.before_meeting)
 
     before_meeting = flow.Split().Annotation(title=_("Prepare")).Next(this.circulation).Next(this.ready)

@@ -9,7 +9,16 @@ from evaluation.core.transitions import Logged, action
 from evaluation.roster.models import Congress, Membership
 from workflows.notices import group_chat
 from workflows.notices.errors import AlreadyCalled, UnknownRobot
-from workflows.notices.transitions import ADD_CHAT, END_CHAT, MAKE_CALL, RESOLVE_JOB, SEND_AGAIN
+from workflows.notices.transitions import (
+    ADD_CHAT,
+    END_CHAT,
+    MAKE_CALL,
+    REOPEN_JOB,
+    RESOLVE_JOB,
+    RESOLVED_FROM,
+    SEND_AGAIN,
+    TAKE_BACK_CALL,
+)
 
 
 @action(MAKE_CALL)
@@ -18,6 +27,13 @@ def make_call(*, call: Call, by: Membership) -> Logged[Call]:
     if call.made_at is not None:
         raise AlreadyCalled(when=date_format(timezone.localtime(call.made_at), "DATETIME_FORMAT"))
     call.made_at, call.made_by = timezone.now(), by
+    call.save(update_fields=["made_at", "made_by"])
+    return Logged(call)
+
+
+@action(TAKE_BACK_CALL)
+def take_back_call(*, call: Call, by: Membership) -> Logged[Call]:
+    call.made_at = call.made_by = None
     call.save(update_fields=["made_at", "made_by"])
     return Logged(call)
 
@@ -37,14 +53,23 @@ def send_again(*, job: Job, by: Membership) -> Logged[Job]:
 @action(RESOLVE_JOB)
 def resolve_job(*, job: Job, by: Membership) -> Logged[Job]:
     """Take stuck work as done: it arrived after all, or was done in another way."""
+    job.facts[RESOLVED_FROM] = job.state
     job.state, job.finished_at = Job.State.DONE, timezone.now()
+    _decided(job)
+    return Logged(job, {"kind": job.kind})
+
+
+@action(REOPEN_JOB)
+def reopen_job(*, job: Job, by: Membership) -> Logged[Job]:
+    """Work that was taken as done by mistake is stuck again."""
+    job.state = job.facts.pop(RESOLVED_FROM)
     _decided(job)
     return Logged(job, {"kind": job.kind})
 
 
 def _decided(job: Job) -> None:
     job.due_at, job.claimed_at = timezone.now(), None
-    job.save(update_fields=["state", "finished_at", "due_at", "claimed_at"])
+    job.save(update_fields=["state", "finished_at", "due_at", "claimed_at", "facts"])
 
 
 @action(ADD_CHAT)

@@ -3,15 +3,18 @@
 from functools import partial
 
 from django.db.models import Q
+from django.utils import timezone
 
 from evaluation.core.models import Call, GroupChat, Job
-from evaluation.core.transitions import Condition, Transition
-from evaluation.roster.models import Congress
+from evaluation.core.transitions import NOBODY, Condition, Transition
+from evaluation.core.way_back import NO_CHANGE, Correction, Undo
+from evaluation.roster.models import Congress, Membership
 from evaluation.roster.relations import staff
 from evaluation.roster.states import OFFICE_ROLES, Role
 from workflows.notices.errors import NotStuck
 
 STUCK = (Job.State.FAILED, Job.State.UNCERTAIN)
+RESOLVED_FROM = "resolved_from"  # among a job's facts: its state when somebody took it as done
 
 office = staff(*OFFICE_ROLES)
 of_stuck_job = partial(
@@ -22,8 +25,33 @@ MAKE_CALL = Transition(
     "notices.make_call",
     rows=Call.objects.select_related("notice").all,
     who=staff(*OFFICE_ROLES, Role.GROUP_LEADER, congress="notice__congress"),
+    back=Undo("notices.take_back_call"),
 )
-SEND_AGAIN = of_stuck_job("notices.send_again")
-RESOLVE_JOB = of_stuck_job("notices.resolve_job")
-ADD_CHAT = Transition("notices.add_group_chat", rows=Congress.objects.all, who=staff(*OFFICE_ROLES, congress="pk"))
-END_CHAT = Transition("notices.end_group_chat", rows=GroupChat.objects.all, who=office)
+SEND_AGAIN = of_stuck_job("notices.send_again", back=NO_CHANGE)
+RESOLVE_JOB = of_stuck_job("notices.resolve_job", back=Correction("notices.reopen_job"))
+ADD_CHAT = Transition(
+    "notices.add_group_chat",
+    rows=Congress.objects.all,
+    who=staff(*OFFICE_ROLES, congress="pk"),
+    back=Correction("notices.end_group_chat"),
+)
+END_CHAT = Transition(
+    "notices.end_group_chat", rows=GroupChat.objects.all, who=office, back=Correction("notices.add_group_chat")
+)
+
+
+def _called_today(by: Membership) -> Q:
+    return Q(made_by=by.pk, made_at__date=timezone.localdate()) if MAKE_CALL.role_may(by) else NOBODY
+
+
+TAKE_BACK_CALL = Transition(
+    "notices.take_back_call",
+    rows=Call.objects.select_related("notice__user").all,
+    who=_called_today,
+    back=Correction("notices.make_call"),
+)
+REOPEN_JOB = of_stuck_job(
+    "notices.reopen_job",
+    needs=[Condition(Q(state=Job.State.DONE, facts__has_key=RESOLVED_FROM), NotStuck)],
+    back=Correction("notices.resolve_job"),
+)

@@ -19,6 +19,12 @@ from evaluation.appraisal.actions.checking import (
     withdraw_check,
 )
 from evaluation.appraisal.actions.spreadsheets import mandates_in, outcomes_in, take_earlier_years, take_ratings
+from evaluation.appraisal.actions.taking_back import (
+    call_off_check,
+    delete_appraisal,
+    take_back_reply,
+    withdraw_objection,
+)
 from evaluation.appraisal.actions.term_change import ask_for_files, end_old_accounts, store_duty_files
 
 __all__ = [
@@ -26,8 +32,10 @@ __all__ = [
     "ask_to_check",
     "ask_to_finalise",
     "begin_appraisal",
+    "call_off_check",
     "check_complete",
     "check_finalising",
+    "delete_appraisal",
     "edit_scheme",
     "end_check",
     "end_old_accounts",
@@ -39,8 +47,10 @@ __all__ = [
     "reply_to_objection",
     "set_exemption",
     "store_duty_files",
+    "take_back_reply",
     "take_earlier_years",
     "take_ratings",
     "withdraw_check",
+    "withdraw_objection",
     "work_out_anew",
 ]

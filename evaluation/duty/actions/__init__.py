@@ -23,6 +23,15 @@ from evaluation.duty.actions.records import (
     verify_record,
     withdraw_record,
 )
+from evaluation.duty.actions.taking_back import (
+    delete_activity,
+    delete_record,
+    reopen_activity,
+    restore_activity,
+    take_back_decision,
+    take_back_leave_decision,
+    withdraw_work_plan,
+)
 from evaluation.duty.actions.work_plan import publish_work_plan
 
 __all__ = [
@@ -31,6 +40,8 @@ __all__ = [
     "cancel_activity",
     "check_record",
     "decide_leave",
+    "delete_activity",
+    "delete_record",
     "edit_activity",
     "import_attendance",
     "object_to_attendance",
@@ -43,11 +54,16 @@ __all__ = [
     "reject_record",
     "remind_invited",
     "renew_calendar_address",
+    "reopen_activity",
     "resolve_objection",
+    "restore_activity",
     "set_rules",
     "sign_in",
     "sign_in_at_desk",
     "strike_record",
+    "take_back_decision",
+    "take_back_leave_decision",
     "verify_record",
     "withdraw_record",
+    "withdraw_work_plan",
 ]

@@ -164,7 +164,9 @@ def _decided(
         last = record.decisions.last()
         check_not_before(by, last.at if last else record.day, _("That is the day of the entry or of its last check."))
     words = clean_text(words, 300)
-    decision = Decision.objects.create(record=record, by=by, state_after=state, reason=reason, words=words)
+    decision = Decision.objects.create(
+        record=record, by=by, state_before=record.state, state_after=state, reason=reason, words=words
+    )
     backdate(decision, by, "at")
     if state == RecordState.NOT_COUNTED:
         accounts = Membership.objects.filter(deputy=record.mandate.deputy_id, role=Role.DEPUTY, ended_at=None)

@@ -51,7 +51,7 @@ def enter_points(
         **row.columns, source=None, state=RecordState.VERIFIED,
         defaults={"congress": congress, "month": month_of(congress, day)},
     )  # fmt: skip
-    _count_again(congress, [day.year], f"entered:{record.pk}")
+    count_again(congress, [day.year], f"entered:{record.pk}")
     return Logged(record, {"kind": record.kind} if made else None, record)
 
 
@@ -64,7 +64,7 @@ def import_ledger(*, congress: Congress, rows: Sequence[LedgerRow], by: Membersh
     imported = LedgerImport.objects.create(congress=congress, rows=list(rows), years=years)
     if len(rows) <= AT_ONCE:
         enter_rows(imported)
-        _count_again(congress, years, imported.source)
+        count_again(congress, years, imported.source)
     else:
         jobs.enqueue(
             kind="points.import", key=f"points:{imported.source}", congress_id=congress.pk, of=len(rows),
@@ -80,10 +80,10 @@ def withdraw_ledger(imported: LedgerImport, by: Membership) -> None:
     disputed = set(records_of(imported).filter(state=RecordState.DISPUTED).values_list("month", flat=True))
     withdrawn = records_of(imported).update(state=RecordState.WITHDRAWN)
     todos.refresh(Month, list(disputed))
-    _count_again(imported.congress, imported.years, f"{imported.source}undone", later=withdrawn > AT_ONCE)
+    count_again(imported.congress, imported.years, f"{imported.source}undone", later=withdrawn > AT_ONCE)
 
 
-def _count_again(congress: Congress, years: Iterable[int], key: str, *, later: bool = False) -> None:
+def count_again(congress: Congress, years: Iterable[int], key: str, *, later: bool = False) -> None:
     for year in years:
         if not later and counts_quickly(congress, year):
             count_year(congress, year)

@@ -52,7 +52,8 @@ def adopt_table(*, table: PointsTable, year: int, basis: str, by: Membership) ->
     this_year, congress = timezone.localdate().year, table.congress_id
     for counted in range(max(year, this_year - 1), this_year + 1):
         facts = {"year": counted, "congress": congress}
-        jobs.enqueue(kind="points.count", key=f"points:by:{table.pk}:{counted}", congress_id=congress, facts=facts)
+        key = f"points:by:{table.pk}:{table.lock_version}:{counted}"
+        jobs.enqueue(kind="points.count", key=key, congress_id=congress, facts=facts)
     table.year, table.basis, table.adopted_at, table.adopted_by = year, basis, timezone.now(), by
     table.save(update_fields=["year", "basis", "adopted_at", "adopted_by"])
     return Logged(table, {"year": year})

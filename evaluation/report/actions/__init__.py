@@ -10,6 +10,7 @@ from evaluation.report.actions.reviewing import (
     return_report,
     take_back_submission,
 )
+from evaluation.report.actions.taking_back import take_back_extension, take_back_review
 from evaluation.report.actions.writing import (
     freeze_version,
     merge_texts,
@@ -38,6 +39,8 @@ __all__ = [
     "save_version",
     "store_files",
     "submit_report",
+    "take_back_extension",
+    "take_back_review",
     "take_back_submission",
     "take_batch",
     "upload_draft",

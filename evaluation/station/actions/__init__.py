@@ -16,6 +16,12 @@ from evaluation.station.actions.concerns import (
 )
 from evaluation.station.actions.rota import announce_rota, close_day, plan_rota
 from evaluation.station.actions.stations import add_station, declare_equipment, edit_station, set_rules
+from evaluation.station.actions.taking_back import (
+    delete_station,
+    remove_planned_days,
+    take_back_announcement,
+    take_back_step,
+)
 
 __all__ = [
     "Slip",
@@ -25,6 +31,7 @@ __all__ = [
     "close_day",
     "confirm_solved",
     "declare_equipment",
+    "delete_station",
     "edit_station",
     "hear",
     "lengthen",
@@ -32,9 +39,12 @@ __all__ = [
     "pass_on",
     "plan_rota",
     "refer",
+    "remove_planned_days",
     "reopen",
     "restore",
     "set_aside",
     "set_rules",
+    "take_back_announcement",
+    "take_back_step",
     "take_up",
 ]

@@ -35,6 +35,7 @@ from evaluation.suggestion.actions.raisers import (
     write,
 )
 from evaluation.suggestion.actions.rules import set_rules
+from evaluation.suggestion.actions.taking_back import delete_suggestion, take_back_step
 
 __all__ = [
     "accept",
@@ -45,6 +46,7 @@ __all__ = [
     "conclude",
     "confine",
     "decide",
+    "delete_suggestion",
     "edit",
     "explain",
     "extend",
@@ -73,6 +75,7 @@ __all__ = [
     "sign_as_delegation",
     "submit",
     "take_back",
+    "take_back_step",
     "take_name_off",
     "treat_as_letter",
     "withdraw",

@@ -13,7 +13,7 @@ from evaluation.duty import records
 from evaluation.duty.kinds import Kind as DutyKind
 from evaluation.roster.models import Department, Membership
 from evaluation.suggestion.actions.ending import end_unanswered
-from evaluation.suggestion.actions.notifications import departments, notify, signers
+from evaluation.suggestion.actions.notifications import departments, notify, occasion, signers
 from evaluation.suggestion.actions.numbering import on_record, required_reason, take_number
 from evaluation.suggestion.actions.raisers import is_supported, source
 from evaluation.suggestion.models import Handling, Suggestion
@@ -31,7 +31,7 @@ def register(
     on_record(suggestion, DutyKind.MOTION)
     if committee:
         Handling.objects.create(suggestion=suggestion, department=committee, leads=True)
-        notify(suggestion, departments(suggestion), FOR_YOU, once="registered")
+        notify(suggestion, departments(suggestion), FOR_YOU, once=occasion(suggestion, "registered"))
     return Logged(suggestion, {"number": number, "words": committee.name if committee else ""})
 
 
@@ -61,7 +61,7 @@ def decide(
     suggestion.clock_from = session_ends or happened_on(by)
     suggestion.save(update_fields=["kind", "state", "was_motion", "series", "number", "accepted_on", "clock_from"])
     notice = A_SUGGESTION if decision == Decision.SUGGESTION else DECIDED
-    notify(suggestion, signers(suggestion), notice, once=f"decided:{decision}")
+    notify(suggestion, signers(suggestion), notice, once=occasion(suggestion, f"decided:{decision}"))
     words = "：".join(filter(None, [str(Decision(decision).label), clean_text(reason, 1000)]))
     return Logged(suggestion, {"decision": decision, "words": words})
 
@@ -69,7 +69,7 @@ def decide(
 @action(CONCLUDE)
 def conclude(*, suggestion: Suggestion, by: Membership, text: str) -> Logged[Suggestion]:
     """Record the resolution of the congress or its standing committee on the motion."""
-    notify(suggestion, signers(suggestion), DECIDED, once="concluded")
+    notify(suggestion, signers(suggestion), DECIDED, once=occasion(suggestion, "concluded"))
     return Logged(suggestion, {"words": required_reason(text)})
 
 

@@ -52,7 +52,7 @@ def return_to_change(*, suggestion: Suggestion, by: Membership, reason: str) -> 
 @action(TREAT_AS_LETTER)
 def treat_as_letter(*, suggestion: Suggestion, by: Membership, reason: str) -> Logged[Suggestion]:
     """Treat an out-of-scope suggestion as a letter, giving the reason (上海 art. 8, 北京 art. 12)."""
-    notify(suggestion, signers(suggestion), A_LETTER, once="letter")
+    notify(suggestion, signers(suggestion), A_LETTER, once=occasion(suggestion, "letter"))
     end_unanswered(suggestion, by)
     return Logged(suggestion, {"words": required_reason(reason)})
 

@@ -61,7 +61,7 @@ def postpone(*, suggestion: Suggestion, by: Membership, reason: str, due_on: dat
     )  # fmt: skip
     backdate(later, by)
     people = {*signers(suggestion), *departments(suggestion)}
-    notify(suggestion, people, POSTPONED, once=f"postponed:{earlier.pk}", date=due_on)
+    notify(suggestion, people, POSTPONED, once=occasion(suggestion, f"postponed:{earlier.pk}"), date=due_on)
     words = f"{stored_day(due_on)}：{earlier.note}"
     return Logged(suggestion, {"words": words, "due_on": due_on.isoformat()})
 

@@ -23,7 +23,7 @@ from evaluation.roster.seats import has_ended
 from evaluation.roster.states import Role
 from evaluation.suggestion.actions.days import check_delayed
 from evaluation.suggestion.actions.ending import end_unanswered
-from evaluation.suggestion.actions.notifications import delegation_leaders, departments, notify, signers
+from evaluation.suggestion.actions.notifications import delegation_leaders, departments, notify, occasion, signers
 from evaluation.suggestion.actions.searching import update_search_index
 from evaluation.suggestion.errors import OthersSigned, TooFewSigned
 from evaluation.suggestion.models import Rating, Signer, Suggestion
@@ -127,7 +127,7 @@ def withdraw(*, suggestion: Suggestion, by: Membership, reason: str = "") -> Log
         raise OthersSigned
     sources = [source(signer) for signer in suggestion.signers.all()]
     records.take_back([*sources, *(f"{one}:key" for one in sources)])
-    notify(suggestion, departments(suggestion), WITHDRAWN, once="withdrawn")
+    notify(suggestion, departments(suggestion), WITHDRAWN, once=occasion(suggestion, "withdrawn"))
     end_unanswered(suggestion, by)
     return Logged(suggestion, {"words": clean_text(reason, 300)})
 

@@ -5,7 +5,7 @@ from django.utils import timezone
 from evaluation.core.recording import recording, recordings_of
 from evaluation.core.scans import ScannedFile
 from evaluation.report.actions import open_report, save_draft, submit_report
-from tests.factories import make_assessment, make_plan
+from tests.factories import make_activity, make_assessment, make_plan
 
 TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody
@@ -15,6 +15,8 @@ recording_scan     GET    200     200    404    200    404   404     404    404 
 dispute_recording  POST   403     403    404    set    404   404     404    404    404   | 404    404   404    | in
 change_scans       POST   set     403    404    403    404   404     404    404    404   | 404    404   404    | in
 answer_dispute     POST   409     403    404    403    404   404     404    404    404   | 404    404   404    | in
+take_back          GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
+take_back          POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 """
 
 
@@ -31,6 +33,7 @@ def arguments(people):
         "dispute_recording": named,
         "answer_dispute": named,
         "change_scans": named,
+        "take_back": {"name": "duty.delete_activity", "number": make_activity(people.insider).pk},
     }
 
 

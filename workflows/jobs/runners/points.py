@@ -78,7 +78,9 @@ def import_rows(work: Work) -> Ending | None:
 @runner("points.publish", style=Style.LONG)
 def publish(work: Work) -> Ending | None:
     """Count, then publish what was counted."""
-    quarter = Quarter.objects.select_related("congress").get(pk=work.facts["quarter"])
+    quarter = Quarter.objects.select_related("congress").filter(pk=work.facts["quarter"]).first()
+    if quarter is None:  # withdrawn while the job waited
+        return None
     by = Membership.objects.select_related("user").get(pk=work.facts["by"])
     count_year(quarter.congress, quarter.year, work.progress)
     return lambda: publish_quarter(quarter=quarter, by=by)
@@ -87,7 +89,9 @@ def publish(work: Work) -> Ending | None:
 @runner("points.finalise", style=Style.LONG)
 def finalise(work: Work) -> Ending | None:
     """Count a large congress, then finalise its appraisal."""
-    appraisal = Appraisal.objects.select_related("congress").get(pk=work.facts["appraisal"])
+    appraisal = Appraisal.objects.select_related("congress").filter(pk=work.facts["appraisal"]).first()
+    if appraisal is None:  # withdrawn while the job waited
+        return None
     by = Membership.objects.select_related("user").get(pk=work.facts["by"])
     count_year(appraisal.congress, appraisal.year, work.progress)
 

@@ -1,0 +1,39 @@
+"""Taking back a review or an extension."""
+
+from evaluation.core.recording import recordings_of, withdraw_recordings
+from evaluation.core.reversals import given_reason
+from evaluation.core.transitions import Logged, action
+from evaluation.plan.queries import due_on
+from evaluation.plan.states import Stage
+from evaluation.report.actions.reviewing import handed_in
+from evaluation.report.errors import RevisedSince
+from evaluation.report.models import DutyReport
+from evaluation.report.states import ReportState
+from evaluation.report.transitions import TAKE_BACK_EXTENSION, TAKE_BACK_REVIEW
+from evaluation.roster.models import Membership
+
+
+@action(TAKE_BACK_REVIEW)
+def take_back_review(*, report: DutyReport, by: Membership, reason: str) -> Logged[DutyReport]:
+    """The report is as before it was last accepted or returned. Raises ReasonMissing, RevisedSince."""
+    words, version = given_reason(reason), handed_in(report)
+    if report.state == ReportState.RETURNED and report.draft != version.text:
+        raise RevisedSince
+    *earlier, review = version.reviews.all()
+    withdraw_recordings(recordings_of(report).filter(pk=review.recording_id or 0))
+    review.delete()
+    if earlier and earlier[-1].accepted:
+        report.state, report.accepted, report.draft = ReportState.ACCEPTED, version, ""
+    else:
+        report.state, report.accepted, report.draft = ReportState.SUBMITTED, None, version.text
+    report.save(update_fields=["state", "accepted", "draft"])
+    return Logged(report, {"version": version.number, "reason": words, "accepted": review.accepted})
+
+
+@action(TAKE_BACK_EXTENSION)
+def take_back_extension(*, report: DutyReport, by: Membership, reason: str) -> Logged[DutyReport]:
+    """The plan's deadline holds again."""
+    facts = {"reason": given_reason(reason)}
+    report.due_on, report.extension_reason = due_on(report.assessment.plan, Stage.DRAFTING), ""
+    report.save(update_fields=["due_on", "extension_reason"])
+    return Logged(report, facts)

@@ -3,6 +3,7 @@
 from functools import partial
 
 from django.db.models import Exists, OuterRef, Q
+from django.utils.translation import gettext_lazy as _
 
 from evaluation.archive.errors import (
     AlreadyReported,
@@ -16,7 +17,7 @@ from evaluation.archive.errors import (
 from evaluation.archive.models import KeptCopy
 from evaluation.archive.queries import SEALED, bundles, without_result
 from evaluation.core.transitions import Condition, Transition
-from evaluation.core.way_back import Correction
+from evaluation.core.way_back import NO_CHANGE, REPEAT, Correction, Ground, Irreversible
 from evaluation.meeting import transitions as meeting
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState
@@ -34,7 +35,7 @@ of_congress = partial(Transition, rows=Congress.objects.all, who=staff(Role.ORGA
 
 ARCHIVED = [in_plan(Stage.ARCHIVE, "pk"), in_turn(Stage.ARCHIVE, "pk", None)]
 
-FILE_PAPER = of_year("archive.file_paper")
+FILE_PAPER = of_year("archive.file_paper", back=REPEAT)
 ASK_TO_SEAL = of_year("archive.ask_for_sealing", within={PlanState.RUNNING}, not_now=Sealed, needs=ARCHIVED)
 SEAL = of_year("archive.seal_bundle", within={PlanState.RUNNING}, not_now=Sealed, needs=ARCHIVED, to=PlanState.SEALED)
 SUPPLEMENT = of_year("archive.file_supplement", within=SEALED, not_now=NothingToSupplement)
@@ -49,20 +50,28 @@ REPORT = of_year(
         in_turn(Stage.REPORTING, "pk", None),
         Condition(Q(state=PlanState.SEALED) | Q(~Exists(without_result().filter(plan=OuterRef("pk")))), NotReportable),
     ],
+    back=Correction("archive.correct_upward"),
 )
 CORRECT_REPORT = of_year(
     "archive.correct_upward",
     within={PlanState.RUNNING, *SEALED},
     not_now=NotUnderWay,
     needs=[Condition(Q(upward_report__isnull=False), NotReportedYet)],
+    back=REPEAT,
 )
-DESTROY = of_year("archive.destroy_material")
+DESTROY = of_year(
+    "archive.destroy_material",
+    back=Irreversible(
+        Ground.LAW, _("The material is destroyed as the archive rules require. Only the record of this is kept.")
+    ),
+)
 CORRECT = Transition(
     "archive.correct_bundle",
     rows=bundles,
     who=office,
     needs=[Condition(Q(corrected_by=None), Sealed)],
     locks=["plan"],
+    back=REPEAT,
 )
 MAKE_KIT = Transition(
     "archive.make_kit",
@@ -70,16 +79,17 @@ MAKE_KIT = Transition(
     who=meeting.leader,
     never=meeting.evaluated,
     within=set(MeetingState) - {MeetingState.CANCELLED},
+    back=NO_CHANGE,
 )
 # letters of a published year (rectification goes on after it is finished), and those about suggestions
 OUT = {PlanState.RUNNING, *SEALED}
-PREPARE = of_congress("archive.prepare_letter")
-ISSUE = of_congress("archive.issue_letter")
-WITHDRAW = of_congress("archive.withdraw_letter")
-TAKE_TEMPLATE = of_congress("archive.take_template")
-GIVE_UP_TEMPLATE = of_congress("archive.give_up_template")
-UPLOAD_FINAL = of_congress("archive.upload_final")
-WITHDRAW_FINAL = of_congress("archive.withdraw_final")
+PREPARE = of_congress("archive.prepare_letter", back=REPEAT)
+ISSUE = of_congress("archive.issue_letter", back=Correction("archive.withdraw_letter"))
+WITHDRAW = of_congress("archive.withdraw_letter", back=Correction("archive.issue_letter"))
+TAKE_TEMPLATE = of_congress("archive.take_template", back=Correction("archive.give_up_template"))
+GIVE_UP_TEMPLATE = of_congress("archive.give_up_template", back=Correction("archive.take_template"))
+UPLOAD_FINAL = of_congress("archive.upload_final", back=Correction("archive.withdraw_final"))
+WITHDRAW_FINAL = of_congress("archive.withdraw_final", back=Correction("archive.upload_final"))
 of_copy = partial(
     Transition, rows=lambda: KeptCopy.objects.select_related("plan__congress"), who=office, locks=["plan"]
 )

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from evaluation.core.audit import log_event
 from evaluation.core.errors import NotYourself
 from evaluation.core.transitions import NOBODY, Condition, Facts, Transition, who_may
-from evaluation.core.way_back import REPEAT, Correction, Undo
+from evaluation.core.way_back import NO_CHANGE, REPEAT, Correction, Undo
 from evaluation.core.wording import join_words
 from evaluation.meeting.errors import BeingEvaluated, NotInPractice, PracticeOnly, WrongState
 from evaluation.meeting.models import AgendaItem, Meeting
@@ -112,48 +112,52 @@ leading_for_real = partial(leading, needs=[OPEN_YEAR, REAL])
 helping = partial(leading, who=helper)
 
 # before the meeting
-SET_AGENDA = leading("meeting.set_agenda", within=BEFORE)
-FILL_ATTENDEES = leading("meeting.fill_attendees", within=BEFORE)
+SET_AGENDA = leading("meeting.set_agenda", within=BEFORE, back=REPEAT)
+FILL_ATTENDEES = leading("meeting.fill_attendees", within=BEFORE, back=Correction("meeting.drop_attendee"))
 INVITE_ATTENDEES = leading("meeting.invite_attendees", within=NOT_OVER)
-DROP_ATTENDEE = leading("meeting.drop_attendee", within=BEFORE)
-SET_ENTITLED = leading("meeting.set_entitled", within=NOT_OVER)
+DROP_ATTENDEE = leading("meeting.drop_attendee", within=BEFORE, back=Correction("meeting.invite_attendees"))
+SET_ENTITLED = leading("meeting.set_entitled", within=NOT_OVER, back=REPEAT)
 RESOLVE_NAMESAKES = leading("meeting.resolve_namesakes", within=NOT_OVER)
-SET_HALL_ADDRESS = leading("meeting.set_hall_address", within=NOT_OVER)
-CHANGE = leading_for_real("meeting.change_meeting", within=NOT_OVER)
-SETTLE_CHANGES = leading_for_real("meeting.settle_changes", within=NOT_OVER)
+SET_HALL_ADDRESS = leading("meeting.set_hall_address", within=NOT_OVER, back=REPEAT)
+CHANGE = leading_for_real("meeting.change_meeting", within=NOT_OVER, back=REPEAT)
+SETTLE_CHANGES = leading_for_real("meeting.settle_changes", within=NOT_OVER, back=NO_CHANGE)
 SPLIT = leading_for_real("meeting.split_meeting", within=BEFORE)
 ADD_VOTE = leading_for_real("meeting.add_vote", within={*NOT_OVER, CLOSED})
-SET_DELIVERY = leading_for_real("meeting.set_delivery", within=NOT_OVER)
-CORRECT_NAME = leading_for_real("meeting.correct_name", within={*NOT_OVER, CLOSED})
-MAKE_READY = leading("meeting.make_ready", within={PREPARING}, to=READY, needs=[OPEN_YEAR, IN_TURN])
-REOPEN = leading_for_real("meeting.reopen_meeting", within={READY}, to=PREPARING)
+SET_DELIVERY = leading_for_real("meeting.set_delivery", within=NOT_OVER, back=REPEAT)
+CORRECT_NAME = leading_for_real("meeting.correct_name", within={*NOT_OVER, CLOSED}, back=REPEAT)
+MAKE_READY = leading(
+    "meeting.make_ready", within={PREPARING}, to=READY, needs=[OPEN_YEAR, IN_TURN], back=Undo("meeting.reopen_meeting")
+)
+REOPEN = leading_for_real("meeting.reopen_meeting", within={READY}, to=PREPARING, back=Correction("meeting.make_ready"))
 CANCEL = leading_for_real("meeting.cancel_meeting", within=NOT_OVER, to=CANCELLED)
-START_PRACTICE = leading_for_real("meeting.start_practice", within=BEFORE)
-END_PRACTICE = leading("meeting.end_practice", within=NOT_OVER, needs=[OPEN_YEAR, COPY])
+START_PRACTICE = leading_for_real("meeting.start_practice", within=BEFORE, back=Undo("meeting.end_practice"))
+END_PRACTICE = leading(
+    "meeting.end_practice", within=NOT_OVER, needs=[OPEN_YEAR, COPY], back=Correction("meeting.start_practice")
+)
 
 # the vote
-CALL_VOTE = leading("meeting.call_vote", within=HELD)
-WITHDRAW_VOTE = leading_for_real("meeting.withdraw_vote", within=NOT_OVER)
+CALL_VOTE = leading("meeting.call_vote", within=HELD, back=Correction("meeting.withdraw_vote"))
+WITHDRAW_VOTE = leading_for_real("meeting.withdraw_vote", within=NOT_OVER, back=Correction("meeting.call_vote"))
 AGREE_SCRUTINEERS = leading_for_real("meeting.agree_scrutineers", within=HELD)
-HAND_OUT_SLIPS = helping("meeting.hand_out_slips", within=HELD)
-TAKE_BACK_SLIP = helping("meeting.take_back_slip", within=HELD)
+HAND_OUT_SLIPS = helping("meeting.hand_out_slips", within=HELD, back=Correction("meeting.take_back_slip"))
+TAKE_BACK_SLIP = helping("meeting.take_back_slip", within=HELD, back=Correction("meeting.hand_out_slips"))
 
 # the desk
-SIGN_IN = helping("meeting.sign_in", within=HELD)
-TAKE_BACK_SIGN_IN = helping("meeting.take_back_sign_in", within=HELD)
-RECORD_LEAVE = helping("meeting.record_leave", within=NOT_OVER)
-TYPE_IN_SHEET = helping("meeting.type_in_sheet", within=HELD)
+SIGN_IN = helping("meeting.sign_in", within=HELD, back=Correction("meeting.take_back_sign_in"))
+TAKE_BACK_SIGN_IN = helping("meeting.take_back_sign_in", within=HELD, back=Correction("meeting.sign_in"))
+RECORD_LEAVE = helping("meeting.record_leave", within=NOT_OVER, back=Correction("meeting.sign_in"))
+TYPE_IN_SHEET = helping("meeting.type_in_sheet", within=HELD, back=Correction("meeting.take_back_sign_in"))
 
 # the run sheet, the clock and the minutes
 DO_STEP = helping("meeting.do_step", within=HELD)
-UNDO_STEP = helping("meeting.undo_step", within=HELD)
-TURN_WALL = helping("meeting.turn_wall", within={UNDER_WAY})
+UNDO_STEP = helping("meeting.undo_step", within=HELD, back=Correction("meeting.do_step"))
+TURN_WALL = helping("meeting.turn_wall", within={UNDER_WAY}, back=REPEAT)
 CLOSE = leading_for_real("meeting.close_meeting", within={UNDER_WAY}, to=CLOSED)
 START_CLOCK = helping("meeting.start_clock", within={UNDER_WAY})
-PAUSE_CLOCK = helping("meeting.pause_clock", within={UNDER_WAY})
-STOP_CLOCK = helping("meeting.stop_clock", within={UNDER_WAY})
+PAUSE_CLOCK = helping("meeting.pause_clock", within={UNDER_WAY}, back=Correction("meeting.start_clock"))
+STOP_CLOCK = helping("meeting.stop_clock", within={UNDER_WAY}, back=Correction("meeting.start_clock"))
 ADD_REMARK = helping("meeting.add_remark", within={UNDER_WAY, CLOSED})  # minutes are completed after the meeting, too
-CHANGE_REMARK = helping("meeting.change_remark", within={UNDER_WAY, CLOSED})
+CHANGE_REMARK = helping("meeting.change_remark", within={UNDER_WAY, CLOSED}, back=REPEAT)
 minuting = partial(helping, within={UNDER_WAY, CLOSED})
 ADD_SPEECH = minuting("meeting.add_speech", back=Undo("meeting.remove_speech"))
 CHANGE_SPEECH = minuting("meeting.change_speech", back=REPEAT)
@@ -170,4 +174,5 @@ WORD_HOST: Transition[Congress] = Transition(
     "meeting.word_host",
     rows=Congress.objects.all,
     who=lambda by: Q(pk=by.congress_id) if by.role == Role.ORGANISER else NOBODY,
+    back=REPEAT,
 )

@@ -38,32 +38,45 @@ ADD = about(
     who=collector,
     needs=[*(Condition(c.holds, NotCollected) for c in in_open_year("")), *COLLECTED],
     recorded=FOR_COLLECTOR,
+    back=Correction("opinion.set_aside_opinion"),
 )
-KEEP = moderating("opinion.keep_opinion", to=OpinionState.KEPT)
-SET_ASIDE = moderating("opinion.set_aside_opinion", to=OpinionState.SET_ASIDE)
+KEEP = moderating("opinion.keep_opinion", to=OpinionState.KEPT, back=Correction("opinion.put_back_opinion"))
+SET_ASIDE = moderating(
+    "opinion.set_aside_opinion", to=OpinionState.SET_ASIDE, back=Correction("opinion.put_back_opinion")
+)
 REFER = moderating("opinion.refer_opinion", to=OpinionState.REFERRED, back=WAITS_AGAIN)
 PUT_BACK = moderating("opinion.put_back_opinion", to=OpinionState.UNREAD, back=Correction("opinion.keep_opinion"))
 RESTORE = moderating("opinion.restore_opinion", to=OpinionState.UNREAD, back=Correction("opinion.reword_opinion"))
 REWORD = moderating("opinion.reword_opinion", back=Correction("opinion.restore_opinion"))
 RELEASE = reviewing("opinion.release_opinions", back=WAITS_AGAIN)
 ARRANGE = reviewing("opinion.arrange_opinions", back=REPEAT)
-GATHER = reviewing("opinion.gather_topic")
-POST_UP = reviewing("opinion.make_poster")
-IMPORT = of_running_plan("opinion.import_opinions", who=staff(Role.ORGANISER, Role.GROUP_LEADER, Role.COLLECTOR))
-MAKE_POSTER = of_running_plan("opinion.make_poster", who=staff(Role.ORGANISER, Role.GROUP_LEADER))
+GATHER = reviewing("opinion.gather_topic", back=Correction("opinion.arrange_opinions"))
+POST_UP = reviewing("opinion.make_poster", back=Correction("opinion.close_poster"))
+IMPORT = of_running_plan(
+    "opinion.import_opinions",
+    who=staff(Role.ORGANISER, Role.GROUP_LEADER, Role.COLLECTOR),
+    back=Correction("opinion.set_aside_opinion"),
+)
+MAKE_POSTER = of_running_plan(
+    "opinion.make_poster", who=staff(Role.ORGANISER, Role.GROUP_LEADER), back=Correction("opinion.close_poster")
+)
 CLOSE_POSTER = Transition(
     "opinion.close_poster",
     rows=OpinionPoster.objects.select_related("plan").all,
     who=staff(Role.ORGANISER, Role.GROUP_LEADER, congress="plan__congress"),
     needs=[Condition(Q(plan__state=PlanState.RUNNING), NotUnderWay)],
     locks=["plan"],
+    back=Correction("opinion.make_poster"),
 )
 CLOSE = reviewing(
     "opinion.close_collection",
     needs=[*in_open_year(""), *COLLECTED],
     recorded=for_reviewer(reviewed_by, of_assessment=True),
+    back=Correction("opinion.reopen_collection"),
 )
-REOPEN = reviewing("opinion.reopen_collection", needs=[*in_open_year(""), *COLLECTED])
+REOPEN = reviewing(
+    "opinion.reopen_collection", needs=[*in_open_year(""), *COLLECTED], back=Correction("opinion.close_collection")
+)
 of_congress = partial(Transition, rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 ADD_WORDS = of_congress("opinion.add_topic_words", back=Correction("opinion.remove_topic_words"))
 REMOVE_WORDS = of_congress("opinion.remove_topic_words", back=Correction("opinion.add_topic_words"))

@@ -8,6 +8,7 @@ from functools import partial
 from django.db.models import Q
 
 from evaluation.core.transitions import Condition, Transition
+from evaluation.core.way_back import NO_CHANGE, REPEAT, Correction
 from evaluation.plan.errors import (
     AlreadyRated,
     CannotRejoin,
@@ -54,21 +55,24 @@ OF_A_YEAR = [Condition(~Q(process=Process.MEETING), OnlyForAYear)]
 
 CREATE = Transition("plan.create_plan", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 READ = Transition("plan.read_plan", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
-EDIT = planning("plan.edit_plan", within={DRAFT}, not_now=NotADraft)
+EDIT = planning("plan.edit_plan", within={DRAFT}, not_now=NotADraft, back=REPEAT)
 CHOOSE_SUBJECTS = planning(
     "plan.choose_subjects",
     within={DRAFT},
     not_now=NotADraft,
     needs=[Condition(~Q(subjects=SubjectKind.DEPUTY), OtherSubjects)],
+    back=REPEAT,
 )
 CHOOSE = planning(
-    "plan.choose_deputies", within={DRAFT}, not_now=NotADraft, who=staff(Role.ORGANISER, Role.GROUP_LEADER)
+    "plan.choose_deputies", within={DRAFT}, not_now=NotADraft, who=staff(Role.ORGANISER, Role.GROUP_LEADER), back=REPEAT
 )
-CONFIRM = planning("plan.confirm_scheme", within={DRAFT}, not_now=NotADraft)
-RECORD_APPROVAL = planning("plan.record_approval", within={DRAFT}, not_now=NotADraft)
+CONFIRM = planning("plan.confirm_scheme", within={DRAFT}, not_now=NotADraft, back=REPEAT)
+RECORD_APPROVAL = planning("plan.record_approval", within={DRAFT}, not_now=NotADraft, back=REPEAT)
 PUBLISH = planning("plan.publish_plan", within={DRAFT}, not_now=NotADraft, to=RUNNING)
-AMEND = planning("plan.amend_plan", within={RUNNING}, not_now=NotUnderWay, needs=OF_A_YEAR)
-RECORD_PAPER_STAGES = planning("plan.record_paper_stages", within={RUNNING}, not_now=NotUnderWay, needs=OF_A_YEAR)
+AMEND = planning("plan.amend_plan", within={RUNNING}, not_now=NotUnderWay, needs=OF_A_YEAR, back=REPEAT)
+RECORD_PAPER_STAGES = planning(
+    "plan.record_paper_stages", within={RUNNING}, not_now=NotUnderWay, needs=OF_A_YEAR, back=REPEAT
+)
 COPY = planning("plan.copy_plan", within={RUNNING, SEALED, FINISHED, CANCELLED}, not_now=NotUnderWay, needs=OF_A_YEAR)
 CANCEL = planning("plan.cancel_plan", within={DRAFT, RUNNING}, not_now=NotUnderWay, to=CANCELLED)
 FINISH = planning("plan.finish_plan", within={SEALED}, not_now=NotSealed, to=FINISHED)
@@ -77,6 +81,7 @@ REMIND = planning(
     within={RUNNING, SEALED, FINISHED},
     not_now=NotUnderWay,
     who=staff(Role.ORGANISER, Role.GROUP_LEADER),
+    back=NO_CHANGE,
 )
 
 CREATE_FOR_MEETING = Transition(
@@ -87,13 +92,16 @@ REVISE_FOR_MEETING = planning(
     within={DRAFT, RUNNING},
     not_now=NotUnderWay,
     needs=[Condition(Q(process=Process.MEETING), OnlyForAMeeting)],
+    back=REPEAT,
 )
 ADD_STEP = planning("plan.add_step", within={RUNNING, SEALED}, not_now=NotUnderWay)
 
-DEFER = about_deputy("plan.defer_assessment")
-WITHDRAW = about_deputy("plan.withdraw_assessment")
+DEFER = about_deputy("plan.defer_assessment", back=Correction("plan.rejoin_round"))
+WITHDRAW = about_deputy("plan.withdraw_assessment", back=Correction("plan.rejoin_round"))
 REPLACE = about_deputy(
-    "plan.replace_assessment", needs=[*in_open_year(""), Condition(Q(plan__subjects=SubjectKind.DEPUTY), OtherSubjects)]
+    "plan.replace_assessment",
+    needs=[*in_open_year(""), Condition(Q(plan__subjects=SubjectKind.DEPUTY), OtherSubjects)],
+    back=Correction("plan.remove_assessment"),
 )
 REMOVE = about_deputy(
     "plan.remove_assessment",
@@ -119,24 +127,27 @@ REJOIN = WhileSeated(
         Condition(Q(plan__state=RUNNING), NotUnderWay),
         Condition(Q(participation__in=[Participation.DEFERRED, Participation.WITHDRAWN]), CannotRejoin),
     ],
+    back=Correction("plan.defer_assessment"),
 )
 HAND_OVER = Transition(
     "plan.hand_over",
     rows=lambda: Membership.objects.select_related("congress", "user"),
     who=ender,
     needs=[Condition(Q(ended_at=None, role__in=HANDED_OVER), NothingToHandOver)],
+    back=REPEAT,
 )
 ON_THE_LIST = [
     Condition(Q(plan__state__in=[DRAFT, RUNNING]), NotUnderWay),
     Condition(Q(participation=Participation.ACTIVE), NotTakingPart),
 ]
-NAME_REVIEWER = about_deputy("plan.name_reviewer", who=office, needs=ON_THE_LIST)
-SET_DELIVERY = about_deputy("plan.set_delivery", needs=ON_THE_LIST)
+NAME_REVIEWER = about_deputy("plan.name_reviewer", who=office, needs=ON_THE_LIST, back=REPEAT)
+SET_DELIVERY = about_deputy("plan.set_delivery", needs=ON_THE_LIST, back=REPEAT)
 TIE_NAMES = planning(
     "plan.tie_names",
     within={RUNNING, SEALED, FINISHED},
     not_now=NothingToTie,
     needs=[Condition(Q(subjects=SubjectKind.DEPUTY), OtherSubjects)],
+    back=Correction("plan.untie_name"),
 )
 UNTIE_NAME = about_deputy(
     "plan.untie_name",
@@ -145,6 +156,7 @@ UNTIE_NAME = about_deputy(
         Condition(Q(kind=SubjectKind.NAME, mandate__isnull=False), NotTied),
         Condition(Q(plan__state__in=TIE_NAMES.within), NotUnderWay),
     ],
+    back=Correction("plan.tie_names"),
 )
 
 

@@ -12,7 +12,7 @@ from evaluation.cases.models import Step
 from evaluation.cases.transitions import OfCase
 from evaluation.core.recording import in_person
 from evaluation.core.transitions import NOBODY, Condition, Transition, through
-from evaluation.core.way_back import Correction, Undo
+from evaluation.core.way_back import NO_CHANGE, REPEAT, Correction, Undo
 from evaluation.plan import relations
 from evaluation.plan.errors import NotTakingPart, NotUnderWay
 from evaluation.plan.models import Assessment
@@ -73,31 +73,71 @@ working = partial(of_item, who=relations.of(relations.writer), recorded=for_writ
 signing = partial(of_item, who=relations.of(relations.reviewer), never=relations.of(relations.interested))
 listing = partial(Transition, rows=assessments, needs=LIST_YEAR, locks=["plan"])
 
-PLAN = working("rectification.plan_item", within=set(WITH_THE_DEPUTY))  # the action moves OPEN to UNDER_WAY
+PLAN = working(
+    "rectification.plan_item", within=set(WITH_THE_DEPUTY), back=REPEAT
+)  # the action moves OPEN to UNDER_WAY
 SUGGEST = working(
     "rectification.suggest_item",
     within=set(WITH_THE_DEPUTY),
     who=relations.of(sitting_deputy),
     needs=[*YEAR, Condition(Q(taken_up_as=None, assessment__mandate__isnull=False), NotNow)],
+    back=Correction("suggestion.withdraw"),
 )
-REPORT = working("rectification.report_progress", within={UNDER_WAY, RETURNED})
-HAND_IN = working("rectification.hand_in_item", within={UNDER_WAY, RETURNED}, to=HANDED_IN)
+REPORT = working(
+    "rectification.report_progress", within={UNDER_WAY, RETURNED}, back=Correction("rectification.correct_item")
+)
+HAND_IN = working(
+    "rectification.hand_in_item",
+    within={UNDER_WAY, RETURNED},
+    to=HANDED_IN,
+    back=Correction("rectification.return_item"),
+)
 ESCALATE = working(
     "rectification.escalate_item",
     within=set(WITH_THE_DEPUTY),
     who=relations.of(relations.system),
     needs=[*YEAR, Condition(Q(escalated_at=None), NotNow)],
     recorded=None,
+    back=NO_CHANGE,
 )
 
-RETURN = signing("rectification.return_item", within={HANDED_IN}, to=RETURNED, recorded=for_signer)
-SIGN_OFF = signing("rectification.sign_off_item", within={HANDED_IN}, to=CLOSED, recorded=for_signer)
-END = signing("rectification.end_item", within=UNRESOLVED, to=ENDED, who=relations.of(relations.office))
+RETURN = signing(
+    "rectification.return_item",
+    within={HANDED_IN},
+    to=RETURNED,
+    recorded=for_signer,
+    back=Correction("rectification.hand_in_item"),
+)
+SIGN_OFF = signing(
+    "rectification.sign_off_item",
+    within={HANDED_IN},
+    to=CLOSED,
+    recorded=for_signer,
+    back=Correction("rectification.reopen_item"),
+)
+END = signing(
+    "rectification.end_item",
+    within=UNRESOLVED,
+    to=ENDED,
+    who=relations.of(relations.office),
+    back=Correction("rectification.resume_item"),
+)
 # after a mistake or new facts
 REOPEN = signing(
-    "rectification.reopen_item", within={CLOSED}, to=UNDER_WAY, needs=[*YEAR, item_not_sealed], recorded=for_signer
+    "rectification.reopen_item",
+    within={CLOSED},
+    to=UNDER_WAY,
+    needs=[*YEAR, item_not_sealed],
+    recorded=for_signer,
+    back=Correction("rectification.hand_in_item"),
 )
-RESUME = signing("rectification.resume_item", within={ENDED}, to=OPEN, needs=[*YEAR, item_not_sealed])
+RESUME = signing(
+    "rectification.resume_item",
+    within={ENDED},
+    to=OPEN,
+    needs=[*YEAR, item_not_sealed],
+    back=Correction("rectification.end_item"),
+)
 # also from a year that was cancelled
 CARRY_OVER = signing("rectification.carry_over_item", within=UNRESOLVED, to=CARRIED_OVER, needs=[], locks=[])
 SETTLING = frozenset({SIGN_OFF.name, END.name, CARRY_OVER.name})  # the events after which an item is no longer open
@@ -115,14 +155,17 @@ correcting = partial(
     never=relations.of(relations.interested),
     locks=["assessment__plan"],
 )
-CORRECT = correcting("rectification.correct_item", needs=[*YEAR, still_open])
-DELETE = correcting("rectification.delete_item", needs=[*YEAR, still_open, *stands_alone])
+CORRECT = correcting("rectification.correct_item", needs=[*YEAR, still_open], back=REPEAT)
+DELETE = correcting(
+    "rectification.delete_item", needs=[*YEAR, still_open, *stands_alone], back=Correction("rectification.add_item")
+)
 
 ADD = listing(
     "rectification.add_item",
     who=raiser,
     needs=[*LIST_YEAR, *at_step(Stage.RECTIFICATION, "", NotRectified)],
     recorded=entered_late,
+    back=Correction("rectification.delete_item"),
 )
 CLOSE_LIST = listing(
     "rectification.close_list",
@@ -130,9 +173,14 @@ CLOSE_LIST = listing(
     never=relations.interested,
     recorded=for_closer,
     needs=[*LIST_YEAR, in_turn(Stage.RECTIFICATION)],
+    back=Correction("rectification.reopen_list"),
 )
 REOPEN_LIST = listing(
-    "rectification.reopen_list", who=relations.reviewer, never=relations.interested, needs=[*LIST_YEAR, list_not_sealed]
+    "rectification.reopen_list",
+    who=relations.reviewer,
+    never=relations.interested,
+    needs=[*LIST_YEAR, list_not_sealed],
+    back=Correction("rectification.close_list"),
 )
 
 # the office's decisions. A plan needs no rectification stage for them: its report upward accounts for problems too

@@ -3,6 +3,7 @@
 from django.db.models import Q, QuerySet
 
 from evaluation.core.recording import Recordable
+from evaluation.core.way_back import REPEAT, Correction
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import NOT_OVER, MeetingState
 from evaluation.meeting.transitions import IN_TURN, OPEN_YEAR, REAL, evaluated, leader, leading_for_real
@@ -22,9 +23,10 @@ def with_readable_sheet(by: Membership) -> QuerySet[Meeting]:
 RECORD_TALLY = leading_for_real(
     "result.record_tally", within={*NOT_OVER, CLOSED}, to=CLOSED, needs=[OPEN_YEAR, REAL, IN_TURN]
 )
-CORRECT_TALLY = leading_for_real("result.correct_tally", within={CLOSED})
+CORRECT_TALLY = leading_for_real("result.correct_tally", within={CLOSED}, back=REPEAT)
 FILE_SIGNED_TALLY = leading_for_real(
     "result.file_signed_tally",
     within={CLOSED},
     recorded=Recordable(leader, owners=lambda _meeting: (), readers=with_readable_sheet, about=str),
+    back=Correction("recording.change_scans"),
 )

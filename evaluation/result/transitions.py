@@ -9,6 +9,7 @@ from django.db.models import Exists, OuterRef, Q
 
 from evaluation.core.models import Recording
 from evaluation.core.transitions import Condition, Transition
+from evaluation.core.way_back import REPEAT, Correction
 from evaluation.meeting.transitions import leading
 from evaluation.plan.recording import for_deputy, for_reviewer, recorder
 from evaluation.plan.relations import deputy, of
@@ -42,8 +43,8 @@ FEED_BACK = reviewing(
     needs=[*YEAR, given_in_private, in_its_turn],
     recorded=for_informer,
 )
-WRITE_LETTER = reviewing("result.write_letter", within=NOTIFIED, needs=FEEDBACK)
-SORT_REMARKS = reviewing("result.sort_remarks")
+WRITE_LETTER = reviewing("result.write_letter", within=NOTIFIED, needs=FEEDBACK, back=REPEAT)
+SORT_REMARKS = reviewing("result.sort_remarks", back=REPEAT)
 ANSWER = reviewing("result.answer_objection", within={DISPUTED}, to=ANSWERED, recorded=for_informer)
 
 ACKNOWLEDGE = hearing(
@@ -70,12 +71,14 @@ TAKE_BACK_ACKNOWLEDGEMENT = reviewing(
     who=of(recorder),
     within={ACKNOWLEDGED},
     needs=[*YEAR, Condition(RECORDED, WrongState)],
+    back=Correction("result.acknowledge_result"),
 )
 TAKE_BACK_OBJECTION = reviewing(
     "result.take_back_objection",
     who=of(recorder),
     within={DISPUTED, ANSWERED},
     needs=[*YEAR, Condition(_recorded(OBJECT), WrongState)],
+    back=Correction("result.raise_objection"),
 )
 TAKE_BACK_FEEDBACK = reviewing(
     "result.take_back_feedback",
@@ -83,4 +86,5 @@ TAKE_BACK_FEEDBACK = reviewing(
     within={FED_BACK},
     to=GRADED,
     needs=[*YEAR, Condition(_recorded(FEED_BACK), WrongState)],
+    back=Correction("result.feed_back"),
 )

@@ -4,9 +4,10 @@ from functools import partial
 from typing import Any, cast
 
 from django.db.models import Exists, Model, OuterRef, Q
+from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.transitions import Condition, Transition
-from evaluation.core.way_back import REPEAT, Correction, Undo
+from evaluation.core.way_back import REDO, REPEAT, Correction, Ground, Irreversible, Undo
 from evaluation.roster.errors import (
     ImportBuiltOn,
     ImportInUse,
@@ -80,9 +81,9 @@ of_term = partial(
 of_running = partial(OfRunning, rows=mandates, who=staff(*OFFICE_ROLES, congress="deputy__congress"))
 
 CREATE_CONGRESS = of_accounts("roster.create_congress")
-SET_OFFICE = of_congress("roster.set_office")
-OPEN_TO_PHONES = of_congress("roster.open_to_phones", who=staff(*HANDED_OVER, congress="pk"))
-OPEN_TERM = of_congress("roster.open_term", back=Undo("roster.take_back_term"))
+SET_OFFICE = of_congress("roster.set_office", back=REPEAT)
+OPEN_TO_PHONES = of_congress("roster.open_to_phones", who=staff(*HANDED_OVER, congress="pk"), back=REPEAT)
+OPEN_TERM = of_congress("roster.open_term", back=Correction("roster.take_back_term"))
 CORRECT_TERM = of_term("roster.correct_term", needs=(), locks=["congress"], back=REPEAT)
 CLOSE_TERM = of_term("roster.close_term", locks=["congress"], back=Undo("roster.reopen_term"))
 IS_LAST = Condition(
@@ -94,29 +95,33 @@ REOPEN_TERM = of_last_term(
 )
 TAKE_BACK_TERM = of_last_term("roster.take_back_term", back=Correction(OPEN_TERM.name))
 
-STORE_TABLE = of_congress("roster.store_table")
-ANSWER_TABLE = of_table("roster.answer_table")
-MATCH_COLUMN = of_congress("roster.match_column")
-DISCARD_TABLE = of_table("roster.discard_table")
-IMPORT = of_congress("roster.import_roster")  # one at a time: two at once would make the same person twice
+STORE_TABLE = of_congress("roster.store_table", back=Undo("roster.discard_table"))
+ANSWER_TABLE = of_table("roster.answer_table", back=REPEAT)
+MATCH_COLUMN = of_congress("roster.match_column", back=REPEAT)
+DISCARD_TABLE = of_table("roster.discard_table", back=Correction("roster.store_table"))
+IMPORT = of_congress(
+    "roster.import_roster", back=Correction("roster.undo_import")
+)  # one at a time: two at once would make the same person twice
 UNDO_IMPORT = Transition(
     "roster.undo_import",
     rows=RosterImport.objects.select_related("congress").all,
     who=staff(*OFFICE_ROLES),
     needs=[Condition(Q(undone_at=None), ImportInUse)],
     locks=["congress"],
+    back=Correction("roster.import_roster"),
 )
 UNDO_TABLE_IMPORT = Transition(  # the importer then checks the transition of what was imported
     "roster.undo_table_import",
     rows=TableImport.objects.select_related("congress").all,
     who=lambda by: Q(congress=by.congress_id) if by.role == Role.ORGANISER else Q(by=by.pk),
     needs=[Condition(Q(undone_at=None) & ~Q(undo={}), ImportBuiltOn)],
+    back=REDO,
 )
 ADD_DEPUTY = of_congress("roster.add_deputy")
 EDIT_DEPUTY = Transition(
-    "roster.edit_deputy", rows=Deputy.objects.select_related("congress").all, who=staff(*OFFICE_ROLES)
+    "roster.edit_deputy", rows=Deputy.objects.select_related("congress").all, who=staff(*OFFICE_ROLES), back=REPEAT
 )
-GRANT_LEAVE = of_running("roster.grant_leave", who=office_or_leader(congress="deputy__congress"))
+GRANT_LEAVE = of_running("roster.grant_leave", who=office_or_leader(congress="deputy__congress"), back=REPEAT)
 MOVE_MANDATE = of_running("roster.move_mandate", back=REPEAT)
 CORRECT_FIRST_DAY = of_mandate("roster.correct_first_day", back=REPEAT)
 END_MANDATE = of_running("roster.end_mandate", back=Undo("roster.resume_mandate"))
@@ -126,26 +131,35 @@ RESUME_MANDATE = OfEnded(
     who=staff(*OFFICE_ROLES, congress="deputy__congress"),
     back=Correction(END_MANDATE.name),
 )
-EDIT_LISTED_PERSON = of_list("roster.edit_listed_person")
-RESOLVE_SAME_PERSON = of_list("roster.resolve_same_person")
-CHOOSE_VOTERS = of_group("roster.choose_voters")
+EDIT_LISTED_PERSON = of_list("roster.edit_listed_person", back=REPEAT)
+RESOLVE_SAME_PERSON = of_list("roster.resolve_same_person", back=REPEAT)
+CHOOSE_VOTERS = of_group("roster.choose_voters", back=REPEAT)
 
-CREATE_USER = of_accounts("roster.create_user")
-RESET_PASSWORD = of_user("roster.reset_password")
-SET_USER_ACTIVE = of_user("roster.set_user_active", who=home_of_user, never=lambda by: Q(pk=by.user_id))
-ERASE_USER = of_user("roster.erase_user", who=home_of_user, needs=[Condition(Q(is_active=False), StillOpen)])
-GRANT_ROLE = of_congress("roster.grant_role")
+CREATE_USER = of_accounts("roster.create_user", back=Correction("roster.set_user_active"))
+RESET_PASSWORD = of_user("roster.reset_password", back=REPEAT)
+SET_USER_ACTIVE = of_user("roster.set_user_active", who=home_of_user, never=lambda by: Q(pk=by.user_id), back=REPEAT)
+ERASE_USER = of_user(
+    "roster.erase_user",
+    who=home_of_user,
+    needs=[Condition(Q(is_active=False), StillOpen)],
+    back=Irreversible(
+        Ground.LAW, _("The law on personal information requires that no copy of what is erased is kept.")
+    ),
+)
+GRANT_ROLE = of_congress("roster.grant_role", back=Correction("roster.end_role"))
 END_ROLE = Transition(
     "roster.end_role",
     rows=lambda: Membership.objects.select_related("congress", "user"),
     who=ender,
+    back=Correction("roster.grant_role"),
 )
-ENROL_DEPUTIES = of_congress("roster.enrol_deputies")
+ENROL_DEPUTIES = of_congress("roster.enrol_deputies", back=Correction("roster.end_role"))
 ADD_DEPARTMENTS = of_congress("roster.add_departments")
-ENROL_VOTERS = of_group("roster.enrol_voters")
-MAKE_LINK = of_congress("roster.make_personal_link")
+ENROL_VOTERS = of_group("roster.enrol_voters", back=Correction("roster.end_role"))
+MAKE_LINK = of_congress("roster.make_personal_link", back=Correction("roster.revoke_personal_link"))
 REVOKE_LINK = Transition(
     "roster.revoke_personal_link",
     rows=lambda: PersonalLink.objects.select_related("user", "congress"),
     who=staff(*OFFICE_ROLES),
+    back=Correction("roster.make_personal_link"),
 )

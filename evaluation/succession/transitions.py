@@ -8,7 +8,7 @@ from django.db.models import Exists, Model, OuterRef, Q
 from evaluation.core import todos
 from evaluation.core.recording import Recordable
 from evaluation.core.transitions import Condition, Facts, Relation, Transition
-from evaluation.core.way_back import REPEAT, Correction, Undo
+from evaluation.core.way_back import REDO, REPEAT, Correction, Undo
 from evaluation.roster.errors import TermClosed
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.relations import staff
@@ -39,7 +39,7 @@ class AddsStep(Transition[ExitCase]):
 
 
 of_congress = partial(Transition, rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
-SET_GROUNDS = of_congress("succession.set_grounds")
+SET_GROUNDS = of_congress("succession.set_grounds", back=REPEAT)
 CHANGE_TERM = of_congress("succession.change_term", back=Undo("roster.take_back_term"))
 RESTAFF = of_congress("succession.restaff_stations", back=REPEAT)
 
@@ -52,30 +52,55 @@ OPEN_CASE = Transition(
         Condition(Q(term__ended_on=None), TermClosed),
         Condition(~Q(Exists(CASES_OF_MANDATE.exclude(state=CLOSED))), errors.CaseUnderWay),
     ],
+    back=Undo("succession.delete_case"),
 )
 step = partial(
     AddsStep, rows=cases, who=office("mandate__"), not_now=errors.OutOfOrder, recorded=_with_scans("mandate__")
 )
-RECORD_TALK = step("succession.record_talk", within={OPEN, TALKED}, to=TALKED)
+RECORD_TALK = step("succession.record_talk", within={OPEN, TALKED}, to=TALKED, back=Undo("succession.take_back_step"))
 MAY_STAY = Condition(Q(ends_by_law=False), errors.EndsByLaw)
-DECIDE = step("succession.decide_to_advise", within={TALKED}, to=DECIDED, needs=[MAY_STAY])
-ADVISE = step("succession.advise_resignation", within={DECIDED}, to=ADVISED, needs=[MAY_STAY])
-RESIGN = step("succession.record_resignation", within={OPEN, TALKED, DECIDED, ADVISED}, to=RESIGNED)
-ACCEPT = step("succession.accept_resignation", within={RESIGNED}, to=ACCEPTED, locks=["mandate"])
+DECIDE = step(
+    "succession.decide_to_advise", within={TALKED}, to=DECIDED, needs=[MAY_STAY], back=Undo("succession.take_back_step")
+)
+ADVISE = step(
+    "succession.advise_resignation",
+    within={DECIDED},
+    to=ADVISED,
+    needs=[MAY_STAY],
+    back=Undo("succession.take_back_step"),
+)
+RESIGN = step(
+    "succession.record_resignation",
+    within={OPEN, TALKED, DECIDED, ADVISED},
+    to=RESIGNED,
+    back=Undo("succession.take_back_step"),
+)
+ACCEPT = step(
+    "succession.accept_resignation",
+    within={RESIGNED},
+    to=ACCEPTED,
+    locks=["mandate"],
+    back=Undo("succession.take_back_step"),
+)
 END_BY_LAW = step(
     "succession.record_end_by_law", within=UNDER_WAY, to=ENDED, locks=["mandate"],
     needs=[Condition(Q(ends_by_law=True), errors.NoGroundInLaw)], back=Undo("succession.take_back_step"),
 )  # fmt: skip
-CLOSE = step("succession.close_case", within=UNDER_WAY, to=CLOSED)
+CLOSE = step("succession.close_case", within=UNDER_WAY, to=CLOSED, back=Undo("succession.take_back_step"))
 DELETE_CASE = Transition(
-    "succession.delete_case", rows=cases, who=office("mandate__"), within={OPEN}, not_now=errors.NotTheLastStep
+    "succession.delete_case",
+    rows=cases,
+    who=office("mandate__"),
+    within={OPEN},
+    not_now=errors.NotTheLastStep,
+    back=Correction("succession.open_case"),
 )
 
 of_step = partial(
     Transition, rows=lambda: ExitStep.objects.select_related("case__mandate__term"), who=office("case__mandate__"),
     locks=["case"],
 )  # fmt: skip
-CORRECT_STEP = of_step("succession.correct_step", recorded=_with_scans("case__mandate__"))
+CORRECT_STEP = of_step("succession.correct_step", recorded=_with_scans("case__mandate__"), back=REPEAT)
 TAKE_BACK_STEP = of_step(
     "succession.take_back_step",
     needs=[
@@ -83,6 +108,7 @@ TAKE_BACK_STEP = of_step(
             ~Q(Exists(ExitStep.objects.filter(case=OuterRef("case"), pk__gt=OuterRef("pk")))), errors.NotTheLastStep
         )
     ],
+    back=REDO,
 )
 
 BY_ELECT = Transition(

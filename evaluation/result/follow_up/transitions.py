@@ -6,6 +6,7 @@ from django.db.models import Q
 
 from evaluation.core.recording import Recordable
 from evaluation.core.transitions import NOBODY, Condition, Transition, through
+from evaluation.core.way_back import REPEAT, Correction, Undo
 from evaluation.plan.errors import NotUnderWay
 from evaluation.plan.queries import plans
 from evaluation.plan.relations import interested, of, reviewer
@@ -24,7 +25,8 @@ RECORD_TALK = Transition(
     never=of(interested),
     needs=[Condition(Q(assessment__plan__state__in=KEPT), NotUnderWay), Condition(TOLD, NotToldYet)],
     locks=["assessment__plan"],
-    recorded=Recordable(of(reviewer), lambda _result: (), talks_visible_to),  # keeps the scans
+    recorded=Recordable(of(reviewer), lambda _result: (), talks_visible_to),
+    back=Undo("result.delete_talk"),  # keeps the scans
 )
 PUBLISH = Transition(
     "result.publish_results",
@@ -33,6 +35,7 @@ PUBLISH = Transition(
     within=KEPT,
     not_now=NotUnderWay,
     needs=[Condition(PUBLISHES_LATER, NotPublishedLater)],
+    back=Undo("result.take_back_publication"),
 )
 
 
@@ -43,14 +46,15 @@ of_talk = partial(
     never=lambda by: _of_result(RECORD_TALK.never(by)),
     needs=[Condition(Q(result__assessment__plan__state__in=KEPT), NotUnderWay)],
 )
-CORRECT_TALK = of_talk("result.correct_talk")
-DELETE_TALK = of_talk("result.delete_talk")
+CORRECT_TALK = of_talk("result.correct_talk", back=REPEAT)
+DELETE_TALK = of_talk("result.delete_talk", back=Correction("result.record_talk"))
 TAKE_BACK_PUBLICATION = Transition(
     "result.take_back_publication",
     rows=lambda: Publication.objects.select_related("plan"),
     who=staff(Role.ORGANISER, congress="plan__congress"),
     needs=[Condition(Q(plan__state__in=KEPT), NotUnderWay)],
     locks=["plan"],
+    back=Correction("result.publish_results"),
 )
 
 

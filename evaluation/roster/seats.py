@@ -18,7 +18,7 @@ TERM_ENDED = ("The term ended.", "届满。")  # the `end_reason` that closing a
 
 def _followed() -> QuerySet[Term]:
     return Term.objects.filter(
-        Exists(Term.objects.filter(congress=OuterRef("congress"), number__gt=OuterRef("number")))
+        Exists(Term.objects.filter(congress=OuterRef("congress"), started_on__gt=OuterRef("ended_on")))
     )
 
 

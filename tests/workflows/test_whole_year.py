@@ -2,6 +2,7 @@
 
 import json
 import re
+from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from datetime import timedelta
@@ -34,6 +35,7 @@ from evaluation.plan.states import PlanState
 from evaluation.rectification.account import accounts_of, counts_of
 from evaluation.rectification.models import Item
 from evaluation.report.models import ReportVersion
+from evaluation.report.start import CLOSING
 from evaluation.roster.models import Membership, User
 from tests.evaluation.archive.agreement import contradictions_in
 from tests.golden.reading_back import lines_of
@@ -168,6 +170,9 @@ def test_five_problems_go_to_their_end_and_the_report_upward_accounts_for_them(y
         assert not [spoken for spoken in SPOKEN if spoken.text.rstrip("。") in upward]
         return
     followed = Item.objects.filter(problem__in=problems.FIVE.values())
+    about = followed[0].assessment
+    assert Counter(about.opinions.values_list("state", flat=True)) == {"kept": 38, "referred": 1, "set_aside": 1}
+    assert any(CLOSING in version.text for version in ReportVersion.objects.all())
     assert [item.state for item in followed] == ["closed"] * 4
     assert [item.problem for item in followed if item.is_disputed] == [problems.DISPUTED]
     by_office = AuditEvent.objects.filter(action="rectification.add_item", role="organiser").values("target_id")

@@ -6,7 +6,7 @@ The deputy leaves one of them out, the office does not take up another, and a vo
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from evaluation.opinion.actions import make_poster, post_opinion, release_opinions
+from evaluation.opinion.actions import make_poster, post_opinion
 from evaluation.opinion.queries import last_look_up_day
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Stage
@@ -46,8 +46,6 @@ def raise_five(world: World, about: "Assessment") -> None:
     )
     for text, wording in FIVE.items():
         world.voters[wording] = post_opinion(poster=poster, assessment=about, text=text, is_problem=True, by=system)
-    posted = [voter.opinion for voter in world.voters.values()]
-    release_opinions(assessment=about, opinions=posted, by=world.organiser)
 
 
 def _wording(world: World, opinion_id: int | None, otherwise: str) -> str:

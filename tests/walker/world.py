@@ -14,6 +14,7 @@ from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyApp
 from evaluation.archive.editions import edition
 from evaluation.archive.models import KeptCopy, Paper, UpwardReport
 from evaluation.core.models import Call, GroupChat, Job, Notice, Recording
+from evaluation.core.recording import Owner
 from evaluation.core.recording import recording as as_recorder
 from evaluation.duty import actions as duty
 from evaluation.duty.models import Activity, Attendance, Record, WorkPlan
@@ -336,6 +337,23 @@ class World(Cycle):
             congress=self.people.town, shelf="law", text="办法\n第一条 内容", read_by=self.today, by=self.by
         )
         return read_text(text=text, by=self.people.deputy)
+
+    @cached_property
+    def recorded_reading(self) -> Reading:
+        reader = Owner.of_deputy(self.people.other_mandate.deputy)
+        return read_text(text=self.reading.text, by=as_recorder(self.by, on=self.today, owner=reader))
+
+    @cached_property
+    def suggestion_on_paper(self) -> Suggestion:
+        text = {
+            "title": "关于水渠的建议",
+            "situation": "水渠堵了。",
+            "proposal": "请清淤。",
+            "wished": "",
+            "others": [],
+        }
+        paper = suggestion.record_paper(mandate=self.mandate, by=as_recorder(self.by, on=self.today), **text)
+        return suggestion.treat_as_letter(suggestion=paper, reason="属于个人诉求", by=self.by)
 
     @cached_property
     def text_with_reader(self) -> Text:

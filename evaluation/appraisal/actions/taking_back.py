@@ -15,7 +15,7 @@ from evaluation.core.notices import announce
 from evaluation.core.recording import recordings_of, withdraw_recordings
 from evaluation.core.reversals import given_reason
 from evaluation.core.taking_back import delete_notices
-from evaluation.core.transitions import Logged, action
+from evaluation.core.transitions import Facts, Logged, action
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
@@ -55,7 +55,7 @@ def call_off_check(*, appraisal: Appraisal, by: Membership, reason: str) -> Logg
 @action(WITHDRAW_OBJECTION)
 def withdraw_objection(*, objection: AppraisalObjection, by: Membership, reason: str) -> Logged[None]:
     """An objection that has no reply yet goes. The deputy can object again."""
-    facts = {"reason": given_reason(reason), "year": objection.appraisal.year, "mandate": objection.mandate_id}
+    facts: Facts = {"reason": given_reason(reason), "year": objection.appraisal.year, "mandate": objection.mandate_id}
     withdraw_recordings(recordings_of(objection))
     AppraisalObjection.objects.filter(pk=objection.pk).delete()
     return Logged(None, facts)

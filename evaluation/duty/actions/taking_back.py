@@ -13,7 +13,7 @@ from evaluation.core.notices import announce
 from evaluation.core.recording import recordings_of, withdraw_recordings
 from evaluation.core.reversals import given_reason
 from evaluation.core.taking_back import delete_images, delete_notices
-from evaluation.core.transitions import Logged, action
+from evaluation.core.transitions import Facts, Logged, action
 from evaluation.duty import transitions
 from evaluation.duty.errors import DeputiesReplied
 from evaluation.duty.models import Activity, Attendance, Decision, DutyRules, DutyYear, Record, WorkPlan
@@ -62,7 +62,7 @@ def reopen_activity(*, activity: Activity, by: Membership, reason: str) -> Logge
 @action(transitions.TAKE_BACK_LEAVE_DECISION)
 def take_back_leave_decision(*, attendance: Attendance, by: Membership, reason: str) -> Logged[Attendance]:
     """The request waits for a decision again."""
-    facts = {"reason": given_reason(reason), "mandate": attendance.mandate_id, "answer": attendance.answer}
+    facts: Facts = {"reason": given_reason(reason), "mandate": attendance.mandate_id, "answer": attendance.answer}
     attendance.answer = Answer.LEAVE_ASKED
     attendance.save(update_fields=["answer"])
     sum_up(attendance.activity, [attendance.mandate_id])
@@ -72,7 +72,7 @@ def take_back_leave_decision(*, attendance: Attendance, by: Membership, reason: 
 @action(transitions.WITHDRAW_WORK_PLAN)
 def withdraw_work_plan(*, plan: WorkPlan, by: Membership, reason: str) -> Logged[None]:
     """Only the office sees the year's plan again. Its activities stay."""
-    facts = {"reason": given_reason(reason), "year": plan.year}
+    facts: Facts = {"reason": given_reason(reason), "year": plan.year}
     announce(
         congress_id=plan.congress_id, to=(), key=f"work_plan:{plan.pk}:withdrawn", text=PLAN_WITHDRAWN,
         facts={"year": plan.year}, in_group=True,

@@ -10,7 +10,7 @@ from django.utils.translation import gettext_noop
 from evaluation.core.models import Notice
 from evaluation.core.notices import announce
 from evaluation.core.reversals import given_reason
-from evaluation.core.transitions import Logged, action
+from evaluation.core.transitions import Facts, Logged, action
 from evaluation.duty.models import Record
 from evaluation.duty.transitions import DELETE_RECORD
 from evaluation.points.actions.ledgers import count_again
@@ -27,7 +27,8 @@ WITHDRAWN = gettext_noop("The points for quarter %(quarter)s of %(year)s have be
 @action(TAKE_BACK_ADOPTION)
 def take_back_adoption(*, table: PointsTable, by: Membership, reason: str) -> Logged[PointsTable]:
     """The table is a draft again, and its years are counted by the one before it, if any. Raises DraftExists."""
-    facts, congress = {"reason": given_reason(reason), "year": table.year, "basis": table.basis}, table.congress
+    congress = table.congress
+    facts: Facts = {"reason": given_reason(reason), "year": table.year, "basis": table.basis}
     if congress.points_tables.filter(state=TableState.DRAFT).exists():
         raise DraftExists
     years = sorted(set(table.entries.order_by().values_list("year", flat=True).distinct()))

@@ -10,13 +10,15 @@ from evaluation.appraisal.models import Appraisal
 from evaluation.cases.errors import StepBuiltOn
 from evaluation.cases.models import Step
 from evaluation.core.errors import ChangedMeanwhile, NotAllowed, ReasonMissing
-from evaluation.core.models import AuditEvent, Notice
+from evaluation.core.models import AuditEvent, Job, Notice, Recording
+from evaluation.core.recording import recording
 from evaluation.duty import actions as duty
 from evaluation.duty.attendance_text import Mark
 from evaluation.duty.errors import DeputiesReplied
 from evaluation.duty.models import Activity, DutyYear, Record
 from evaluation.library import actions as library
 from evaluation.points import actions as points
+from evaluation.points.actions.taking_back import take_back_adoption
 from evaluation.points.models import YearScore
 from evaluation.public import actions as public
 from evaluation.station import actions as station
@@ -181,3 +183,23 @@ def test_removing_a_new_version_makes_the_former_current_again(world):
     )
     library.remove_text(text=new, by=world.by)
     assert reload(old).is_current
+
+
+def test_the_office_takes_back_a_reply_that_it_recorded_and_the_recording_is_withdrawn(world, signed_in):
+    row, clerk = world.suggestion_in_hand, recording(world.by, on=world.today, note="来函")
+    suggestion.answer(suggestion=row, text="已更换", contact="路平", by=clerk)
+    assert take_back(row, world.by).state == "handling"
+    assert Recording.objects.get(action="suggestion.answer").withdrawn_at
+    assert "（已撤销）" in signed_in(world.by).get(reverse("suggestion", args=[row.code])).text
+
+
+def test_without_the_only_table_no_points_remain_and_adopting_it_again_counts_anew(world, signed_in):
+    table = points.adopt_table(table=world.points_table, year=world.today.year, basis="主席团", by=world.by)
+    mandate = world.people.deputy_mandate
+    points.enter_points(mandate=mandate, line="station_duty", day=world.today, by=world.by)
+    take_back_adoption(table=table, reason="尚未上会", by=world.by)
+    assert not YearScore.objects.exists()
+    assert signed_in(world.by).get(reverse("points_of", args=[mandate.pk]), follow=True).status_code < 500
+    jobs = Job.objects.count()
+    points.adopt_table(table=table, year=world.today.year, basis="主席团", by=world.by)
+    assert Job.objects.count() == jobs + 1

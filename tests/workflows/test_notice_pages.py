@@ -59,7 +59,8 @@ def test_a_call_is_made_once_and_stands_on_record(people: People, notice: Notice
     with pytest.raises(AlreadyCalled):
         actions.make_call(call=call, by=people.administrator)
     assert AuditEvent.objects.filter(action="notices.make_call").count() == 1
-    assert people.deputy.user.name not in signed_in(people.insider).get("/calls/").content.decode()
+    name, page = people.deputy.user.name, signed_in(people.insider).get("/calls/").text
+    assert page.count(name) == page.count(f"恢复为待通知：{name}") == 1
 
 
 def test_who_has_several_notices_is_called_once(people: People, notice: Notice, signed_in: SignedIn) -> None:

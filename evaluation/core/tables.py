@@ -123,7 +123,8 @@ class Table(django_tables2.Table):
     search: Sequence[str] = ()  # lookups; one of them must match
     reads: Sequence[str] = ()  # where the rows are wide: the only columns that cells and links need
     excel_language: str | None = None  # of the headings, if it is not the reader's
-    has_excel = True
+    has_excel = False  # whether export links stand below it: only where a view answers them
+    excel_address = ""  # of that view, if it is not the page's own
     optional: Sequence[str] = ()  # columns that only a file has, and only if the office chooses them
     exported: Sequence[str] = ()  # the columns of the file that is being made, for `complete`
     per_page = 50

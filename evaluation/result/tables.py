@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
@@ -23,6 +24,7 @@ if TYPE_CHECKING:
     from datetime import date
 
     from documents.tables import Value
+    from evaluation.meeting.models import Meeting
     from evaluation.result.models import Result
 
 
@@ -152,3 +154,10 @@ def _line(number: int, result: Result) -> dict[str, object]:
     for index, (_grade, count, share) in enumerate(row.cells):
         line |= {f"votes{index}": (count, share), f"share{index}": percent_of(share)}
     return line | {f"total{index}": figure for index, (_label, figure) in enumerate(totals_of(result))}
+
+
+def sheet_table(meeting: Meeting, results: list[Result]) -> ResultSheetTable:
+    """For any page that shows a meeting's results: its export links lead to the page of those results."""
+    table = ResultSheetTable(results)
+    table.has_excel, table.excel_address = True, reverse("results", args=[meeting.code])
+    return table

@@ -33,7 +33,7 @@ from evaluation.result.models import TO_BE_READ, Result
 from evaluation.result.presenters.result import totals_of
 from evaluation.result.presenters.tally import TallyNote, note_for
 from evaluation.result.queries import IN_PUBLIC, remarks_visible_to, seen_at
-from evaluation.result.tables import ResultSheetTable
+from evaluation.result.tables import ResultSheetTable, sheet_table
 from evaluation.result.tally_transitions import CORRECT_TALLY
 from evaluation.roster.models import Membership
 from evaluation.single.pack import PackPaper, pack_of, papers_of
@@ -134,7 +134,7 @@ class MeetingPage:
 
     @property
     def table(self) -> ResultSheetTable:
-        return ResultSheetTable(self.results)
+        return sheet_table(self.meeting, self.results)
 
     @property
     def totals(self) -> object:

@@ -1,8 +1,10 @@
 """Views for the annual work plan and participation."""
 
+from django.contrib import messages
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
 from django.utils import timezone
+from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from evaluation.core.papers import send_office_paper
@@ -45,7 +47,8 @@ def work_plan(request: MemberRequest, year: int) -> HttpResponse:
 @require_POST
 def publish_work_plan(request: MemberRequest, year: int) -> HttpResponse:
     actions.publish_work_plan(congress=request.membership.congress, year=year, by=request.membership)
-    return redirect("work_plan", year)  # the page itself says that it is published
+    messages.success(request, _("The work plan is published as it stands now."))
+    return redirect("work_plan", year)
 
 
 @require_safe

@@ -88,7 +88,9 @@ def add_remark(request: MemberRequest, code: str, order: int) -> HttpResponse:
 def change_remark(request: MemberRequest, code: str, order: int, remark: int) -> HttpResponse:
     changed = get_object_or_404(_item(request, code, order, CHANGE_REMARK).remarks, pk=remark)
     form = AnswerForm({"text": changed.text, "answer": changed.answer, **request.POST.dict()})
-    return MINUTES.press(request, code, partial(actions.change_remark, remark=changed), form)
+    return MINUTES.press(
+        request, code, partial(actions.change_remark, remark=changed), form, message=_("Saved to the minutes.")
+    )
 
 
 @require_POST

@@ -23,7 +23,7 @@ from evaluation.result.models import Result
 from evaluation.result.presenters.result import Row, base_of, chart_of, rule_of, totals_of
 from evaluation.result.presenters.tally import note_for
 from evaluation.result.queries import IN_PUBLIC, seen_at, visible_to
-from evaluation.result.tables import ResultSheetTable, ResultsTable
+from evaluation.result.tables import ResultSheetTable, ResultsTable, sheet_table
 from evaluation.result.tally_transitions import CORRECT_TALLY, FILE_SIGNED_TALLY, with_readable_sheet
 from evaluation.result.transitions import ANNOUNCE, KEEP_PRIVATE
 from evaluation.result.views.one_result import (  # noqa: F401 - released under this module's name
@@ -55,7 +55,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         **(_tally_facts(request.membership, meeting, found) if tally else {}),
         "meeting": meeting,
         "rows": list(map(Row, found)),
-        "table": ResultSheetTable(found),
+        "table": sheet_table(meeting, found),
         "chart": chart_of(found),
         "first": found[0] if found else None,
         "base": base_of(found) if found else "",

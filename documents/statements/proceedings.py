@@ -46,10 +46,11 @@ def discussing(shared: "Round") -> str:
 def agenda_words(words: "Words", *, decides: bool = False) -> dict[str, str]:
     """By the parts of a plan's sequence."""
     return {
-        **ADDRESSES,
+        "investigation": ADDRESSES["investigation"],
         "report": f"听取{'代表' * (words.noun == '代表')}{words.report}",
         "questions": "提问和审议" if decides else "提问和评议",
         "vote": f"无记名{words.secret_vote}",
+        "pledge": ADDRESSES["pledge"],
         "leadership": "领导讲话" if decides else "领导点评",
     }
 

@@ -123,6 +123,7 @@ def given(people: People) -> dict[str, Any]:
         "copy": form,
         "item": item, "raised": item, "dispute": item.disputes.create(opinion=posted.opinion),
         "decision": about.problem_decisions.create(problem="y", outcome="not_taken_up", by=people.insider),
+        "speech": minutes.meeting.speeches.create(kind="leadership", text="抓好整改。"),
         "remark": Remark.objects.create(agenda_item=minutes, kind="question", text="路灯？", by=people.insider),
         "assessments": [about], "opinions": [posted.opinion], "code": posted.private_code,
         "mandate": people.leader_mandate, "mandates": [people.leader_mandate], "reviewer": people.insider,

@@ -10,7 +10,7 @@ from evaluation.roster.models import Membership
 @action(ADD_SPEECH)
 def add_speech(*, meeting: Meeting, kind: str, by: Membership, speaker: str = "", text: str = "") -> Logged[Speech]:
     """Sent twice, it is kept once. Raises EmptyRemark."""
-    speech, is_new = meeting.speeches.get_or_create(kind=kind, **_words(speaker, text))
+    speech, is_new = meeting.speeches.get_or_create(defaults=None, kind=kind, **_words(speaker, text))
     return Logged(speech, {"kind": kind} if is_new else None)
 
 

@@ -8,6 +8,7 @@ from documents.facts.base import DeputyRow, P
 from documents.facts.grid import NO_GRID, Grid
 from documents.facts.meeting import OfMeeting
 from documents.facts.recorded import Announcement, Recorded, Way
+from documents.statements.ballot import boxes_checked, what_was_printed
 from documents.statements.count import returned_by_channel, vote_stands, who_keeps_the_sheet, who_signed
 from documents.statements.result import after_signing, the_rule
 
@@ -124,6 +125,15 @@ class ZeroReport(Signed):
     digest: Annotated[str, P("题目摘要", "SHA-256 of the locked questions, rules and roll")]
     by_phone: Annotated[bool, P("手机投票", "slips for phone voting are used as well as paper ballots")] = True
     printing: Annotated[str, P("印制情况", "each print run in words; reprints include scrutineer and reason")] = ""
+    on_paper: Annotated[bool, P("纸质投票", "paper ballots were printed")] = True
+
+    @property
+    def checked(self) -> Annotated[str, P("检查对象", "the ballot box, the phone voting system, or both")]:
+        return boxes_checked(by_phone=self.by_phone, on_paper=self.on_paper)
+
+    @property
+    def printed(self) -> Annotated[str, P("备票种类", "slips, paper ballots, or both")]:
+        return what_was_printed(self.round.words.ballot, by_phone=self.by_phone, on_paper=self.on_paper)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -8,6 +8,7 @@ from documents.facts.meeting import OfMeeting, OutcomeRow
 from documents.facts.recorded import Announcement, Recorded, Way
 from documents.statements import proceedings
 from documents.statements.count import BoxCount, Count
+from documents.statements.feedback import comments_listed
 from documents.statements.speeches import SpeechRow, last_item, paragraphs_of
 
 
@@ -164,6 +165,12 @@ class CommentSummary(OfMeeting):
     """评议意见汇总: everything said about the deputies of a meeting, without who said it."""
 
     comments: Annotated[tuple[CommentRow, ...], P("评议意见", "comments by deputy, in speaking order")]
+    withheld: int = 0  # on ballots, as `unread`
+    unread: int = 0
+
+    @property
+    def listed(self) -> Annotated[str, P("意见概况", "how many comments are listed, and how many on ballots are not")]:
+        return comments_listed(self)
 
     @property
     def comment_count(self) -> Annotated[int, P("意见条数", "total comments")]:

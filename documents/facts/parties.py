@@ -4,6 +4,8 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import assert_never
 
+BODIES = ("团", "会", "组")  # 评审团 is addressed and counted by its members
+
 
 class Electorate(StrEnum):
     COMMITTEE = "committee"  # the members of a standing committee
@@ -28,7 +30,9 @@ class Voters:
     def called(self) -> str:
         """In running text, once the body has been named: 应到组成人员27人."""
         short = {Electorate.COMMITTEE: "组成人员", Electorate.PRESIDIUM: "主席团成员", Electorate.DEPUTIES: "人大代表"}
-        return self.name if self.own_word else short.get(self.kind, self.name)
+        if self.own_word:
+            return f"{self.name}成员" if self.kind != Electorate.GROUPS and self.name.endswith(BODIES) else self.name
+        return short.get(self.kind, self.name)
 
     @property
     def greeting(self) -> str:

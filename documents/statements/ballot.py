@@ -35,7 +35,9 @@ def on_the_ballot(shared: "Round") -> str:
         case "for_against":
             return "逐一表示赞成或反对"
         case "choose":
-            return f"选出{form.seats}{shared.words.measure}{shared.words.noun}"
+            words = shared.words  # 选出2名代表 would be an election of deputies
+            chosen = f"选出{form.seats}{words.measure}"
+            return chosen + words.noun if shared.decides else f"从{words.subject}中{chosen}"
         case _:
             assert_never(form.kind)
 
@@ -53,6 +55,16 @@ def how_marked(shared: "Round", *, on_paper: bool = True) -> tuple[str, str]:
     blank = "一个等次都不选的，" + (f"视为对{words.it}弃权" if shared.blank_abstains else "该行无效")
     twice = f"；对同一{words.measure}{words.noun}选两个及以上等次的，{'整张票' if shared.void_ballot else '该行'}无效"
     return f"对每{words.measure}{words.noun}只选一个等次{tick}。", f"{blank}{twice if on_paper else ''}。"
+
+
+def boxes_checked(*, by_phone: bool, on_paper: bool) -> str:
+    """What the scrutineers look at before the vote. A vote by phone alone has no box to open."""
+    return "票箱和手机投票系统" if by_phone and on_paper else "手机投票系统" if by_phone else "票箱"
+
+
+def what_was_printed(ballot: str, *, by_phone: bool, on_paper: bool) -> str:
+    """`ballot`: the word for a paper one."""
+    return f"投票码和纸质{ballot}" if by_phone and on_paper else "投票码" if by_phone else ballot
 
 
 def note_on_ballot(shared: "Round", own_line: str) -> str:

@@ -8,7 +8,7 @@ from documents.statements.proceedings import hall_words, subjects_of
 from documents.statements.result import result
 
 if TYPE_CHECKING:
-    from documents.facts import FeedbackLetter, Round
+    from documents.facts import CommentSummary, FeedbackLetter, Round
     from documents.facts.words import Words
 
 
@@ -74,11 +74,26 @@ def consequences(shared: "Round", provided: Collection[str]) -> str:
     return f"按照实施方案，{follows}。" if follows else ""
 
 
+def _not_given(withheld: int, unread: int) -> str:
+    return "，".join(
+        f"{count}条意见{state}" for count, state in ((withheld, "未予转告"), (unread, "尚待审阅")) if count
+    )
+
+
+def comments_listed(summary: "CommentSummary") -> str:
+    """The figure is that of the table. What stands on ballots and is not in it is named apart."""
+    ballot, others = summary.round.words.ballot, _not_given(summary.withheld, summary.unread)
+    problems = f"，其中反映问题{summary.problem_count}条" if summary.problem_count else ""
+    raised = f"{day_words(summary.on)}会上提出和{ballot}上写明的意见建议"
+    if others:
+        return f"{raised}，列入本表的共{summary.comment_count}条{problems}。{ballot}上另有{others}。"
+    return f"{raised}共{summary.comment_count}条{problems}。"
+
+
 def other_comments(letter: "FeedbackLetter") -> str:
     """Those on ballots that the letter does not give. One that nobody has read yet is not withheld."""
     words = letter.round.words
-    counts = ((letter.withheld, "未予转告"), (letter.unread, "尚待审阅"))
-    if others := "，".join(f"{count}条意见{state}" for count, state in counts if count):
+    if others := _not_given(letter.withheld, letter.unread):
         return f"{'另有' if letter.remarks else f'{words.ballot}上有'}{others}。"
     if letter.heard:
         return ""

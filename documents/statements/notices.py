@@ -66,7 +66,8 @@ def invited_to(invitation: "Invitation") -> str:
     if shared.subjects == MATTER:
         held = f"对{subjects}进行{words.vote}。"
     else:
-        held = f"{subjects}向选民{words.speak}。" if shared.by_voters else f"由{subjects}{words.speak}。"
+        to_voters = shared.by_voters and shared.about_deputies
+        held = f"{subjects}向选民{words.speak}。" if to_voters else f"由{subjects}{words.speak}。"
     if shared.voters.hold_office:
         return f"{held}诚邀您列席会议。"
     part = f"听取{words.oral}，提出意见建议，并进行无记名{words.secret_vote}"

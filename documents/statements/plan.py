@@ -25,12 +25,12 @@ def whom_it_covers(shared: "Round") -> str:
 
 
 def who_meets(shared: "Round") -> str:
-    """Who votes at the meeting. Where voters do, the outline has said where it is held."""
+    """Who votes at the meeting. Only deputies have a constituency in which it is held."""
     vote = shared.words.vote
     if shared.by_voters:
-        return (
-            f"{'代表向选民述职，' if shared.about_deputies else ''}{shared.voters_called}当面提出意见建议并进行{vote}。"
-        )
+        held = f"召开{shared.meeting_name}，"
+        held = f"在相应选区{held}代表向选民述职，" if shared.about_deputies else held
+        return f"{held}{shared.voters_called}当面提出意见建议并进行{vote}。"
     voters = "全体组成人员" if shared.voters_called == "组成人员" else shared.voters.name
     way, part = "采取会议述职的方式，" if shared.about_deputies else "", "" if shared.decides else "评议和"
     return f"{way}由{shared.organiser}召开专题会议，{voters}参加{part}{vote}。"
@@ -140,8 +140,8 @@ def meeting_ahead(notice: "MobilisationNotice") -> str:
     shared, words = notice.round, notice.round.words
     when = f"拟于{notice.meeting_when}" if notice.meeting_when else ""
     heard = f"由{shared.audience}听取{words.oral}并进行{words.vote}，具体时间、地点"
-    if not shared.by_voters:
+    if not (shared.by_voters and shared.about_deputies):
         return f"{shared.meeting_name}{when}{'召开，' if when else ''}{heard}另行通知。"
-    if notice.by_groups and shared.about_deputies:
+    if notice.by_groups:
         return f"{shared.meeting_name}{when}由各代表小组分别在选区召开，{heard}由代表小组通知。"
     return f"{shared.meeting_name}{when}在选区召开，{heard}另行通知。"

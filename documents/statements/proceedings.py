@@ -87,7 +87,7 @@ def hearing_of(shared: "Round", count: int) -> str:
     """As a clause: 听取3名市人大代表述职."""
     words = hall_words(shared)
     if are_things(shared):
-        return f"听取{_so_many(shared, count)}的{words.report}"
+        return f"听取{_so_many(shared, count)}的{words.report.removeprefix(words.noun)}"
     return f"听取{count}{words.measure}{shared.deputies}{words.speak}"
 
 

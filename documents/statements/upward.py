@@ -37,7 +37,7 @@ def _business(report: "PresidiumReport") -> str:
     if shared.subjects == MATTER:
         return f"对{counted(shared, report.rated_count)}进行{words.vote}"
     subjects = counted(shared, report.deputy_count)
-    if shared.by_voters:
+    if shared.by_voters and shared.about_deputies:
         return f"{subjects}向选民{words.speak}"
     return f"{'听取' if report.all_spoke else ''}{subjects}{words.speak}"
 

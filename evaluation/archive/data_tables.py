@@ -73,7 +73,8 @@ def results_table(plan: Plan) -> Iterator[bytes]:
     grades = list(dict.fromkeys(grade for counted in counts for grade in counted))
     disputed = set(Objection.objects.filter(result__in=results, answered_at=None).values_list("result", flat=True))
     ballots = ("应到人数", "实到人数", "发出票数", "收回票数", "有效票数", "无效票数")
-    headings = ("姓名", *grades, "弃权", "无效", *ballots, "等次", "票册摘要")
+    summed = "（各项合计）" if any(result.standing and result.standing.is_summed for result in results) else ""
+    headings = ("姓名", *(f"{mark}{summed}" for mark in (*grades, "弃权", "无效")), *ballots, "等次", "票册摘要")
     has_standings = any(result.standing_json for result in results)
     headings += ("测评情况",) if has_standings else ()
     rows = (

@@ -63,6 +63,11 @@ class Standing:
         return self.kind in ("for_against", "choose")
 
     @property
+    def is_summed(self) -> bool:
+        """Whether `counts` are those of several criteria together, and so more than there were ballots."""
+        return bool(self.lines) and self.deciding.counts != self.lines[-1].counts
+
+    @property
     def counts(self) -> dict[str, int]:
         return dict(zip(self.scale, self.deciding.counts, strict=True))
 

@@ -51,7 +51,7 @@ from evaluation.plan.parameters import Rules
 from evaluation.plan.states import Delivery
 from evaluation.result.joint_results import own_figures
 from evaluation.result.making import corrections_for, figures_in
-from evaluation.result.models import TO_BE_READ, Objection, RemarkState, Result
+from evaluation.result.models import TO_BE_READ, Objection, RemarkState, Result, VoterRemark
 from evaluation.result.poor import is_poor_result
 from evaluation.result.presenters.result import base_of
 from evaluation.result.presenters.standings import named_standings
@@ -190,9 +190,12 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
 
 def comment_summary(meeting: Meeting) -> CommentSummary:
     """评议意见汇总: what was said at the meeting and written on ballots, as far as the deputy is told."""
+    written = VoterRemark.objects.filter(assessment__in=agenda_of(meeting).values("assessment"))
     return CommentSummary(
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
         comments=tuple(row for item in agenda_of(meeting) for row in _comments(item.assessment)),
+        withheld=written.filter(state=RemarkState.WITHHELD).count(),
+        unread=written.filter(state__in=TO_BE_READ).count(),
     )
 
 

@@ -13,6 +13,7 @@ from documents.facts import (
 )
 from documents.facts.words import words_of
 from documents.speaking import in_chinese
+from documents.statements.ballot import what_was_printed
 from documents.vocabulary import DEPUTY
 from evaluation.meeting.ballot_papers import ballot_grid, blank_results_grid, counting_grid
 from evaluation.meeting.models import Meeting
@@ -102,7 +103,7 @@ def leftover_words(poll: Poll, vocabulary: str = DEPUTY) -> str:
     paper = poll.printed_figures
     issued = sum(issued_by_channel(poll).values())
     ballot = words_of(vocabulary).ballot
-    what = ballot if not offers_phones(poll) else f"投票码和纸质{ballot}" if poll.printed_paper else "投票码"
+    what = what_was_printed(ballot, by_phone=offers_phones(poll), on_paper=bool(poll.printed_paper))
     words = f"共印制{what}{paper.printed}张，发出{issued}张，当众销毁{paper.destroyed}张"
     return f"{words}，缺少{paper.missing}张，原因：{poll.missing_reason}。" if paper.missing else f"{words}。"
 
@@ -119,5 +120,6 @@ def zero_report(meeting: Meeting, poll: Poll) -> ZeroReport:
         printing=printing_words(poll),
         digest=poll.frozen_sha256,
         by_phone=offers_phones(poll),
+        on_paper=bool(poll.printed_paper),
         signers=signers(poll, SCRUTINY),
     )

@@ -62,6 +62,10 @@ class ResultPage:
         return [PlacedRow(outcome, outcome.standing) for outcome in self.outcomes if outcome.standing]
 
     @property
+    def has_sums(self) -> bool:
+        return any(row.standing.is_summed and not row.standing.score for row in self.placed)
+
+    @property
     def has_verdicts(self) -> bool:
         return any(row.verdict for row in self.placed)
 

@@ -19,6 +19,7 @@ from evaluation.result.models import Result, VoterRemark
 from evaluation.result.papers import feedback_letter, objection_answer
 from evaluation.result.queries import last_day_to_object, objection_due
 from evaluation.result.todos import is_final
+from tests.evaluation.archive.kept import run_comparisons
 from tests.factories import make_assessment, make_plan, make_result
 
 
@@ -124,6 +125,7 @@ def test_entries_for_the_wrong_deputy_are_taken_back_step_by_step(result, people
     letters = Paper.objects.filter(kind="objection_answer")
     assert letters.exists()
     page = clerk.post(url("take_back_objection", result), follow=True).text
+    run_comparisons()
     assert not letters.exists()
     assert (Result.objects.get().state, result.objections.exists(), "票数有误" in page) == ("fed_back", False, False)
     assert url("take_back_feedback", result) in page

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import Annotated
+from typing import Annotated, Literal
 
 from documents.facts.base import ByDeputy, OfDeputy, OfRound, P
 from documents.facts.recorded import Announcement, Recorded, Way
@@ -27,13 +27,14 @@ class FeedbackLetter(OfDeputy):
     objection_due: Annotated[date | str | None, P("异议期限", "objection deadline; may be empty")] = None
     objection_days: Annotated[int, P("异议天数", "days allowed to object to a result; 0 = no deadline")] = 0
     objection_from: date | None = None  # the day from which `objection_due` is counted
+    objection_later: Literal["", "entered", "corrected"] = ""  # why that is not the day of the telling
     measures_due: date | None = None  # `plan_due`, also where it had passed on `made_on`
     written: Annotated[bool, P("书面述职", "the deputy reported in writing")] = False
     silent: Annotated[bool, P("未述职", "the deputy was rated without having reported")] = False
     way: Way = ""
     recorded: Recorded = ""
     announcement: Announcement = ""
-    correction: Annotated[str, P("更正说明", "note on names that were corrected; may be empty")] = ""
+    correction: Annotated[str, P("更正说明", "note on corrections and run-offs; may be empty")] = ""
 
     @property
     def heard(self) -> Annotated[bool, P("有意见", "there are comments to pass on to the deputy")]:
@@ -64,6 +65,10 @@ class FeedbackLetter(OfDeputy):
     @property
     def request(self) -> Annotated[str, P("办理要求", "what the addressee is to do; may be empty")]:
         return feedback.request(self)
+
+    @property
+    def right_to_object(self) -> Annotated[str, P("异议告知", "until when an objection may be made; may be empty")]:
+        return feedback.right_to_object(self)
 
     @property
     def closing(self) -> Annotated[str, P("结束语", "last sentence of the letter")]:

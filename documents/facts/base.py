@@ -85,6 +85,9 @@ class Round(Office):
     named_voters: Voters | None = None  # None: a committee or voters, by `by_committee`
     joint_voters: Voters | None = None  # of all weighted groups, in the papers of one group's meeting
     own_name: str = ""  # what the office calls the evaluation
+    meeting_title: str = ""  # of a paper about one meeting
+    at_session: bool = False  # that meeting is a session of the congress, and its presidium signs
+    is_corrected: bool = False  # the paper's results follow from a corrected tally
 
     @property
     def words(self) -> Words:

@@ -22,7 +22,7 @@ class OfMeeting(OfRound):
     title: Annotated[str, P("会议名称", "meeting name")]
     on: Annotated[date, P("会议日期", "meeting date")]
     place: Annotated[str, P("会议地点", "place")]
-    correction: Annotated[str, P("更正说明", "note on names that were corrected; may be empty")] = ""
+    correction: Annotated[str, P("更正说明", "note on corrections and run-offs; may be empty")] = ""
 
     @property
     def full_title(self) -> Annotated[str, P("会议全称", "meeting name with the convening body")]:

@@ -29,3 +29,4 @@ class RatingRounds(OfRound):
 
     headings: Annotated[tuple[str, ...], P("各次测评", "a heading for each rating")]
     rows: Annotated[tuple[RoundsRow, ...], P("评议对象", "a row for each subject")]
+    correction: Annotated[str, P("更正说明", "note on corrections and run-offs; may be empty")] = ""

@@ -87,7 +87,7 @@ class OfYear(OfRound):
     counted_by_hand: Annotated[int, P("人工计票场数", "meetings whose count was entered from a signed tally sheet")] = 0
     way: Way = ""
     title: Annotated[str, P("会议名称", "name of a single meeting; empty for a year's plan")] = ""
-    correction: Annotated[str, P("更正说明", "note on corrected names; may be empty")] = ""
+    correction: Annotated[str, P("更正说明", "note on corrections and run-offs; may be empty")] = ""
 
     @property
     def deputy_count(self) -> Annotated[int, P("代表人数", "number of deputies who reported")]:

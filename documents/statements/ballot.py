@@ -16,6 +16,10 @@ class BallotForm:
     kind: BallotKind = "grade"
     criteria: tuple[tuple[str, int], ...] = ()
     seats: int = 0
+    scored: bool = False
+    ranked: bool = False
+    decided: bool = False  # a grade, a seat or a majority follows
+    weighted: bool = False  # only the groups' weighted score is a result
 
 
 ONE_GRADE = BallotForm()

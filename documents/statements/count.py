@@ -92,7 +92,13 @@ def how_meetings_counted(words: "Words", countings: Iterable[Counting]) -> str:
 def corrections(words: "Words", made: Iterable[tuple[date, str]], *, after_void_round: bool) -> str:
     """`made`: day and reason of each correction to a recorded tally."""
     voided = f"此前进行的一轮{words.vote}已作废。" if after_void_round else ""
-    return voided + "".join(f"计票记录已于{day_words(day)}更正，原因：{reason.rstrip('。.')}。" for day, reason in made)
+    return voided + "".join(correction(day, reason) for day, reason in made)
+
+
+def correction(day: date, reason: str, whose: str = "") -> str:
+    """`whose`: the hall, group or meeting, if it is not the paper's own. A reason about others is left out."""
+    why = f"，原因：{reason.rstrip('。.')}" if reason else ""
+    return f"{whose}{'的' * bool(whose)}计票记录已于{day_words(day)}更正{why}。"
 
 
 def ballots(words: "Words", count: Count | None) -> str:

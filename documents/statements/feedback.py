@@ -1,10 +1,11 @@
 """What the letter about a result says to its subject."""
 
 from collections.abc import Collection
+from datetime import date
 from typing import TYPE_CHECKING, assert_never
 
 from documents.statements.count import day_words
-from documents.statements.proceedings import hall_words, subjects_of
+from documents.statements.proceedings import hall_words, met, subjects_of
 from documents.statements.result import result
 
 if TYPE_CHECKING:
@@ -28,23 +29,23 @@ def occasion(letter: "FeedbackLetter") -> str:
     """Which meeting, how the subject reported there, and who voted."""
     shared, words = letter.round, hall_words(letter.round)
     day, voters = f"{day_words(letter.met_on)}，" if letter.met_on else "", shared.all_voters.called
-    met, passed_on = (
-        f"{day}{shared.organiser}召开{shared.meeting_name}",
+    held, passed_on = (
+        f"{day}{met(shared)}",
         f"现将测评结果和评议意见交{words.you}研究处理：",
     )
     match kind := subjects_of(shared):
         case "deputy" if shared.by_voters and not letter.silent:  # a deputies' group may have held the meeting
-            there = f"在{shared.meeting_name}上"
+            there = f"在{shared.meeting_title or shared.meeting_name}上"
             heard = f"以书面形式向选民述职，{voters}{there}" if letter.written else f"{there}向选民作了述职，{voters}"
             return f"{day}您{heard}对您的履职情况进行了测评。现将有关情况反馈如下："
         case "deputy":
-            return f"{met}，{_how_reported(letter)}，{voters}对您的履职情况进行了测评。现将有关情况反馈如下："
+            return f"{held}，{_how_reported(letter)}，{voters}对您的履职情况进行了测评。现将有关情况反馈如下："
         case "department" | "official":
-            return f"{met}，{_how_reported(letter)}，{voters}对{words.you}的{words.duty}情况进行了测评。{passed_on}"
+            return f"{held}，{_how_reported(letter)}，{voters}对{words.you}的{words.duty}情况进行了测评。{passed_on}"
         case "matter":
-            return f"{met}，{voters}对{letter.deputy}进行了测评。{passed_on}"
+            return f"{held}，{voters}对{letter.deputy}进行了测评。{passed_on}"
         case "decision":
-            return f"{met}，{voters}对{letter.deputy}进行了票决。现将有关情况函告如下："
+            return f"{held}，{voters}对{letter.deputy}进行了票决。现将有关情况函告如下："
         case _:
             assert_never(kind)
 
@@ -111,6 +112,20 @@ def request(letter: "FeedbackLetter") -> str:
         lead = "对照上述意见，" if letter.heard else ""
         return f"请{you}{lead}认真查找不足，制定整改方案，于{day_words(letter.plan_due)}前送{shared.received_by}。"
     return f"请{you}认真研究上述意见，在今后的{shared.words.duty}中加以改进。" if letter.heard else ""
+
+
+def right_to_object(letter: "FeedbackLetter") -> str:
+    """The plan counts from the telling. A later entry or a correction gives more time, and the letter says why."""
+    lead, answer = f"对{letter.round.words.vote}结果有异议的，可以", "我们将在核查后答复。"
+    by_rule = f"{lead}在得知结果之日起{letter.objection_days}日内书面提出"
+    due, since = letter.objection_due, letter.objection_from
+    if not isinstance(due, date):
+        return f"{by_rule}，{answer}" if letter.objection_days else ""
+    if since is None or not letter.objection_later:
+        return f"{lead}于{day_words(due)}前书面提出，{answer}"
+    why = {"entered": "结果告知情况于{}补录", "corrected": "计票记录于{}更正"}[letter.objection_later]
+    longer = f"受理期限从该日起算，于{day_words(due)}前书面提出的均予受理"
+    return f"{by_rule}。因{why.format(day_words(since))}，{longer}，{answer}"
 
 
 def closing(shared: "Round") -> str:

@@ -13,6 +13,11 @@ def counted(shared: "Round", count: int) -> str:
     return f"{count}{shared.words.measure}{shared.deputies}"
 
 
+def so_many(voters: str, due: int) -> str:
+    """选民代表30人; without the number if nobody has given it."""
+    return f"{voters}{due}人" if due else voters
+
+
 def business(notice: "MeetingNotice") -> str:
     """What the meeting is for, as a clause. A project does not speak."""
     shared, words = notice.round, notice.round.words
@@ -34,7 +39,8 @@ def listed(notice: "MeetingNotice") -> str:
 
 def attendance(notice: "MeetingNotice") -> str:
     """What is asked of those who vote."""
-    shared, voters, vote = notice.round, notice.round.voters_called, notice.round.words.vote
+    shared, vote = notice.round, notice.round.words.vote
+    voters = (shared.voters if shared.is_part else shared.all_voters).called
     if shared.voters.hold_office:
         return f"请各位{voters}妥善安排工作，准时参会；因故不能参会的，应当履行请假手续，不得委托他人参加{vote}。"
     if shared.by_voters and notice.has_groups:

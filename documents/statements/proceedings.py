@@ -100,11 +100,19 @@ def did_not_report(shared: "Round", names: str) -> str:
     return f"{names}的情况未在会上汇报。" if are_things(shared) else f"{names}未在会上{hall_words(shared).speak}。"
 
 
+def met(shared: "Round", title: str = "", place: str = "") -> str:
+    """As a clause: who held the meeting, by its own name if that is known. A session holds itself."""
+    title, there = title or shared.meeting_title or shared.meeting_name, f"在{place}" if place else ""
+    if shared.at_session:
+        return f"{shared.occasion(title)}{there}举行"
+    return f"{shared.organiser}{there}召开{title.removeprefix(shared.organiser)}"
+
+
 def business(minutes: "OfMinutes") -> str:
     """The first paragraph of the 纪要."""
     shared = minutes.round
     done = (
-        f"{shared.organiser}{f'在{minutes.place}' if minutes.place else ''}召开{minutes.short_title}",
+        met(shared, minutes.title, minutes.place),
         hearing_of(shared, len(minutes.reporting)) if minutes.reporting else "",
         f"进行{discussing(shared)}" if minutes.spoken else "",
         f"开展{shared.words.secret_vote}" if minutes.issued else "",
@@ -165,8 +173,8 @@ def opening(record: "MeetingRecord") -> str:
 def meetings_held(bulletin: "ResultBulletin") -> str:
     """Who met, and who was put to the vote; then who of them did not speak."""
     shared, words, several = bulletin.round, bulletin.round.words, bulletin.meetings > 1
-    body = "各代表小组" if bulletin.by_groups else shared.organiser
-    met = f"{body}召开{shared.meeting_name}{f'{bulletin.meetings}场' * several}"
+    held = f"各代表小组召开{shared.meeting_name}" if bulletin.by_groups else met(shared, bulletin.title)
+    held += f"{bulletin.meetings}场" * several
     if are_things(shared):
         done = voting_on(shared, bulletin.rated_count)
     else:
@@ -177,7 +185,7 @@ def meetings_held(bulletin: "ResultBulletin") -> str:
     return "".join(
         (
             f"{bulletin.held}，" if bulletin.held else "",
-            f"{met}，{done}。",
+            f"{held}，{done}。",
             f"书面{words.oral}的有：{written}{unrated}。" if written else "",
             f"未在会上{words.oral}、参加了{words.vote}的有：{silent}。" if silent else "",
             f"{shared.all_voters.called}到会{bulletin.present}{'人次' if several else '人'}，",

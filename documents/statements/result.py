@@ -11,6 +11,8 @@ if TYPE_CHECKING:
     from documents.facts import OutcomeRow, Round
     from documents.facts.words import Words
 
+AS_CORRECTED = "现以更正后的结果为准"
+
 
 def votes_words(counts: Mapping[str, int], abstained: int = 0, invalid: int = 0) -> str:
     """“满意”28票、“基本满意”2票、弃权1票: the counts add up to the total number of ballots."""
@@ -29,11 +31,18 @@ def results(words: "Words", outcomes: Iterable["OutcomeRow"], *, title: str = ""
 
 
 def blank_results(shared: "Round", names: Iterable[str], *, graded: bool) -> str:
-    """For the chair's pen; nothing where the ballot has more than one plain grade."""
-    words = shared.words
-    votes = "，".join(f"{name}{BLANK}票" for name in (*(f"“{grade}”" for grade in shared.grades), "弃权", "无效"))
-    grade = f"，{words.vote}结果为{BLANK * 2}" if graded else ""
-    return "" if shared.other_ballot else "\n".join(f"{name}{words.title}：{votes}{grade}。" for name in names)
+    """For the chair's pen: a line for each subject."""
+    words, form = shared.words, shared.ballot_form
+    marks = shared.grades[:1] if form.kind == "choose" else shared.grades
+    votes = "，".join(f"{name}{BLANK}票" for name in (*(f"“{grade}”" for grade in marks), "弃权", "无效"))
+    by_line = "；".join(f"{name}，{votes}" for name, _most in form.criteria) or votes
+    parts = (
+        "" if form.kind == "score" or form.weighted else by_line,
+        f"得分{BLANK}分" * form.scored,
+        f"第{BLANK}名" * form.ranked,
+        f"{words.vote}结果为{BLANK * 2}" * (form.decided if shared.other_ballot else graded),
+    )
+    return "\n".join(f"{name}{words.title}：{'，'.join(filter(None, parts))}。" for name in names)
 
 
 def the_rule(shared: "Round", rule: str) -> str:
@@ -60,24 +69,32 @@ def will_be_told(shared: "Round") -> str:
     return f"计票结束后当场宣布{vote}结果。" if shared.announced else f"{vote}结果不在会上公布，{_told_later(shared)}。"
 
 
+def announced(words: "Words", *, corrected: bool) -> str:
+    """Nothing shows whether the hall heard the figures before a correction or after it."""
+    return f"会上曾宣布{words.vote}结果，{AS_CORRECTED}。" if corrected else f"{words.vote}结果已当场宣布。"
+
+
 def was_told(shared: "Round", *, read_out: bool) -> str:
     """Of a poll. A result that was to be announced, and was not read out, gives no sentence."""
     if shared.announced:
-        return f"{shared.words.vote}结果已当场宣布。" if read_out else ""
+        return announced(shared.words, corrected=shared.is_corrected) if read_out else ""
     return f"{shared.words.vote}结果未在会上公布，{_told_later(shared)}。"
 
 
 def was_told_to_you(shared: "Round") -> str:
     """Of a poll, in the letter that follows the telling."""
     you = recipient(shared.subjects, shared.words, in_letter=True)
+    if shared.announced and shared.is_corrected:
+        return announced(shared.words, corrected=True)
     return "该结果已在会上宣布。" if shared.announced else f"该结果未在会上公布，由{shared.notified_by}向{you}反馈。"
 
 
-def was_told_on(words: "Words", day: date | None, *, at_meeting: bool, to: str) -> str:
+def was_told_on(words: "Words", day: date | None, *, at_meeting: bool, to: str, corrected: bool = False) -> str:
     """Of a recorded tally. `to`: who is told in private; empty where results are published."""
     if at_meeting:
-        return f"{words.vote}结果已当场宣布。"
-    later = f"，已于{day_words(day)}{f'向{to}反馈' if to else '公布'}" if day else ""
+        return announced(words, corrected=corrected)
+    told = f"于{day_words(day)}{f'向{to}反馈' if to else '公布'}" if day else ""
+    later = told and (f"，曾{told}，{AS_CORRECTED}" if corrected else f"，已{told}")
     return f"{words.vote}结果未在会上宣布{later}。"
 
 

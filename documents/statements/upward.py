@@ -5,6 +5,8 @@ from typing import TYPE_CHECKING
 
 from documents.statements.notices import counted
 from documents.statements.plan import concerned
+from documents.statements.proceedings import met
+from documents.statements.result import AS_CORRECTED
 from documents.vocabulary import MATTER
 
 if TYPE_CHECKING:
@@ -21,7 +23,10 @@ def meetings_held(report: "PresidiumReport") -> str:
     held = ("按照实施方案，" if shared.has_plan else "") + ("各代表小组" if report.by_groups else convener)
     held += f"于{report.held}召开" if report.held else "召开"
     so_many = f"{report.meetings}场" if report.meetings and (shared.by_voters or not report.single) else ""
-    held += f"{report.title or shared.meeting_name + so_many}，{_business(report)}。"
+    held += report.title or shared.meeting_title or shared.meeting_name + so_many
+    if shared.at_session:
+        held = f"{report.held}{'，' * bool(report.held)}{met(shared)}"
+    held += f"，{_business(report)}。"
     if not report.issued:
         return held
     voters = "常委会组成人员" if convener == "常委会" and not shared.voters.own_word else shared.all_voters.name
@@ -87,6 +92,8 @@ def _told(report: "PresidiumReport") -> str:
     if not report.all_told:
         whom = "本人" if report.lists_people else words.party
         return f"其中{report.told}{words.counted}的结果已告知{whom}。" if report.told else ""
+    if shared.is_corrected:
+        return f"结果曾告知{concerned(shared)}，{AS_CORRECTED}。"
     if report.counted_by_hand:
         return f"结果均已告知{concerned(shared)}。"
     return "结果已在会上宣布。" if shared.announced else f"结果已逐一向{concerned(shared)}反馈。"

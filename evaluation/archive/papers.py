@@ -30,6 +30,7 @@ from evaluation.rectification.upward import MAIN_PROBLEMS, problems_of_year  # n
 from evaluation.report.states import ReportState
 from evaluation.result.follow_up.queries import publications_of
 from evaluation.result.models import Objection, Result, Talk
+from evaluation.result.occasion import with_occasion
 from evaluation.result.poor import is_poor_result
 from evaluation.result.publicity import public_results
 from evaluation.result.queries import meeting_of
@@ -47,13 +48,14 @@ def result_bulletin(plan: Plan) -> ResultBulletin:
     """测评结果通报 of the results that are public: dated by the day on which the last one became so."""
     results = published_results(plan)
     last, publication = results.order_by("notified_at", "pk").last(), publications_of(plan).last()
-    return ResultBulletin(
+    bulletin = ResultBulletin(
         **year_results(plan, results),
         made_on=publication.day if publication else day_of(last.notified_at if last else None),
         unpublished=Result.objects.filter(assessment__plan=plan).exclude(pk__in=results).count(),
         rule=last.rule_text if last else "",
         use_of_result=rules_of(plan).use_of_result,
     )
+    return with_occasion(bulletin, results)
 
 
 def presidium_report(plan: Plan) -> PresidiumReport:
@@ -65,7 +67,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     )
     with in_chinese():
         on_paper = "、".join(str(Stage(stage).label) for stage in stages_on_paper(plan) if stage != Stage.MEETING)
-    return PresidiumReport(
+    report = PresidiumReport(
         **year_results(plan, results),
         **_missing(plan),
         **_opinions(plan),
@@ -85,6 +87,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         next_steps=_reporting_again(plan, results),
         archived=sealed is not None and not (sent and _was_sent_before(sent, sealed)),
     )
+    return with_occasion(report, results)
 
 
 def _rated_again(plan: Plan) -> str:

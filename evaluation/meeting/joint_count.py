@@ -3,7 +3,7 @@
 The first meeting is that of the plan's first group. It alone has results; the others have only their signed counts.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from evaluation.meeting.models import Meeting
@@ -19,6 +19,7 @@ from voting.specs import CertifiedTally
 from voting.states import SIGNED
 
 Standings = dict[str, Standing]  # by the code of the assessment, in the order of the ballot
+Instead = Mapping[int, CertifiedTally] | None  # by meeting: a count to take in place of its own, as a correction would
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +54,9 @@ class JointCount:
     counted: dict[str, SubjectCount] = field(default_factory=dict)
 
 
-def signed_count(meeting: Meeting) -> CertifiedTally | None:
+def signed_count(meeting: Meeting, instead: Instead = None) -> CertifiedTally | None:
+    if instead and meeting.pk in instead:
+        return instead[meeting.pk]
     if tally := tally_of(meeting):
         return graded(tally)
     poll = poll_of(meeting)
@@ -64,28 +67,28 @@ def added_to(first: Meeting) -> list[Meeting]:
     return list(first.additions.exclude(state=MeetingState.CANCELLED).select_related("plan").order_by("pk"))
 
 
-def group_counts(first: Meeting) -> list[GroupCount]:
+def group_counts(first: Meeting, instead: Instead = None) -> list[GroupCount]:
     """Of each group of the plan; of one without a name if it has none."""
     own, *others = rules_at(first).voter_groups or (VoterGroup(""),)
-    count = signed_count(first)
+    count = signed_count(first, instead)
     counts = [GroupCount(own, first, count, is_whole=count is not None)]
     meetings = {meeting.voter_group: meeting for meeting in added_to(first)} if others else {}
-    codes = _codes(first, count) if count else []
+    codes = _codes(first, count, instead) if count else []
     for group in others:
         meeting = meetings.get(group.name)
-        signed = signed_count(meeting) if meeting else None
+        signed = signed_count(meeting, instead) if meeting else None
         is_whole = signed is not None and {subject.ref for subject in signed.subjects} >= set(codes)
         counts.append(GroupCount(group, meeting, signed, is_whole))
     return counts
 
 
-def joint_count(first: Meeting) -> JointCount | None:
+def joint_count(first: Meeting, instead: Instead = None) -> JointCount | None:
     """None until every group is counted."""
-    rules, groups = rules_at(first), group_counts(first)
+    rules, groups = rules_at(first), group_counts(first, instead)
     counts = [group.count for group in groups if group.count and group.is_whole]
     if len(counts) < len(groups):
         return None
-    codes = _codes(first, counts[0])
+    codes = _codes(first, counts[0], instead)
     by_group = {group.group.name: _of(count, codes) for group, count in zip(groups, counts, strict=True)}
     if rules.is_plain_vote:  # nothing depends on other subjects or boxes, so the signed grades stand
         outcomes = [subject.outcome for subject in counts[0].subjects if subject.ref in codes]
@@ -99,19 +102,26 @@ def joint_count(first: Meeting) -> JointCount | None:
     used = [group.meeting for group in groups if group.meeting]
     for meeting in added_to(first) if any(ties_in(standings)) else ():
         tie = tie_of(meeting, standings)
-        if tie and (chosen := own_standings(meeting)) and chosen.keys() == set(tie.codes):
+        if tie and (chosen := own_standings(meeting, instead)) and chosen.keys() == set(tie.codes):
             standings |= {code: _after(standings[code], chosen[code], tie) for code in tie.codes}
             used.append(meeting)
     counted = {code: outcome.count for code, outcome in zip(codes, outcomes, strict=True)}
     return JointCount(standings, counts, " ".join(map(_source, used)), counted)
 
 
-def own_standings(meeting: Meeting) -> Standings:
+def moot_run_offs(first: Meeting, instead: Instead = None) -> list[Meeting]:
+    """Those that were counted, and whose tie a correction has done away with."""
+    held = [meeting for meeting in added_to(first) if meeting.run_off_seats and signed_count(meeting)]
+    joint = joint_count(first, instead) if held else None
+    return [meeting for meeting in held if joint and _source(meeting) not in joint.sources.split()]
+
+
+def own_standings(meeting: Meeting, instead: Instead = None) -> Standings:
     """By this meeting's votes alone; empty until they are signed."""
-    rules, count = rules_at(meeting), signed_count(meeting)
+    rules, count = rules_at(meeting), signed_count(meeting, instead)
     if count is None:
         return {}
-    codes = _codes(meeting, count)
+    codes = _codes(meeting, count, instead)
     outcomes = decide(rules.ballot, _of(count, codes), scale=rules.marks, grading=rules.grading)
     standings = [standing_of(outcome, rules) for outcome in outcomes]
     return {code: each.unplaced() if rules.voter_groups else each for code, each in zip(codes, standings, strict=True)}
@@ -164,8 +174,10 @@ def _after(tied: Standing, run_off: Standing, tie: Tie) -> Standing:
     return replace(voted, chosen=run_off.chosen, last=False if run_off.chosen else tied.last)
 
 
-def _codes(meeting: Meeting, count: CertifiedTally) -> list[str]:
+def _codes(meeting: Meeting, count: CertifiedTally, instead: Instead = None) -> list[str]:
     """Without a subject who left after the ballots were printed, and so takes nobody's rank."""
+    if instead and meeting.pk in instead:  # a recorded tally brings its own agenda
+        return [subject.ref for subject in count.subjects]
     on_agenda = set(meeting.deputies.values_list("assessment__code", flat=True))
     return [subject.ref for subject in count.subjects if subject.ref in on_agenda]
 

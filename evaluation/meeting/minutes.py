@@ -6,6 +6,7 @@ from typing import Any
 from documents.facts import Invitation, LeaveRequest, MeetingRecord, MeetingSummary, ReplySlip, SpokenRow
 from documents.statements.speeches import paragraphs_of
 from evaluation.meeting import steps
+from evaluation.meeting.aftermath import with_meetings_aftermath
 from evaluation.meeting.boxes import joint_boxes
 from evaluation.meeting.models import Meeting, Remark, on_agenda
 from evaluation.meeting.papers import clock_words, guests_words, outcome_rows, read_out, where
@@ -22,7 +23,7 @@ from evaluation.plan.parties import voters_of
 
 
 def _invitation(meeting: Meeting) -> dict[str, Any]:
-    return where(meeting) | {"made_on": None, "time": clock_words(meeting)}
+    return where(meeting, calling=True) | {"made_on": None, "time": clock_words(meeting)}
 
 
 def to_be_invited(meeting: Meeting) -> tuple[str, ...]:
@@ -108,12 +109,13 @@ def meeting_record(meeting: Meeting) -> MeetingRecord:
     """会议记录: whoever typed the remarks took the minutes."""
     named, tally = officers_of(poll_of(meeting)), tally_of(meeting)
     officers = "，".join(f"{office}{'、'.join(named[role])}" for role, office in OFFICES.items() if role in named)
-    return MeetingRecord(
+    record = MeetingRecord(
         **_minutes(meeting),
         officers_agreed=tally is None and steps.SCRUTINEERS in done_steps(meeting),
         recorder="、".join(dict.fromkeys(remark.by.user.name for remark in remarks_at(meeting))),
         officers=respelling(meeting)(signers_words(tally)) if tally else officers,
     )
+    return with_meetings_aftermath(record, meeting, with_votes=bool(record.outcomes))
 
 
 def meeting_summary(meeting: Meeting) -> MeetingSummary:
@@ -121,4 +123,4 @@ def meeting_summary(meeting: Meeting) -> MeetingSummary:
     minutes = _minutes(meeting)
     if tally := tally_of(meeting):
         minutes["made_on"] = last_day_told(tally)
-    return MeetingSummary(**minutes)
+    return with_meetings_aftermath(MeetingSummary(**minutes), meeting, with_votes=bool(minutes["outcomes"]))

@@ -16,4 +16,6 @@ def rules_at(meeting: Meeting) -> Rules:
         return replace(chosen, sequence=("vote",), leadership_remarks=False, ballot_remarks=False, own_line="filled")
     if meeting.voter_group:
         return replace(rules, announce="private", sequence=("vote",), leadership_remarks=False, ballot_remarks=False)
+    if meeting.plan.rates_again:  # the investigation came before the first rating
+        return replace(rules, sequence=tuple(part for part in rules.sequence if part != "investigation"))
     return rules

@@ -17,7 +17,7 @@ from evaluation.meeting.queries import (
 from evaluation.meeting.recorded import hour_is_known
 from evaluation.meeting.spelling import correction_note, officer_names
 from evaluation.meeting.states import Presence
-from evaluation.plan.papers import ballot_facts, deputy_row, round_of
+from evaluation.plan.papers import at_meeting, ballot_facts, deputy_row, round_of
 from voting.models import Poll
 
 NOON = 12
@@ -33,15 +33,15 @@ def clock_words(meeting: Meeting) -> str:
     return f"{half}{hour}:{local.minute:02d}"
 
 
-def where(meeting: Meeting) -> dict[str, object]:
-    """The fields that every paper of a meeting begins with."""
+def where(meeting: Meeting, *, calling: bool = False) -> dict[str, object]:
+    """The fields that every paper of a meeting begins with. `calling`: it calls people to the meeting."""
     on = timezone.localtime(meeting.starts_at).date()
     shared = round_of(meeting.plan, [item.assessment for item in agenda_of(meeting)], meeting.voter_group)
     if meeting.adds_to_id:
         rules, is_group = rules_of(meeting), bool(meeting.voter_group)
         shared = replace(shared, **ballot_facts(rules), announced=rules.announce == "on_the_spot", is_part=is_group)
     return {
-        "round": shared,
+        "round": shared if calling else at_meeting(shared, meeting.plan, meeting.title),
         "made_on": on,
         "title": meeting.title,
         "on": on,

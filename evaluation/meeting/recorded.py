@@ -1,6 +1,6 @@
 """Reading a meeting's recorded tally, and its signed count whichever way it was made."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import asdict
 from typing import Any
 
@@ -11,7 +11,7 @@ from evaluation.meeting.models import Meeting
 from evaluation.meeting.own_rules import rules_at
 from evaluation.meeting.states import MeetingState
 from evaluation.meeting.tally_models import RecordedRow, RecordedTally
-from evaluation.plan.models import Plan
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
 from evaluation.roster.models import DeputyGroup
 from voting.kinds import BallotSpec
@@ -117,35 +117,42 @@ def signers_of(tally: RecordedTally) -> list[tuple[str, str]]:
 
 def graded(tally: RecordedTally) -> CertifiedTally:
     """The entry with its grades, in the shape of a poll's count. It has no code, no channels and no ballot book."""
-    rules, rows = rules_at(tally.meeting), rows_of(tally)
-    totals = sheet_totals(tally, rows)
+    rows = rows_of(tally)
+    signed_by = tuple(name for _office, name in signers_of(tally))
+    return graded_totals(tally.meeting, sheet_totals(tally, rows), [row.assessment for row in rows], signed_by)
+
+
+def graded_totals(
+    meeting: Meeting, totals: SheetTotals, rated: Sequence[Assessment], signed_by: tuple[str, ...] = ()
+) -> CertifiedTally:
+    """`graded` of a sheet, entered or not."""
+    rules, rows = rules_at(meeting), list(enumerate(rated, start=1))
     by_line = [] if totals.scores else [row for row in rows for _name in rules.ballot.line_names]
     outcomes = zip(rows, decide_totals(totals, totals_rules(rules)), strict=True)
     questions = (
         QuestionTally(
-            number=row.order,
-            title=row.assessment.subject.name,
-            ref=row.assessment.code,
+            number=order,
+            title=about.subject.name,
+            ref=about.code,
             grades=tuple(verdict["grades"]),
             **{name: verdict[name] for name in ("abstain", "invalid", "bases", "base", "grade")},
         )
-        for row, verdict in zip(by_line, grade_totals(totals, totals_rules(rules)), strict=True)
+        for (order, about), verdict in zip(by_line, grade_totals(totals, totals_rules(rules)), strict=True)
     )
     return CertifiedTally(
         code="",
-        title=tally.meeting.title,
+        title=meeting.title,
         round=1,
         scale=rules.marks,
         ballot=rules.ballot,
         subjects=tuple(
-            SubjectTally(row.order, row.assessment.subject.name, row.assessment.code, outcome)
-            for row, outcome in outcomes
+            SubjectTally(order, about.subject.name, about.code, outcome) for (order, about), outcome in outcomes
         ),
         questions=tuple(questions),
-        due=tally.due,
-        present=tally.present,
+        due=totals.due,
+        present=totals.present,
         channels=(),
         total=totals.ballots,
         book_sha256="",
-        signed_by=tuple(name for _office, name in signers_of(tally)),
+        signed_by=signed_by,
     )

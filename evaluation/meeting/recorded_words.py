@@ -8,6 +8,7 @@ from documents.facts.words import words_of
 from documents.statements import count
 from documents.statements.result import recipient, was_told_on
 from documents.vocabulary import DEPUTY
+from evaluation.meeting.aftermath import Codes, corrections_behind
 from evaluation.meeting.boxes import box_of_poll, box_of_tally, joint_boxes
 from evaluation.meeting.recorded import signers_of
 from evaluation.meeting.tally_models import RecordedTally
@@ -57,14 +58,15 @@ def recorded_words(
     return count.how_counted(words, joint or box_of_tally(tally)) + corrected
 
 
-def announcement_words(tally: RecordedTally | None, deputy: str = "代表") -> str:
+def announcement_words(tally: RecordedTally | None, deputy: str = "代表", codes: Codes = None) -> str:
     """Whether and when the results were made known; "" for a poll. `deputy`: 您 in a letter to them."""
     if tally is None:
         return ""
     plan = tally.meeting.plan
     words, is_public = words_of(vocabulary_of(plan)), Rules.of(plan.parameters).announce == "on_the_spot"
     to = "" if is_public else recipient(plan.subjects, words, in_letter=deputy == "您")
-    return was_told_on(words, tally.notified_on, at_meeting=tally.announced_at_meeting, to=to)
+    corrected = bool(corrections_behind(tally.meeting, codes))
+    return was_told_on(words, tally.notified_on, at_meeting=tally.announced_at_meeting, to=to, corrected=corrected)
 
 
 def signers_words(tally: RecordedTally) -> str:

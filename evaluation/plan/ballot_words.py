@@ -145,6 +145,7 @@ def _placing(spec: BallotSpec, *, graded: bool) -> Iterator[str]:
         yield _("The last %s are named") % spec.last
     if spec.seats or spec.last:
         yield _("A tie for these places stays open until a run-off decides it")
+        yield _("A run-off goes by the number of votes, and requires no share of them")
 
 
 def _sentences(sentences: Sequence[str]) -> str:

@@ -39,7 +39,7 @@ from evaluation.plan.scheme_of_record import own_scheme
 from evaluation.plan.states import Delivery, Participation, PlanState, Source, Stage
 from evaluation.plan.steps import listed_stages
 from evaluation.plan.wording import default_title, how_decided, own_line_words, warnings_words
-from evaluation.roster.office import facts_of_office, organiser_of, staff_office_of
+from evaluation.roster.office import facts_of_office, organiser_of, presidium_of, staff_office_of
 from evaluation.roster.states import Role
 
 LEVEL_WORDS = parties.LEVEL_WORDS
@@ -99,6 +99,14 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None, voter_group:
     )
 
 
+def at_meeting(shared: Round, plan: Plan, title: str) -> Round:
+    """For a paper of this one meeting, or about it. What calls a session comes from the organiser, as before it."""
+    shared = replace(shared, meeting_title=title)
+    if presidium := parties.session_presidium(plan.congress, rules_of(plan), title):
+        return replace(shared, at_session=True, organiser=presidium_of(plan.congress), issuer=presidium)
+    return shared
+
+
 def vocabulary_of(plan: Plan) -> str:
     """`Round.vocabulary`, without a query."""
     decides = not plan.is_about_deputies and is_decision(plan.subjects, rules_of(plan).ballot)
@@ -124,7 +132,15 @@ def ballot_facts(rules: Rules) -> dict[str, Any]:
     with in_chinese():
         marking = "" if rules.is_plain_vote else how_to_mark(rules)
     spec = rules.ballot
-    form = BallotForm(spec.kind, tuple((each.name, each.maximum) for each in spec.criteria), spec.seats)
+    form = BallotForm(
+        spec.kind,
+        tuple((each.name, each.maximum) for each in spec.criteria),
+        spec.seats,
+        scored=spec.has_score,
+        ranked=spec.has_ranks,
+        decided=bool(rules.grading or spec.bands or spec.seats or spec.last or spec.majority),
+        weighted=any(group.weight for group in rules.voter_groups),
+    )
     return {"grades": rules.scale, "other_ballot": not rules.is_plain_vote, "marking": marking, "ballot_form": form}
 
 

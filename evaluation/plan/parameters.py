@@ -45,6 +45,19 @@ class Rules:
         default="",
         optional=True,
     )
+    held_by: str = rule(
+        Kind.ONE_OF,
+        Section.MEETING,
+        _("Who holds the meeting"),
+        _("Usual is a session if the whole congress votes and the meeting is named like one. Its presidium signs."),
+        choices={
+            "usual": _("As is usual"),
+            "session": _("A session of the congress"),
+            "organiser": _("The standing committee (in a town, the presidium)"),
+        },
+        default="usual",
+        optional=True,
+    )
     evaluation_name: str = rule(
         Kind.TEXT,
         Section.WHO,

@@ -32,6 +32,8 @@ USUAL_NAMES = {
     Electorate.PUBLIC: "群众代表",
     Electorate.OTHERS: "参评人员",
 }
+_NUMBER = r"第?[一二三四五六七八九十〇\d]+"
+_SESSION = re.compile(rf"(?:{_NUMBER}届(?:人民代表大会|人大)?|人民代表大会|人大){_NUMBER}次(?=(?:全体)?会议)")
 _OTHER_NAMES: dict[str, str] = {Level.TOWN: "乡", Level.COUNTY: "[市旗]", Level.CITY: "州"}
 
 
@@ -92,6 +94,20 @@ def own_word_for_voters(parameters: Mapping[str, Any], group: str) -> str:
     if groups and groups[0]["weight"] != "0":
         return group or str(groups[0]["name"])
     return str(parameters.get("voters_name", {}).get("value", ""))
+
+
+def session_presidium(congress: Congress, rules: Rules, title: str) -> str:
+    """Who signs for the meeting of this name if it is a session of the congress; otherwise empty."""
+    named = _SESSION.search(title)
+    all_vote = rules.evaluators == "deputies" and not any(group.weight for group in rules.voter_groups)
+    if rules.held_by == "organiser" or not (rules.held_by == "session" or (named and all_vote)):
+        return ""
+    if named is None:
+        return presidium_of(congress)
+    name = congress_itself(congress)
+    if "人" in named[0]:
+        name = re.sub(f"(?:{_NUMBER}届)?(?:人民代表大会|人大)$", "", name)
+    return f"{name}{named[0]}会议主席团"
 
 
 def announcing_body(congress: Congress) -> str:

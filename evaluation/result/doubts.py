@@ -9,7 +9,12 @@ from django.utils.formats import date_format
 from django.utils.html import format_html, format_html_join
 from django.utils.translation import gettext as _
 
-from evaluation.core.wording import join_words
+from evaluation.core.wording import join_clauses, join_words
+from evaluation.meeting.joint_count import joint_count, moot_run_offs
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.queries import agenda_of
+from evaluation.meeting.recorded import graded_totals
+from evaluation.meeting.standing_words import placing
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
@@ -21,6 +26,13 @@ from evaluation.result.follow_up.queries import talks_visible_to
 from evaluation.result.poor import is_poor_result
 from evaluation.result.signed_sheet import SignedSheet
 from evaluation.roster.models import Membership
+
+
+def new_doubts(sheet: SignedSheet, before: SignedSheet | None, plan: Plan, meeting: Meeting | None) -> list[str]:
+    """`before`: the sheet that is being corrected. What was unlikely in it is not questioned again."""
+    known = set(doubts_in(before, plan)) if before else set()
+    undone = doubts_in_correction(sheet, meeting) if before and meeting else ()
+    return [doubt for doubt in (*doubts_in(sheet, plan), *undone) if doubt not in known]
 
 
 def doubts_in(sheet: SignedSheet, plan: Plan) -> Iterator[str]:
@@ -43,6 +55,29 @@ def doubts_in(sheet: SignedSheet, plan: Plan) -> Iterator[str]:
         if signers & {subject.plain_name, subject.name}:
             words = _("%(name)s signed as scrutineer or teller, and is rated on this sheet.")
             yield words % {"name": subject.plain_name}
+
+
+def doubts_in_correction(sheet: SignedSheet, meeting: Meeting) -> Iterator[str]:
+    """What this sheet would undo: who is chosen or among the last, and a run-off that was held."""
+    first, rated = meeting.adds_to or meeting, [deputy.assessment for deputy in sheet.deputies]
+    if rules_of(meeting.plan).is_plain_vote:
+        return
+    instead = {meeting.pk: graded_totals(meeting, sheet.totals, rated)}
+    before, after = joint_count(first), joint_count(first, instead)
+    if before is None or after is None:
+        return
+    changes = []
+    for about in dict.fromkeys((*(item.assessment for item in agenda_of(first)), *rated)):
+        was, now = (
+            placing(each[about.code]) if about.code in each else "" for each in (before.standings, after.standings)
+        )
+        if was != now:
+            places = {"was": was or _("no place"), "now": now or _("no place")}
+            changes.append(_("%(name)s: from “%(was)s” to “%(now)s”") % {"name": about.subject.name, **places})
+    if changes:
+        yield _("This correction changes the outcome. %s.") % join_clauses(changes)
+    if set(moot_run_offs(first, instead)) - set(moot_run_offs(first)):
+        yield _("The run-off that was held will no longer count. The documents will say so.")
 
 
 def rated_poorly(tally: RecordedTally) -> set[int]:

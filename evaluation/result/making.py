@@ -11,6 +11,7 @@ from django.utils.translation import gettext_noop
 
 from documents.speaking import in_chinese
 from evaluation.core.notices import announce
+from evaluation.meeting.aftermath import figures_in as figures_in  # noqa: PLC0414 - its place in earlier releases
 from evaluation.meeting.joint_count import JointCount
 from evaluation.meeting.recorded import graded, rows_of
 from evaluation.meeting.standings import Standing, standing_of
@@ -89,14 +90,6 @@ def follow_tally(result: Result, tally: RecordedTally, rules: Rules, by: Members
     """The day on which all were told stands on the entry."""
     if tally.notified_on and (not notified or _was_notified_with_all(result, tally)):
         _mark_notified(result, tally, rules, by)
-
-
-def figures_in(tally: RecordedTally, code: str) -> tuple[object, ...] | None:
-    """All that an entry says about one deputy's votes; None if it has no such row."""
-    columns = "counts", "figures", "abstained", "invalid", "recused", "recused_absent"
-    row = tally.rows.filter(assessment__code=code).values_list(*columns)
-    totals = tally.due, tally.present, tally.issued, tally.returned, tally.invalid
-    return next(((*totals, *cells) for cells in row), None)
 
 
 def corrections_for(result: Result) -> list[RecordedTally]:

@@ -1,7 +1,7 @@
 """The papers about results: 计票统计表, 测评结果报告单, 评议意见汇总, 反馈意见书, 异议核查答复书."""
 
 from datetime import date
-from typing import Any
+from typing import Any, Literal
 
 from django.utils import timezone
 
@@ -25,6 +25,7 @@ from documents.statements.feedback import after_poor_words, consequences
 from documents.vocabulary import DEPUTY, reword
 from evaluation.core.recording import recordings_of
 from evaluation.meeting import steps
+from evaluation.meeting.aftermath import corrections_behind, with_aftermath, with_meetings_aftermath
 from evaluation.meeting.ballot_papers import counts_grid, results_grid
 from evaluation.meeting.boxes import joint_boxes
 from evaluation.meeting.models import Meeting
@@ -46,7 +47,7 @@ from evaluation.meeting.standings import standing_of
 from evaluation.meeting.states import RemarkKind
 from evaluation.plan.days import day_of
 from evaluation.plan.models import Assessment
-from evaluation.plan.papers import about, round_of, vocabulary_of, votes_words
+from evaluation.plan.papers import about, at_meeting, round_of, vocabulary_of, votes_words
 from evaluation.plan.parameters import Rules
 from evaluation.plan.states import Delivery
 from evaluation.result.joint_results import own_figures
@@ -164,7 +165,7 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
     own_box = "本会场" if joint else ""  # the totals are of all boxes; printing, signers and checksum are of this one
     counted_at = poll.events.latest("pk").at if poll and meeting.adds_to_id else first.made_at
     at = timezone.localtime(first.tally.recorded_at if first.tally else counted_at)
-    return ResultSheet(
+    sheet = ResultSheet(
         **(where(meeting) | {"made_on": last_day_told(first.tally) if first.tally else at.date()}),  # type: ignore[arg-type]  # as above
         totals=_totals(first),
         rows=_rows(results, rules),
@@ -186,6 +187,7 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
         leftover=own_box + leftover_words(poll, vocabulary) if poll else "",
         **_signed(meeting),
     )
+    return with_meetings_aftermath(sheet, meeting)
 
 
 def comment_summary(meeting: Meeting) -> CommentSummary:
@@ -269,14 +271,15 @@ def feedback_letter(result: Result) -> FeedbackLetter:
     shared, rules = round_of(assessment.plan, [assessment]), Rules.of(assessment.plan.parameters)
     counting = counting_of(by_phone=result.by_phone, by_paper=result.by_paper)
     own = BoxCount(result.issued, result.returned, result.valid, result.invalid, counting)
-    return FeedbackLetter(
-        round=shared,
+    corrections = corrections_for(result)
+    letter = FeedbackLetter(
+        round=at_meeting(shared, assessment.plan, meeting.title) if meeting else shared,
         made_on=made_on,
         written=assessment.delivery == Delivery.WRITTEN,
         silent=meeting is not None and assessment.subject.name in silent_at(meeting),
         way="" if result.tally_id else how_counted(shared.words, (meeting and joint_boxes(meeting)) or own),
-        recorded=recorded_words(result.tally, corrections_for(result)),
-        announcement=announcement_words(result.tally, "您"),
+        recorded=recorded_words(result.tally, corrections),
+        announcement=announcement_words(result.tally, "您", [assessment.code]),
         correction=deputy_note(assessment),
         **about(assessment),
         met_on=timezone.localtime(meeting.starts_at).date() if meeting else None,
@@ -293,7 +296,18 @@ def feedback_letter(result: Result) -> FeedbackLetter:
         objection_due=objection_due,
         objection_days=rules.objection_days if objection_due else 0,
         objection_from=time_to_object_from(result),
+        objection_later=_why_later(result, meeting),
     )
+    return with_aftermath(letter, meeting, [assessment.code], named=corrections) if meeting else letter
+
+
+def _why_later(result: Result, meeting: Meeting | None) -> Literal["", "entered", "corrected"]:
+    """Why the time to object does not run from the day on which the deputy was told."""
+    since = time_to_object_from(result)
+    if since == notified_on(result):
+        return ""
+    corrections = corrections_behind(meeting, [result.assessment.code]) if meeting else []
+    return "corrected" if any(each.day == since for each in corrections) else "entered"
 
 
 def _objected_before(result: Result, day: date | None) -> bool:

@@ -17,7 +17,7 @@ from evaluation.meeting.own_rules import rules_at
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Delivery
-from evaluation.result.doubts import doubts_in
+from evaluation.result.doubts import new_doubts
 from evaluation.result.queries import IN_PUBLIC
 from evaluation.result.score_upload import ballots_in
 from evaluation.result.signed_sheet import RatedDeputy, SignedSheet, mistakes_in
@@ -115,7 +115,7 @@ class TallyForm(forms.Form):
         self.figures: dict[str, Any] = {}
         self.rated: dict[Assessment, list[Counted]] = {}
         self.summed: dict[str, Any] = {}
-        self.plan, self.deputies, self.expected = plan, deputies, expected
+        self.plan, self.meeting, self.deputies, self.expected = plan, meeting, deputies, expected
         self.columns = list(self.cells.columns.values())
         self.recuses = self.rules.own_line == "recused" and not rules.ballot.is_scored
         self.width = len(self.columns) + 3 + self.recuses
@@ -212,8 +212,7 @@ class TallyForm(forms.Form):
             field = f"{mistake.deputy.code}-{mistake.field}" if mistake.deputy else mistake.field
             self.add_error(field or None, mistake.message)
         if not self.errors:
-            known = set(doubts_in(self.before, self.plan)) if self.before else set()
-            question(self, [doubt for doubt in doubts_in(sheet, self.plan) if doubt not in known])
+            question(self, new_doubts(sheet, self.before, self.plan, self.meeting))
         return {"sheet": sheet}
 
     def _sum_ballots(self) -> None:

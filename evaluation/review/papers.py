@@ -11,6 +11,7 @@ from evaluation.plan.models import Plan
 from evaluation.plan.papers import about, round_of, vocabulary_of, votes_words
 from evaluation.plan.queries import taking_part
 from evaluation.result.models import Result
+from evaluation.result.occasion import with_occasion
 from evaluation.result.poor import told_result
 from evaluation.review.models import RecordedStep
 from evaluation.review.queries import meeting_days
@@ -36,7 +37,7 @@ def rating_rounds(plan: Plan) -> RatingRounds:
     subjects = ratings_of(list(taking_part(plan).select_related("plan")))
     days = meeting_days([rated for ratings in subjects for rated in ratings.each if told_result(rated)])
     most = max(len(ratings.each) for ratings in subjects)
-    return RatingRounds(
+    rounds = RatingRounds(
         round=round_of(plan),
         made_on=max(days.values(), default=None),
         headings=tuple(
@@ -44,6 +45,7 @@ def rating_rounds(plan: Plan) -> RatingRounds:
         ),
         rows=tuple(_row(ratings, days, most) for ratings in subjects),
     )
+    return with_occasion(rounds, Result.objects.filter(assessment__in=days), is_named=False)
 
 
 def _row(ratings: Ratings, days: dict[int, date], most: int) -> RoundsRow:

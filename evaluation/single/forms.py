@@ -41,6 +41,7 @@ USUAL_HOUR = time(9)
 FOLDED = (
     "evaluators",
     "voters_name",
+    "held_by",
     "minutes_limit",
     "blank_is",
     "void_scope",
@@ -105,6 +106,12 @@ class OutlineForm(BallotFields):
     voters_name = forms.CharField(
         label=_label("voters_name"), help_text=_help("voters_name"), max_length=20, required=False
     )
+    held_by = forms.ChoiceField(
+        label=_label("held_by"),
+        choices=list(PARAMETERS["held_by"].choices.items()),
+        help_text=_help("held_by"),
+        required=False,
+    )
     minutes_limit = forms.IntegerField(label=_label("minutes_limit"), min_value=0, max_value=120, required=False)
     blank_is = _as_in_plan("blank_is")
     void_scope = _as_in_plan("void_scope")
@@ -146,6 +153,9 @@ class OutlineForm(BallotFields):
 
     def clean_subjects(self) -> str:
         return str(self.cleaned_data["subjects"] or SubjectKind.DEPUTY)
+
+    def clean_held_by(self) -> str:
+        return str(self.cleaned_data["held_by"] or PARAMETERS["held_by"].default)
 
     def clean_reporting(self) -> tuple[TypedName, ...]:
         typed, subjects = self.cleaned_data["reporting"], self.cleaned_data.get("subjects", "")

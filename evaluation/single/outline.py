@@ -17,7 +17,7 @@ from evaluation.plan.states import SubjectKind
 
 AS_IN_THE_PLAN = (
     "announce", "evaluators", "minutes_limit", "leadership_remarks", "ballot_remarks", "blank_is", "void_scope",
-    "voters_name",
+    "voters_name", "held_by",
 )  # fmt: skip
 NO_QUORUM = {"op": ">=", "share": "0", "base": "due"}
 
@@ -41,6 +41,7 @@ class Outline:
     announce: str = "on_the_spot"
     evaluators: str = "voters"
     voters_name: str = ""
+    held_by: str = "usual"
     minutes_limit: int = 0
     leadership_remarks: bool = False
     ballot_remarks: bool = True
@@ -73,6 +74,7 @@ class Outline:
                 place=self.place,
                 host_name=self.host_name,
                 voters_name=self.voters_name,
+                held_by=self.held_by,
             )
             == self
         )

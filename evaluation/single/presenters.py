@@ -26,6 +26,7 @@ from evaluation.plan.known_rules import CARDS, OWN, card_of
 from evaluation.plan.matching import bare_names, free_mandates, why_untied
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import PARAMETERS
+from evaluation.plan.parties import session_presidium
 from evaluation.plan.states import PlanState
 from evaluation.plan.transitions import CREATE
 from evaluation.plan.wording import how_decided
@@ -36,6 +37,7 @@ from evaluation.result.queries import IN_PUBLIC, remarks_visible_to, seen_at
 from evaluation.result.tables import ResultSheetTable, sheet_table
 from evaluation.result.tally_transitions import CORRECT_TALLY
 from evaluation.roster.models import Membership
+from evaluation.roster.office import signature_of
 from evaluation.single.pack import PackPaper, pack_of, papers_of
 
 PACK, TALLY, HALL, SLIPS, RUN, RESULTS = "pack", "tally", "hall", "slips", "run", "results"
@@ -203,9 +205,10 @@ class MeetingPage:
 
     @property
     def details(self) -> list[tuple[object, object]]:
-        meeting, rules = self.meeting, self.rules
+        meeting, rules, congress = self.meeting, self.rules, self.meeting.plan.congress
         grading, has_grades = meeting.plan.parameters["grading"]["value"], rules.has_grades
         pairs = [
+            (_("Documents signed by"), session_presidium(congress, rules, meeting.title) or signature_of(congress)),
             (_("Chair"), meeting.host_name),
             (PARAMETERS["evaluators"].label, meeting.voters_called),
             (_("People expected"), attendance_of(meeting).due),

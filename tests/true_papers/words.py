@@ -73,7 +73,7 @@ def _ruled_out(record: Record, text: Text) -> Iterator[tuple[str, str]]:
         yield "another ballot", "|".join(_of_other_ballots(record))
     yield from (("another method", pattern) for pattern in _of_other_ways(record, text))
     if case.told == "private":
-        yield "said to be announced", "当场宣布|已在会上宣布"
+        yield "said to be announced", "当场宣布|已在会上宣布|会上曾宣布"
     elif text.box in (None, record.boxes[0]):
         yield "said to be private", "[不未]在(?:会上|现场)[公宣]布"
     if record.absent and text.counted and text.kind != "presidium_report":

@@ -12,8 +12,10 @@ from documents.facts import (
 )
 from documents.facts.words import words_of
 from documents.speaking import in_chinese
+from documents.statements.notices import so_many
 from documents.statements.proceedings import agenda_items, agenda_words
 from documents.vocabulary import DEPUTY
+from evaluation.meeting.joint_count import group_counts
 from evaluation.meeting.models import Meeting, line_of
 from evaluation.meeting.paper_facts import clock_words, deputies_note, guests_words, in_writing, reporting, where
 from evaluation.meeting.presenters.people import others_words
@@ -33,20 +35,30 @@ SPARE_LINES = 3  # on the sign-in sheet of a single meeting, for whoever was not
 def meeting_notice(meeting: Meeting) -> MeetingNotice:
     """会议通知."""
     facts = round_of(meeting.plan, [item.assessment for item in agenda_of(meeting)], meeting.voter_group)
-    figures = attendance_of(meeting)
     return MeetingNotice(
-        **(where(meeting) | {"made_on": None}),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
+        **(where(meeting, calling=True) | {"made_on": None}),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
         addressee=_addressee(meeting, facts),
         time=clock_words(meeting),
         reporting=reporting(meeting),
         agenda=agenda_items(facts, rules_of(meeting).sequence),
-        attending=f"{facts.audience}{figures.due}人" if figures.due else facts.audience,
+        attending=_attending(meeting, facts),
         invited=guests_words(meeting),
         written=in_writing(meeting),
         has_groups=_has_groups(meeting),
         by_phone=meeting.voting_by in {VotingBy.PHONE, VotingBy.BOTH},
         paper_too=meeting.voting_by == VotingBy.BOTH,
     )
+
+
+def _attending(meeting: Meeting, facts: Round) -> str:
+    """The first meeting's notice calls every hall or group, each with its number if that is known."""
+    if meeting.adds_to_id or not rules_of(meeting).voter_groups:
+        return so_many(facts.audience, attendance_of(meeting).due)
+    parts = (
+        so_many(part.group.name, attendance_of(part.meeting).due if part.meeting else 0)
+        for part in group_counts(meeting)
+    )
+    return "、".join(parts) if facts.joint_voters else f"{facts.audience}（{'、'.join(parts)}）"
 
 
 def _has_groups(meeting: Meeting) -> bool:
@@ -60,7 +72,8 @@ def _addressee(meeting: Meeting, facts: Round) -> str:
     if facts.by_voters:
         groups = "各代表小组，" if _has_groups(meeting) else ""
         return (f"{meeting.group.name}，" if meeting.group else groups) + f"各{facts.voters_called}、{rated}"
-    voters = f"{facts.organiser}各组成人员" if facts.voters_called == "组成人员" else f"各位{facts.voters_called}"
+    called = (facts.voters if meeting.adds_to_id else facts.all_voters).called
+    voters = f"{facts.organiser}各组成人员" if called == "组成人员" else f"各位{called}"
     return f"{voters}，{rated}" + ("，各列席单位" if guests_words(meeting) else "")
 
 

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from documents.facts import HostScript, OutcomeRow
 from documents.speaking import in_chinese
+from evaluation.meeting.aftermath import with_aftermath
 from evaluation.meeting.boxes import joint_boxes
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.paper_facts import deputies_note
@@ -23,7 +24,7 @@ def host_script(meeting: Meeting) -> HostScript:
     with in_chinese():
         rule = how_decided(rules_of(meeting))
     issued, returned, valid, invalid = read_out(poll_of(meeting))
-    return replace(
+    script = replace(
         script_of(meeting),
         correction=deputies_note(meeting),
         rule=rule,
@@ -34,6 +35,7 @@ def host_script(meeting: Meeting) -> HostScript:
         joint=joint_boxes(meeting),
         outcomes=outcome_rows(meeting),
     )
+    return with_aftermath(script, meeting) if script.outcomes else script
 
 
 def outcome_rows(meeting: Meeting) -> tuple[OutcomeRow, ...]:

@@ -70,6 +70,10 @@ class ResultPage:
         return any(row.verdict for row in self.placed)
 
     @property
+    def has_run_off(self) -> bool:
+        return any(row.run_off for row in self.placed)
+
+    @property
     def graded(self) -> bool:
         """Whether the scheme gives a grade at all; some only publish the votes."""
         return any(outcome.grade for outcome in self.outcomes)

@@ -3,7 +3,7 @@
 from django.utils.functional import cached_property
 
 from evaluation.core.wording import join_words
-from evaluation.meeting.joint_count import GroupCount, Tie, added_to, group_counts, open_ties
+from evaluation.meeting.joint_count import GroupCount, Tie, added_to, group_counts, moot_run_offs, open_ties
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import agenda_of, rules_of
 
@@ -27,6 +27,11 @@ class FurtherVotes:
     @cached_property
     def run_offs(self) -> list[Meeting]:
         return [meeting for meeting in added_to(self.meeting) if meeting.run_off_seats]
+
+    @cached_property
+    def moot(self) -> list[Meeting]:
+        is_about_one = self.meeting.run_off_seats or self.run_offs
+        return moot_run_offs(self.meeting.adds_to or self.meeting) if is_about_one else []
 
     @cached_property
     def tie(self) -> Tie | None:

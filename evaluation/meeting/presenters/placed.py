@@ -2,6 +2,9 @@
 
 from dataclasses import dataclass, replace
 
+from django.utils.translation import gettext as _
+
+from evaluation.core.wording import join_words
 from evaluation.meeting import standing_words as words
 from evaluation.meeting.presenters.outcome import Outcome
 from evaluation.meeting.standings import Standing
@@ -20,14 +23,20 @@ class PlacedRow:
 
     @property
     def verdict(self) -> str:
-        """Without the words about a run-off, for which a row has no room."""
+        """Without the words about a run-off, whose votes have a column."""
         return words.verdict(replace(self.standing, run_offs=[]))
+
+    @property
+    def run_off(self) -> str:
+        """Its votes in each run-off; empty if it was in none."""
+        return join_words(self.standing.run_offs)
 
     @property
     def parts(self) -> list[tuple[str, str]]:
         """All figures but the score."""
         figures = words.figures(self.standing)
-        return figures[:-1] if self.standing.score else figures
+        figures = figures[:-1] if self.standing.score else figures
+        return [*figures, (_("Run-off votes"), self.run_off)] if self.run_off else figures
 
     @property
     def figures(self) -> list[tuple[str, str]]:

@@ -10,6 +10,8 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from evaluation.meeting import steps
+from evaluation.meeting.aftermath import corrections_behind
+from evaluation.meeting.joint_count import moot_run_offs
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.announcement import Ballots, ResultPage, ballots_of, joint_ballots, pages_of
 from evaluation.meeting.presenters.clock import Clock
@@ -88,9 +90,13 @@ def scene_of(meeting: Meeting, table: int = 0, *, signed_in: bool = False) -> Sc
     if tally and (signed_in or in_hall) and (outcomes := recorded_outcomes(tally)):
         tables = [page for page in pages_of(outcomes) if not page.one]
         joint = joint_ballots(meeting)  # the other boxes may have been counted in another way
-        words = " · ".join(
-            filter(None, ["" if joint else tally.way, _("Tally corrected") if tally.corrects_id else ""])
+        is_moot = meeting.adds_to and meeting in moot_run_offs(meeting.adds_to)
+        notes = (
+            "" if joint else tally.way,
+            _("Tally corrected") if tally.corrects_id or corrections_behind(meeting) else "",
+            _("No longer counts") if is_moot else "",
         )
+        words = " · ".join(filter(None, notes))
         ballots = joint or Ballots(tally.issued, tally.returned, tally.valid, tally.invalid)
         return Scene("table", words, result=tables[table % len(tables)], ballots=ballots)
     if meeting.state == MeetingState.CLOSED:

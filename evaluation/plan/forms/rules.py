@@ -69,6 +69,7 @@ class RulesForm(VersionForm):
         parameters: Mapping[str, Mapping[str, Any]],
         keys: tuple[str, ...],
         tries: bool = False,
+        has_groups: bool = True,
         **kwargs: Any,
     ) -> None:
         parameters = with_defaults(parameters)
@@ -85,6 +86,14 @@ class RulesForm(VersionForm):
             self.fields[f"{key}__basis"] = forms.CharField(
                 label=_("Basis (if set by the office)"), required=False, max_length=120, initial=basis
             )
+        if not has_groups and "reviewed_by" in self.keys:
+            self._drop_group_leaders()
+
+    def _drop_group_leaders(self) -> None:
+        """Only deputies have them. A plan that names them already gets the office, which reviews in their place."""
+        field: Any = self.fields["reviewed_by"]
+        field.choices = [choice for choice in field.choices if choice[0] != "group_leader"]
+        field.initial = "office" if field.initial == "group_leader" else field.initial
 
     def _with_rows(self, data: Any) -> Any:
         """What was typed, with the rows that belong to its card and its scale."""

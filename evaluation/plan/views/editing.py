@@ -83,6 +83,7 @@ def edit_plan(request: MemberRequest, code: str) -> HttpResponse:
         posted(request),
         parameters=plan.parameters,
         keys=applying(RULES, plan.subjects),
+        has_groups=plan.is_about_deputies,
         initial={"lock_version": plan.lock_version},
     )
     if "try" in request.POST:

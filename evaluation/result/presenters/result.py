@@ -41,6 +41,7 @@ from evaluation.result.transitions import (
 )
 from evaluation.roster.audiences import MAKE_PAPERS
 from evaluation.roster.models import Membership
+from voting.rules import percent
 
 COMMON_BASES = frozenset(
     {"returned", "present", "due"}
@@ -68,7 +69,7 @@ def votes_sentence(results: list[Result]) -> str:
     if len(results) == 1:
         words = _("%(count)s of %(of)s ballots marked “%(grade)s”")
         return words % {"count": best, "of": of, "grade": given[0].grade}
-    return _("%(share)s%% of votes are for “%(grade)s”") % {"share": 100 * best // (of or 1), "grade": given[0].grade}
+    return _("%(share)s%% of votes are for “%(grade)s”") % {"share": percent(best, of or 1), "grade": given[0].grade}
 
 
 def chart_of(results: list[Result]) -> dict[str, Any] | None:

@@ -33,16 +33,16 @@ def signed(result, day):
 
 
 def test_a_letter_signed_before_the_entry_gives_the_days_to_object(result):
-    last_day, rule = f"可以于{chinese_day(last_day_to_object(result))}前", "得知结果之日起5日内"
+    last_day, rule = f"于{chinese_day(last_day_to_object(result))}前", "得知结果之日起5日内"
     letters = [signed(result, days_ago(days)) for days in (40, 1, 0)]
-    assert [(last_day in words, rule in words) for words in letters] == [(False, True), (False, True), (True, False)]
+    assert [(last_day in words, rule in words) for words in letters] == [(False, True), (False, True), (True, True)]
 
 
 def test_an_own_template_that_knows_only_a_last_day_keeps_the_right_to_object(result, people):
     template, file = docx.Document(io.BytesIO(default_file("feedback_letter"))), io.BytesIO()
     for paragraph in template.paragraphs:
-        if "异议天数" in paragraph.text:
-            paragraph.clear()
+        if "异议告知" in paragraph.text:
+            paragraph.text = "可以于{{异议期限}}前书面提出" if paragraph.text == "{{异议告知}}" else ""
     template.save(file)
     take_template(
         congress=people.town, kind="feedback_letter", file_name="反馈.docx", data=file.getvalue(), by=people.insider

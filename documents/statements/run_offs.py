@@ -1,0 +1,23 @@
+"""A run-off, which decides a tie unless a corrected tally has done away with that."""
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class RunOff:
+    """`votes`: name and votes of those whom the paper may name. `is_this`: the paper is that of the run-off."""
+
+    votes: tuple[tuple[str, int], ...]
+    is_moot: bool
+    is_this: bool = False
+
+
+def run_off(held: RunOff) -> str:
+    moot = "不再作为确定结果的依据。"
+    if held.is_this:
+        return f"首次投票的结果此后有更正，原并列情况已改变，本次再次投票{moot}"
+    votes = "、".join(f"{name}得{count}票" for name, count in held.votes)
+    votes = f"，{votes}" if votes else ""
+    if held.is_moot:
+        return f"曾因并列进行再次投票{votes}；更正后原并列情况已改变，该次投票{moot}"
+    return f"因并列进行了再次投票{votes}，以得票多者在前。"

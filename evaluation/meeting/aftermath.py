@@ -1,0 +1,119 @@
+"""What a paper with results must tell besides them: tallies that were corrected, and run-offs that were held."""
+
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass, replace
+from datetime import date
+from itertools import pairwise
+from typing import Any, TypeVar
+
+from django.utils import timezone
+
+from documents.facts.base import OfRound
+from documents.statements.count import correction
+from documents.statements.run_offs import RunOff, run_off
+from evaluation.meeting.joint_count import added_to, joint_count, moot_run_offs, signed_count
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.own_rules import rules_at
+from evaluation.meeting.recorded import graded, tally_of
+from evaluation.meeting.tally_models import RecordedTally
+
+WithResults = TypeVar("WithResults", bound=OfRound)
+Codes = Collection[str] | None  # of the assessments whose results a paper gives; None for all
+
+
+@dataclass(frozen=True, slots=True)
+class Corrected:
+    """`is_own`: it changed the subjects' own figures. Otherwise only their places, and its reason is about others."""
+
+    entry: RecordedTally
+    is_own: bool
+
+    @property
+    def day(self) -> date:
+        return timezone.localdate(self.entry.recorded_at)
+
+
+def figures_in(tally: RecordedTally, code: str) -> tuple[object, ...] | None:
+    """All that an entry says about one deputy's votes; None if it has no such row."""
+    return _figures(tally).get(code)
+
+
+def _figures(tally: RecordedTally) -> dict[str, tuple[object, ...]]:
+    columns = "counts", "figures", "abstained", "invalid", "recused", "recused_absent"
+    totals = tally.due, tally.present, tally.issued, tally.returned, tally.invalid
+    return {code: (*totals, *cells) for code, *cells in tally.rows.values_list("assessment__code", *columns)}
+
+
+def corrections_behind(meeting: Meeting, codes: Codes = None) -> list[Corrected]:
+    """Those that changed these results, also in a further hall or a run-off; the earliest first."""
+    is_plain, made = rules_at(meeting).is_plain_vote, []
+    for box in (meeting, *(() if is_plain else added_to(meeting))):
+        last = tally_of(box)
+        for former, entry in pairwise(box.tallies.all() if last and last.corrects_id else ()):
+            changed = _differing(_figures(former), _figures(entry))
+            is_own = bool(changed if codes is None else changed.intersection(codes))
+            if is_own or (changed and not is_plain and _displaced(former, entry).intersection(codes or ())):
+                made.append(Corrected(entry, is_own))
+    return sorted(made, key=lambda corrected: corrected.entry.pk)
+
+
+def _differing(before: dict[str, Any], after: dict[str, Any]) -> set[str]:
+    return {code for code in before | after if before.get(code) != after.get(code)}
+
+
+def _displaced(former: RecordedTally, entry: RecordedTally) -> set[str]:
+    first = entry.meeting.adds_to or entry.meeting
+    before, after = (joint_count(first, {entry.meeting_id: graded(tally)}) for tally in (former, entry))
+    return _differing(before.standings, after.standings) if before and after else set()
+
+
+def _run_offs(meeting: Meeting, codes: Codes, *, with_votes: bool) -> Iterator[RunOff]:
+    """Of a run-off itself there is something to add only if it no longer counts."""
+    first = meeting.adds_to or meeting
+    if rules_at(first).is_plain_vote or meeting.voter_group:
+        return
+    held = [meeting] if meeting.adds_to_id else [added for added in added_to(first) if added.run_off_seats]
+    moot = moot_run_offs(first) if held else []
+    for added in held:
+        count = signed_count(added)
+        subjects = [each for each in (count.subjects if count else ()) if codes is None or each.ref in codes]
+        votes = tuple((each.title, each.outcome.count.lines[0].grades[0]) for each in subjects if with_votes)
+        if subjects and (added != meeting or added in moot):
+            yield RunOff(votes, is_moot=added in moot, is_this=added == meeting)
+
+
+def with_aftermath(
+    paper: WithResults,
+    meeting: Meeting,
+    codes: Codes = None,
+    *,
+    named: Collection[RecordedTally] = (),
+    with_votes: bool = True,
+    whose: str = "",
+) -> WithResults:
+    """The paper with these notes in its `correction`, and not dated before them.
+
+    `named`: corrections of which it tells already. `whose`: the meeting's name, in a paper about several.
+    """
+    corrections = corrections_behind(meeting, codes)
+    notes = [
+        correction(each.day, each.entry.reason * each.is_own, whose + _box(each.entry.meeting, meeting))
+        for each in corrections
+        if each.entry not in named
+    ]
+    notes += map(run_off, _run_offs(meeting, codes, with_votes=with_votes))
+    told: dict[str, Any] = {
+        "correction": getattr(paper, "correction", "") + "".join(notes),
+        "round": replace(paper.round, is_corrected=True) if corrections else paper.round,
+        "made_on": paper.made_on and max([paper.made_on, *(each.day for each in corrections)]),
+    }
+    return replace(paper, **told)
+
+
+def with_meetings_aftermath(paper: WithResults, meeting: Meeting, *, with_votes: bool = True) -> WithResults:
+    """For a paper that tells of the corrections to its meeting's own tally already."""
+    return with_aftermath(paper, meeting, named=meeting.tallies.all(), with_votes=with_votes)
+
+
+def _box(box: Meeting, meeting: Meeting) -> str:
+    return "" if box == meeting else box.voter_group or "再次投票"

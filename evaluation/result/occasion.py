@@ -1,0 +1,30 @@
+"""What a paper about the results of a whole plan takes from the meetings that gave them."""
+
+from dataclasses import replace
+
+from django.db.models import F, Q, QuerySet
+
+from evaluation.meeting.aftermath import WithResults, with_aftermath
+from evaluation.meeting.models import AgendaItem, Meeting
+from evaluation.plan.papers import at_meeting
+from evaluation.result.models import Result
+
+
+def with_occasion(paper: WithResults, results: QuerySet[Result], *, is_named: bool = True) -> WithResults:
+    """A lone meeting is called by its name, and the corrections and run-offs behind `results` are told.
+
+    `is_named`: false for a paper that the organiser makes whoever held the meeting.
+    """
+    by_poll = Q(assessment__result__tally=None, assessment__result__poll_code=F("meeting__poll_code"))
+    counted = AgendaItem.objects.filter(
+        by_poll | Q(assessment__result__tally__meeting=F("meeting")), assessment__result__in=results.values("pk")
+    )
+    codes: dict[int, set[str]] = {}
+    for pk, code in counted.values_list("meeting", "assessment__code"):
+        codes.setdefault(pk, set()).add(code)
+    meetings = list(Meeting.objects.filter(pk__in=codes).select_related("plan__congress").order_by("starts_at", "pk"))
+    for meeting in meetings:
+        paper = with_aftermath(paper, meeting, codes[meeting.pk], whose=meeting.title * (len(meetings) > 1))
+    if len(meetings) != 1 or not is_named:
+        return paper
+    return replace(paper, round=at_meeting(paper.round, meetings[0].plan, meetings[0].title))

@@ -1,0 +1,123 @@
+"""Who holds a meeting, who is called to it, and what its chair reads out."""
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from evaluation.meeting.papers import host_script, meeting_notice
+from evaluation.plan.parameters import Rules
+from evaluation.plan.parties import session_presidium
+from evaluation.result.presenters.result import votes_sentence
+from evaluation.result.queries import results_of
+from evaluation.result.tally_actions import correct_tally
+from evaluation.review.actions import rate_again, start_review
+from evaluation.review.papers import rating_rounds
+from evaluation.roster.models import Congress
+from evaluation.roster.states import Level
+from tests.evaluation.ballots.counted import add_vote, hold_with, page_text, record
+from tests.evaluation.ballots.test_corrected_votes import letters, said
+from tests.evaluation.review.reviews import UNITS, announced, rate, running_review
+from tests.evaluation.single.typed import day, hold, paper
+
+pytestmark = pytest.mark.pages
+SESSION = "样例市第九届人民代表大会第六次会议"
+PROJECTS = {"subjects": "matter", "ballot_kind": "choose", "seats": 1, "evaluators": "deputies"}
+
+
+def projects(clerk, **changed):
+    return hold(clerk, title=SESSION, reporting="供水\n托育", day=day(0), **PROJECTS | changed)
+
+
+@pytest.fixture
+def city(people):
+    Congress.objects.filter(pk=people.insider.congress_id).update(
+        name="样例市人民代表大会", level=Level.COUNTY, short_name="", seal_name="", signed_by="committee"
+    )
+
+
+@pytest.mark.usefixtures("city")
+def test_a_session_holds_the_vote_and_its_presidium_signs(clerk):
+    meeting = projects(clerk)
+    assert f"{SESSION}主席团" in page_text(clerk, "single_meeting", meeting.code)
+    assert meeting_notice(meeting).round.issuer == "样例市人民代表大会常务委员会"  # it calls the session
+    ballot = paper(clerk, meeting, "ballot")
+    record(clerk, meeting, 30, (20,), (9,))
+    papers = [ballot, *(paper(clerk, meeting, kind) for kind in ("result_sheet", "meeting_summary")), *letters(meeting)]
+    for words in papers:
+        assert f"{SESSION}主席团" in words
+        assert "常务委员会" not in words
+    assert f"{SESSION}举行" in papers[-1]
+
+
+@pytest.mark.usefixtures("city")
+def test_the_office_can_say_who_holds_it_and_a_letter_names_the_meeting(clerk):
+    meeting = projects(clerk, held_by="organiser")
+    record(clerk, meeting, 30, (20,), (9,))
+    assert f"常务委员会召开{SESSION}" in letters(meeting)[0]
+
+
+@pytest.mark.parametrize(
+    ("name", "title", "rules", "presidium"),
+    [
+        ("样例市人民代表大会", "市九届人大六次会议", {}, "样例市九届人大六次会议主席团"),
+        ("样例镇人大", "样例镇第5届人民代表大会第3次会议票决会", {}, "样例镇第5届人民代表大会第3次会议主席团"),
+        ("样例镇人大", "五届三次会议", {}, "样例镇人大五届三次会议主席团"),
+        ("样例市人大", "市九届人大常委会第六次会议", {}, ""),
+        ("样例市人大", "市九届人大六次会议", {"evaluators": "committee"}, ""),
+        ("样例市人大", "票决会", {}, ""),
+        ("样例市人大", "票决会", {"held_by": "session"}, "样例市人大主席团"),
+    ],
+)
+def test_a_session_follows_from_the_voters_and_the_name(clerk, name, title, rules, presidium):
+    meeting = projects(clerk, **rules)
+    assert session_presidium(Congress(name=name), Rules.of(meeting.plan.parameters), title) == presidium
+
+
+def test_the_notice_calls_every_group_and_the_page_says_what_their_ballots_show(clerk):
+    first = hold_with(clerk, "weighted_groups", 12, voters=20)
+    assert "票面标题注明" in clerk.get(reverse("add_vote", args=[first.code]), {"group": "群众"}).text
+    public = add_vote(clerk, first, group="群众", voters=15)
+    assert "（群众）" in paper(clerk, public, "ballot")
+    notice = meeting_notice(first)
+    assert notice.attending == "常委会组成人员20人、人大代表、群众15人"
+    assert "群众" in notice.addressee
+    assert meeting_notice(public).attending == "群众15人"
+
+
+@pytest.mark.parametrize(
+    ("known", "line"),
+    [("weighted_groups", "样例甲东代表：得分____分，第____名"), ("eight_projects", "“赞成”____票")],
+)
+def test_the_printed_script_has_a_line_to_read_for_each_name(clerk, known, line):
+    assert line in host_script(hold_with(clerk, known, 12)).at_result
+
+
+def test_the_share_of_the_best_grade_is_not_cut_off(clerk):
+    meeting = hold_with(clerk, "", 2)
+    record(clerk, meeting, 33, (20, 13), (16, 17))
+    assert "54.5%" in votes_sentence(list(results_of(meeting)))
+
+
+def test_a_further_rating_hears_no_investigation_report(people):
+    plan = running_review(people.insider, days=3)
+    rate(plan, people.insider, 3, days=3)
+    failed = list(plan.assessments.all())
+    again = rate_again(plan=plan, subjects=failed, starts_at=timezone.now(), place="会议室", by=people.insider)
+    assert "调查报告" in said(meeting_notice(plan.meetings.get()))
+    assert "调查" not in said(meeting_notice(again)) + said(host_script(again))
+
+
+def test_the_table_of_all_ratings_tells_of_a_correction(people):
+    plan = running_review(people.insider, days=3)
+    rate(plan, people.insider, 17, days=3)
+    meeting, sheet = plan.meetings.get(), announced(plan.assessments.all(), 16, days=3)
+    correct_tally(meeting=meeting, corrects=meeting.tallies.get().pk, sheet=sheet, reason="抄错", by=people.insider)
+    assert "更正，原因：抄错" in said(rating_rounds(plan))
+    assert rating_rounds(plan).made_on == day(0)
+
+
+def test_a_departments_rules_offer_no_group_leader(clerk, people):
+    by = people.insider
+    plan = start_review(congress=by.congress, scheme="department", names=UNITS, meeting_on=day(30), by=by)
+    offered = clerk.get(reverse("edit_plan", args=[plan.code])).context["form"].fields["reviewed_by"].choices
+    assert [key for key, _label in offered] == ["office", "person"]

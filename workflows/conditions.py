@@ -8,7 +8,7 @@ from collections.abc import Callable
 
 from django.db.models import Q, QuerySet
 
-from evaluation.archive.models import UpwardReport
+from evaluation.archive.models import Bundle, UpwardReport
 from evaluation.meeting.earlier_stages import READY
 from evaluation.meeting.models import AgendaItem
 from evaluation.meeting.queries import rated_in
@@ -87,7 +87,9 @@ def notified_or_sealed(scope: Scope) -> bool:
 
 
 def sealed(scope: Scope) -> bool:
-    return scope.plan.bundles.exists()
+    """A further rating is sealed in the bundle of its review."""
+    whose = [scope.plan.pk, scope.plan.copied_from_id] if scope.plan.rates_again else [scope.plan.pk]
+    return Bundle.objects.filter(plan__in=whose).exists()
 
 
 def reported_upward(scope: Scope) -> bool:

@@ -213,6 +213,10 @@ class Paper:
     ) -> Annotated[date | str, P("成文日期", "document date; if unknown, left blank to fill in by hand")]:
         return self.made_on or BLANK_DATE
 
+    def without_progress(self) -> "Paper":
+        """Without what moves on after its day and does not make it false. Copies are compared in this form."""
+        return self
+
     @property
     def about(self) -> str:
         """The deputy, for the file name; empty for papers about the whole round."""

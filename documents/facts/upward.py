@@ -1,6 +1,6 @@
 """Facts of the papers that end the year: 测评结果通报, 报主席团（常委会）报告, 归档目录."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated
 
@@ -163,6 +163,13 @@ class PresidiumReport(OfYear):
     has_list: bool = True  # the plan has a rectification stage
     archived: Annotated[bool, P("已归档", "the year's archive is sealed")] = False
     has_letterhead: bool = True  # who reports has one
+
+    def without_progress(self) -> "PresidiumReport":
+        """What became of the problems, the talks and the archive. The problems that it names stay."""
+        return replace(
+            self, problems=0, closed=0, kinds=0, carried=0, ended=0, disputed=0, upheld=0, merged=0, not_taken_up=0,
+            undecided=0, still_open=(), reasons="", none_raised=False, talks=0, archived=False,
+        )  # fmt: skip
 
     @property
     def opening(self) -> Annotated[str, P("会议概况", "meetings, voters and ballots, in words")]:

@@ -6,15 +6,17 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import PurePath
 
-from django.db.models import BigIntegerField, Case, Model, OuterRef, QuerySet, Subquery, When
+from django.db.models import BigIntegerField, Case, Model, OuterRef, Q, QuerySet, Subquery, When
 from django.utils.timezone import localdate
 
 from documents.bundle import safe_name
+from documents.vocabulary import reword, word_for
 from evaluation.archive.catalogue import meeting_name
 from evaluation.core.models import Recording, Scan
 from evaluation.core.recording import recordings_of
 from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.papers import vocabulary_of
 from evaluation.rectification.evidence import as_handed_out
 from evaluation.rectification.models import Evidence, Item, ListClosing
 from evaluation.report.models import DutyReport
@@ -86,14 +88,15 @@ def attachments(plan: Plan, assessment: Assessment | None = None) -> list[Attach
     deputies = plan.assessments.filter(pk=assessment.pk) if assessment else plan.assessments.all()
     names = {about.pk: about.subject.name for about in deputies.select_related("mandate__deputy")}
     on_paper = DutyReport.objects.filter(assessment__in=deputies, accepted__on_paper=True)
-    attached = [_paper_report(report, names[report.assessment_id]) for report in on_paper]
+    vocabulary = vocabulary_of(plan)
+    attached = [_paper_report(report, names[report.assessment_id], vocabulary) for report in on_paper]
     for model, path in TARGETS.items():
         rows = model._default_manager.filter(**{f"{path}__in": deputies.values("pk")})  # noqa: SLF001 - documented
         scanned = list(_with_scans(recordings_of(rows)))
         whose = dict(rows.values_list("pk", path)) if scanned else {}
         for recording in scanned:
             kind, title = _filed_as(recording.action)
-            attached += _scans(recording, kind, f"{title}（{names[whose[recording.target_id]]}）")
+            attached += _scans(recording, kind, f"{reword(title, vocabulary)}（{names[whose[recording.target_id]]}）")
     for talk in Talk.objects.filter(result__assessment__in=deputies, held=True).select_related("result"):
         attached.append(_talk_record(talk, names[talk.result.assessment_id]))
     if assessment is None:
@@ -168,12 +171,15 @@ def _scans(recording: Recording, kind: str, title: str) -> Iterator[Attachment]:
 
 
 def _of_meetings(plan: Plan) -> Iterator[Attachment]:
-    for recording in _with_scans(recordings_of(plan.meetings.all())):
+    """With the further ratings of a review."""
+    meetings = Meeting.objects.filter(Q(plan=plan) | Q(plan__in=plan.copies.single_meetings()))
+    for recording in _with_scans(recordings_of(meetings)):
         kind, title = _filed_as(recording.action, of_meeting=True)
-        yield from _scans(recording, kind, f"{title}（{meeting_name(plan.meetings.get(pk=recording.target_id))}）")
+        yield from _scans(recording, kind, f"{title}（{meeting_name(meetings.get(pk=recording.target_id))}）")
 
 
-def _paper_report(report: DutyReport, name: str) -> Attachment:
+def _paper_report(report: DutyReport, name: str, vocabulary: str) -> Attachment:
     handed_in = recordings_of(report).filter(action=SUBMIT.name).last()
     day = handed_in.happened_on if handed_in else None
-    return Attachment("duty_report", f"述职报告（{name}）", name, day, None, "纸质已交，无电子文本")
+    title = f"{word_for('report', vocabulary)}（{name}）"
+    return Attachment("duty_report", title, name, day, None, "纸质已交，无电子文本")

@@ -8,6 +8,7 @@ from django.db.models import QuerySet
 
 from documents.facts import IssuingNotice, Paper
 from documents.speaking import speaking_of
+from evaluation.archive.dating import as_delivered
 from evaluation.archive.papers import presidium_report, published_results, result_bulletin
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.recorded import AS_RECORDED
@@ -81,8 +82,9 @@ def of_deputy(assessment: Assessment) -> Iterator[Entry]:
         return
     name = assessment.subject.name
     for kind, make, suffix in offers:
+        dated = partial(as_delivered, assessment, make) if kind == "feedback_letter" else make
         yield _worded(
-            assessment.plan, Entry(f"{kind}-{assessment.code}{suffix}", kind, name, make, assessment=assessment)
+            assessment.plan, Entry(f"{kind}-{assessment.code}{suffix}", kind, name, dated, assessment=assessment)
         )
 
 

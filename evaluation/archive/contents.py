@@ -12,12 +12,13 @@ from django.utils.timezone import localdate
 from documents.bundle import BundleEntry, Folder, IndexRow, archive_code, safe_name
 from documents.bundle.pdf import normalised, pages_of
 from documents.facts import KINDS, ArchiveIndex, ArchiveRow
+from documents.facts.words import words_of
 from documents.papers import title_of
 from evaluation.archive.attachments import Attachment, attachments
 from evaluation.archive.catalogue import meeting_name
 from evaluation.archive.data_tables import attendance_table, items_table, results_table
 from evaluation.archive.finals import current_finals
-from evaluation.archive.models import FinalVersion, KeptCopy, Paper, UpwardReport
+from evaluation.archive.models import OF_A_FINAL, FinalVersion, KeptCopy, Paper, UpwardReport
 from evaluation.archive.register import content_of as content_of  # noqa: PLC0414 - released under this path
 from evaluation.archive.register import filed_papers, handed_out
 from evaluation.archive.retention import classes_of
@@ -27,7 +28,8 @@ from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Plan
 from evaluation.plan.paper_registry import Entry
-from evaluation.plan.papers import round_of
+from evaluation.plan.papers import round_of, vocabulary_of
+from evaluation.plan.parties import upward_parties
 from evaluation.plan.queries import approval_of
 from evaluation.rectification.models import Item
 from evaluation.roster.office import signature_of
@@ -71,6 +73,7 @@ def papers_in(filed: Sequence[Paper]) -> list[Paper]:
     cancelled = Meeting.objects.filter(state=MeetingState.CANCELLED).values("code")
     unused = Q(is_replaced=True) | (Q(meeting_code__in=cancelled) & ~Q(kind__in=SENT_AHEAD))
     copies = KeptCopy.objects.filter(plan=filed[0].plan_id, is_form=False) if filed else KeptCopy.objects.none()
+    copies = copies.exclude(OF_A_FINAL)
     counts = list(copies.values_list("paper", ExpressionWrapper(Q(is_sent=True) | ~unused, BooleanField())))
     gone = {number for number, _counts in counts} - {number for number, does in counts if does}
     counting, word = list[Paper](), dict[tuple[str, str], Paper]()
@@ -142,7 +145,7 @@ def bundle_entries(plan: Plan) -> Iterator[BundleEntry]:
         yield BundleEntry.of(Folder.BALLOT_BOOK, "verify.py", verifier())
     yield BundleEntry(Folder.INDEX, "归档目录.docx", lambda: (render_own(plan.congress, archive_index(plan)),))
     yield BundleEntry(Folder.TABLES, "参会人员.csv", lambda: attendance_table(plan))
-    yield BundleEntry(Folder.TABLES, "测评结果.csv", lambda: results_table(plan))
+    yield BundleEntry(Folder.TABLES, f"{words_of(vocabulary_of(plan)).vote}结果.csv", lambda: results_table(plan))
     yield BundleEntry(Folder.TABLES, "整改事项.csv", lambda: items_table(plan))
 
 
@@ -211,12 +214,18 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper]) -> Iterator[tuple[str, Index
     recorded = Item.objects.filter(assessment__plan=plan, steps__recording__isnull=False)
     from_paper = set(recorded.values_list("assessment", flat=True))
     printed = {(paper.kind, paper.file_name): paper for paper in filed if paper.file_name.endswith(".pdf")}
-    issuer, finals = signature_of(plan.congress), current_finals(plan)
+    author_of, finals = _authors(plan, sent), current_finals(plan)
     issued = plan.letters.filter(number__isnull=False, withdrawn_because="").select_related("number")
     letters = {letter.key: letter for letter in issued}
     files_of, listed = Counter(paper.final_id for paper in filed), set[int]()
     copies = {copy.paper_id: copy for copy in plan.copies_kept.filter(is_form=False).defer("lines")}
-    left = {place_of(paper) for paper in filed if paper.pk in copies}
+    signed = [copies[paper.pk] for paper in filed if paper.final_id and paper.pk in copies]
+    overtaken = {copy.key for copy in signed if copy.outdated_digest and not copy.is_replaced}
+    left = {
+        place_of(paper)
+        for paper in filed
+        if paper.pk in copies and (not paper.final_id or copies[paper.pk].key in overtaken)
+    }
     for paper in filed:
         final, letter = paper.final, getattr(paper, "letter", None)
         about = paper.assessment.subject.name if paper.assessment else ""
@@ -240,7 +249,7 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper]) -> Iterator[tuple[str, Index
             remark = FROM_PAPER if paper.kind in OF_ITEMS and paper.assessment_id in from_paper else remark
         else:
             continue
-        remark = "；".join(filter(None, (remark, _copy_remark(copies.get(paper.pk)))))
+        remark = "；".join(filter(None, (remark, _copy_remark(copies.get(paper.pk), paper, overtaken))))
         if sent and paper.kind == "presidium_report":
             day, number = day or sent.reported_on, sent.document_number
         yield (
@@ -248,7 +257,7 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper]) -> Iterator[tuple[str, Index
             IndexRow(
                 code="",
                 document_number=str(letter.number) if letter else number,
-                author=about if paper.kind in BY_THE_DEPUTY else issuer,
+                author=about if paper.kind in BY_THE_DEPUTY else author_of(paper),
                 title=title,
                 date=_digits(day, plan),
                 pages=pages,
@@ -257,19 +266,39 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper]) -> Iterator[tuple[str, Index
         )
 
 
-def _copy_remark(copy: KeptCopy | None) -> str:
+def _authors(plan: Plan, sent: UpwardReport | None) -> Callable[[Paper], str]:
+    """责任者: the body whose name stands under a paper. A 发文稿纸 is that of its letter."""
+    shared = round_of(plan)
+    reporter = upward_parties(plan, sent.addressee if sent else "").sender
+    by_kind = {"presidium_report": reporter, "investigation_report": f"{shared.organiser}调查组"}
+    upward = plan.letters.filter(key="upward", number__isnull=False).select_related("number")
+    sheets = {f"发文稿纸（{letter.number}）" for letter in upward}
+
+    def author_of(paper: Paper) -> str:
+        of_report = paper.final.key == "sheet-upward" if paper.final else _stem(paper) in sheets
+        return reporter if of_report else by_kind.get(paper.kind, shared.issuer)
+
+    return author_of
+
+
+def _copy_remark(copy: KeptCopy | None, paper: Paper, overtaken: set[str]) -> str:
+    """`overtaken`: the keys of outdated final versions. What was printed before one of them is outdated too."""
     if copy is None:
         return ""
     if copy.is_replaced:
         return "已另报更正件" if copy.is_sent and copy.outdated_digest else ""
     if copy.is_accepted:
         return f"发出后情况有变，不另更正：{copy.accepted_because}"
-    return "" if not copy.outdated_digest else "发出后情况有变，尚未更正" if copy.is_sent else "印出后情况有变"
+    if copy.is_sent:
+        return "发出后情况有变，尚未更正" if copy.outdated_digest else ""
+    if not (copy.outdated_digest or copy.key in overtaken):
+        return ""
+    return "定稿后情况有变，与现有记录不符" if paper.final_id else "印出后情况有变"
 
 
 def _meeting_names(plan: Plan) -> dict[str, str]:
     """By code: the title alone, which its papers bear, unless another meeting has the same."""
-    meetings = list(plan.meetings.select_related("plan", "group"))
+    meetings = list(_meetings(plan).select_related("plan", "group"))
     titles = Counter(meeting.title for meeting in meetings)
     return {meeting.code: meeting_name(meeting) if titles[meeting.title] > 1 else meeting.title for meeting in meetings}
 

@@ -6,14 +6,15 @@ from collections.abc import Iterator
 from django.db.models import Q
 
 from documents.bundle import table
-from documents.speaking import in_chinese
+from documents.speaking import in_chinese, speaking_of
 from documents.templates.nodes import chinese_number
-from documents.vocabulary import reword
+from documents.vocabulary import reword, word_for
 from evaluation.meeting.models import Attendee, Meeting, stayed_away
 from evaluation.meeting.papers import standing_votes
 from evaluation.meeting.recorded import WAYS, tally_of
 from evaluation.meeting.states import MeetingState, Presence
 from evaluation.plan.models import Plan
+from evaluation.plan.papers import vocabulary_of
 from evaluation.plan.states import PlanState
 from evaluation.rectification.models import Item
 from evaluation.rectification.papers import state_words
@@ -36,13 +37,14 @@ def attendance_table(plan: Plan) -> Iterator[bytes]:
     held = meetings.filter(state__in=(MeetingState.UNDER_WAY, MeetingState.CLOSED))
     people = Attendee.objects.filter(meeting__in=held).select_related("meeting__plan")
     away = set(people.filter(stayed_away()).values_list("pk", flat=True))
-    with in_chinese():
+    vocabulary = vocabulary_of(plan)
+    with speaking_of(vocabulary), in_chinese():
         rows = [
             (
                 person.meeting.title,
                 person.name,
                 person.title,
-                reword("原定述职代表", person.meeting.plan.subjects) if person.pk in away else person.capacity,
+                reword("原定述职代表", vocabulary) if person.pk in away else person.capacity,
                 TOOK_PART[Presence(person.presence)] if person.votes else "否",
                 PRESENCE_WORDS[Presence(person.presence)],
                 person.leave_reason,
@@ -54,7 +56,9 @@ def attendance_table(plan: Plan) -> Iterator[bytes]:
         if (tally := tally_of(meeting)) and (not listed or Presence.EXPECTED in listed):
             lack = "签到未逐人记录" if listed else "名单未录入"
             rows.append((meeting.title, "", "", "", "", f"{lack}；应到{tally.due}人，实到{tally.present}人", ""))
-    return table(("会议", "姓名", "单位及职务", "参会身份", "参加测评", "到会情况", "请假事由"), rows)
+    return table(
+        ("会议", "姓名", "单位及职务", "参会身份", f"参加{word_for('vote', vocabulary)}", "到会情况", "请假事由"), rows
+    )
 
 
 def results_table(plan: Plan) -> Iterator[bytes]:
@@ -63,20 +67,21 @@ def results_table(plan: Plan) -> Iterator[bytes]:
     results = list(every.filter(assessment__plan=plan).order_by("assessment__order", "pk"))
     names = [result.assessment.subject.name for result in results]
     further = every.filter(assessment__repeats__plan=plan).exclude(assessment__plan__state=PlanState.CANCELLED)
-    repeated = Counter[int | None]()
+    repeated, vote = Counter[int | None](), word_for("vote", vocabulary_of(plan))
     for result in further.order_by("assessment"):
         about = result.assessment
         repeated[about.repeats_id] += 1
         results.append(result)
-        names.append(f"{about.subject.name}（第{chinese_number(repeated[about.repeats_id] + 1)}次测评）")
+        names.append(f"{about.subject.name}（第{chinese_number(repeated[about.repeats_id] + 1)}次{vote}）")
     counts = [{grade.grade: grade.count for grade in result.grades.all()} for result in results]
     grades = list(dict.fromkeys(grade for counted in counts for grade in counted))
     disputed = set(Objection.objects.filter(result__in=results, answered_at=None).values_list("result", flat=True))
     ballots = ("应到人数", "实到人数", "发出票数", "收回票数", "有效票数", "无效票数")
     summed = "（各项合计）" if any(result.standing and result.standing.is_summed for result in results) else ""
-    headings = ("姓名", *(f"{mark}{summed}" for mark in (*grades, "弃权", "无效")), *ballots, "等次", "票册摘要")
+    named = word_for("name", vocabulary_of(plan))
+    headings = (named, *(f"{mark}{summed}" for mark in (*grades, "弃权", "无效")), *ballots, "等次", "票册摘要")
     has_standings = any(result.standing_json for result in results)
-    headings += ("测评情况",) if has_standings else ()
+    headings += (f"{vote}情况",) if has_standings else ()
     rows = (
         (
             name,
@@ -100,15 +105,17 @@ def results_table(plan: Plan) -> Iterator[bytes]:
 
 def items_table(plan: Plan) -> Iterator[bytes]:
     items = Item.objects.filter(assessment__plan=plan).select_related("assessment__mandate__deputy").order_by("pk")
-    rows = (
-        (
-            item.assessment.subject.name,
-            item.problem,
-            item.measure,
-            item.responsible,
-            item.due_on or "",
-            state_words(item),
-        )
-        for item in with_disputes(items)
-    )
-    return table(("代表", "问题", "整改措施", "责任人", "完成时限", "办理结果"), rows)
+    vocabulary = vocabulary_of(plan)
+    with speaking_of(vocabulary), in_chinese():
+        rows = [
+            (
+                item.assessment.subject.name,
+                item.problem,
+                item.measure,
+                item.responsible,
+                item.due_on or "",
+                state_words(item),
+            )
+            for item in with_disputes(items)
+        ]
+    return table((word_for("noun", vocabulary), "问题", "整改措施", "责任人", "完成时限", "办理结果"), rows)

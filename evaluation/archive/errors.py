@@ -6,9 +6,10 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.errors import Refusal
 from documents.templates import InvalidTemplate
+from evaluation.plan.errors import NotItsTurn
 
 
-class NotFinished(Refusal):
+class NotFinished(NotItsTurn):
     code = "archive.not_finished"
     what = _("The year cannot be sealed yet.")
     why = _("Outstanding: %(open)s.")

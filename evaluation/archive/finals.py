@@ -3,7 +3,7 @@
 from dataclasses import replace
 from pathlib import PurePath
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from documents import zipping
 from documents.facts import Paper
@@ -20,7 +20,12 @@ AS_THEY_ARE = 0  # zlib level: scans are compressed already
 
 def versions_of(congress: Congress, plan: Plan | None, key: str) -> QuerySet[FinalVersion]:
     """Every version of one paper, withdrawn ones too, the earliest first."""
-    return FinalVersion.objects.filter(congress=congress, plan=plan, key=key)
+    return FinalVersion.objects.filter(_of(plan), congress=congress, key=key)
+
+
+def _of(plan: Plan | None) -> Q:
+    """The review holds those of a further rating's meeting. Only a key with a code names one paper in both."""
+    return Q(plan=plan) | Q(plan=plan.copied_from_id, key__contains="-") if plan and plan.rates_again else Q(plan=plan)
 
 
 def current_final(congress: Congress, plan: Plan | None, key: str) -> FinalVersion | None:
@@ -29,7 +34,8 @@ def current_final(congress: Congress, plan: Plan | None, key: str) -> FinalVersi
 
 def current_finals(plan: Plan) -> dict[str, FinalVersion]:
     """By the key of their paper."""
-    return {final.key: final for final in plan.final_versions.filter(withdrawn_because="").defer("draft_lines")}
+    finals = FinalVersion.objects.filter(_of(plan), withdrawn_because="")
+    return {final.key: final for final in finals.defer("draft_lines")}
 
 
 def stem_of(final: FinalVersion) -> str:
@@ -51,5 +57,5 @@ def lines_of_facts(entry: Entry) -> list[str]:
 
 
 def lines_of(facts: Paper) -> list[str]:
-    """In the standard wording and undated: neither a paper's date nor a new template is a change of facts."""
-    return list(lines_of_draft(render(replace(facts, made_on=None))))
+    """In the standard wording and undated: a paper's date, a new template and progress are no change of facts."""
+    return list(lines_of_draft(render(replace(facts.without_progress(), made_on=None))))

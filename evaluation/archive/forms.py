@@ -16,13 +16,13 @@ from evaluation.roster.states import Role
 
 
 class SealForm(forms.Form):
-    """`running`: what sealing would cut off; where there is something, whoever seals has to say so."""
+    """Whoever seals has to tick if something `running` is cut off, or what was signed or sent is `outdated`."""
 
     cut_off = forms.BooleanField(label=_("I have read this and still want to seal the year"))
 
-    def __init__(self, data: object = None, *, running: list[str]) -> None:
+    def __init__(self, data: object = None, *, running: list[str], outdated: bool = False) -> None:
         super().__init__(data)  # type: ignore[arg-type]  # Django's own signature
-        if not running:
+        if not (running or outdated):
             del self.fields["cut_off"]
 
 

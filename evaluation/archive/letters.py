@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from django.db.models import Max
 
-from documents.facts import KINDS, DispatchSheet, FeedbackLetter, Paper, StepRow, kind_of
+from documents.facts import KINDS, DispatchSheet, FeedbackLetter, Paper, PresidiumReport, StepRow, kind_of
 from documents.facts import Letter as Frame
 from documents.papers import render, title_of
 from evaluation.archive.catalogue import Entry
@@ -30,6 +30,28 @@ def letter_of(congress: Congress, plan: Plan | None, key: str) -> Letter | None:
     """The letter that this paper is or becomes; None where nobody has begun one."""
     found = Letter.objects.filter(congress=congress, plan=plan, key=key, withdrawn_because="")
     return found.select_related("number", "paper").first()
+
+
+def replaced_by(letter: Letter) -> Letter | None:
+    """The withdrawn letter in whose place this one goes out."""
+    earlier = Letter.objects.filter(congress=letter.congress_id, plan=letter.plan_id, key=letter.key)
+    return earlier.exclude(withdrawn_because="").filter(number__isnull=False).select_related("number").last()
+
+
+class StaleRecord(NamedTuple):
+    """The report upward is recorded as a letter that was withdrawn. `successor`: the letter issued in its place."""
+
+    withdrawn: Letter
+    successor: Letter | None
+
+
+def stale_record(sent: UpwardReport | None) -> StaleRecord | None:
+    if sent is None:
+        return None
+    issued = Letter.objects.filter(plan=sent.plan_id, key="upward", number__isnull=False).select_related("number")
+    letters = list(issued)
+    named = [each for each in letters if each.withdrawn_because and str(each.number) == sent.document_number]
+    return StaleRecord(named[0], None if letters[-1].withdrawn_because else letters[-1]) if named else None
 
 
 class Record(NamedTuple):
@@ -129,7 +151,9 @@ def last_number(congress: Congress, code: str, year: int) -> int:
 
 def framed(congress: Congress, facts: Paper, letter: Letter) -> Paper:
     """The facts of a paper as a letter, dated by the day on which it was signed (GB/T 9704-2012, 7.3.5.4)."""
+    replaced = replaced_by(letter) if letter.key else None
     frame = Frame(
+        mark=f"本件替代{replaced.number}" if replaced else "",
         number=str(letter.number or ""),
         masthead=facts.letterhead,
         signer=letter.signed_by,
@@ -150,8 +174,9 @@ def sheet_name(number: LetterNumber) -> str:
 def dispatch_sheet(congress: Congress, facts: Paper, letter: Letter) -> DispatchSheet:
     """发文稿纸: what is signed by hand on the way, with the steps that were recorded."""
     paper = framed(congress, facts, letter)
+    signing = replace(facts.round, organiser=facts.reporter) if isinstance(facts, PresidiumReport) else facts.round
     return DispatchSheet(
-        round=facts.round,
+        round=signing,
         made_on=letter.signed_on,
         letter=paper.letter,
         subject=title_of(render(facts)),

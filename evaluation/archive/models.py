@@ -63,8 +63,11 @@ class Paper(models.Model):
         return self.file_name
 
 
+OF_A_FINAL = models.Q(is_sent=False, paper__final__isnull=False)  # copies that stand for a final version
+
+
 class KeptCopy(models.Model):
-    """A paper as it left the office (留存件): downloaded for printing, or sent. Slips and key cards are no papers."""
+    """A paper as it left the office (留存件): printed, signed as a final version, or sent. Never slips or key cards."""
 
     code = CodeField()
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="copies_kept", db_index=False)
@@ -103,6 +106,10 @@ class KeptCopy(models.Model):
 
     def __str__(self) -> str:
         return self.title
+
+    @property
+    def is_final(self) -> bool:
+        return not self.is_sent and self.paper is not None and self.paper.final_id is not None
 
     @property
     def is_accepted(self) -> bool:

@@ -11,7 +11,7 @@ from documents.finals.changes import plain
 from evaluation.archive.catalogue import find, of_meeting
 from evaluation.archive.editions import edition
 from evaluation.archive.finals import lines_of_facts
-from evaluation.archive.models import FinalVersion, KeptCopy
+from evaluation.archive.models import OF_A_FINAL, FinalVersion, KeptCopy
 from evaluation.archive.use import BEFORE_A_MEETING, holder_of
 from evaluation.core.models import Job
 from evaluation.meeting.models import Meeting
@@ -51,7 +51,7 @@ def digest_of(lines: Iterable[str]) -> str:
 
 
 def watched() -> QuerySet[KeptCopy]:
-    """The copies that can be outdated. The others are history, or a final version stands for them.
+    """The copies that can be outdated. The others are history, or were printed before a final version.
 
     A finished year is history too, but for what was outdated when it ended.
     """
@@ -60,7 +60,7 @@ def watched() -> QuerySet[KeptCopy]:
     return KeptCopy.objects.filter(
         Q(plan__state__in=OPEN) | Q(plan__state=PlanState.FINISHED, outdated_digest__gt=""),
         Q(Exists(to_come)) | ~(Q(kind__in=BEFORE_A_MEETING) | Q(is_form=True, meeting_code__gt="")),
-        Q(is_sent=True) | (~Q(Exists(finals)) & (Q(is_form=False) | Q(meeting_code__gt=""))),
+        Q(is_sent=True) | OF_A_FINAL | (~Q(Exists(finals)) & (Q(is_form=False) | Q(meeting_code__gt=""))),
         is_replaced=False,
     )
 
@@ -88,7 +88,8 @@ def compare_copy(copy: KeptCopy) -> Outdated | None:
 
 def outdated_among(plan: Plan, *, afresh: bool = False, **about: object) -> list[KeptCopy]:
     """For a page: what the job has found. While it is still to run, or `afresh`, a few copies are compared here."""
-    copies = watched().filter(plan=plan, **about).select_related("plan__congress", "assessment__mandate__deputy")
+    copies = watched().filter(plan=plan, **about)
+    copies = copies.select_related("plan__congress", "assessment__mandate__deputy", "paper")
     few = list(copies.defer("lines")[: COMPARED_BY_A_PAGE + 1])
     if len(few) > COMPARED_BY_A_PAGE:
         return list(copies.exclude(outdated_digest="").defer("lines"))

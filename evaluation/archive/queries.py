@@ -56,6 +56,11 @@ def is_sealed(plan: Plan) -> bool:
     return plan.state in SEALED
 
 
+def open_further_ratings(plan: Plan) -> list[Plan]:
+    """The single meetings of a review that are not sealed yet."""
+    return list(plan.copies.single_meetings().filter(state=PlanState.RUNNING)) if plan.is_review else []
+
+
 def supplements_of(plan: Plan) -> QuerySet[Supplement]:
     return Supplement.objects.filter(bundle__plan=plan)
 

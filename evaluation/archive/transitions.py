@@ -102,6 +102,9 @@ TAKE_BACK_ACCEPTANCE = of_copy(
 )
 DISCARD_COPY = of_copy(
     "archive.discard_copy",
-    needs=[Condition(Q(is_sent=False) & (Q(plan__state=PlanState.RUNNING) | Q(paper__pending=True)), CopyStays)],
+    needs=[
+        Condition(Q(is_sent=False, paper__final=None), CopyStays),
+        Condition(Q(plan__state=PlanState.RUNNING) | Q(paper__pending=True), CopyStays),
+    ],
     back=Correction("archive.file_paper"),
 )

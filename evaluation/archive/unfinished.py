@@ -1,15 +1,18 @@
 """What a year still waits for, before it is sealed: read from the rows of the deputies, like everybody's to-dos."""
 
 from collections import defaultdict
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from datetime import date
 from operator import attrgetter
+from typing import NamedTuple
 
 from django.db.models import BooleanField, ExpressionWrapper, F, Q
+from django.urls import reverse
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
-from evaluation.archive.queries import without_result
+from evaluation.archive.queries import open_further_ratings, without_result
 from evaluation.core.todos import title_of, todos_in, wanted
 from evaluation.core.wording import join_words, labelled
 from evaluation.meeting.states import MeetingState
@@ -32,6 +35,17 @@ OF_PROBLEMS = {kind.name for kind in (rectification.DECIDE, rectification.APPROV
 NAMED = 6
 
 
+class Awaited(NamedTuple):
+    """What has to be done before sealing, and on which page. `codes`: those of its subjects, by their names."""
+
+    what: str
+    page: str
+    codes: dict[str, str]
+
+
+ALSO_FIRST: list[Callable[[Plan], Iterable[Awaited]]] = []  # later modules add theirs when Django starts
+
+
 @dataclass(frozen=True, slots=True)
 class Unfinished:
     """One line for each thing that is still to be done, with the people and the last day.
@@ -42,6 +56,11 @@ class Unfinished:
     first: list[str]
     running: list[str]
     going_on: list[str] = field(default_factory=list)
+    pages: dict[str, list[tuple[str, str]]] = field(default_factory=dict)  # a line of `first` → (words, address)
+
+    @property
+    def first_with_pages(self) -> list[tuple[str, list[tuple[str, str]]]]:
+        return [(line, self.pages.get(line, [])) for line in self.first]
 
 
 def unfinished(plan: Plan, *, stored: bool = False) -> Unfinished:
@@ -49,9 +68,30 @@ def unfinished(plan: Plan, *, stored: bool = False) -> Unfinished:
 
     stored  only `first`, from the to-dos as they were last written: enough for the year's page, and much quicker
     """
+    left = _of_plan(plan, stored=stored)
+    for what, page, codes in (awaited for source in ALSO_FIRST for awaited in source(plan)):
+        left.first.append(line := _line(what, dict.fromkeys(codes)))
+        left.pages[line] = _links(page, codes)
+    for further in open_further_ratings(plan):  # they are sealed with it
+        if Result.objects.filter(assessment__plan=further).exists():
+            own = _of_plan(further, stored=stored)
+            left.first.extend(labelled(further.title, line) for line in own.first)
+            left.pages.update({labelled(further.title, line): links for line, links in own.pages.items()})
+            left.running.extend(labelled(further.title, line) for line in own.running)
+        elif not stored:
+            left.running.append(labelled(_("Meetings that were not closed, and so have no minutes"), further.title))
+    return left
+
+
+def _links(page: str, codes: dict[str, str]) -> list[tuple[str, str]]:
+    return [(name, reverse(page, args=[code])) for name, code in list(codes.items())[:NAMED]]
+
+
+def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
     waits = ExpressionWrapper(Q(pk__in=without_result().filter(plan=plan).values("pk")), BooleanField())
-    active = taking_part(plan).values_list("pk", waits, subject_name())
-    reporting = {pk: name for pk, _waits, name in active}
+    active = taking_part(plan).values_list("pk", waits, subject_name(), "code")
+    reporting = {pk: name for pk, _waits, name, _code in active}
+    codes = {name: code for _pk, _waits, name, code in active}
     written = todos_in(period_of(plan)).filter(subject_type="plan.assessment").order_by("subject_id")
     columns = "kind", "subject_id", "expires_on"
     todos = written.values_list(*columns) if stored else map(attrgetter(*columns), wanted(Assessment, reporting))
@@ -61,11 +101,17 @@ def unfinished(plan: Plan, *, stored: bool = False) -> Unfinished:
     for kind_name, about, expires_on in todos:
         if about in reporting and not (about in closed and kind_name.startswith("rectification.")):
             names[kind_name][reporting[about]] = expires_on
-    first = [_line(kind.title, names[kind.name]) for kind in FIRST if kind.name in names]
+    pages = {
+        _line(kind.title, names[kind.name]): _links(kind.page, {name: codes[name] for name in names[kind.name]})
+        for kind in FIRST
+        if kind.name in names
+    }
     if missing := sum(row[1] for row in active):
-        first.append(_("Deputies without a result: %(count)s") % {"count": missing})
+        line = _("Deputies without a result: %(count)s") % {"count": missing}
+        pages[line] = [(plan.title, reverse("plan", args=[plan.code]))]
+    first = list(pages)
     if stored:
-        return Unfinished(first, [])
+        return Unfinished(first, [], pages=pages)
     before = {kind.name for kind in FIRST}
     running = [
         _line(title_of(name), people)
@@ -83,7 +129,7 @@ def unfinished(plan: Plan, *, stored: bool = False) -> Unfinished:
         for name, people in names.items()
         if name in OF_PROBLEMS or (name.startswith(GOES_ON) and not name.startswith("rectification."))
     ]
-    return Unfinished(first, running, [*going_on(plan), *planning, *others])
+    return Unfinished(first, running, [*going_on(plan), *planning, *others], pages)
 
 
 def _tied(plan: Plan) -> list[str]:

@@ -9,12 +9,13 @@ from django.db import DEFAULT_DB_ALIAS, connection, transaction
 from django.db.models import Q
 
 from documents.finals import check, lines_of_draft
-from evaluation.archive.actions.copies import compare_copies, keep_sent
+from evaluation.archive.actions.copies import compare_copies, follow_final, keep_sent
+from evaluation.archive.actions.seal_bundle import seal_further_ratings
 from evaluation.archive.comparing import CERTIFIED
 from evaluation.archive.editions import edition
 from evaluation.archive.errors import NotALetter
 from evaluation.archive.finals import lines_of_facts
-from evaluation.archive.models import FinalVersion, KeptCopy, Letter, Paper, UpwardReport
+from evaluation.archive.models import Bundle, FinalVersion, KeptCopy, Letter, Paper, UpwardReport
 from evaluation.archive.outdated import OPEN, watched
 from evaluation.archive.outgoing import find_paper
 from evaluation.archive.register import content_of
@@ -22,6 +23,8 @@ from evaluation.core.schema import lacks_migrations
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.plan.models import Plan
 from evaluation.plan.paper_registry import Entry
+from evaluation.plan.states import PlanState
+from evaluation.roster.queries import system_membership
 
 logger = logging.getLogger(__name__)
 
@@ -30,7 +33,7 @@ def after_upgrade(*, using: str, **_signal: Any) -> None:
     """`post_migrate`, also without new migrations: a release may change nothing but words."""
     if using != DEFAULT_DB_ALIAS or KeptCopy._meta.db_table not in connection.introspection.table_names():  # noqa: SLF001 - Django documents it
         return
-    if not (KeptCopy.objects.exists() or Paper.objects.exists()) or lacks_migrations(using):
+    if not (KeptCopy.objects.exists() or Paper.objects.exists() or Bundle.objects.exists()) or lacks_migrations(using):
         return
     try:
         follow_release()
@@ -49,7 +52,15 @@ def follow_release() -> None:
     for report in reports.select_related("plan__congress", "paper"):
         signed = Paper.objects.filter(plan=report.plan, final__key="upward", final__withdrawn_because="")
         _adopt(report.plan, "upward", report.paper or signed.last())
+    signed_papers = finals.filter(plan__isnull=False).exclude(files__copies__isnull=False)
+    for final in signed_papers.select_related("plan__congress"):
+        with transaction.atomic():
+            follow_final(final.plan, final.key)
     compare_copies(watched().exclude(edition=edition()))
+    left_open = Plan.objects.single_meetings().filter(state=PlanState.RUNNING).values("copied_from")
+    for bundle in Bundle.objects.filter(plan__in=left_open, corrects=None).select_related("plan__congress"):
+        with transaction.atomic():
+            seal_further_ratings(bundle, system_membership(bundle.plan.congress))
 
 
 def _follow_final(final: FinalVersion) -> None:

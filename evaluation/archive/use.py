@@ -23,9 +23,12 @@ def is_form(facts: Paper) -> bool:
 
 
 def may_have_been_used(entry: Entry) -> bool:
-    """Whether the archive makes this paper if no copy was kept. A form needs a trace of its use."""
+    """Whether the archive makes this paper if no copy was kept. A form or notice needs a trace of its use.
+
+    The meeting that was held is the trace of its notice, which is left undated.
+    """
     match entry.kind:
-        case "deferral" | "invitation":
+        case "deferral" | "invitation" | "issuing_notice" | "mobilisation_notice" | "rectify_notice":
             return False
         case "sign_in_sheet":
             return Attendee.objects.filter(meeting__code=entry.meeting_code, sign_in_method=SignInMethod.PAPER).exists()

@@ -9,6 +9,8 @@ from dataclasses import asdict, replace
 from datetime import date
 from typing import Any
 
+from django.db.models import Min
+
 from documents.facts import (
     Deferral,
     DeputyRow,
@@ -260,7 +262,13 @@ def _of_plan(plan: Plan, rules: Rules, listed: list[Assessment]) -> dict[str, An
 
 
 def _launched_on(plan: Plan) -> date | None:
-    return stages_on_paper(plan).get(Stage.DEPLOYMENT) or day_of(plan.published_at)
+    """A plan that was entered after its meeting was not launched on the day of its entry."""
+    if on_paper := stages_on_paper(plan).get(Stage.DEPLOYMENT):
+        return on_paper
+    published = day_of(plan.published_at)
+    met = day_of(plan.meetings.exclude(state="cancelled").aggregate(first=Min("starts_at"))["first"])
+    met = met or due_on(plan, Stage.MEETING)
+    return None if published and met and met < published else published
 
 
 def schedule_row(stage: Stage, period: str, shared: Round) -> ScheduleRow:

@@ -77,7 +77,7 @@ def listed_stages(plan: Plan) -> list[Stage]:
 def held_stages(plans: Collection[Plan]) -> set[tuple[int, str, int]]:
     """(plan, stage, round) for each stage that may not begin yet. No query unless a plan has a strict step."""
     strict = [plan for plan in plans if any(step.is_strict for step in steps_of(plan))]
-    holds = StepHold.objects.filter(step__plan__in=strict, step__is_taken=True)
+    holds = StepHold.objects.filter(step__plan__in=strict, step__is_taken=True, step__is_strict=True)
     return set(holds.values_list("step__plan", "step__stage", "round"))
 
 
@@ -108,6 +108,7 @@ def in_plan(stage: str, plan: str = "plan", refusal: type[Refusal] = NoSuchStep)
 def in_turn(stage: str, plan: str = "plan", group: str | None = "group") -> Condition:
     """The stage waits for no earlier step in the row's round; in no round at all for a row without a group."""
     holds = StepHold.objects.filter(step__plan=OuterRef(plan), step__stage=stage, step__is_taken=True)
+    holds = holds.filter(step__is_strict=True)  # an upgrade may have made it early
     if group:
         holds = holds.filter(Q(round=EVERYBODY) | Q(round=Coalesce(OuterRef(group), F("round"))))
     return Condition(Q(~Exists(holds)), NotItsTurn)

@@ -126,9 +126,15 @@ def rectify_notice(assessment: Assessment) -> RectifyNotice:
     due = measures_due_on(assessment)
     latest = max((row.due_on for row in rows if row.due_on), default=None)
     made_on = day_of(max(map(_approved_at, approved), default=None))
+    # entered after work on it had begun: on which day it was asked for is not on record
+    is_late = any(
+        day_of(step.at) != day_of(item.made_at) and step.at < item.made_at
+        for item in approved
+        for step in item.steps.all()
+    )
     return RectifyNotice(
         round=round_of(assessment.plan, [assessment]),
-        made_on=made_on,
+        made_on=None if is_late else made_on,
         **about(assessment),
         items=rows,
         plan_due=None if due and made_on and due < made_on else due,

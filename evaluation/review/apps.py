@@ -6,4 +6,7 @@ class ReviewConfig(AppConfig):
     label = "review"
 
     def ready(self) -> None:
-        from evaluation.review import todos  # noqa: F401, PLC0415 - registers its rule
+        from evaluation.archive import unfinished  # noqa: PLC0415 - needs the models
+        from evaluation.review import sealing, todos  # noqa: F401, PLC0415 - `todos` registers its rule
+
+        unfinished.ALSO_FIRST.append(sealing.awaited_ratings)

@@ -131,7 +131,7 @@ class ReviewFlow(flow.Flow):
         early=True,
         asks=rectification.KINDS,
         over=lambda scope: not rectification.holds_up(scope.deputies()),
-        after=["rectification.close_list"],
+        after=["rectification.close_list", "archive.seal_bundle"],
     ).Next(this.again)
 
     again = Step(
@@ -144,11 +144,12 @@ class ReviewFlow(flow.Flow):
         after=["review.record_step"],
     ).Next(this.archive)
 
-    # -- not early: a sealed review takes no further rating
+    # -- like a year it does not wait for rectification; it does for further ratings (`evaluation/review/sealing.py`)
     archive = Step(
         _("Archive the review"),
         stage=Stage.ARCHIVE,
-        who=the_organiser,
+        beside=["rectification"],
+        who=lambda scope: the_organiser(scope) if nobody_is_rated_again(scope) else [],
         page="archive",
         over=conditions.sealed,
         after=["archive.seal_bundle"],

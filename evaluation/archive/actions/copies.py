@@ -8,13 +8,14 @@ from django.utils import timezone
 
 from documents.bundle import Folder
 from evaluation.archive.actions.storing import UNSEALED, drafts, drop_papers, filed_as, free_name, store_paper
+from evaluation.archive.catalogue import find
 from evaluation.archive.contents import place_of
 from evaluation.archive.editions import edition
 from evaluation.archive.errors import ChangedAgain, NotOutdated
 from evaluation.archive.finals import current_final, lines_of
 from evaluation.archive.letters import Draft
-from evaluation.archive.models import KeptCopy, Paper
-from evaluation.archive.outdated import compare_copy, digest_of, present_lines
+from evaluation.archive.models import OF_A_FINAL, KeptCopy, Paper
+from evaluation.archive.outdated import compare_copy, digest_of, present_lines, watched
 from evaluation.archive.queries import is_sealed
 from evaluation.archive.register import lock_plan
 from evaluation.archive.transitions import ACCEPT_OUTDATED, DISCARD_COPY, OUT, TAKE_BACK_ACCEPTANCE
@@ -47,7 +48,8 @@ def _keep_printed(plan: Plan, draft: Draft, by: Membership) -> None:
     state = state_of_meeting(entry.meeting_code) if blank or entry.kind in BEFORE_A_MEETING else None
     if state == MeetingState.CLOSED:
         return  # it is printed for the files, and was not in the hall
-    standing = plan.copies_kept.filter(key=entry.key, is_sent=False, is_replaced=False).select_related("paper")
+    standing = plan.copies_kept.filter(key=entry.key, is_sent=False, is_replaced=False).exclude(OF_A_FINAL)
+    standing = standing.select_related("paper")
     same = next((copy for copy in standing if digest_of(copy.lines) == digest_of(lines)), None)
     if same:
         if same.paper and not draft.is_in(same.paper) and _is_unsealed(same.paper):  # another date or template
@@ -94,12 +96,32 @@ def _add_copy(
     )  # fmt: skip
 
 
+def follow_final(plan: Plan | None, key: str) -> None:
+    """After a final version came or went: the current one has a copy, which says what the facts said at its upload."""
+    if plan is None:
+        return
+    copies = plan.copies_kept.filter(key=key)
+    copies.filter(OF_A_FINAL).delete()
+    final, entry = current_final(plan.congress, plan, key), find(plan, key)
+    if (
+        final
+        and entry
+        and final.plan_id == plan.pk
+        and not copies.filter(paper__final=final, is_replaced=False).exists()
+    ):
+        lines = final.draft_lines if final.edition == edition() else lines_of(entry.facts())
+        copy = _add_copy(plan, entry, final.files.all()[0], lines, final.uploaded_by)
+        copies.filter(pk=copy.pk).update(at=final.uploaded_at)
+        compare_copies(watched().filter(pk=copy.pk))
+
+
 def make_way(plan: Plan, key: str) -> None:
     """Before a paper is sent: it takes the place of the copies so far.
 
     A letter stays in the archive, as does a report that is corrected. One that was right is only filed anew.
     """
     earlier = plan.copies_kept.filter(key=key, is_replaced=False)
+    earlier.filter(OF_A_FINAL).delete()
     asked = list(earlier.filter(is_sent=True).values_list("pk", flat=True))
     earlier.filter(is_sent=True, outdated_digest="", paper__letter=None, paper__final=None).update(is_sent=False)
     earlier.update(is_replaced=True)

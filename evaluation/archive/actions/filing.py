@@ -23,7 +23,7 @@ from evaluation.archive.contents import papers as papers_of_record
 from evaluation.archive.editions import edition
 from evaluation.archive.finals import current_finals
 from evaluation.archive.letters import make_draft, scheme_of
-from evaluation.archive.models import Kit, Paper, UpwardReport
+from evaluation.archive.models import OF_A_FINAL, Kit, Paper, UpwardReport
 from evaluation.archive.outdated import watched
 from evaluation.archive.queries import is_sealed
 from evaluation.archive.register import content_of, filed_papers, lock_plan
@@ -102,8 +102,8 @@ def file_drafts(
 ) -> list[Paper]:
     """File those that are not filed, or no longer tell how things stand; return the new rows.
 
-    A paper that was issued or reported is never made again, nor one that was printed and is not outdated, nor, unless
-    `beside_finals`, one with a final version.
+    A paper that was issued or reported is never made again, nor, until it is outdated, one that was printed or
+    (unless `beside_finals`) has a final version.
     """
     filed = papers_in(filed_papers(plan, kind__in={entry.kind for entry in wanted}))
     known = {place_of(paper): paper for paper in filed if not paper.final and not paper.file_name.endswith(".pdf")}
@@ -111,9 +111,11 @@ def file_drafts(
     settled = set(plan.letters.filter(paper__isnull=False, withdrawn_because="").values_list("key", flat=True))
     copies = plan.copies_kept.filter(is_replaced=False, is_form=False)
     outdated = watched().filter(is_sent=False).exclude(outdated_digest="")
-    settled |= set(copies.exclude(pk__in=outdated).values_list("key", flat=True))
+    standing = set(copies.exclude(pk__in=outdated).exclude(OF_A_FINAL).values_list("key", flat=True))
     if not beside_finals:
-        settled |= {key for key, final in current_finals(plan).items() if final.kind not in KEPT_BESIDE}
+        standing |= {key for key, final in current_finals(plan).items() if final.kind not in KEPT_BESIDE}
+    settled |= standing - set(outdated.filter(OF_A_FINAL, plan=plan).values_list("key", flat=True))
+    settled |= set(copies.filter(is_sent=True).values_list("key", flat=True))
     if UpwardReport.objects.filter(plan=plan, paper__isnull=False).exists():
         settled.add("upward")
     papers = []

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from documents.finals import Upload, read_upload
+from evaluation.archive.actions.copies import follow_final
 from evaluation.archive.actions.storing import store_paper
 from evaluation.archive.actions.supplements import file_supplement
 from evaluation.archive.comparing import compare
@@ -77,6 +78,7 @@ def store_final(
                 written_on=written_on, **about,
             )
         )  # fmt: skip
+    follow_final(plan, key)
     if plan and is_sealed(plan):
         file_supplement(plan=plan, papers=papers, reason=stem_of(final), by=by)
     return Logged(final, {"kind": entry.kind, "number": final.number}, about=papers[0])
@@ -100,6 +102,7 @@ def withdraw_final(
         raise FinalIssued
     final.withdrawn_because = reason_given(reason)
     final.save(update_fields=["withdrawn_because"])
+    follow_final(plan, key)
     return Logged(final, {"kind": final.kind, "number": final.number}, about=final.files.first())
 
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.db import IntegrityError, transaction
 
-from evaluation.archive.actions.copies import compare_copies, keep_sent, make_way
+from evaluation.archive.actions.copies import compare_copies, follow_final, keep_sent, make_way
 from evaluation.archive.actions.filing import file_paper
 from evaluation.archive.actions.storing import free_name, store_paper
 from evaluation.archive.actions.supplements import file_supplement
@@ -101,6 +101,7 @@ def withdraw_letter(
     letter.withdrawn_because = reason_given(reason)
     letter.save(update_fields=["withdrawn_because"])
     versions_of(congress, plan, key).filter(withdrawn_because="").update(withdrawn_because=letter.withdrawn_because)
+    follow_final(plan, key)
     if plan:  # an outdated letter is to be done until its correction is issued
         sent = plan.copies_kept.filter(key=key, is_sent=True, is_replaced=False)
         compare_copies(watched().filter(pk__in=sent))

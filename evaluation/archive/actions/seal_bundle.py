@@ -16,13 +16,15 @@ from evaluation.archive.letters import draft_of, letter_of
 from evaluation.archive.models import Bundle, UpwardReport
 from evaluation.archive.outdated import watched
 from evaluation.archive.papers import addressee_of
-from evaluation.archive.queries import is_running, job_label, last_job
+from evaluation.archive.queries import is_running, job_label, last_job, open_further_ratings
+from evaluation.archive.register import lock_plan
 from evaluation.archive.transitions import CORRECT, CORRECT_REPORT, REPORT, SEAL
 from evaluation.archive.unfinished import unfinished
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_clauses
 from evaluation.plan.actions.common import reason_given
 from evaluation.plan.models import Plan
+from evaluation.plan.states import PlanState
 from evaluation.roster.models import Membership
 
 
@@ -32,9 +34,20 @@ def seal_bundle(*, plan: Plan, by: Membership, cut_off: bool = False) -> Logged[
 
     `cut_off`: whoever seals has read what still runs and is cut off. Raises what `check_finished` does.
     """
+    for further in open_further_ratings(plan):
+        lock_plan(further)
     check_finished(plan, cut_off=cut_off)
     bundle = _write(plan, by)
+    seal_further_ratings(bundle, by)
     return Logged(bundle, {"sha256": bundle.sha256, "cut_off": cut_off})
+
+
+def seal_further_ratings(bundle: Bundle, by: Membership) -> None:
+    """Their results are in the bundle of their review, so they change no more either."""
+    for further in open_further_ratings(bundle.plan):
+        further.state = PlanState.SEALED
+        further.save(update_fields=["state"])
+        SEAL.log(by, further, {"sha256": bundle.sha256})
 
 
 def check_finished(plan: Plan, *, cut_off: bool) -> None:

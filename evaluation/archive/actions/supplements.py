@@ -17,6 +17,7 @@ from evaluation.archive.outdated import watched
 from evaluation.archive.queries import current_bundle, is_sealed, supplements_of
 from evaluation.archive.register import filed_papers, pending_papers
 from evaluation.archive.transitions import SUPPLEMENT
+from evaluation.archive.use import may_have_been_used
 from evaluation.core import jobs
 from evaluation.core.transitions import Logged, action
 from evaluation.plan.actions.common import reason_given
@@ -99,7 +100,7 @@ def file_rectification(
     if not Item.objects.filter(assessment__plan=plan).exclude(state__in=DONE).exists():
         wanted += [entry for entry in of_plan(plan) if entry.kind == "rectify_ledger"]
     compare_copies(watched().filter(plan=plan, key__in=[entry.key for entry in wanted]))
-    file_drafts(plan, wanted, by, beside_finals=True)
+    file_drafts(plan, list(filter(may_have_been_used, wanted)), by, beside_finals=True)
     kinds = {"kind__in": [entry.kind for entry in wanted], "uploaded": False}
 
     def filed() -> list[Paper]:

@@ -22,6 +22,7 @@ from evaluation.archive.letters import letter_of
 from evaluation.archive.outgoing import WITHOUT_PLAN, find_paper
 from evaluation.archive.queries import is_sealed
 from evaluation.archive.transitions import OUT, UPLOAD_FINAL
+from evaluation.archive.use import holder_of
 from evaluation.archive.views.papers import plan_of
 from evaluation.core.views import answer
 from evaluation.plan.models import Plan
@@ -62,6 +63,11 @@ def _page(request: MemberRequest, code: str, key: str) -> PaperPage:
     by = request.membership
     plan = None if code in WITHOUT_PLAN else plan_of(by, code)
     UPLOAD_FINAL.check(by, by.congress)
+    if plan and plan.rates_again and not plan.final_versions.filter(key=key).exists():
+        of_review = find_paper(by.congress, holder_of(plan), key)
+        if of_review and of_review.meeting_code:
+            plan = holder_of(plan)
+            code = plan.code
     entry = find_paper(by.congress, plan, key)
     if entry is None:
         raise Http404

@@ -20,8 +20,16 @@ from evaluation.archive.comparing import warnings_of
 from evaluation.archive.contents import content_of
 from evaluation.archive.finals import current_final, file_of
 from evaluation.archive.forms import NUMBER, IssueForm, LetterForm, UnsignedForm, WithdrawalForm
-from evaluation.archive.letters import UPWARD, dispatch_sheet, letter_of, proposed_number, sheet_name
-from evaluation.archive.models import Letter, LetterNumber, Paper
+from evaluation.archive.letters import (
+    UPWARD,
+    dispatch_sheet,
+    letter_of,
+    proposed_number,
+    replaced_by,
+    sheet_name,
+    stale_record,
+)
+from evaluation.archive.models import Letter, LetterNumber, Paper, UpwardReport
 from evaluation.archive.outdated import outdated_among
 from evaluation.archive.outgoing import SHEET, SUGGESTIONS, find_letter
 from evaluation.archive.tables import LetterNumbersTable
@@ -58,6 +66,9 @@ class Draft(NamedTuple):
         final = current_final(self.letter.congress, self.plan, self.entry.key)
         page = {**self._asdict(), "withdrawal": WithdrawalForm(), "final": final, "sheet_key": SHEET + self.entry.key}
         page["upward"] = upward_parties(self.plan) if self.plan and self.entry.kind in UPWARD and not final else None
+        page["replaced"] = replaced_by(self.letter)
+        if self.entry.kind in UPWARD and self.letter.number:
+            page["stale"] = stale_record(UpwardReport.objects.filter(plan=self.plan).first())
         return page | (warnings_of(final, self.entry, self.letter) if final else {})
 
 
@@ -71,6 +82,8 @@ def _draft(request: MemberRequest, code: str, key: str, transition: Transition[C
         raise Http404
     usual = {"drafted_by": by.user.name, "drafted_on": today, "copied_to": by.congress.copied_to, "printed_on": today}
     begun = letter_of(by.congress, plan, key) or Letter(congress=by.congress, plan=plan, key=key, **usual)
+    if begun.pk is None and (replaced := replaced_by(begun)):  # whoever got the first letter must get its correction
+        begun.copied_to = replaced.copied_to
     return Draft(code, plan, entry, begun)
 
 

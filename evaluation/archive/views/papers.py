@@ -19,7 +19,7 @@ from evaluation.archive.catalogue import Entry, deputies_of, of_deputy, of_meeti
 from evaluation.archive.comparing import is_doubtful
 from evaluation.archive.finals import current_finals
 from evaluation.archive.letters import Draft, Record, draft_of, hand_out, scheme_of
-from evaluation.archive.models import FinalVersion, KeptCopy, Kit, Letter, LetterNumber
+from evaluation.archive.models import OF_A_FINAL, FinalVersion, KeptCopy, Kit, Letter, LetterNumber
 from evaluation.archive.outdated import outdated_among
 from evaluation.archive.outgoing import INDEX, SHEET, WITHOUT_PLAN, find_paper
 from evaluation.archive.queries import last_job
@@ -82,7 +82,7 @@ def readable_copies(by: Membership, copies: Iterable[KeptCopy]) -> list[KeptCopy
 
 def _copies(by: Membership, plan: Plan, **about: Any) -> dict[str, object]:
     """What left the office of the papers on one page, and which of it is outdated."""
-    kept = plan.copies_kept.filter(is_replaced=False, is_form=False, **about).defer("lines")
+    kept = plan.copies_kept.filter(is_replaced=False, is_form=False, **about).exclude(OF_A_FINAL).defer("lines")
     return {"copies": readable_copies(by, kept), "outdated": readable_copies(by, outdated_among(plan, **about))}
 
 

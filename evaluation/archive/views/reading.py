@@ -11,9 +11,11 @@ from django.views.decorators.http import require_safe
 from documents.bundle import RETAINED
 from documents.bundle.index import HEADINGS
 from documents.papers import NAMES
+from documents.vocabulary import NAME_OF_PAPER, reword
 from evaluation.archive.bundling import sealed_index
 from evaluation.archive.contents import index_rows
 from evaluation.archive.forms import CorrectionForm, DestructionForm
+from evaluation.archive.letters import stale_record
 from evaluation.archive.models import Supplement, UpwardReport
 from evaluation.archive.outdated import outdated_among
 from evaluation.archive.queries import (
@@ -38,6 +40,7 @@ from evaluation.core.transitions import allowed
 from evaluation.core.views import only_for
 from evaluation.core.wording import join_words
 from evaluation.plan.models import Plan
+from evaluation.plan.papers import vocabulary_of
 from evaluation.plan.states import PlanState, Stage
 from evaluation.plan.steps import with_step
 from evaluation.roster.requests import MemberRequest
@@ -70,12 +73,14 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
     """What the page of a year shows; `sent` holds a form that comes back."""
     job, organises = last_job(plan), allowed(request.membership, FILE_PAPER, plan)
     bundles = list(plan.bundles.select_related("corrects", "sealed_by__user"))
+    upward = UpwardReport.objects.filter(plan=plan).select_related("by__user").first()
     return {
         "plan": plan,
         "bundles": bundles,
         "current": current_bundle(plan) if bundles else None,
         "left": unfinished(plan, stored=True) if plan.state == PlanState.RUNNING else None,
-        "upward": UpwardReport.objects.filter(plan=plan).select_related("by__user").first(),
+        "upward": upward,
+        "stale": stale_record(upward),
         "supplements": supplements_of(plan).select_related("bundle", "sealed_by__user") if bundles else (),
         "pending": [paper for paper in pending_papers(plan) if paper.file_name.endswith(".docx")] if bundles else (),
         "going_on": going_on(plan) if bundles else (),
@@ -170,10 +175,11 @@ def export_filed_papers(request: MemberRequest, code: str) -> HttpResponse:
     title = _("Documents filed for %(year)s") % {"year": plan.year}
     if later := leave_to_worker(request, title, count_papers([plan]).total()):
         return later
+    vocabulary = vocabulary_of(plan)
     heading = [_("Document"), _("Deputy"), _("File"), _("Dated"), _("Filed on"), _("By"), _("Bytes"), "SHA-256"]
     rows = [
         [
-            NAMES[paper.kind],
+            reword(NAMES[paper.kind], vocabulary, NAME_OF_PAPER),
             paper.assessment.subject.name if paper.assessment else "",
             paper.file_name,
             paper.written_on,

@@ -11,10 +11,10 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.forms import posted
 from evaluation.archive import actions
-from evaluation.archive.comparing import doubtful_finals
+from evaluation.archive.comparing import checks_of, doubtful_finals
 from evaluation.archive.finals import current_final
 from evaluation.archive.forms import CorrectionForm, DestructionForm, SealForm
-from evaluation.archive.letters import letter_of
+from evaluation.archive.letters import letter_of, stale_record
 from evaluation.archive.models import UpwardReport
 from evaluation.archive.outdated import outdated_among
 from evaluation.archive.papers import addressee_of
@@ -39,17 +39,20 @@ def seal_bundle(request: MemberRequest, code: str) -> HttpResponse:
     """The last look before a year is sealed: what sealing does, and what it would cut off."""
     plan = plan_of(request, code)
     check_form(request, ASK_TO_SEAL, plan)
-    left = unfinished(plan)
+    left, outdated = unfinished(plan), outdated_among(plan, afresh=True)
+    # a print is sealed beside the present text; what was signed or sent stays the record
+    unanswered = any((copy.is_final or copy.is_sent) and not copy.is_accepted for copy in outdated)
+    listed = {copy.key for copy in outdated}
     return answer(
         request,
         partial(actions.ask_for_sealing, plan=plan),
-        SealForm(posted(request), running=left.running),
+        SealForm(posted(request), running=left.running, outdated=unanswered),
         template="archive/seal_bundle.html",
         facts=lambda: {
             "plan": plan,
             "left": left,
-            "doubtful": doubtful_finals(plan),
-            "outdated": readable_copies(request.membership, outdated_among(plan, afresh=True)),
+            "doubtful": [final for final in doubtful_finals(plan) if final.key not in listed or checks_of(final)],
+            "outdated": readable_copies(request.membership, outdated),
         },
         message=_("The year is being sealed. This page shows the progress."),
         then=redirect("archive", code),
@@ -87,6 +90,9 @@ def correct_upward(request: MemberRequest, code: str) -> HttpResponse:
     initial = {name: getattr(sent, name) for name in UpwardEntryForm.Meta.fields}
     if corrects := "correct" in request.GET:
         initial |= {"refile": True, "reported_on": timezone.localdate()}
+    if (stale := stale_record(sent)) and stale.successor:
+        day = stale.successor.printed_on or timezone.localdate()
+        initial |= {"document_number": str(stale.successor.number), "reported_on": day}
     return answer(
         request,
         partial(actions.correct_upward, plan=plan),

@@ -10,11 +10,14 @@ from evaluation.plan.transitions import ADD_STEP
 from evaluation.roster.models import Membership
 
 AFTER_SEALING = (Stage.RECTIFICATION, Stage.REPORTING)  # whatever else there is changes what was sealed
+WITH_THE_REVIEW = (Stage.ARCHIVE, Stage.REPORTING)  # a further rating has none of its own
 
 
 def offered_steps(plan: Plan) -> QuerySet[PlanStep]:
     """The optional steps that are still to be had, now or when their turn has come."""
     steps = PlanStep.objects.filter(plan=plan, is_taken=False)
+    if plan.rates_again:
+        steps = steps.exclude(stage__in=WITH_THE_REVIEW)
     return steps if plan.state == PlanState.RUNNING else steps.filter(stage__in=AFTER_SEALING)
 
 

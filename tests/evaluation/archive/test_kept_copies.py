@@ -260,4 +260,4 @@ def test_another_releases_wording_is_no_change_of_facts(clerk, meeting, people, 
     assert asked() == corrected_before
     correct(clerk, Meeting.objects.get(), 8)
     assert asked() == 1
-    assert [len(clerk.get(page).context[name]) for name in ("outdated", "doubtful")] == [2, 1]
+    assert [len(clerk.get(page).context[name]) for name in ("outdated", "doubtful")] == [3, 0]

@@ -68,7 +68,7 @@ def test_the_last_settled_item_of_a_finished_year_files_a_supplement(finished, p
     files = files_in(supplement)
     assert sorted(name[:6] for name in files if name.startswith("整改")) == [
         "整改佐证材料", "整改佐证材料", "整改台账.d", "整改情况报告", "整改方案（唐",
-        *["整改材料扫描"] * 3, "整改通知（唐",
+        *["整改材料扫描"] * 3,
     ]  # fmt: skip
     reports = ["".join(lines_of(zipped["整改情况报告（唐小溪）.docx"])) for zipped in (before, files)]
     assert [text.count("已走访十户") for text in reports] == [1, 3]
@@ -76,7 +76,7 @@ def test_the_last_settled_item_of_a_finished_year_files_a_supplement(finished, p
     assert [(each["format"][-1], each.get("supplements")) for each in manifests] == [("1", None), ("2", bundle.sha256)]
     assert files_in(bundle) == before
     now = [row.code for row in sealed_index(plan)]
-    assert (now[: len(codes)], len(set(now))) == (codes, len(codes) + 9)
+    assert (now[: len(codes)], len(set(now))) == (codes, len(codes) + 8)
     paths = bundle.file.path, supplement.file.path
     pairs = (paths[::-1], paths, (paths[1], paths[1]))
     assert [main(["verify", file, "--supplements", earlier]) for file, earlier in pairs] == [0, 1, 1]

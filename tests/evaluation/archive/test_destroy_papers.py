@@ -32,6 +32,13 @@ SignIn = Callable[[Membership], Client]
 BASES_ZH = "系统默认；方案原文未规定"
 
 
+@pytest.fixture
+def finished(finished: Assessment, people: People, signed_in: SignIn) -> Assessment:
+    """With a notice that was printed."""
+    assert signed_in(people.insider).get(reverse("paper", args=[finished.plan.code, "mobilisation"])).status_code == 200
+    return finished
+
+
 def test_the_years_of_the_plan_decide_when_papers_may_be_destroyed(finished: Assessment, people: People) -> None:
     plan = finished.plan
     plan.parameters["retention"]["value"]["notice"] = 3

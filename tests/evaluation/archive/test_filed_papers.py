@@ -44,7 +44,6 @@ def test_all_papers_of_the_year_are_kept_with_progress(
     )
     assert {paper.kind for paper in made} == {
         "implementation_plan",
-        "mobilisation_notice",
         "duty_report",
         "feedback_letter",
         "presidium_report",

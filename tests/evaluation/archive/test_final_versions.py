@@ -52,7 +52,7 @@ def test_a_word_file_is_compared_issued_and_archived_in_place_of_the_draft(finis
         withdraw_final(congress=people.town, plan=plan, key="upward", reason="误传", by=people.insider)
     Result.objects.update(returned=27)
     assert "有关情况已有变化" in office.get(reverse("final_version", args=[plan.code, "upward"])).text
-    assert "请核对以下定稿" in office.get(reverse("seal_bundle", args=[plan.code])).text
+    assert "以下文书与现状不符" in office.get(reverse("seal_bundle", args=[plan.code])).text
 
     file_papers(plan=plan, by=people.insider, pdf=False)
     sealed = files_in(seal_bundle(plan=plan, by=people.insider))

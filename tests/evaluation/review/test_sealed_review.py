@@ -101,7 +101,8 @@ def test_tables_names_and_index_speak_of_the_subjects(insider, scheme):
     entries = list(bundle_entries(plan))
     tables = {entry.name: b"".join(entry.content()).decode() for entry in entries if entry.name.endswith(".csv")}
     said = [*tables.values(), *(entry.name for entry in entries), *(row.title for row in index_rows(plan))]
-    assert [text for text in said if "述职" in text or "\ufeff代表" in text] == []
+    wrong = "述职代表" if scheme == "official" else "述职"
+    assert [text for text in said if wrong in text or "\ufeff代表" in text] == []
     assert tables["测评结果.csv"].startswith("\ufeff姓名") == (scheme == "official")
 
 

@@ -82,7 +82,7 @@ def _draft(request: MemberRequest, code: str, key: str, transition: Transition[C
         raise Http404
     usual = {"drafted_by": by.user.name, "drafted_on": today, "copied_to": by.congress.copied_to, "printed_on": today}
     begun = letter_of(by.congress, plan, key) or Letter(congress=by.congress, plan=plan, key=key, **usual)
-    if begun.pk is None and (replaced := replaced_by(begun)):  # whoever got the first letter must get its correction
+    if not begun.pk and (replaced := replaced_by(begun)):  # whoever got the first letter must get its correction
         begun.copied_to = replaced.copied_to
     return Draft(code, plan, entry, begun)
 

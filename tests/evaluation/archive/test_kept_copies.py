@@ -56,9 +56,9 @@ def correct(clerk, meeting, best):
     run_comparisons()
 
 
-def issue(by, number=1):
+def issue(by, number=1, plan=None):
     return actions.issue_letter(
-        congress=by.congress, plan=Plan.objects.get(), key="upward", code="青人", year=2026, number=number,
+        congress=by.congress, plan=plan or Plan.objects.get(), key="upward", code="青人", year=2026, number=number,
         sheet={"signed_by": "何清", "signed_on": day(0)}, by=by,
     )  # fmt: skip
 

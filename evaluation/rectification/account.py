@@ -38,6 +38,11 @@ class Account:
         return [item for item in self.items if item.awaits_approval]
 
     @property
+    def to_word(self) -> list[Item]:
+        """Items whose source was withdrawn or masked."""
+        return [item for item in self.items if item.is_stale and item.state != ItemState.CARRIED_OVER]
+
+    @property
     def awaiting_ruling(self) -> list[Item]:
         return [item for item in self.items if item.awaits_ruling]
 
@@ -48,7 +53,8 @@ class Account:
     @property
     def in_the_way(self) -> int:
         """How many problems the office has to decide before the list can be closed."""
-        return len(self.undecided) + sum(item.is_proposal and item.state not in DONE for item in self.items)
+        proposed = [item for item in self.items if item.is_proposal and item.state not in DONE]
+        return len(self.undecided) + len({*proposed, *self.to_word})
 
     @property
     def counts(self) -> ProblemCounts:

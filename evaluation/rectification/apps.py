@@ -6,4 +6,7 @@ class RectificationConfig(AppConfig):
     label = "rectification"
 
     def ready(self) -> None:
-        from evaluation.rectification import links, open_points  # noqa: F401, PLC0415 - they need the loaded models
+        from evaluation.core.audit import on_event  # noqa: PLC0415 - they need the loaded models
+        from evaluation.rectification import following, links, office_words, open_points  # noqa: F401, PLC0415
+
+        on_event(following.on_source_event)

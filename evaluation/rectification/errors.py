@@ -163,3 +163,10 @@ class NotSignedOff(Refusal):
     what = _("There is no sign-off to uphold.")
     why = _("The item is still open.")
     now = _("Tell the voter that rectification goes on.")
+
+
+class MaskInWording(Refusal):
+    code = "rectification.mask_in_wording"
+    what = _("Nothing was saved.")
+    why = _("Papers print this wording, and it still has something masked or missing.")
+    now = _("Say the problem in the office's own words, without ×××.")

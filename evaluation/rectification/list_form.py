@@ -14,7 +14,8 @@ from evaluation.plan.models import Assessment
 from evaluation.rectification import actions
 from evaluation.rectification.actions.deciding import LONGEST_PROBLEM
 from evaluation.rectification.days import late_deadline
-from evaluation.rectification.errors import NotOnTheList
+from evaluation.rectification.errors import MaskInWording, NotOnTheList
+from evaluation.rectification.following import is_wording
 from evaluation.rectification.forms import ProblemForm, day_input
 from evaluation.rectification.models import Item
 from evaluation.rectification.presenters import ListPage
@@ -95,6 +96,9 @@ class ProblemRow(forms.Form):
             self.add_error(None, _("Choose one: tick the problem, make it part of another, or say why not."))
         elif not chosen and self.is_filled and not self.errors:
             self.add_error(None, _("You changed this. Tick it, make it part of another, or say why not."))
+        is_printed = chosen == 1 and not any(ends[1:]) and (self.item is None or self.item.is_proposal)
+        if is_printed and not is_wording(typed.get("wording", "")):
+            self.add_error("wording", MaskInWording.now)
         return typed
 
     def put_on_list(self, assessment: Assessment, by: Membership, wording: str = "") -> Item:

@@ -26,7 +26,19 @@ class ListClosing(Closing):
     recording = models.ForeignKey(Recording, models.PROTECT, null=True, blank=True, related_name="+")
 
 
-class Item(Case):
+class Worded(models.Model):
+    """How the wording of a problem stands to the opinion or ballot comment behind it. `following` keeps it so."""
+
+    is_borrowed = models.BooleanField(default=False, db_default=False)  # the office did not type it
+    # the source was withdrawn, or lends words with a mask: an item awaits the office, a decision is out of sight
+    is_stale = models.BooleanField(default=False, db_default=False)
+    source_digest = models.CharField(max_length=16, blank=True, default="", db_default="")  # of its words, last seen
+
+    class Meta:
+        abstract = True
+
+
+class Item(Case, Worded):
     """A problem that is tracked until it is signed off."""
 
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="items")
@@ -58,6 +70,9 @@ class Item(Case):
             models.Index(fields=["state", "due_on"], name="item_due"),
             models.Index(fields=["assessment"], condition=models.Q(escalated_at__isnull=False), name="item_escalated"),
         ]
+
+    def __str__(self) -> str:
+        return self.title
 
     def save(self, *args: Any, **options: Any) -> None:
         if self._state.adding:
@@ -94,7 +109,12 @@ class Item(Case):
         return self.state == ItemState.CLOSED and self.disputes.filter(state__in=MAINTAINED).exists()
 
 
-class Decision(models.Model):
+class StandingDecisions(models.Manager["Decision"]):
+    def get_queryset(self) -> models.QuerySet["Decision"]:
+        return super().get_queryset().filter(is_stale=False)
+
+
+class Decision(Worded):
     """A problem that gets no item of its own, in the office's words. It names its origin as an item does."""
 
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="problem_decisions")
@@ -108,6 +128,9 @@ class Decision(models.Model):
     reason = models.CharField(max_length=200, blank=True)
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     decided_at = models.DateTimeField(auto_now_add=True)
+
+    objects = StandingDecisions()
+    stored = models.Manager()  # noqa: DJ012 - a manager too: with the stale ones
 
     class Meta:
         ordering = ["pk"]

@@ -315,6 +315,10 @@ class ListPage:
         return bool(self.account.awaiting_ruling) and speaks_for_office(self.reader, self.assessment)
 
     @cached_property
+    def to_word(self) -> list[Item]:
+        return [item for item in self.account.to_word if allowed(self.reader, CORRECT, item)]
+
+    @cached_property
     def stage_ends(self) -> date | None:
         return due_on(self.assessment.plan, Stage.RECTIFICATION)
 

@@ -26,6 +26,7 @@ from evaluation.rectification.points import Point, points_in
 from evaluation.rectification.queries import DONE, FOLLOWED, items
 from evaluation.rectification.states import ItemSource
 from evaluation.result.models import Result, VoterRemark
+from evaluation.result.worded import bare
 
 Origin = Opinion | Remark | VoterRemark | Point
 # origin model → (field of Item and Decision, source)
@@ -72,7 +73,7 @@ def key_of(origin: Origin) -> str:
 
 
 def _words_key(text: str) -> str:
-    return f"words-{sha256(text.strip().rstrip('。').encode()).hexdigest()[:16]}"
+    return f"words-{sha256(bare(text).encode()).hexdigest()[:16]}"
 
 
 def keys_of(row: Item | Decision) -> set[str]:

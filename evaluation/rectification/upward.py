@@ -9,6 +9,7 @@ from evaluation.plan.models import Plan
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
 from evaluation.rectification.account import accounts_of, counts_of
+from evaluation.rectification.following import is_wording
 from evaluation.rectification.models import Item
 from evaluation.rectification.papers import reasons_given
 from evaluation.rectification.queries import DONE
@@ -23,9 +24,9 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
     accounts = [by_subject[about.pk] for about in subjects]
     counts = counts_of(accounts)
     listed = sorted((item for account in accounts for item in account.approved), key=lambda item: item.pk)
-    worded = Counter(item.problem.strip().rstrip("。；;.？?！!") for item in listed)
+    worded = Counter(item.problem.strip().rstrip("。；;.？?！!") for item in listed if is_wording(item.problem))
     # the lines stand for all problems only if every problem is an item, and every wording is named
-    kinds = len(worded) if len(listed) == counts.raised > len(worded) and len(worded) <= MAIN_PROBLEMS else 0
+    kinds = len(worded) if worded.total() == counts.raised > len(worded) and len(worded) <= MAIN_PROBLEMS else 0
     still_open = tuple(
         _open_row(about.subject.name, unresolved)
         for about in subjects

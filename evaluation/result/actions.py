@@ -1,7 +1,7 @@
 """What people do with results."""
 
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 
 from django.utils import timezone
@@ -34,6 +34,7 @@ from evaluation.result.errors import (
 from evaluation.result.joint_results import from_joint_count
 from evaluation.result.models import Objection, RemarkState, Result, VoterRemark
 from evaluation.result.queries import last_day_to_object, meeting_of, results_of
+from evaluation.result.remark_wording import marker_of, proposed_wording, reword
 from evaluation.result.states import ResultState
 from evaluation.result.transitions import (
     ACKNOWLEDGE,
@@ -86,13 +87,18 @@ def sort_remarks(
     passed_on: Collection[int],
     problems: Collection[int],
     by: Membership,
+    wordings: Mapping[int, str] | None = None,
 ) -> Logged[Result]:
-    """Say which remarks the deputy is told, and which of them name a problem to be solved."""
-    rows = list(result.assessment.voter_remarks.all())
+    """Say which remarks the deputy is told, in which words, and which of them name a problem to be solved.
+
+    Without a wording, what is marked in a remark is masked. Raises TextTooLong.
+    """
+    rows, marker = list(result.assessment.voter_remarks.all()), marker_of(result.assessment)
     for row in rows:
+        reword(row, (wordings or {}).get(row.pk, "").strip() or proposed_wording(row, marker))
         row.state = RemarkState.PASSED_ON if row.pk in passed_on else RemarkState.WITHHELD
         row.is_problem = row.pk in problems and row.pk in passed_on
-    VoterRemark.objects.bulk_update(rows, ["state", "is_problem"])
+    VoterRemark.objects.bulk_update(rows, ["state", "is_problem", "text", "original"])
     return Logged(result, {"passed_on": len(passed_on), "withheld": len(rows) - len(passed_on)})
 
 

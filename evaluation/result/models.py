@@ -24,7 +24,8 @@ class VoterRemark(models.Model):
     """A sentence that a voter wrote on the ballot (票面意见). Nothing leads to the voter, the order of rows neither."""
 
     assessment = models.ForeignKey(Assessment, models.CASCADE, related_name="voter_remarks")
-    text = models.CharField(max_length=300)
+    text = models.CharField(max_length=300)  # as it is passed on
+    original = models.CharField(max_length=300, blank=True, default="", db_default="")  # if the office changed `text`
     state = models.CharField(max_length=12, choices=RemarkState)
     is_problem = models.BooleanField(default=False)
 
@@ -33,6 +34,11 @@ class VoterRemark(models.Model):
 
     def __str__(self) -> str:
         return self.text[:30]
+
+    @property
+    def own_words(self) -> str:
+        """For the office alone."""
+        return self.original or self.text
 
 
 class Publication(models.Model):

@@ -67,6 +67,7 @@ from evaluation.result.queries import (
 )
 from evaluation.result.states import ResultState
 from evaluation.result.transitions import ANSWER
+from evaluation.result.worded import in_office_words
 from voting.queries.results import certified_tally
 from voting.states import Channel
 
@@ -202,14 +203,15 @@ def comment_summary(meeting: Meeting) -> CommentSummary:
 
 
 def _comments(assessment: Assessment) -> list[CommentRow]:
-    name = assessment.subject.name
-    remarks = [
-        CommentRow(name=name, text=remark.text, source=SPOKEN_WORDS[RemarkKind(remark.kind)], problem=remark.is_problem)
-        for remark in remarks_about(assessment)
-    ]
+    name, worded = assessment.subject.name, in_office_words(assessment)
+    said = [(row.text, SPOKEN_WORDS[RemarkKind(row.kind)], row.is_problem) for row in remarks_about(assessment)]
     written = assessment.voter_remarks.filter(state=RemarkState.PASSED_ON)
     source = reword("测评票", vocabulary_of(assessment.plan))
-    return remarks + [CommentRow(name=name, text=one.text, source=source, problem=one.is_problem) for one in written]
+    said += [(row.text, source, row.is_problem) for row in written]
+    return [
+        CommentRow(name=name, text=worded(text) if is_problem else text, source=source, problem=is_problem)
+        for text, source, is_problem in said
+    ]
 
 
 def _counts(result: Result) -> str:
@@ -263,7 +265,9 @@ def feedback_letter(result: Result) -> FeedbackLetter:
     assessment = result.assessment
     meeting = meeting_of(assessment)
     notified, written = notified_on(result), assessment.voter_remarks
-    remarks = tuple(written.filter(state=RemarkState.PASSED_ON).values_list("text", flat=True))
+    worded, passed_on = in_office_words(assessment), written.filter(state=RemarkState.PASSED_ON)
+    remarks = tuple(row.text for row in passed_on if not row.is_problem or worded(row.text) == row.text)
+    problems = dict.fromkeys(map(worded, problems_raised([assessment])[assessment.pk]))
     # a letter is not older than the figures that it gives
     entered = result.notified_entered_at if result.tally else None
     made_on, plan_due = day_of(entered) or notified, measures_due(assessment.plan, notified)
@@ -289,7 +293,7 @@ def feedback_letter(result: Result) -> FeedbackLetter:
         comments=result.feedback_text,
         withheld=written.filter(state=RemarkState.WITHHELD).count(),
         unread=written.filter(state__in=TO_BE_READ).count(),
-        problems=tuple(problem for problem in problems_raised([assessment])[assessment.pk] if problem not in remarks),
+        problems=tuple(problem for problem in problems if problem not in remarks),
         remarks=remarks,
         plan_due=None if plan_due and made_on and plan_due < made_on else plan_due,
         measures_due=plan_due,

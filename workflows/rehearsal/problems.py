@@ -106,6 +106,13 @@ def approve_items(world: World, todo: OpenTodo) -> None:
             actions.approve_item(item=item, problem=wording, by=by)
 
 
+@plays("rectification.word_items")
+def word_items(world: World, todo: OpenTodo) -> None:
+    for item in account_of(todo.of_one).to_word:
+        problem = f"群众反映的第{item.pk}项问题尚未解决"
+        actions.correct_item(item=item, problem=problem, lock_version=item.lock_version, by=world.organiser)
+
+
 @plays("rectification.sign_off")
 def sign_off(world: World, todo: OpenTodo) -> None:
     for item in todo.of_one.items.filter(state="handed_in"):

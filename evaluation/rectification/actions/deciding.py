@@ -2,7 +2,6 @@
 
 from datetime import date
 
-from django.utils.text import Truncator
 from django.utils.translation import gettext
 
 from evaluation.core.errors import ChangedMeanwhile
@@ -12,7 +11,15 @@ from evaluation.plan.actions.common import reason_given
 from evaluation.plan.models import Assessment
 from evaluation.rectification.account import account_of
 from evaluation.rectification.actions.mistakes import discard
-from evaluation.rectification.errors import DecidedAlready, ListedTwice, NotOnTheList, OnlyForPoints, WordsNeeded
+from evaluation.rectification.errors import (
+    DecidedAlready,
+    ListedTwice,
+    MaskInWording,
+    NotOnTheList,
+    OnlyForPoints,
+    WordsNeeded,
+)
+from evaluation.rectification.following import is_wording, source_of, taken_from, word_anew
 from evaluation.rectification.models import Decision, Item
 from evaluation.rectification.points import Point
 from evaluation.rectification.raised import Origin, key_of, link_to
@@ -39,7 +46,7 @@ def decide_problem(
 
     `raised` may be an item that the deputy proposed, which leaves the list. `problem` is the office's wording.
     Only a point of a review can be said to name no problem: everything else was marked as one by somebody.
-    Raises DecidedAlready, NotOnTheList, OnlyForPoints, WordsNeeded, ReasonMissing, WorkBegun.
+    Raises DecidedAlready, NotOnTheList, OnlyForPoints, WordsNeeded, ReasonMissing, WorkBegun, MaskInWording.
     """
     account = account_of(assessment)
     if not is_problem and not isinstance(raised, Point):
@@ -49,13 +56,18 @@ def decide_problem(
     outcome = Outcome.MERGED if part_of else Outcome.NOT_TAKEN_UP if is_problem else Outcome.NO_PROBLEM
     decision = Decision(assessment=assessment, outcome=outcome, problem=_worded(problem), part_of=part_of, by=by)
     decision.reason = reason_given(reason) if outcome == Outcome.NOT_TAKEN_UP else clean_text(reason, 200)
+    if outcome == Outcome.NOT_TAKEN_UP and not is_wording(decision.problem):
+        raise MaskInWording
     if isinstance(raised, Item):
         if raised not in account.items or raised in account.approved:
             raise DecidedAlready
         links = {name: getattr(raised, name) for name in LINKS}
+        by_office = not (raised.is_borrowed and decision.problem == raised.problem)
+        links |= taken_from(source_of(raised), problem, by_office=by_office)
+        decision.is_stale = raised.is_stale and not raised.source_digest
         unlist_item(item=raised, by=by)
     elif any(key_of(raised) in candidate.keys for candidate in account.unanswered):
-        links = link_to(raised)
+        links = link_to(raised) | taken_from(raised, problem)
     else:
         raise DecidedAlready
     for name, link in links.items():
@@ -104,8 +116,7 @@ def approve_item(
     if problem.strip() and problem.strip() != item.problem:
         if item.assessment.items.filter(problem=problem.strip()).exists():
             raise ListedTwice
-        item.problem = _worded(problem)
-        item.title = Truncator(item.problem).chars(60)
+        word_anew(item, _worded(problem))
     day = (due_on or item.proposed_due_on) if item.state != ItemState.OPEN else None
     if day and day != item.due_on:
         item.due_on, item.escalated_at = day, None

@@ -27,6 +27,7 @@ from evaluation.rectification.errors import (
     Undecided,
     WordsNeeded,
 )
+from evaluation.rectification.following import taken_from
 from evaluation.rectification.models import Decision, Dispute, Item, ListClosing
 from evaluation.rectification.queries import (
     DONE,
@@ -72,13 +73,14 @@ def add_item(
         raise NotReleased
     is_approved = speaks_for_office(by, assessment)
     _name, origin = FIELDS.get(type(raised), ("", ItemSource.SELF if by.role in SUBJECT_ROLES else source))
-    item, made = Item.objects.get_or_create(
-        assessment=assessment,
-        problem=problem.strip(),
-        defaults={"source": origin, "is_proposal": not is_approved, **link_to(raised)},
+    known = Item.objects.filter(assessment=assessment, problem=problem.strip()).first()
+    made, links = known is None, link_to(raised) | taken_from(raised, problem, by_office=is_approved)
+    item = known or Item.objects.create(
+        assessment=assessment, problem=problem.strip(), source=origin, is_proposal=not is_approved, **links
     )
     if not made and raised and is_approved and _is_unanswered(assessment, raised):
-        merged = {"outcome": Outcome.MERGED, "part_of": item, "problem": item.problem, **link_to(raised)}
+        merged = {"outcome": Outcome.MERGED, "part_of": item, "problem": item.problem, **links}
+        merged |= {"is_borrowed": True} if item.is_borrowed else {}
         Decision.objects.create(assessment=assessment, by=by, **merged)
         return Logged(item, {"outcome": Outcome.MERGED.value}, item)
     if made and entry_of(by):
@@ -142,7 +144,8 @@ def carry_over_items(*, assessments: Sequence[Assessment], by: Membership) -> li
         Item.objects.create(
             assessment=coming[item.assessment.subject.deputy_id or 0], source=ItemSource.LAST_YEAR, came_from=item,
             opinion_id=item.opinion_id, problem=item.problem, measure=item.measure, responsible=item.responsible,
-            is_proposal=item.is_proposal,
+            is_proposal=item.is_proposal, written_id=item.written_id, is_borrowed=item.is_borrowed,
+            is_stale=item.is_stale, source_digest=item.source_digest,
         )
         for item in old
     ]  # fmt: skip

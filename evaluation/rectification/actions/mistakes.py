@@ -7,7 +7,6 @@ from itertools import pairwise
 
 from django.utils import timezone
 from django.utils.formats import date_format
-from django.utils.text import Truncator
 from django.utils.translation import gettext
 
 from evaluation.cases.models import Step
@@ -18,6 +17,7 @@ from evaluation.core.taking_back import delete_files, delete_notices, moved_to
 from evaluation.core.transitions import Facts, Logged, action
 from evaluation.rectification.days import check_day
 from evaluation.rectification.errors import ListedTwice, WordsNeeded
+from evaluation.rectification.following import word_anew
 from evaluation.rectification.models import Item
 from evaluation.rectification.transitions import ADD, CORRECT, DELETE, HAND_IN, PLAN, REOPEN, REPORT, RETURN, SIGN_OFF
 from evaluation.roster.models import Membership
@@ -47,7 +47,8 @@ def correctable_steps(item: Item) -> list[Step]:
 def delete_item(*, item: Item, by: Membership) -> Logged[None]:
     """Delete an item with its steps, evidence and scans. A comment that it came from can be listed again."""
     about = item.assessment
-    logged: Facts = {"item": item.pk, "deputy": str(about), "problem": item.problem[:LOGGED], "state": item.state}
+    problem = "" if item.is_borrowed else item.problem[:LOGGED]
+    logged: Facts = {"item": item.pk, "deputy": str(about), "problem": problem, "state": item.state}
     discard(item)
     return Logged(None, logged, about)
 
@@ -80,10 +81,10 @@ def correct_item(
         raise ChangedMeanwhile
     if not problem or not all(entry.words.strip() for entry in entries.values()):
         raise WordsNeeded(field=gettext("Written details"))
-    if item.assessment.items.filter(problem=problem).exclude(pk=item.pk).exists():
+    if problem != item.problem and item.assessment.items.filter(problem=problem).exists():
         raise ListedTwice
     before = _entries_of(item)
-    item.problem, item.title = problem, Truncator(problem).chars(60)
+    word_anew(item, problem)
     if listed_on and listed_on != timezone.localdate(item.made_at):
         _check_day(item, listed_on, by)
         item.made_at = moved_to(item.made_at, listed_on)
@@ -101,8 +102,8 @@ def correct_item(
     item.save()
     after = _entries_of(item)
     former = {f"{name}_was": value[:LOGGED] for name, value in before.items() if value != after[name]}
-    if item.opinion_id and "problem_was" in former:
-        former["problem_was"] = ""  # the opinion keeps the voter's words, for fewer readers than the log has
+    if (item.opinion_id or item.written_id) and "problem_was" in former:
+        former["problem_was"] = ""  # the source keeps the voter's words, for fewer readers than the log has
     return Logged(item, former or None)
 
 

@@ -25,6 +25,7 @@ from evaluation.plan.wording import how_decided
 from evaluation.result.follow_up.presenters import FollowUp, follow_up_of
 from evaluation.result.models import Objection, RemarkState, Result, VoterRemark
 from evaluation.result.poor import is_poor_result
+from evaluation.result.presenters.remarks import RemarkRow, remark_rows
 from evaluation.result.presenters.standings import named_standings, scores_chart
 from evaluation.result.presenters.tally import TallyNote, note_for
 from evaluation.result.queries import last_day_to_object, remarks_visible_to, way_of_counting, with_readable_words
@@ -223,6 +224,18 @@ class ResultPage:
         """The remarks that are passed on, and those that name a problem."""
         passed_on = {remark.pk for remark in self.remarks if remark.state == RemarkState.PASSED_ON}
         return passed_on, {remark.pk for remark in self.remarks if remark.is_problem}
+
+    @cached_property
+    def remark_rows(self) -> list[RemarkRow]:
+        return remark_rows(self.result.assessment, self.remarks) if self.sorts_remarks else []
+
+    def is_reworded(self, wordings: dict[int, str]) -> bool:
+        return any(wordings.get(row.remark.pk, row.wording).split() != row.wording.split() for row in self.remark_rows)
+
+    def show_wordings(self, wordings: dict[int, str]) -> None:
+        """Show what was typed in a form that came back."""
+        for row in self.remark_rows:
+            row.wording = wordings.get(row.remark.pk, row.wording)
 
     def show_ticks(self, passed_on: set[int], problems: set[int]) -> None:
         """Show the remarks as they were ticked in a form that came back. Nothing is saved."""

@@ -63,6 +63,7 @@ def _forms(request: MemberRequest, page: ResultPage, bound: str = "") -> dict[st
 
 def _context(request: MemberRequest, page: ResultPage) -> dict[str, object]:
     if "ticks" in request.POST:
+        page.show_wordings(_wordings(request))
         page.show_ticks(*_ticks(request))
     return {"page": page, **_forms(request, page)}
 
@@ -83,12 +84,21 @@ def _ticks(request: MemberRequest) -> tuple[set[int], set[int]]:
     return passed_on, problems
 
 
+def _wordings(request: MemberRequest) -> dict[int, str]:
+    typed = (
+        (name.removeprefix("wording-"), request.POST[name]) for name in request.POST if name.startswith("wording-")
+    )
+    return {int(pk): str(text).replace("\r\n", "\n").strip() for pk, text in typed if pk.isdecimal()}
+
+
 def _save_the_rest(request: MemberRequest, page: ResultPage, pressed: Transition[Result]) -> None:
     """Ticks and the letter's text bind nobody, so every button saves them."""
     by, text = in_person(request.membership), request.POST.get("text", "").replace("\r\n", "\n").strip()
     passed_on, problems = _ticks(request)
-    if pressed is SORT_REMARKS or ("ticks" in request.POST and (passed_on, problems) != page.ticks):
-        actions.sort_remarks(result=page.result, passed_on=passed_on, problems=problems, by=by)
+    wordings = _wordings(request)
+    is_changed = "ticks" in request.POST and ((passed_on, problems) != page.ticks or page.is_reworded(wordings))
+    if pressed is SORT_REMARKS or is_changed:
+        actions.sort_remarks(result=page.result, passed_on=passed_on, problems=problems, wordings=wordings, by=by)
     written = page.result.feedback_text.replace("\r\n", "\n")
     if pressed in (SORT_REMARKS, ANSWER) and text and text != written and page.may_write_letter:
         actions.write_letter(result=page.result, text=text, by=by)

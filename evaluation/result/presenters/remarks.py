@@ -1,0 +1,29 @@
+"""Ballot comments as the office reads them before it passes them on."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from evaluation.core.templatetags.marks import highlighted
+from evaluation.opinion.collation_page import WHY_MARKED
+from evaluation.plan.models import Assessment
+from evaluation.result.models import VoterRemark
+from evaluation.result.remark_wording import marker_of, proposed_wording
+
+
+@dataclass(slots=True)
+class RemarkRow:
+    """`words`: the voter's own, with their marks."""
+
+    remark: VoterRemark
+    words: str
+    why_marked: list[str]
+    wording: str
+
+
+def remark_rows(assessment: Assessment, remarks: Iterable[VoterRemark]) -> list[RemarkRow]:
+    marker, rows = marker_of(assessment), []
+    for remark in remarks:
+        marks = marker(remark.own_words)
+        kinds = [str(WHY_MARKED[kind]) for kind in dict.fromkeys(mark.kind for mark in marks)]
+        rows.append(RemarkRow(remark, highlighted(remark.own_words, marks), kinds, proposed_wording(remark, marker)))
+    return rows

@@ -3,10 +3,12 @@
 import pytest
 from django.urls import reverse
 
-from evaluation.archive.actions import upload_final
+from evaluation.archive.actions import report_upward, seal_bundle, upload_final
 from evaluation.plan.models import Plan
-from tests.evaluation.archive.signed import download, edited
+from tests.evaluation.archive.signed import PDF, download, edited
 from tests.evaluation.archive.test_kept_copies import NAMES, correct, count, issue
+from tests.evaluation.review.test_reviews import failed_review
+from tests.evaluation.review.test_sealed_review import passed_at_second
 from tests.evaluation.single.typed import day, hold, pack
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -35,3 +37,24 @@ def test_the_clerk_is_led_from_the_to_do_to_a_decision(settings, tmp_path, peopl
     files = [("定稿.docx", edited(sheet, ("<w:body>", f"<w:body>{hidden}")))]
     upload_final(congress=people.town, plan=Plan.objects.get(), key=key, files=files, by=people.insider)
     clerk.opens(reverse("final_version", args=[code, key])).sees("【隐藏文字】内部掌握").sees("未比对：图片")
+
+
+@pytest.mark.parametrize("size", ["desk", "phone"])
+def test_a_review_is_corrected_and_sealed(settings, tmp_path, people, desk, phone, size):
+    settings.MEDIA_ROOT, by = tmp_path, people.insider
+    plan, tally = passed_at_second(by)
+    letter = issue(by, plan=plan)
+    report_upward(plan=plan, by=by, document_number=str(letter.number))
+    key = f"meeting_record-{tally.meeting.code}"
+    upload_final(congress=people.town, plan=plan, key=key, files=[("记录.pdf", PDF)], by=by)
+    type(tally.meeting).objects.update(place="二楼会议室")
+
+    clerk = (desk if size == "desk" else phone)(by)
+    clerk.opens(reverse("seal_bundle", args=[plan.code])).sees("请上传更正后的定稿")
+    clerk.opens(f"{reverse('letter', args=[plan.code, 'upward'])}?correct=1").sees("请先撤回本件")
+    clerk.writes("理由", "票数有误").presses("撤回").sees("本件替代青人〔2026〕1号")
+    issue(by, 2, plan=plan)
+    clerk.opens(reverse("archive", args=[plan.code])).sees("尚未登记上报").presses("登记上报更正件")
+    seal_bundle(plan=plan, by=by)
+    clerk.opens(reverse("single_meeting", args=[tally.meeting.code])).sees("一并封存")
+    clerk.opens(reverse("archive", args=[failed_review(by)[0].code])).sees("须安排再次测评")

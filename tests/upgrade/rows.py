@@ -16,6 +16,7 @@ CHANGED = {
     "archive_finalversion.draft_lines": "what the facts say is worded anew, so that new words are no change of facts",
     "core_todo.due_on": "derived anew after migrating: a sign-off is not due before the last day of its items",
     "plan_planstep.is_strict": "written anew after migrating: sealing a review does not wait for rectification",
+    "plan_planstep.waits_for": "written anew after migrating, for the same reason",
     "plan_planstep.asks": "written anew after migrating: rectification also asks the office for its decisions",
 }
 

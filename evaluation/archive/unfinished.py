@@ -16,6 +16,7 @@ from evaluation.archive.queries import open_further_ratings, without_result
 from evaluation.core.todos import title_of, todos_in, wanted
 from evaluation.core.wording import join_words, labelled
 from evaluation.meeting.states import MeetingState
+from evaluation.opinion.outstanding import still_collecting, still_waiting
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.subjects import subject_name
@@ -109,6 +110,8 @@ def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
     if missing := sum(row[1] for row in active):
         line = _("Deputies without a result: %(count)s") % {"count": missing}
         pages[line] = [(plan.title, reverse("plan", args=[plan.code]))]
+    for line in still_waiting(taking_part(plan)):
+        pages[line] = [(_("Read and release opinions"), reverse("list_opinions"))]
     first = list(pages)
     if stored:
         return Unfinished(first, [], pages=pages)
@@ -120,6 +123,7 @@ def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
     ]
     if meetings := list(plan.meetings.filter(state=MeetingState.UNDER_WAY).values_list("title", flat=True)):
         running.append(labelled(_("Meetings that were not closed, and so have no minutes"), join_words(meetings)))
+    running += still_collecting(taking_part(plan))
     if tied := _tied(plan):
         running.append(_line(_("Tied, and no run-off has decided it"), dict.fromkeys(tied)))
     unlisted = {name: None for kind in (rectification.LIST, rectification.PLAN) for name in names.get(kind.name, ())}

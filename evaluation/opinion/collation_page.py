@@ -11,7 +11,9 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from evaluation.core.templatetags.marks import highlighted
 from evaluation.opinion.collation import Collation, Entry, Group
 from evaluation.opinion.collation_form import fingerprint
+from evaluation.opinion.queries import ARCHIVED
 from evaluation.opinion.states import Nature, OpinionState
+from evaluation.plan.states import Participation
 
 MOST_EDITORS = 20  # open at once; further marked opinions move up as these are checked
 WHY_MARKED = {
@@ -19,6 +21,7 @@ WHY_MARKED = {
     "number": pgettext_lazy("marked", "a number"),
     "address": pgettext_lazy("marked", "an address"),
     "health": pgettext_lazy("marked", "an illness"),
+    "description": pgettext_lazy("marked", "may tell who wrote it"),
     "accusation": pgettext_lazy("marked", "may be an accusation"),
     "abuse": pgettext_lazy("marked", "may be abusive"),
     "advertisement": pgettext_lazy("marked", "may be an advertisement"),
@@ -70,6 +73,7 @@ class CollationPage:
         self.groups = [self._card(group) for group in collation.groups]
         self.singles = [self._line(entry, [self._words[entry.nature]]) for entry in collation.singles]
         self.put_away = [self._line(entry, [entry.opinion.state_reason]) for entry in collation.put_away]
+        self.late = self._late(collation)
         self.clear = sum(card.waiting for card in self.groups) + sum(line.is_waiting for line in self.singles)
         self.released = len(collation.entries) - self.clear - len(self.held) - len(self.put_away)
         self.is_flooded = any(
@@ -79,6 +83,13 @@ class CollationPage:
     @property
     def single_numbers(self) -> str:
         return ",".join(line.number for line in self.singles)
+
+    def _late(self, collation: Collation) -> list[OpinionLine]:
+        """What can still be answered in a sealed year."""
+        if self.assessment.plan.state not in ARCHIVED or self.assessment.participation != Participation.ACTIVE:
+            return []
+        unread = [entry for entry in collation.entries.values() if entry.opinion.is_waiting]
+        return [*(self._line(entry)._replace(editor=self._editor(entry)) for entry in unread), *self.put_away]
 
     def _card(self, group: Group) -> GroupCard:
         members, key = ",".join(map(str, group.numbers)), group.key

@@ -16,11 +16,13 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import current_closing
 from evaluation.plan.relations import interested, is_no_subject, of, office, oneself, reviewer
-from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import with_step
 from evaluation.plan.transitions import in_open_year
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
+
+ARCHIVED = (PlanState.SEALED, PlanState.FINISHED)
 
 
 def opinions() -> QuerySet[Opinion]:
@@ -71,8 +73,12 @@ def reviewed_by(by: Membership) -> QuerySet[Assessment]:
 
 
 def waiting_for(by: Membership) -> QuerySet[Opinion]:
-    """What this person can read and release now."""
-    return waiting().filter(through("assessment", _moderator(by)), *(condition.holds for condition in in_open_year()))
+    """What this person can read and decide on now, also in a year that was sealed meanwhile."""
+    return waiting().filter(
+        through("assessment", _moderator(by)),
+        assessment__plan__state__in=(PlanState.RUNNING, *ARCHIVED),
+        assessment__participation=Participation.ACTIVE,
+    )
 
 
 def _moderator(by: Membership) -> Q:

@@ -11,14 +11,14 @@ from evaluation.core.transitions import Condition, Transition
 from evaluation.core.way_back import REPEAT, Correction
 from evaluation.opinion.errors import NotCollected
 from evaluation.opinion.models import OpinionPoster
-from evaluation.opinion.queries import collector, opinions, reviewed_by
+from evaluation.opinion.queries import ARCHIVED, collector, opinions, reviewed_by
 from evaluation.opinion.recording import FOR_COLLECTOR
 from evaluation.opinion.states import OpinionState
 from evaluation.plan import relations
-from evaluation.plan.errors import NotUnderWay
+from evaluation.plan.errors import NotTakingPart, NotUnderWay
 from evaluation.plan.queries import assessments, plans
 from evaluation.plan.recording import for_reviewer
-from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import at_step
 from evaluation.plan.transitions import by_reviewer, in_open_year
 from evaluation.roster.models import Congress
@@ -29,6 +29,15 @@ COLLECTED = at_step(Stage.OPINIONS, "", NotCollected)
 WAITS_AGAIN = Correction("opinion.put_back_opinion")
 
 moderating = partial(by_reviewer, rows=opinions)
+# no sealed paper counts what was not released, so its voter can still be answered
+unreleased_in_archive = Q(assessment__plan__state__in=ARCHIVED) & ~Q(state=OpinionState.KEPT)
+answering = partial(
+    moderating,
+    needs=[
+        Condition(Q(assessment__plan__state=PlanState.RUNNING) | unreleased_in_archive, NotUnderWay),
+        Condition(Q(assessment__participation=Participation.ACTIVE), NotTakingPart),
+    ],
+)
 about = partial(Transition, rows=assessments, needs=in_open_year(""), locks=["plan"])
 reviewing = partial(about, who=relations.reviewer, never=relations.interested)
 of_running_plan = partial(Transition, rows=plans, within={PlanState.RUNNING}, not_now=NotUnderWay)
@@ -41,11 +50,11 @@ ADD = about(
     back=Correction("opinion.set_aside_opinion"),
 )
 KEEP = moderating("opinion.keep_opinion", to=OpinionState.KEPT, back=Correction("opinion.put_back_opinion"))
-SET_ASIDE = moderating(
+SET_ASIDE = answering(
     "opinion.set_aside_opinion", to=OpinionState.SET_ASIDE, back=Correction("opinion.put_back_opinion")
 )
-REFER = moderating("opinion.refer_opinion", to=OpinionState.REFERRED, back=WAITS_AGAIN)
-PUT_BACK = moderating("opinion.put_back_opinion", to=OpinionState.UNREAD, back=Correction("opinion.keep_opinion"))
+REFER = answering("opinion.refer_opinion", to=OpinionState.REFERRED, back=WAITS_AGAIN)
+PUT_BACK = answering("opinion.put_back_opinion", to=OpinionState.UNREAD, back=Correction("opinion.keep_opinion"))
 RESTORE = moderating("opinion.restore_opinion", to=OpinionState.UNREAD, back=Correction("opinion.reword_opinion"))
 REWORD = moderating("opinion.reword_opinion", back=Correction("opinion.restore_opinion"))
 RELEASE = reviewing("opinion.release_opinions", back=WAITS_AGAIN)

@@ -19,6 +19,7 @@ from evaluation.core.personal_details import marks_in, without_details
 from evaluation.core.recording import recordings_of
 from evaluation.core.transitions import Transition, allowed, allowed_among, may_record
 from evaluation.opinion.models import Opinion
+from evaluation.opinion.outstanding import outstanding
 from evaluation.plan.models import Assessment
 from evaluation.plan.presenters import history_of_closings
 from evaluation.plan.queries import due_on
@@ -336,6 +337,11 @@ class ListPage:
     @cached_property
     def signs(self) -> bool:
         return allowed(self.reader, CLOSE_LIST, self.assessment)
+
+    @cached_property
+    def outstanding(self) -> list[str]:
+        """Opinions that may yet bring a problem, for whoever closes the list."""
+        return outstanding([self.assessment]) if self.signs else []
 
     @cached_property
     def may_add(self) -> bool:

@@ -17,6 +17,7 @@ from evaluation.core.recording import recording
 from evaluation.core.tables import render_list
 from evaluation.core.transitions import Transition
 from evaluation.core.views import actor, answer
+from evaluation.opinion.outstanding import outstanding
 from evaluation.plan.models import Assessment
 from evaluation.rectification import actions
 from evaluation.rectification.account import accounts_of
@@ -171,6 +172,8 @@ def close_lists(request: MemberRequest) -> HttpResponse:
     with transaction.atomic():
         closed = [actions.close_list(assessment=one, by=acting) for one in lists_to_close(by)]
     messages.success(request, _("Lists closed: %(count)s.") % {"count": len(closed)})
+    for line in outstanding(closed):
+        messages.warning(request, line)
     return redirect("list_items")
 
 

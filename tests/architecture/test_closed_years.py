@@ -75,6 +75,8 @@ OUTLIVES = {
     "decide_problem", "take_back_decision", "approve_item", "take_back_approval", "unlist_item",
     "accept_dispute", "sign_off_items", "rule_on_disputes", "uphold_item", "take_back_ruling",
     "correct_item", "delete_item", "correct_talk", "delete_talk", "take_back_publication",
+    # and so does an opinion that was not released; tests/evaluation/opinion/test_outstanding.py has the limits
+    "refer_opinion", "set_aside_opinion", "put_back_opinion",
 }  # fmt: skip
 
 

@@ -69,14 +69,16 @@ def _screen(
     editing: int | None = None,
     refusal: Refusal | None = None,
 ) -> HttpResponse:
+    page = CollationPage(Collation(assessment), typed, place, editing)
     context = {
-        "page": CollationPage(Collation(assessment), typed, place, editing),
+        "page": page,
         "may_collate": allowed(request.membership, RELEASE, assessment),
         "may_add_words": ADD_WORDS.role_may(request.membership),
         "is_swapped": "HX-Request" in request.headers,
         "refusal": refusal,
     }
-    return render(request, "opinion/collate.html", context, status=refusal.status if refusal else 200)
+    template = "opinion/collate_sealed.html" if page.late else "opinion/collate.html"
+    return render(request, template, context, status=refusal.status if refusal else 200)
 
 
 @require_http_methods(["GET", "POST"])

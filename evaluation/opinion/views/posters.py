@@ -18,9 +18,10 @@ from evaluation.opinion.queries import (
     open_about,
     open_poster,
 )
+from evaluation.opinion.states import Channel
 from evaluation.opinion.views.opinions import reviewed_assessment
 from evaluation.plan.models import Assessment
-from evaluation.plan.queries import schedule_of
+from evaluation.plan.queries import rules_of, schedule_of
 from evaluation.plan.states import Stage
 from evaluation.roster.office import organiser_of
 from evaluation.roster.queries import system_membership
@@ -63,7 +64,7 @@ def poster_picture(request: MemberRequest, code: str, kind: str) -> HttpResponse
         opinion_url=printed_address(request, reverse("post_opinion", args=[code])),
         look_up=printed_address(request, reverse("look_up")),
         until=f"{days[1].month}月{days[1].day}日" if days else "",
-        phone=congress.phone,
+        phone=congress.phone if Channel.TELEPHONE in rules_of(assessment.plan).channels else "",
         subjects=assessment.plan.subjects,
         over=takes is None or not open_about(takes),
     )

@@ -18,7 +18,17 @@ LANDLINE = re.compile(r"(?<![\d.])(?:\(0\d{2,3}\)|0\d{2,3})[\s-]?[2-9]\d{2,3}[\s
 _CALL = "电话|座机|热线|传真|致电|拨打|回电|联系"
 LOCAL_NUMBER = re.compile(rf"(?:{_CALL})[^\d，。；\n]{{0,6}}(?P<it>[2-9]\d{{2,3}}[\s-]?\d{{4}})(?![\d元])")
 EMAIL = re.compile(r"[A-Za-z0-9._+-]{1,64}@[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+")
-NUMBERS = (IDENTITY, MOBILE, LANDLINE, LOCAL_NUMBER, EMAIL)
+_NUMERAL = "[〇零○一幺二三四五六七八九壹贰叁肆伍陆柒捌玖]"
+_DIGIT = rf"(?:[\s-]?(?:\d|{_NUMERAL}))"
+_SPELLED = rf"(?<!\d)(?=[\d\s-]{{0,10}}{_NUMERAL})"
+# Numerals also begin and end words (张三, 一直), so only the length says where such a number ends.
+SPELLED_NUMBERS = (
+    re.compile(rf"(?={_NUMERAL}){_DIGIT}{{17}}(?:{_DIGIT}|[Xx])"),
+    re.compile(rf"{_SPELLED}[1一幺壹][3-9三四五六七八九叁肆伍陆柒捌玖]{_DIGIT}{{9}}"),
+    re.compile(rf"(?<!二)[〇零○]{_DIGIT}{{10,11}}"),
+    re.compile(rf"(?:{_CALL})[^\d，。；\n]{{0,6}}?(?P<it>{_NUMERAL}{_DIGIT}{{6,7}})"),
+)
+NUMBERS = (IDENTITY, MOBILE, LANDLINE, LOCAL_NUMBER, EMAIL, *SPELLED_NUMBERS)
 
 _SURNAME = (
     "(?:欧阳|司马|上官|诸葛|[王李张刘陈杨黄赵吴周徐孙马朱胡郭何林罗高郑梁谢宋唐许韩邓冯曹彭曾肖萧田董潘袁蔡蒋余于杜叶程魏苏"
@@ -49,6 +59,7 @@ HEALTH = (
 )
 # Numbers that may be a telephone, a bank card or a licence plate, but may as well be a sum or a file number.
 OTHER_NUMBERS = (re.compile(r"(?<![\d.])\d{7,}(?![\d.元万亿米吨亩人平])|[\u4e00-\u9fff][A-Z][·\s]?[A-Z0-9]{5,6}"),)
+_OTHER_SPELLED = re.compile(rf"{_NUMERAL}{{7,}}")
 # How voters name themselves and their neighbours. Too bold for the prose of an office.
 _KIN = f"{_RELATIVE}|侄[子女]|外甥|亲戚|媳妇|老婆|老公|小舅子|孩子"
 _TITLE = "主任|书记|支书|[村组队校站所科局镇]长|会计|老师|医生|大夫|经理|老板|大娘|大?[叔婶伯嫂哥姐]|婆婆|老汉"
@@ -68,6 +79,28 @@ SPOKEN_NAMES = (
     re.compile(rf"(?={_LONG_NAME}(?:家(?![长庭属电具乡])|的?(?:{_KIN})|[（(]))"),
     re.compile(rf"[。！，\s]{_LONG_NAME}\s*$"),  # a signature
     re.compile(rf"{_SURNAME}(?:{_TITLE})|[老小]{_SURNAME}(?=家|说|头)"),
+)
+# Here even an everyday word is a name: 我叫高峰.
+_ANY_NAME = rf"(?P<it>{_SURNAME}[\u4e00-\u9fff]{{1,2}}?)"
+_THEN_NUMBER = r"[\s，,:：(]*(?:电话|手机|[1一幺][3-9三四五六七八九][\d一幺二三四五六七八九零〇])"
+SURE_NAMES = (
+    re.compile(rf"(?:我是|我叫|本人|姓名|联系人)[:： ]?{_ANY_NAME}(?={_THEN_NUMBER})"),
+    re.compile(rf"(?:我叫|姓名[:：]|联系人[:：])\s?{_ANY_NAME}(?![\u4e00-\u9fff])"),
+    re.compile(rf"(?<![\u4e00-\u9fff]){_ANY_NAME}(?=[\s:：(]*1[3-9]\d{{9}})"),
+)
+# In a village, where somebody lives or what they do tells as much as a name.
+_REST = r"[^\s，。；！？,;!?]{1,16}"
+_TRADE = "电工|木匠|司机|保安|门卫|保洁员|护林员|网格员|村医|护士|教师|干部|[低五]保户|贫困户|残疾人|退伍|退休"
+SELF_DESCRIPTIONS = (
+    re.compile(rf"[我俺]们?(?:家就?(?:在|住|开|挨着|紧挨|靠着|是)|就?住(?![院了])){_REST}"),
+    re.compile(
+        rf"[我俺]家?的?(?:{_KIN}|男人|女人|当家的|闺女|[爸妈爹娘哥姐弟妹]|公公|婆婆)就?(?:是|在(?=.{{1,10}}(?:上班|工作|[当开干做]))|当){_REST}"
+    ),
+    re.compile(
+        r"(?:[我俺]|本人)就?是(?:[开卖养种跑教修做][\u4e00-\u9fff]{1,8}的|"
+        rf"[\u4e00-\u9fff\d]{{1,10}}?(?:[村组队社区楼店厂校院所站家][里上]?|[村桥][头口]|隔壁|对面)的(?:{_REST})?|"
+        rf"[\u4e00-\u9fff\d]{{0,10}}?(?:{_TRADE}|{_TITLE}|{_KIN}))"
+    ),
 )
 # Everyday words that begin like a surname.
 _NO_NAME = re.compile(
@@ -149,7 +182,7 @@ class Mark(NamedTuple):
 
     start: int
     end: int
-    kind: Literal["number", "name", "address", "health"]
+    kind: Literal["number", "name", "address", "health", "description"]
 
 
 def marks_in(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) -> list[Mark]:
@@ -162,7 +195,7 @@ def marks_in(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) 
     guessed = (span for span in spans_of(text, (*NAMES, *SPOKEN_NAMES)) if not _NO_NAME.match(text, *span))
     people = [
         (start, end + len(_ABOUT_NAME.findall(text, end, end + 14)[0]))
-        for start, end in (*guessed, *places_of(text, known))
+        for start, end in (*guessed, *spans_of(text, SURE_NAMES), *places_of(text, known))
         if not any(first <= start < last and (end <= last or text[start:end] not in known) for first, last in spared)
     ]
     homes = [
@@ -170,14 +203,22 @@ def marks_in(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) 
         for start, end in spans_of(text, ADDRESSES)
         if _HOME.search(text, start, end) or _LIVES_AT.search(text, max(0, start - 16), start)
     ]
+    numbers = list(spans_of(text, (*NUMBERS, *OTHER_NUMBERS)))
+    numbers += _apart(spans_of(text, [_OTHER_SPELLED]), numbers)
     return sorted(
         {
-            *(Mark(*span, "number") for span in spans_of(text, (*NUMBERS, *OTHER_NUMBERS))),
+            *(Mark(*span, "number") for span in numbers),
+            *(Mark(*span, "description") for span in _apart(spans_of(text, SELF_DESCRIPTIONS), [*people, *homes])),
             *(Mark(*span, "name") for span in people),
             *(Mark(*span, "address") for span in homes),
             *(Mark(*span, "health") for span in spans_of(text, HEALTH)),
         }
     )
+
+
+def _apart(spans: Iterable[Span], exact: Collection[Span]) -> list[Span]:
+    """Those of the spans in which nothing is marked more exactly."""
+    return [(start, end) for start, end in spans if not any(first < end and start < last for first, last in exact)]
 
 
 def without_marks(text: str, marks: Iterable[Mark]) -> str:

@@ -2,7 +2,8 @@
 
 from abc import ABC, abstractmethod
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import Any, ClassVar
 
 from django.http import HttpResponse
@@ -10,7 +11,7 @@ from django.utils.functional import Promise
 from django.utils.module_loading import autodiscover_modules
 
 from evaluation.roster.errors import ImportBuiltOn, UnreadableTable
-from evaluation.roster.models import KnownAnswer, Membership, TableImport
+from evaluation.roster.models import Deputy, KnownAnswer, Membership, TableImport
 from evaluation.roster.parsing.layouts import Layout
 from evaluation.roster.parsing.records import Reading, read_records
 from evaluation.roster.parsing.sheets import UnreadableFile
@@ -80,6 +81,12 @@ class Importer(ABC):
         """Take back what `save` did. Raises ImportBuiltOn."""
         raise NotImplementedError
 
+    @cached_property
+    def printed(self) -> tuple[str, ...]:
+        """Namesakes as pages, papers and findings name them."""
+        namesakes = Deputy.objects.filter(congress=self.by.congress_id).exclude(mark="").only("name", "mark")
+        return tuple(deputy.distinct_name for deputy in namesakes)
+
     def remembered(self) -> dict[str, str]:
         known = KnownAnswer.objects.filter(congress=self.by.congress_id, memory=self.memory)
         return dict(known.values_list("question", "answer"))
@@ -91,7 +98,7 @@ class Importer(ABC):
         """
         answers = self.remembered() | (answers or {})
         try:
-            reading = read_records(data, self.layout, answers)
+            reading = read_records(data, replace(self.layout, printed=self.printed), answers)
         except UnreadableFile as unreadable:
             raise UnreadableTable.of(unreadable) from unreadable
         reading.findings.answers = answers

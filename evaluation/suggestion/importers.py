@@ -1,5 +1,7 @@
 """Importing a session's suggestions, and replies: a unit's own, or those that the office got on paper."""
 
+from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
@@ -21,7 +23,7 @@ from evaluation.suggestion.actions.importing import check_list_untouched, undo_l
 from evaluation.suggestion.actions.undoing import before_reply, reply_step, undo_reply
 from evaluation.suggestion.forms.moves import AnswerForm
 from evaluation.suggestion.intake.checking import ListCheck, ListedSuggestion
-from evaluation.suggestion.intake.columns import WHOLE_LIST
+from evaluation.suggestion.intake.columns import WHOLE_LIST, read_raisers
 from evaluation.suggestion.matching import WaitingSuggestions
 from evaluation.suggestion.models import Intake, Suggestion
 from evaluation.suggestion.queries import RuleBook
@@ -146,7 +148,9 @@ class SuggestionsImporter(Importer):
 
     @property
     def layout(self) -> Layout:
-        return WHOLE_LIST
+        raisers = partial(read_raisers, printed=self.printed)
+        columns = (replace(each, read=raisers) if each.read is read_raisers else each for each in WHOLE_LIST.columns)
+        return replace(WHOLE_LIST, columns=tuple(columns))
 
     @property
     def back(self) -> str:

@@ -13,7 +13,10 @@ UNDECIDED = "-"
 
 
 def answers_given(posted: QueryDict, reading: Reading) -> dict[str, str]:
-    """What was chosen or typed. A button answers for one cell or for several: “cell:12:name cell:13:name=”."""
+    """What was chosen or typed. A button answers for one cell or for several: “cell:12:name cell:13:name=”.
+
+    A correction also serves the same slip in other rows of its column, unless one of them got another.
+    """
     answers = {}
     for key in filter(QUESTION.fullmatch, posted):
         unchanged = reading.cell(key) if key.startswith("cell:") else UNDECIDED
@@ -21,7 +24,12 @@ def answers_given(posted: QueryDict, reading: Reading) -> dict[str, str]:
         if changed := [text for text in texts if text != unchanged]:
             answers[key] = changed[-1][: LONGEST if key.startswith("cell:") else 60]
     keys, _equals, pressed = posted.get("answer", "").partition("=")
-    return answers | {key: pressed.replace("\x00", "")[:60] for key in filter(QUESTION.fullmatch, keys.split())}
+    answers |= {key: pressed.replace("\x00", "")[:60] for key in filter(QUESTION.fullmatch, keys.split())}
+    for key, text in list(answers.items()):
+        slips = reading.same_slips(key) if key.startswith("cell:") and text else []
+        if all(answers.get(other, text) in {text, ""} for other in slips):
+            answers = dict.fromkeys(slips, text) | answers
+    return answers
 
 
 def answer_argument(written: str) -> tuple[str, str]:

@@ -78,6 +78,7 @@ class Layout:
     carried      keys that a row without a name takes from the row above it
     rearrange    turns a sheet of another shape into lists, keeping the numbers of its rows
     complete     reads what depends on several cells, and changes the values of a list's records
+    printed      the roster's names with marks, which are accepted whatever signs they hold
     """
 
     kind: str
@@ -92,6 +93,7 @@ class Layout:
     carried: tuple[str, ...] = ()
     rearrange: Callable[[Cells], Cells] | None = None
     complete: Callable[["ListReader"], None] | None = None
+    printed: tuple[str, ...] = ()
 
     def key_of(self, column: Column) -> str:
         """What headers, corrections and answers call a column. The first is always "name"."""

@@ -1,6 +1,9 @@
 """People's names in a cell: with notes in brackets, several together, or in the running text of an announcement."""
 
 import re
+import unicodedata
+from collections.abc import Collection
+from difflib import get_close_matches
 from functools import lru_cache
 
 from evaluation.roster.parsing import cells
@@ -9,7 +12,8 @@ from evaluation.roster.parsing.entitlement import meanings
 # notes after a name that do not tell namesakes apart: 苏映荷（女，组长）
 _FACT = re.compile("|".join(filter(None, (*cells.SEXES, *cells.GROUP_ROLES, ".{1,4}族"))))
 _LOST = re.compile("[?？□■\ufffd\ue000-\uf8ff]")
-_BRACKETS = r"[(（][^()（）]*[)）]"
+_NOTE = r"[(（][^()（）]*[)）]"
+_BRACKETS = rf"(?:[(（](?:[^()（）]|{_NOTE})*[)）]|[(（][^()（）]*{_NOTE})"  # a mark may hold a note, or its beginning
 _PARTS = re.compile(rf"(?:{_BRACKETS}|[^、，,;；。])+")
 _WORDS = re.compile(rf"(?:\s*{_BRACKETS}|\s*[·•・]\s*|\S)+")
 _HAN = re.compile(rf"[{cells.HAN}·•・?？□\ufffd\ue000-\uf8ff]+")
@@ -53,6 +57,25 @@ def person_in(text: str) -> tuple[str, tuple[str, ...]] | None:
     telling = [mark for mark in marks if not _FACT.fullmatch(mark) and not meanings(mark)]
     name = cells.read_name(f"{bare}（{'、'.join(telling)}）" if telling else bare)
     return (name, tuple(marks)) if name else None
+
+
+def as_printed(text: str, printed: Collection[str]) -> str | None:
+    """The name with a mark that this text is, however it is punctuated. A mark may hold any sign."""
+    if text in printed:
+        return text
+    same = [name for name in printed if _letters(name) == _letters(text)] if re.search("[(（]", text) else []
+    return same[0] if len(same) == 1 else None
+
+
+def _letters(text: str) -> str:
+    return "".join(filter(str.isalnum, unicodedata.normalize("NFKC", text)))
+
+
+def meant_by(name: str, names: Collection[str]) -> tuple[bool, list[str]]:
+    """Whether `names` has people of exactly this name, and those whom it may mean."""
+    namesakes = sorted(other for other in names if other.partition("（")[0] == name)
+    marked = [other for other in namesakes if other != name]
+    return bool(namesakes), marked or get_close_matches(name, names, cutoff=0.5)
 
 
 def why_no_name(text: str) -> str:

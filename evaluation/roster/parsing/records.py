@@ -3,7 +3,6 @@
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from difflib import get_close_matches
 
 from evaluation.roster.parsing.cells import DITTO, NOTHING, is_formula, squeezed, text_of
 from evaluation.roster.parsing.days import in_year, year_in
@@ -12,7 +11,7 @@ from evaluation.roster.parsing.headers import FIELDS, find_header, plain_word
 from evaluation.roster.parsing.layouts import Column, Layout, may_be_thousands
 from evaluation.roster.parsing.lines import Body
 from evaluation.roster.parsing.lists import Lists, SheetList
-from evaluation.roster.parsing.names import person_in, why_no_name
+from evaluation.roster.parsing.names import as_printed, meant_by, person_in, why_no_name
 from evaluation.roster.parsing.rows import FURTHER_CELL, FURTHER_NAME, SHEET, Line, in_order, typed_cells
 from evaluation.roster.parsing.sheets import Sheet, open_file
 
@@ -63,15 +62,39 @@ class Reading:
     def refuse_name(self, record: Record, names: Collection[str]) -> None:
         """Say why a record is about no single person of the roster's `names`, and who may be meant."""
         name = str(record.values["name"])
-        namesakes = [other for other in names if other.partition("（")[0] == name]
-        similar = [other for other in namesakes if other != name] or get_close_matches(name, names, cutoff=0.5)
+        namesakes, similar = meant_by(name, names)
         code = "person_several" if namesakes else "person_similar" if similar else "person_absent"
-        self.findings.error(code, record.row, self.word("name"), value=name, names="、".join(similar), field="name")
+        self.findings.error(
+            code,
+            record.row,
+            self.word("name"),
+            value=name,
+            names="、".join(similar),
+            field="name",
+            suggested="\n".join(similar),
+        )
+
+    def same_slips(self, key: str) -> list[str]:
+        """The cells of the column that were refused for the same words as this one."""
+        slips = [
+            f"cell:{error.row}:{error.facts['field']}"
+            for error in self.errors
+            if key.endswith(f":{error.facts.get('field')}") and _is_slip(error)
+        ]
+        written = self.cell(key) if key in slips else ""
+        return [other for other in slips if self.cell(other) == written] if written else []
 
     def word(self, key: str) -> str:
         """What the file calls a column, else its usual word."""
         words = (use.word for use in self.findings.columns if use.field == key)
         return next(words, self.layout.by_key[key].words[0] if key in self.layout.by_key else "")
+
+
+def _is_slip(error: Finding) -> bool:
+    """Namesakes, repeats and days out of order are decided row by row, and a question has its own answer for all."""
+    if error.code == "refused":
+        return "suggested" in error.facts
+    return error.code not in {"person_several", "repeat_differing"} and "question" not in error.facts
 
 
 def read_records(data: bytes, layout: Layout, answers: Mapping[str, str] | None = None) -> Reading:
@@ -295,7 +318,10 @@ class ListReader:
 
     def _name(self, line: Line) -> str | None:
         text = text_of(line.cells["name"])
-        if person := person_in(re.sub(r"(?<=\S\S)\s*(?:同志|代表)$", "", text)):
+        untitled = re.sub(r"(?<=\S\S)\s*(?:同志|代表)$", "", text)
+        if printed := as_printed(untitled, self.layout.printed):
+            return printed
+        if person := person_in(untitled):
             return person[0]
         self.findings.error(why_no_name(text), line.row, self.header.word("name"), value=text[:40], field="name")
         return None

@@ -53,6 +53,7 @@ class CellLine:
     name: str = ""
     leave: str = ""
     is_header: bool = False
+    suggested: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -138,6 +138,7 @@ class ImportPage:
             finding.row, row_label(finding.row, self.reading.findings), finding.column, reason_of(finding), key,
             self.reading.cell(key) if key else "", name=name, leave=str(finding.facts.get("leave", "")),
             is_header=finding.code == "column_unsaid",
+            suggested=tuple(str(finding.facts.get("suggested", "")).splitlines()),
         )  # fmt: skip
 
 

@@ -9,7 +9,7 @@ from evaluation.roster.parsing.cells import squeezed, text_of
 from evaluation.roster.parsing.days import read_date
 from evaluation.roster.parsing.headers import SEARCHED_LINES, plain_word
 from evaluation.roster.parsing.layouts import Column, Layout, read_number, read_text
-from evaluation.roster.parsing.names import names_in, person_in
+from evaluation.roster.parsing.names import as_printed, names_in, person_in
 from evaluation.roster.parsing.records import ListReader
 from evaluation.roster.parsing.sheets import Cells
 
@@ -32,12 +32,13 @@ def read_suggestion_number(value: object) -> int | None:
     return int(number) if number and number == int(number) and 0 < number <= HIGHEST else None
 
 
-def read_raisers(value: object) -> tuple[str, ...] | None:
+def read_raisers(value: object, printed: tuple[str, ...] = ()) -> tuple[str, ...] | None:
     """The names in a cell, one marked 领衔 first. Of “柳承安等12人” only the one name is known."""
     text = _OTHERS.sub("", "、".join(filter(None, map(text_of, re.split(r"[\n/]", read_text(value))))))
     text = _ROLE.sub(lambda role: "（领衔）" if role[1] == "领衔" else "、", text)
     written = sorted(names_in(text), key=lambda name: "（领衔）" not in name)
-    people = [person_in(re.sub(r"（领衔）|(?<=\S\S)\s*(?:同志|代表)$", "", name)) for name in written]
+    untitled = [re.sub(r"（领衔）|(?<=\S\S)\s*(?:同志|代表)$", "", name) for name in written]
+    people = [(known, ()) if (known := as_printed(name, printed)) else person_in(name) for name in untitled]
     return tuple(dict.fromkeys(person[0] for person in people if person)) if people and all(people) else None
 
 
@@ -61,7 +62,7 @@ def _complete(reader: ListReader) -> None:
                 reason = _("“%(value)s” does not name everybody. Only those named are recorded as signers.")
                 findings.warn("refused", record.row, word(key), reason=reason % {"value": cells[key]}, field=key)
         if isinstance(raisers, tuple) and squeezed(cells.get("co_signers")):
-            others = read_raisers(cells["co_signers"])
+            others = read_raisers(cells["co_signers"], reader.layout.printed)
             record.values["raisers"] = others and tuple(dict.fromkeys((*raisers, *others)))
             if others is None:
                 value = text_of(cells["co_signers"])[:40]

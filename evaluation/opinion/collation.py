@@ -65,9 +65,7 @@ class Collation:
         self.put_away: list[Entry] = []
         others = []
         for opinion in assessment.opinions.only(*READ, "state_reason"):
-            listed = topics.topic_of(opinion.text)
-            if listed and listed.is_praise and opinion.is_problem:
-                listed = None
+            listed = _fitting(topics.topic_of(opinion.text), opinion)
             marking = None if opinion.is_checked else marker(opinion.text)
             entry = self.entries[opinion.pk] = Entry(opinion, marking, listed, _nature(opinion, listed))
             if opinion.state in {OpinionState.SET_ASIDE, OpinionState.REFERRED}:
@@ -103,6 +101,15 @@ class Collation:
         """The opinions from the top of the screen to its end."""
         grouped = [entry for group in self.groups for entry in group.entries]
         return [entry.opinion.pk for entry in (*self.held, *grouped, *self.singles, *self.put_away)]
+
+
+def _fitting(listed: Topic | None, opinion: Opinion) -> Topic | None:
+    """A title never contradicts what the voter or the office has said that the opinion is."""
+    if listed is None or (opinion.is_praise is None and not opinion.is_problem):
+        return listed
+    if listed.is_praise != bool(opinion.is_praise and not opinion.is_problem):
+        return None
+    return listed if opinion.is_problem else listed.without_problem()
 
 
 def _likeness(entry: Entry) -> str:

@@ -6,11 +6,11 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from documents.errors import Refusal
-from evaluation.opinion.actions.import_opinions import errors_in, import_opinions
+from evaluation.opinion.actions.import_opinions import errors_in, homes_in, import_opinions
 from evaluation.opinion.checks import check_open
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import is_cited
-from evaluation.opinion.sheet import OPINIONS, channel_words, row_of
+from evaluation.opinion.sheet import OPINIONS, channel_words, rows_of
 from evaluation.opinion.states import OpinionState
 from evaluation.opinion.transitions import IMPORT
 from evaluation.plan.actions.common import lock_assessments
@@ -20,6 +20,7 @@ from evaluation.roster.errors import ImportBuiltOn
 from evaluation.roster.importing import Importer, Saved
 from evaluation.roster.models import Membership, TableImport
 from evaluation.roster.parsing.layouts import Layout
+from evaluation.roster.parsing.names import meant_by
 from evaluation.roster.parsing.records import Reading
 
 KEYS = {column.words[0]: key for key, column in OPINIONS.by_key.items()}
@@ -49,9 +50,19 @@ class OpinionsImporter(Importer):
         for error in reading.errors:
             if error.facts.get("field") == "channel":
                 error.facts["choices"] = "\n".join(channel_words(Rules.of(self.plan.parameters).channels))
-        rows = [row_of(record) for record in reading.records]
+        rows = rows_of(reading)
+        records, homes = {record.row: record for record in reading.records}, homes_in(self.plan, self.by)
         for row, word, reason in errors_in(self.plan, rows, self.by):
-            if (row, KEYS[word]) not in faulty:
+            name = str(records[row].values["name"])
+            if (row, KEYS[word]) in faulty:
+                continue
+            if KEYS[word] == "name" and name not in homes:
+                namesakes, similar = meant_by(name, {about.subject.name for about in homes.values()})
+                code, meant = "person_several" if namesakes else "refused", "\n".join(similar)
+                reading.findings.error(
+                    code, row, reading.word("name"), reason=reason, value=name, field="name", suggested=meant
+                )
+            else:
                 reading.findings.error("refused", row, reading.word(KEYS[word]), reason=reason, field=KEYS[word])
         for opinion in rows:
             if opinion.heard_on and opinion.heard_on.year < self.plan.year - 1:
@@ -60,7 +71,7 @@ class OpinionsImporter(Importer):
                 )
 
     def save(self, reading: Reading) -> Saved:
-        made = import_opinions(plan=self.plan, rows=[row_of(record) for record in reading.records], by=self.by)
+        made = import_opinions(plan=self.plan, rows=rows_of(reading), by=self.by)
         counts = {"made": len(made), "known": len(reading.records) - len(made)}
         message = _("Opinions imported: %(made)s. Already recorded: %(known)s.") % counts
         return Saved(message, {"opinions": [opinion.pk for opinion in made]} if made else None)

@@ -8,7 +8,7 @@ from datetime import date
 from evaluation.opinion.actions import OpinionRow
 from evaluation.opinion.states import Channel
 from evaluation.opinion.topic_list import topic_list
-from evaluation.roster.parsing.cells import squeezed
+from evaluation.roster.parsing.cells import NOTHING, squeezed
 from evaluation.roster.parsing.days import read_first_date
 from evaluation.roster.parsing.findings import Severity
 from evaluation.roster.parsing.layouts import Column, Layout, read_text, read_yes
@@ -48,6 +48,7 @@ def _mark_problems(reader: ListReader) -> None:
             record.values["is_problem"] = True
         elif re.match(PRAISE, word) and f"cell:{record.row}:is_problem" not in reader.answers:
             record.values["is_problem"] = False
+            reader.line_of(record).cells["is_problem"] = "否"
 
 
 OPINIONS = Layout(
@@ -108,6 +109,16 @@ COLUMNS = {
 }
 
 
+def _says_no(reading: Reading, record: Record) -> bool:
+    """A missing column or an empty cell is no 否."""
+    written = squeezed(reading.cell(f"cell:{record.row}:is_problem"))
+    return record.values["is_problem"] is False and written not in {"", "□", "☐", *NOTHING}
+
+
+def rows_of(reading: Reading) -> list[OpinionRow]:
+    return [replace(row_of(record), is_no_problem=_says_no(reading, record)) for record in reading.records]
+
+
 def row_of(record: Record) -> OpinionRow:
     values = record.values
     return OpinionRow(
@@ -126,7 +137,7 @@ def read_rows(data: bytes) -> list[OpinionRow] | None:
     reading = read_records(data, OPINIONS)
     if any(error.code.startswith(("columns_", "column_unsaid")) for error in reading.errors):
         return None
-    return [row_of(Record(record.row % SHEET, record.values)) for record in reading.records]
+    return [replace(row, row=row.row % SHEET) for row in rows_of(reading)]
 
 
 def read_with_topics(data: bytes, answers: Mapping[str, str] | None = None) -> Reading:
@@ -144,5 +155,6 @@ def read_with_topics(data: bytes, answers: Mapping[str, str] | None = None) -> R
         ]
     for record in reading.records:
         topic = topic_list().topic_of(str(record.values["text"] or ""))
+        topic = topic.without_problem() if topic and _says_no(reading, record) else topic
         record.values["topic"] = topic.title if topic else None
     return reading

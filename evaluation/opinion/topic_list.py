@@ -9,6 +9,8 @@ from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from evaluation.opinion.praise import only_praises
+
 FILE = Path(__file__).with_name("usual_topics.toml")
 READ = 500  # characters; what a longer text is about is said by then
 
@@ -19,9 +21,6 @@ _PLACE = re.compile(
     "[边旁口]|门[口前外]|附近|周[边围]|对面|[后前]面|两[边侧旁]|那边|一带"
 )  # 路边的垃圾 is about no road
 _CLAUSE_END = re.compile(r"[，。；！？,;!?\n]")
-_COMPLAINT = re.compile(
-    "希望(?!继续|再接)|建议(?!办|都|提得)|请(?!继续)|但|不过|可是|就是|能不能|能否|要是|还是[没不]|没人|坏了|太[少差远大小慢]|不了了之"
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +35,13 @@ class Topic:
     is_place: bool = False
     is_praise: bool = False
 
+    def without_problem(self) -> "Topic | None":
+        """The topic for an opinion that is said to be no problem. A title that is itself a reproach has none."""
+        if self.is_praise:
+            return self
+        matter = self.title.removesuffix("问题")
+        return replace(self, title=f"关于{matter}的意见") if matter != self.title else None
+
 
 class Mention(NamedTuple):
     word: str
@@ -46,6 +52,7 @@ class Mention(NamedTuple):
 class TopicList:
     def __init__(self, topics: Iterable[Topic], other_words: Iterable[str] = ()) -> None:
         self.topics = list(topics)
+        self._praise = next((topic for topic in self.topics if topic.is_praise), None)
         self._topics_with: dict[str, list[Topic]] = {word: [] for word in other_words}
         for topic in self.topics:
             for word in {*topic.words, *topic.things, *topic.own_words}:
@@ -61,10 +68,14 @@ class TopicList:
         mentions = list(self._mentions(text))
         named = {topic.title: topic for mention in mentions for topic in self._topics_with[mention.word]}
         ranks = {title: rank for title, topic in named.items() if (rank := _rank(topic, mentions, text))}
-        praise = next((title for title in ranks if named[title].is_praise), None)
-        if praise and not _COMPLAINT.search(text):
-            return named[praise]
-        best = max((title for title in ranks if title != praise), key=ranks.__getitem__, default=None)
+        spans: dict[bool, list[tuple[int, int]]] = {True: [], False: []}
+        for mention in mentions:
+            for topic in self._topics_with[mention.word]:
+                if topic.title in ranks:
+                    spans[topic.is_praise].append((mention.start, mention.end))
+        if only_praises(text, kind_words=spans[True], matters=spans[False]):
+            return self._praise
+        best = max((title for title in ranks if not named[title].is_praise), key=ranks.__getitem__, default=None)
         return named[best] if best else None
 
     def _mentions(self, text: str) -> Iterator[Mention]:

@@ -1,7 +1,7 @@
-from collections.abc import Callable, Collection, Sequence
+from collections import Counter
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from difflib import get_close_matches
 from typing import Any
 
 from django.utils.translation import gettext as _
@@ -13,14 +13,18 @@ from evaluation.core.wording import join_words
 from evaluation.opinion.checks import check_open, clean_text
 from evaluation.opinion.errors import ChannelNotInPlan, RowErrors
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import within_reach
+from evaluation.opinion.queries import topics_of_office, within_reach
 from evaluation.opinion.rules import LONGEST_CELL
 from evaluation.opinion.states import Channel, OpinionState
 from evaluation.opinion.transitions import IMPORT
 from evaluation.plan.actions.common import lock_assessments
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
+from evaluation.plan.queries import taking_part
+from evaluation.plan.subjects import subject_name
 from evaluation.roster.models import Membership
+from evaluation.roster.parsing.names import meant_by
+from evaluation.roster.queries.same_person import plain
 from evaluation.roster.states import Role
 
 
@@ -35,6 +39,7 @@ class OpinionRow:
     text: str
     place: str = ""
     is_problem: bool = False
+    is_no_problem: bool = False  # the list says so in words
 
 
 @action(IMPORT)
@@ -43,22 +48,36 @@ def import_opinions(*, plan: Plan, rows: Sequence[OpinionRow], by: Membership) -
 
     Raises RowErrors with the row, column and reason of every error; then nothing is saved.
     """
-    homes = {a.subject.name: a for a in within_reach(by).filter(plan=plan)}
+    homes = homes_in(plan, by)
     lock_assessments(*(homes[name] for name in {row.deputy for row in rows} & homes.keys()))
     errors: list[tuple[int, str, str]] = []
     found = [_read(plan, row, homes, by, errors) for row in rows]
     if errors:
         raise RowErrors(errors)
     stored = Opinion.objects.filter(assessment__in={opinion.assessment_id for opinion in found if opinion})
+    topics = topics_of_office(plan.congress_id)
+    for row, opinion in zip(rows, found, strict=True):
+        if opinion and row.is_no_problem and not row.is_problem:
+            listed = topics.topic_of(opinion.text)
+            opinion.is_praise = bool(listed and listed.is_praise)
     known = {_identity(opinion) for opinion in stored.only("assessment", "heard_on", "text", "original")}
     made = [opinion for opinion in found if opinion is not None and _identity(opinion) not in known]
     Opinion.objects.bulk_create(made)
     return Logged(made, {"rows": len(rows), "made": len(made)})
 
 
+def homes_in(plan: Plan, by: Membership) -> dict[str, Assessment]:
+    """Whom this person may write about, by the printed name, and by the plain one where the plan has it only once."""
+    homes = {about.subject.name: about for about in within_reach(by).filter(plan=plan)}
+    if not any("（" in name for name in homes):
+        return homes
+    people = Counter(map(plain, taking_part(plan).values_list(subject_name(), flat=True)))
+    return {plain(name): about for name, about in homes.items() if people[plain(name)] == 1} | homes
+
+
 def errors_in(plan: Plan, rows: Sequence[OpinionRow], by: Membership) -> list[tuple[int, str, str]]:
     """What `import_opinions` would refuse: (row, column, reason)."""
-    homes = {a.subject.name: a for a in within_reach(by).filter(plan=plan)}
+    homes = homes_in(plan, by)
     errors: list[tuple[int, str, str]] = []
     for row in rows:
         _read(plan, row, homes, by, errors)
@@ -104,13 +123,13 @@ def _refusal_of(check: Callable[[Any], object], value: object) -> str:
     return ""
 
 
-def _not_reporting(name: str, names: Collection[str], by: Membership) -> str:
+def _not_reporting(name: str, homes: Mapping[str, Assessment], by: Membership) -> str:
     if by.group_id and by.role != Role.ORGANISER:
         reason = _("No deputy with this name is reporting in your group this year.")
     else:
         reason = _("No deputy with this name is reporting under this plan.")
-    namesakes = [other for other in names if other.partition("（")[0] == name]
-    if similar := namesakes or get_close_matches(name, names, cutoff=0.5):
+    _namesakes, similar = meant_by(name, {about.subject.name for about in homes.values()})
+    if similar:
         return _("%(reason)s Similar names: %(names)s.") % {"reason": reason, "names": join_words(similar)}
     return reason
 

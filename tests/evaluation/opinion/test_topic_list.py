@@ -61,3 +61,32 @@ def test_read_table_gives_each_row_its_topic(tmp_path: Path, head: str, before: 
     lamps = title_of("路灯")
     assert [(row["row"], row["topic"]) for row in rows] == [(2, lamps), (3, lamps), (4, None)]
     assert rows[2]["text"] == "多办讲座"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "王代表人实在，机耕路修得好", "机耕路修得好", "医保报销讲得清楚", "看病态度好", "工作认真", "办事公道",
+        "服务好", "路灯装上以后亮堂多了", "吃水难的问题解决了", "水渠修好了", "以前路灯不亮，现在好多了",
+        "路灯坏了，反映后很快就解决了", "自来水通了，再也不用挑水", "垃圾清运很及时",
+    ],
+)  # fmt: skip
+def test_praise_of_a_matter_is_praise(text: str) -> None:
+    assert "肯定" in (title_of(text) or "")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "机耕路修得不好", "看病态度不好", "垃圾比以前多了", "路灯还没修好", "机耕路修得好，但是路灯不亮",
+        "机耕路修得好，路灯不亮", "希望医保报销讲得清楚", "停水的事只解决了一半", "停水的事说得好听", "路灯修好了吗",
+        "路灯修好了又坏", "卫生室的服务不是很好", "代表很热心，自来水发浑", "路灯不亮，水渠修好了", "把路灯修好了才行",
+        "垃圾清运不及时", "路面坏得快", "看病得好几个小时", "路灯坏了，没解决",
+    ],
+)  # fmt: skip
+def test_a_complaint_with_a_kind_word_is_about_its_matter(text: str) -> None:
+    assert "问题" in (title_of(text) or "")
+
+
+def test_a_room_for_children_is_about_the_room() -> None:
+    assert title_of("留守儿童活动室常年锁门") == title_of("儿童活动室不开门")

@@ -59,7 +59,7 @@ def table_import(request: MemberRequest, number: int) -> HttpResponse:
         table.delete()
         messages.info(request, _("The spreadsheet was not imported."))
         return redirect(importer.back)
-    reading = importer.read(bytes(table.data), table.answers, checked=request.method == "GET")
+    reading = importer.read(bytes(table.data), table.answers, checked="confirm" not in request.POST)
     if request.method == "GET":
         return _preview(request, importer, table, reading)
     actions.keep_answers(importer, table, answers_given(request.POST, reading), request.POST.getlist("undo"))

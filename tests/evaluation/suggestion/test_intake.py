@@ -118,6 +118,16 @@ def stored(suggestion):
     )
 
 
+def test_a_namesake_is_accepted_as_the_roster_prints_them(people, clerk):
+    deputy = people.deputy_mandate.deputy
+    deputy.mark = "东山村村民（种粮）"
+    deputy.save()
+    confirm(
+        clerk, upload(clerk, (*LAMPS[:4], deputy.distinct_name, *LAMPS[5:]), (*BUS[:3], deputy.distinct_name, *BUS[4:]))
+    )
+    assert Suggestion.objects.count() == 2
+
+
 def test_an_import_stores_what_the_single_steps_store(people, clerk):
     confirm(clerk, upload(clerk, LAMPS, accepted_on="2026-01-15", handed_over_on="2026-02-02"))
     imported = Suggestion.objects.get()

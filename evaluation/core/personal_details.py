@@ -90,14 +90,15 @@ SURE_NAMES = (
 )
 # In a village, where somebody lives or what they do tells as much as a name.
 _REST = r"[^\s，。；！？,;!?]{1,16}"
+_WHERE = r"[\u4e00-\u9fff\d]{1,14}(?:隔壁|对面|旁边|附近|[后前]面|[桥村][头口]|[组队村]|小区)"  # a complaint may follow
 _TRADE = "电工|木匠|司机|保安|门卫|保洁员|护林员|网格员|村医|护士|教师|干部|[低五]保户|贫困户|残疾人|退伍|退休"
 SELF_DESCRIPTIONS = (
-    re.compile(rf"[我俺]们?(?:家就?(?:在|住|开|挨着|紧挨|靠着|是)|就?住(?![院了])){_REST}"),
+    re.compile(rf"[我俺]们?(?:家就?(?:在|住|开|挨着|紧挨|靠着)|就?住(?![院了的不]))(?:{_WHERE}|{_REST})"),
     re.compile(
         rf"[我俺]家?的?(?:{_KIN}|男人|女人|当家的|闺女|[爸妈爹娘哥姐弟妹]|公公|婆婆)就?(?:是|在(?=.{{1,10}}(?:上班|工作|[当开干做]))|当){_REST}"
     ),
     re.compile(
-        r"(?:[我俺]|本人)就?是(?:[开卖养种跑教修做][\u4e00-\u9fff]{1,8}的|"
+        r"(?:[我俺]家?|本人)就?是(?:[开卖养种跑教修做][\u4e00-\u9fff]{1,8}的|"
         rf"[\u4e00-\u9fff\d]{{1,10}}?(?:[村组队社区楼店厂校院所站家][里上]?|[村桥][头口]|隔壁|对面)的(?:{_REST})?|"
         rf"[\u4e00-\u9fff\d]{{0,10}}?(?:{_TRADE}|{_TITLE}|{_KIN}))"
     ),
@@ -217,8 +218,8 @@ def marks_in(text: str, names: Iterable[str] = (), spare: Collection[str] = ()) 
 
 
 def _apart(spans: Iterable[Span], exact: Collection[Span]) -> list[Span]:
-    """Those of the spans in which nothing is marked more exactly."""
-    return [(start, end) for start, end in spans if not any(first < end and start < last for first, last in exact)]
+    """Those of the spans in which, or right after which, nothing is marked more exactly."""
+    return [(start, end) for start, end in spans if not any(first <= end and start < last for first, last in exact)]
 
 
 def without_marks(text: str, marks: Iterable[Mark]) -> str:

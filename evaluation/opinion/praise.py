@@ -5,7 +5,7 @@ from collections.abc import Collection
 
 from evaluation.core.personal_details import Span
 
-_CLAUSE = re.compile(r"[^，。；！？,;!?\n]+[？?]?")
+_CLAUSE = re.compile(r"[^，。；！？,;!?\n](?:(?!现在|如今)[^，。；！？,;!?\n])*")
 _GOOD = (
     "好(?![几久多些好长听像半大远])|不错|清楚|明白|到位|及时|周到|细致|耐心|干净|整洁|扎实|结实|漂亮|平整|宽敞|亮堂|"
     "方便|顺畅|热情|和气"
@@ -24,9 +24,9 @@ _UNMEANT = re.compile(".{0,2}[吗么？?]|[才再又就]|的话")  # 修好了�
 _WISH = re.compile(
     "希望(?!继续|再接)|建议(?!办|都|提得)|(?<![申邀])请(?!继续)|但|不过|可是|就是|却|能不能|能否|要是|如果|应该|应当|盼|还是[没不]"
 )
-_COMPLAINT = re.compile("没人|坏了|太[少差远大小慢]|不了了之")
-_TROUBLE = re.compile("不(?![错少用再怕愁])|没(?![有得话]?(?:架子|说))|[难坏差缺慢脏乱堵臭浑漏烂贵吵坑]")
-_PAST = re.compile("以前|过去|原来|原先|从前|之前")
+_COMPLAINT = re.compile("没人|坏了|太(?![好棒感谢辛方热不])|不了了之|全是|[就还]在?等|[还仍]然?[没不]|不[够行]")
+_TROUBLE = re.compile("不(?![错少用再怕愁])|没(?![有得话]?(?:架子|说))|[难坏差缺慢脏乱堵臭浑漏烂贵吵坑又]|[还仍][是有]")
+_PAST = re.compile("(?<![比和跟])(?:以前|过去|原来|原先|从前|之前)")
 
 
 def only_praises(text: str, kind_words: Collection[Span], matters: Collection[Span]) -> bool:
@@ -39,7 +39,7 @@ def only_praises(text: str, kind_words: Collection[Span], matters: Collection[Sp
     signs = [*solved, *_meant(text, [*kind_words, *(match.span() for match in _KIND.finditer(text))])]
     if not signs or _WISH.search(text):
         return False
-    complains = False
+    complains = praises = False
     for clause in _CLAUSE.finditer(text):
         inside = range(*clause.span())
         has_matter = any(start in inside for start, _end in matters)
@@ -47,10 +47,12 @@ def only_praises(text: str, kind_words: Collection[Span], matters: Collection[Sp
         praised = max((end for start, end in signs if start in inside), default=inside.start)
         if settled > inside.start and not has_matter:
             complains = False
-        if not _PAST.search(clause[0]):
+        is_past = _PAST.search(clause[0])
+        praises |= settled > inside.start or (praised > inside.start and not is_past)
+        if not is_past:
             complains |= bool(_COMPLAINT.search(text, settled, inside.stop))
             complains |= has_matter and bool(_TROUBLE.search(text, praised, inside.stop))
-    return not complains
+    return praises and not complains
 
 
 def _meant(text: str, spans: Collection[Span]) -> list[Span]:

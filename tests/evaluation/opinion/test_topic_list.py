@@ -88,5 +88,16 @@ def test_a_complaint_with_a_kind_word_is_about_its_matter(text: str) -> None:
     assert "问题" in (title_of(text) or "")
 
 
+@pytest.mark.parametrize(
+    "text",
+    [
+        "以前路很好，现在全是坑", "以前态度很好现在看病态度差", "路修得好，晚上太黑", "路修好了，一下雨又积水",
+        "服务态度好，排队太久", "路灯都装上了，就等通电",
+    ],
+)  # fmt: skip
+def test_no_complaint_hides_behind_praise(text: str) -> None:
+    assert "肯定" not in (title_of(text) or "")
+
+
 def test_a_room_for_children_is_about_the_room() -> None:
     assert title_of("留守儿童活动室常年锁门") == title_of("儿童活动室不开门")

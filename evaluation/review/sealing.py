@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 from evaluation.archive.unfinished import Awaited
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import taking_part
+from evaluation.plan.states import Stage
 from evaluation.review.ratings import ratings_of
 from evaluation.review.todos import PAGE
 
@@ -15,11 +16,14 @@ def awaited_ratings(plan: Plan) -> Iterator[Awaited]:
     if not plan.is_review:
         return
     subjects = ratings_of(list(taking_part(plan).filter(result__isnull=False).select_related("plan")))
+    is_asked = Stage.RATING_AGAIN not in plan.on_paper
     waiting = {
         _("The result has not been made known"): [
             each for each in subjects if len(each.each) == 1 and each.has_passed is None
         ],
-        _("Not passed: set up another rating, or close without one"): [each for each in subjects if each.needs_another],
+        _("Not passed: set up another rating, or close without one"): [
+            each for each in subjects if each.needs_another and is_asked
+        ],
         _("The result of the further rating has not been made known"): [
             each for each in subjects if each.awaits_another
         ],

@@ -15,6 +15,7 @@ from evaluation.report import todos as report
 from evaluation.result import todos as result
 from evaluation.review import todos as review
 from evaluation.review.ratings import ratings_of
+from evaluation.review.sealing import awaited_ratings
 from evaluation.roster.queries import system_membership
 from workflows import conditions, deployment
 from workflows.definitions import defines
@@ -149,7 +150,7 @@ class ReviewFlow(flow.Flow):
         _("Archive the review"),
         stage=Stage.ARCHIVE,
         beside=["rectification"],
-        who=lambda scope: the_organiser(scope) if nobody_is_rated_again(scope) else [],
+        who=lambda scope: [] if any(awaited_ratings(scope.plan)) else the_organiser(scope),
         page="archive",
         over=conditions.sealed,
         after=["archive.seal_bundle"],

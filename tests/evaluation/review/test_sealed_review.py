@@ -11,7 +11,7 @@ from evaluation.archive.contents import bundle_entries, index_rows
 from evaluation.archive.upgrading import follow_release
 from evaluation.core.recording import recording
 from evaluation.core.scans import ScannedFile
-from evaluation.plan.actions import add_step
+from evaluation.plan.actions import add_step, record_paper_stages
 from evaluation.plan.errors import NotUnderWay, StepNotOffered
 from evaluation.plan.models import Plan
 from evaluation.rectification.actions import add_item, plan_item
@@ -85,6 +85,9 @@ def test_the_pages_name_the_rating_that_sealing_waits_for(insider, signed_in):
     for name in ("archive", "seal_bundle"):
         page = signed_in(insider).get(reverse(name, args=[plan.code])).text
         assert ("不再测评" in page, reverse("review_subject", args=[about.code]) in page) == (True, True)
+    record_paper_stages(plan=plan, on_paper={"rating_again": days_ago(1)}, by=insider)
+    assert "review.archive" in asked(plan)
+    assert actions.seal_bundle(plan=plan, by=insider)
 
 
 @pytest.mark.parametrize("scheme", ["department", "official", "special_report"])

@@ -35,6 +35,12 @@ class FeedbackLetter(OfDeputy):
     recorded: Recorded = ""
     announcement: Announcement = ""
     correction: Annotated[str, P("更正说明", "note on corrections and run-offs; may be empty")] = ""
+    as_raised: tuple[tuple[str, ...], tuple[str, ...]] | None = None  # `problems` and `remarks` in the voters' words
+
+    def without_progress(self) -> "FeedbackLetter":
+        """The office may word a problem after the letter went out."""
+        problems, remarks = self.as_raised or (self.problems, self.remarks)
+        return replace(self, problems=problems, remarks=remarks)
 
     @property
     def heard(self) -> Annotated[bool, P("有意见", "there are comments to pass on to the deputy")]:

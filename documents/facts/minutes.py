@@ -1,6 +1,6 @@
 """Facts of the papers about what was said at a meeting: 会议记录, 会议纪要, 评议意见汇总."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Annotated
 
 from documents.facts.base import DeputyRow, P, ReportingDeputies
@@ -158,6 +158,7 @@ class CommentRow:
     text: Annotated[str, P("意见建议", "spoken or written comment")]
     source: Annotated[str, P("来源", "source (会上提问, 会上评议, 测评票)")]
     problem: Annotated[bool, P("反映问题", "the opinion raises a problem")] = False
+    as_raised: str = ""  # where `text` is the office's wording
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -167,6 +168,10 @@ class CommentSummary(OfMeeting):
     comments: Annotated[tuple[CommentRow, ...], P("评议意见", "comments by deputy, in speaking order")]
     withheld: int = 0  # on ballots, as `unread`
     unread: int = 0
+
+    def without_progress(self) -> "CommentSummary":
+        """The office may word a problem after the summary went out."""
+        return replace(self, comments=tuple(replace(row, text=row.as_raised or row.text) for row in self.comments))
 
     @property
     def listed(self) -> Annotated[str, P("意见概况", "how many comments are listed, and how many on ballots are not")]:

@@ -159,6 +159,9 @@ class PresidiumReport(OfYear):
     not_taken_up: Annotated[int, P("未列入整改数", "problems not taken up")] = 0
     undecided: Annotated[int, P("未记录处理意见数", "problems for which no decision is on record")] = 0
     reasons: Annotated[str, P("未列入整改", "the problems not taken up, and why; may be empty")] = ""
+    table_note: Annotated[str, P("附表说明", "which problems in the table need no sign-off; may be empty")] = ""
+    opinions_apart: int = 0  # referred or set aside: one figure, so that it hints at no accusation
+    opinions_waiting: int = 0
     upheld: int = 0  # of those disputed
     has_list: bool = True  # the plan has a rectification stage
     archived: Annotated[bool, P("已归档", "the year's archive is sealed")] = False
@@ -169,6 +172,7 @@ class PresidiumReport(OfYear):
         return replace(
             self, problems=0, closed=0, kinds=0, carried=0, ended=0, disputed=0, upheld=0, merged=0, not_taken_up=0,
             undecided=0, still_open=(), reasons="", none_raised=False, talks=0, archived=False,
+            table_note="", opinions_apart=0, opinions_waiting=0,
         )  # fmt: skip
 
     @property

@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from documents.facts.upward import OpenRow
 
+ITEM_RETURNED = "申请销号后被退回"
+
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ProblemCounts:
@@ -69,6 +71,20 @@ def problems_not_taken_up(reasons: Iterable[tuple[str, str]]) -> str:
     """Each problem in the office's words with its reason; nothing if there is none."""
     named = [f"{_bare(problem)}（{_bare(reason)}）" for problem, reason in dict.fromkeys(reasons)]
     return f"未列入整改的问题及理由：{'；'.join(named)}。" if named else ""
+
+
+def problems_without_sign_off(rows: Iterable[tuple[str, ProblemCounts]]) -> str:
+    """The note under a table of problems raised and solved, where the difference is not all outstanding."""
+    named = []
+    for name, counts in rows:
+        ends = {"并入其他事项": counts.merged, "未列入整改": counts.not_taken_up}
+        if parts := [f"{words}{count}项" for words, count in ends.items() if count]:
+            named.append(name + "、".join(parts))
+    return f"注：问题数中，以下问题不单独销号，未计入办结数：{'；'.join(named)}。" if named else ""
+
+
+def item_reopened(*, disputed: bool) -> str:
+    return "销号后群众提出异议，已恢复整改" if disputed else "销号后已恢复整改"
 
 
 def _bare(text: str) -> str:

@@ -33,6 +33,11 @@ def _who_spoke(speech: SpeechRow) -> str:
             assert_never(speech.kind)
 
 
+def comment_on(subject: str, speaker: str, text: str) -> str:
+    """What a leader said of one of those evaluated."""
+    return f"{speaker}对{subject}作了点评：{text}" if speaker else text
+
+
 def last_item(*, pledge: bool, leadership: bool) -> str:
     """The heading of what is said after the vote; empty if nothing is."""
     return "和".join([ADDRESSES["pledge"]] * pledge + [ADDRESSES["leadership"]] * leadership)

@@ -51,6 +51,7 @@ def course(report: "PresidiumReport") -> str:
     """From the opinions to the results. Each sentence has its rows."""
     shared, words = report.round, report.round.words
     said = f"通过{report.channels_used or shared.channels}征求意见{report.opinions}件。" if report.opinions else ""
+    said += _opinions_left_out(report)
     if report.all_reviewed:
         said += f"审核了全部{words.report}。"
     elif report.reviewed:
@@ -58,6 +59,14 @@ def course(report: "PresidiumReport") -> str:
     said += _deliveries(report) + (_results(report) if report.results else "")
     pending = "票决" if shared.decides else "评议"
     return said + (f"尚有{report.waiting}{words.measure}{words.noun}待{pending}。" if report.waiting else "")
+
+
+def _opinions_left_out(report: "PresidiumReport") -> str:
+    counts = {"另行处理": report.opinions_apart, "尚待审阅": report.opinions_waiting}
+    if not (total := sum(counts.values())):
+        return ""
+    parts = "、".join(f"{words}{count}件" for words, count in counts.items() if count)
+    return f"另有{total}件未计入，其中{parts}。" if report.opinions else f"收到意见{total}件，其中{parts}。"
 
 
 def _deliveries(report: "PresidiumReport") -> str:

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 from documents.facts import Invitation, LeaveRequest, MeetingRecord, MeetingSummary, ReplySlip, SpokenRow
-from documents.statements.speeches import paragraphs_of
+from documents.statements.speeches import comment_on, paragraphs_of
 from evaluation.meeting import steps
 from evaluation.meeting.aftermath import with_meetings_aftermath
 from evaluation.meeting.boxes import joint_boxes
@@ -76,7 +76,11 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
                 _spoken(remark, meeting, respell) for remark in remarks if remark.kind != RemarkKind.LEADERSHIP
             ),
             "leaders": (
-                *(respell(remark.text) for remark in remarks if remark.kind == RemarkKind.LEADERSHIP),
+                *(
+                    comment_on(remark.agenda_item.subject.name, respell(remark.raised_by), respell(remark.text))
+                    for remark in remarks
+                    if remark.kind == RemarkKind.LEADERSHIP
+                ),
                 *paragraphs_of(course["speeches"], "leadership"),
             ),
             "way": way_words(poll_of(meeting), vocabulary_of(meeting.plan), joint),

@@ -69,7 +69,10 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None, voter_group:
     `about`: the deputies of a paper that is not about all. `voter_group`: that of the meeting which it is about.
     """
     rules = rules_of(plan)
-    levels = [level_word(level, plan) for level in rules.reporting_level]
+    listed = set(plan.assessments.order_by().values_list("mandate__level", "participation", "group").distinct())
+    reporting = {level for level, participation, _group in listed if participation == Participation.ACTIVE}
+    is_known = bool(reporting) and reporting <= set(rules.reporting_level)
+    levels = [level_word(level, plan) for level in rules.reporting_level if level in reporting or not is_known]
     congress, stages = plan.congress, listed_stages(plan)
     voters, everybody = parties.voters_of(congress, rules, voter_group), parties.voters_of(congress, rules)
     office = facts_of_office(congress, plan.year)
@@ -85,7 +88,7 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None, voter_group:
         by_committee=voters.kind in {Electorate.COMMITTEE, Electorate.PRESIDIUM},
         named_voters=voters if voters.own_word or rules.evaluators not in {"committee", "voters"} else None,
         joint_voters=everybody if everybody != voters else None,
-        in_groups=plan.assessments.exclude(group=None).exists(),
+        in_groups=any(group for _level, _participation, group in listed),
         announced=rules.announce == "on_the_spot",
         notified_by=reviewer_words(plan, rules, about),
         **ballot_facts(rules),
@@ -181,11 +184,20 @@ def post_words(assessment: Assessment) -> str:
     return assessment.subject.post or (mandate_words(assessment) if assessment.plan.is_about_deputies else "")
 
 
+def name_in_papers(assessment: Assessment) -> str:
+    """A namesake's mark is left out unless the other one is in the plan too."""
+    subject = assessment.subject
+    if subject.roster_entry is None or subject.name == subject.plain_name:
+        return subject.name
+    others = assessment.plan.assessments.exclude(pk=assessment.pk).select_related("mandate__deputy")
+    return subject.name if any(row.subject.plain_name == subject.plain_name for row in others) else subject.plain_name
+
+
 def about(assessment: Assessment) -> dict[str, Any]:
     """The fields that every paper about one deputy begins with."""
     subject = assessment.subject
     return {
-        "deputy": subject.name,
+        "deputy": name_in_papers(assessment),
         "post": subject.post,
         "mandate": mandate_words(assessment),
         "group": assessment.group.name if assessment.group else "",

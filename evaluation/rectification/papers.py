@@ -19,16 +19,16 @@ from documents.facts import (
     RectifyReport,
 )
 from documents.facts.after import DISPUTED
-from documents.statements.problems import problems_accounted, problems_not_taken_up
+from documents.statements.problems import ITEM_RETURNED, item_reopened, problems_accounted, problems_not_taken_up
 from evaluation.cases.models import Step
 from evaluation.plan.days import day_of
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.papers import about, round_of
+from evaluation.plan.papers import about, name_in_papers, round_of
 from evaluation.rectification.account import Account, accounts_of, counts_of
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import items, measures_due_on, with_disputes
 from evaluation.rectification.states import ItemSource, ItemState
-from evaluation.rectification.transitions import APPROVE, HAND_IN, PLAN, REPORT, SIGN_OFF, SUGGEST
+from evaluation.rectification.transitions import APPROVE, HAND_IN, PLAN, REOPEN, REPORT, SIGN_OFF, SUGGEST
 from evaluation.roster.office import staff_office_of
 
 DEEDS = {SUGGEST.name, REPORT.name, HAND_IN.name}  # the steps that count as progress
@@ -70,17 +70,28 @@ def reasons_given(accounts: Iterable[Account]) -> str:
     return problems_not_taken_up((row.problem, row.reason) for account in accounts for row in account.not_taken_up)
 
 
+def _progress(item: Item) -> str:
+    """What was reported. A claim whose sign-off was taken back gives way to that fact."""
+    told: dict[Step, str] = {}
+    for step in item.steps.all():
+        if step.action in DEEDS:
+            told[step] = _bare(step.words)
+        elif step.action == REOPEN.name:
+            if claims := [earlier for earlier in told if earlier.action == HAND_IN.name]:
+                del told[claims[-1]]
+            told[step] = item_reopened(disputed=item.disputes.filter(reopening=step).exists())
+    deeds = [told[step] for step in sorted(told, key=lambda step: day_of(step.at) or date.min)]
+    return "；".join([*deeds, ITEM_RETURNED] if item.state == ItemState.RETURNED else deeds)
+
+
 def _row(item: Item) -> dict[str, Any]:
-    deeds = [step for step in item.steps.all() if step.action in DEEDS]
     return {
         "problem": _bare(item.problem),
         "source": SOURCE_WORDS[ItemSource(item.source)],
         "measure": _bare(item.measure),
         "responsible": item.responsible,
         "due_on": item.due_on,
-        "progress": "；".join(
-            _bare(step.words) for step in sorted(deeds, key=lambda step: day_of(step.at) or date.min)
-        ),
+        "progress": _progress(item),
         "state": state_words(item),
         "carried": item.source == ItemSource.LAST_YEAR,
     }
@@ -114,7 +125,9 @@ def rectify_ledger(plan: Plan) -> RectifyLedger:
     return RectifyLedger(
         round=round_of(plan),
         made_on=day_of(listed.aggregate(last=LAST_WRITTEN_AT)["last"]),
-        items=tuple(LedgerRow(name=item.assessment.subject.name, signer=_signer(item), **_row(item)) for item in rows),
+        items=tuple(
+            LedgerRow(name=name_in_papers(item.assessment), signer=_signer(item), **_row(item)) for item in rows
+        ),
         account="" if is_plain else problems_accounted(counts) + reasons_given(accounts),
     )
 

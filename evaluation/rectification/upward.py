@@ -5,6 +5,9 @@ from collections.abc import Sequence
 from typing import Any
 
 from documents.facts.upward import OpenRow
+from documents.statements.problems import problems_without_sign_off
+from evaluation.opinion.models import Opinion
+from evaluation.opinion.states import TO_BE_READ, OpinionState
 from evaluation.plan.models import Plan
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
@@ -18,8 +21,8 @@ MAIN_PROBLEMS = 8  # default: a report names the main problems, not all
 
 
 def problems_of_year(plan: Plan) -> dict[str, Any]:
-    """The fields of `PresidiumReport` that are about problems."""
-    subjects = list(plan.assessments.select_related("mandate__deputy").order_by("order", "pk"))
+    """The fields of `PresidiumReport` that are about problems, and about the opinions that raise none as yet."""
+    subjects = list(plan.assessments.select_related("mandate__deputy", "result").order_by("order", "pk"))
     by_subject = accounts_of(plan.assessments.all())
     accounts = [by_subject[about.pk] for about in subjects]
     counts = counts_of(accounts)
@@ -32,7 +35,13 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
         for about in subjects
         if (unresolved := [item for item in by_subject[about.pk].items if item.state not in DONE])
     )
+    in_table = [(about.subject.name, by_subject[about.pk].counts) for about in subjects if hasattr(about, "result")]
+    left_out = Opinion.objects.filter(assessment__plan=plan).exclude(state=OpinionState.KEPT)
+    states = list(left_out.values_list("state", flat=True))
     return {
+        "opinions_waiting": sum(state in TO_BE_READ for state in states),
+        "opinions_apart": sum(state not in TO_BE_READ for state in states),
+        "table_note": problems_without_sign_off(in_table),
         "problems": counts.raised,
         "closed": counts.solved,
         "disputed": counts.disputed,

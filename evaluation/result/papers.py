@@ -209,7 +209,9 @@ def _comments(assessment: Assessment) -> list[CommentRow]:
     source = reword("测评票", vocabulary_of(assessment.plan))
     said += [(row.text, source, row.is_problem) for row in written]
     return [
-        CommentRow(name=name, text=worded(text) if is_problem else text, source=source, problem=is_problem)
+        CommentRow(
+            name=name, text=worded(text) if is_problem else text, source=source, problem=is_problem, as_raised=text
+        )
         for text, source, is_problem in said
     ]
 
@@ -267,7 +269,8 @@ def feedback_letter(result: Result) -> FeedbackLetter:
     notified, written = notified_on(result), assessment.voter_remarks
     worded, passed_on = in_office_words(assessment), written.filter(state=RemarkState.PASSED_ON)
     remarks = tuple(row.text for row in passed_on if not row.is_problem or worded(row.text) == row.text)
-    problems = dict.fromkeys(map(worded, problems_raised([assessment])[assessment.pk]))
+    raised, said = problems_raised([assessment])[assessment.pk], tuple(row.text for row in passed_on)
+    problems = dict.fromkeys(map(worded, raised))
     # a letter is not older than the figures that it gives
     entered = result.notified_entered_at if result.tally else None
     made_on, plan_due = day_of(entered) or notified, measures_due(assessment.plan, notified)
@@ -295,6 +298,7 @@ def feedback_letter(result: Result) -> FeedbackLetter:
         unread=written.filter(state__in=TO_BE_READ).count(),
         problems=tuple(problem for problem in problems if problem not in remarks),
         remarks=remarks,
+        as_raised=(tuple(problem for problem in raised if problem not in said), said),
         plan_due=None if plan_due and made_on and plan_due < made_on else plan_due,
         measures_due=plan_due,
         objection_due=objection_due,

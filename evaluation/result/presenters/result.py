@@ -28,7 +28,13 @@ from evaluation.result.poor import is_poor_result
 from evaluation.result.presenters.remarks import RemarkRow, remark_rows
 from evaluation.result.presenters.standings import named_standings, scores_chart
 from evaluation.result.presenters.tally import TallyNote, note_for
-from evaluation.result.queries import last_day_to_object, remarks_visible_to, way_of_counting, with_readable_words
+from evaluation.result.queries import (
+    last_day_to_object,
+    problems_raised,
+    remarks_visible_to,
+    way_of_counting,
+    with_readable_words,
+)
 from evaluation.result.transitions import (
     ACKNOWLEDGE,
     ANSWER,
@@ -224,6 +230,14 @@ class ResultPage:
         """The remarks that are passed on, and those that name a problem."""
         passed_on = {remark.pk for remark in self.remarks if remark.state == RemarkState.PASSED_ON}
         return passed_on, {remark.pk for remark in self.remarks if remark.is_problem}
+
+    @cached_property
+    def decides_problems(self) -> bool:
+        """Where no rectification stage leads to them."""
+        about = self.result.assessment
+        if has_step(about.plan, Stage.RECTIFICATION) or not allowed(self.member, SORT_REMARKS, self.result):
+            return False
+        return about.plan.is_review or bool(problems_raised([about])[about.pk])
 
     @cached_property
     def remark_rows(self) -> list[RemarkRow]:

@@ -148,12 +148,15 @@ def test_the_office_is_asked_for_words_without_a_mask(assessment, five, people):
 
 def test_the_letter_uses_the_offices_wording(assessment, five, people):
     written = assessment.voter_remarks.create(text="总找不到人", state="passed_on", is_problem=True)
+    sent = feedback_letter(Result.objects.get())
     item = actions.add_item(assessment=assessment, problem="联系选民不够", raised=written, by=people.insider)
     declined(five[WATER], people.insider, "供水压力不足")
     actions.decide_problem(assessment=assessment, raised=five[ROAD], problem=ROAD, part_of=item, by=people.insider)
     letter = text_of(feedback_letter(Result.objects.get()))
     counts = [letter.count(words) for words in ("联系选民不够", "供水压力不足", LAMPS, "总找不到人", WATER, ROAD)]
     assert counts == [1, 1, 1, 0, 0, 0]
+    compared = feedback_letter(Result.objects.get()).without_progress()
+    assert text_of(compared) == text_of(sent), "a letter that went out before needs no correction"
 
 
 def test_an_upgrade_finds_the_words_that_were_copied(assessment, five, people):

@@ -1,6 +1,7 @@
 """Finds the wordings that were copied from an opinion or a ballot comment, so that they follow it from now on.
 
-In a running year, a copy of words that the office has since changed or withdrawn follows at once.
+A copy of words that the office has since changed or withdrawn follows at once; in a running year, its item comes
+before the office.
 """
 
 from hashlib import sha256
@@ -23,13 +24,12 @@ def find_borrowed(apps: Any, _editor: Any) -> None:
             row.source_digest = sha256(words.encode()).hexdigest()[:16] if words else ""
             current = _forms_of(shown, source.text)
             row.is_borrowed = _bare(row.problem) in current | _forms_of(source.original)
-            if row.assessment.plan.state == "running":
-                if row.is_borrowed and (not is_released or _bare(row.problem) not in current):
-                    row.problem = words or "（问题表述待重新确定）"
-                    row.is_stale = not words or (MASK in words and getattr(row, "outcome", "") != "merged")
-                    row.title = Truncator(row.problem).chars(60)
-                if name == "Decision":
-                    row.is_stale = not words or (MASK in row.problem and row.outcome == "not_taken_up")
+            if row.is_borrowed and (not is_released or _bare(row.problem) not in current):
+                row.problem = words or "（问题表述待重新确定）"
+                row.is_stale = row.assessment.plan.state == "running" and (not words or MASK in words)
+                row.title = Truncator(row.problem).chars(60)
+            if name == "Decision":
+                row.is_stale = not words or (MASK in row.problem and row.outcome == "not_taken_up")
             row.save()
 
 

@@ -265,7 +265,7 @@ def test_the_index_has_real_dates_and_the_bundle_carries_it_as_a_paper(
     rows = list(load_workbook(io.BytesIO(answer.content)).worksheets[0].iter_rows(min_row=2, values_only=True))
     assert [row[0] for row in rows] == list(range(1, len(rows) + 1))
     assert {row[4]: str(row[5])[:10] for row in rows}["述职报告（唐小溪）"] == str(localdate())
-    assert rows[0][4] == "2026年区、镇人大代表述职评议工作实施方案"
+    assert rows[0][4] == "2026年镇人大代表述职评议工作实施方案"
     word = next(entry for entry in bundle_entries(finished.plan) if entry.name == "归档目录.docx")
     assert any("述职报告（唐小溪）" in line for line in lines_of(b"".join(word.content())))
 

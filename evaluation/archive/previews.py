@@ -29,8 +29,11 @@ def final_version_page(congress: Congress, kind: str) -> str:
     )
     if plan is None:
         return ""
-    of_meetings = [entry for meeting in meetings_of(plan)[:2] for entry in of_meeting(meeting)]
-    keys = [entry.key for entry in (*of_plan(plan), *of_meetings) if entry.kind == kind]
+    keys = [entry.key for entry in of_plan(plan) if entry.kind == kind]
+    for meeting in meetings_of(plan)[:2]:
+        if not (its := [entry.key for entry in of_meeting(meeting) if entry.kind == kind]):
+            break
+        keys += its
     if len(keys) == 1:
         return reverse("final_version", args=[plan.code, *keys])
     return reverse("list_papers", args=[plan.code])

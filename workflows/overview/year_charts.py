@@ -73,7 +73,7 @@ class YearCharts:
             return []
         seen = results.visible_to(self.reader).filter(assessment__plan=self.plan).select_related(None)
         seen = seen.select_related("assessment__group", "assessment__mandate__deputy")
-        shown = "grade", "standing_json", "returned", "abstained", "invalid_rows", "assessment__group__name"
+        shown = "grade", "standing_json", "returned", "abstained", "invalid_rows", "tally", "assessment__group__name"
         seen = seen.only(*shown, *subject_columns("assessment__"))
         found = list(seen.order_by("assessment__group__order", "assessment__order"))
         prefetch_related_objects(found if len(found) <= MOST_BARS else found[:1], "grades")

@@ -10,6 +10,7 @@ from documents.statements import chair
 from documents.statements.ballot import note_on_ballot, who_votes
 from documents.statements.count import BLANK, BoxCount, Count, ballots, vote_stands
 from documents.statements.result import blank_results, results, the_rule, will_be_told
+from documents.statements.script import passages
 from documents.statements.speeches import last_item
 
 HIGH_ROWS, ROOMY_ROWS = 14, 8  # that fit on a ballot
@@ -79,6 +80,16 @@ class OutcomeRow:
     grade: Annotated[str, P("测评结果", "the grade; empty when the plan has no rule")] = ""
 
 
+@dataclass(frozen=True, slots=True)
+class PassageRow:
+    """A passage of the chair's script. Each part has as many paragraphs as it needs, or none."""
+
+    heading: Annotated[tuple[str, ...], P("环节标题", "numbered heading, if a part begins here")]
+    step: Annotated[tuple[str, ...], P("分步标题", "heading of a step of the vote, if one begins here")]
+    direction: Annotated[tuple[str, ...], P("主持提示", "what the chair does or waits for")]
+    words: Annotated[tuple[str, ...], P("主持用语", "what the chair says, by paragraph")]
+
+
 @dataclass(frozen=True, kw_only=True, slots=True)
 class HostScript(OfMeeting, OralAndWritten):
     """主持词: every sentence the host says. Before the meeting `present` is 0 and blanks are printed;
@@ -119,6 +130,7 @@ class HostScript(OfMeeting, OralAndWritten):
     cast: int | None = None  # by phone so far
     is_way_open: bool = False  # nobody has said whether the vote is on paper or by phone
     speeches: tuple[str, ...] = ()  # of "investigation" and "pledge", those that the plan foresees
+    sequence: tuple[str, ...] = ()  # the plan's order of the parts; empty for the usual one
     votes_only: bool = False  # a further hall or a run-off, where nobody reports
 
     @property
@@ -200,6 +212,14 @@ class HostScript(OfMeeting, OralAndWritten):
         return "\n".join(filter(None, (self._at("announce"), read, the_rule(shared, self.rule))))
 
     @property
+    def at_pledge(self) -> str:
+        return self._at("pledge")
+
+    @property
+    def passages(self) -> Annotated[tuple[PassageRow, ...], P("主持程序", "from the first report to the close")]:
+        return tuple(PassageRow(*(tuple(part.splitlines()) for part in passage)) for passage in passages(self))
+
+    @property
     def at_leadership(self) -> Annotated[str, P("讲话主持词", "the chair's words before the leader speaks")]:
         return self._at("leadership")
 
@@ -215,7 +235,7 @@ class HostScript(OfMeeting, OralAndWritten):
 
     @property
     def at_last_item(self) -> Annotated[str, P("会末主持词", "the chair's calls for responses and a leader's remarks")]:
-        calls = (self._at("pledge") * ("pledge" in self.speeches), self.at_leadership * self.round.leader_remarks)
+        calls = (self.at_pledge * ("pledge" in self.speeches), self.at_leadership * self.round.leader_remarks)
         return "\n".join(filter(None, calls))
 
     @property

@@ -31,7 +31,8 @@ class Voters:
         """In running text, once the body has been named: 应到组成人员27人."""
         short = {Electorate.COMMITTEE: "组成人员", Electorate.PRESIDIUM: "主席团成员", Electorate.DEPUTIES: "人大代表"}
         if self.own_word:
-            return f"{self.name}成员" if self.kind != Electorate.GROUPS and self.name.endswith(BODIES) else self.name
+            names = self.name.split("、") if self.kind == Electorate.GROUPS else [self.name]
+            return "、".join(f"{name}成员" if name.endswith(BODIES) else name for name in names)
         return short.get(self.kind, self.name)
 
     @property

@@ -10,7 +10,7 @@ REQUIRED: dict[str, tuple[str, ...]] = {
     "invitation": ("受邀人员", "会议日期", "会议地点"),
     "duty_report": ("正文",),
     "agenda": ("议程",),
-    "host_script": ("述职代表|口头述职代表|述职主持词",),
+    "host_script": ("述职代表|口头述职代表|述职主持词|主持程序",),
     "sign_in_sheet": ("参会人员",),
     "name_cards": ("座签姓名",),
     "name_plates": ("座签姓名",),

@@ -70,6 +70,7 @@ def script_of(meeting: Meeting) -> HostScript:
         own_lines=tuple(host_words(meeting.plan.congress_id).items()),
         dropped=misprint_of(meeting, poll).extra,
         speeches=tuple(part for part in rules_of(meeting).sequence if part in {steps.INVESTIGATION, steps.PLEDGE}),
+        sequence=rules_of(meeting).sequence,
         votes_only=bool(meeting.adds_to_id),
     )
     if script.round.voters.hold_office or meeting.plan.parameters["quorum"]["source"] != Source.DEFAULT:

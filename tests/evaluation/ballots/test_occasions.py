@@ -4,7 +4,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from documents.papers import render
 from evaluation.meeting.papers import host_script, meeting_notice
+from evaluation.plan.actions import revise_meeting_plan
 from evaluation.plan.parameters import Rules
 from evaluation.plan.parties import session_presidium
 from evaluation.result.presenters.result import votes_sentence
@@ -18,6 +20,7 @@ from tests.evaluation.ballots.counted import add_vote, hold_with, page_text, rec
 from tests.evaluation.ballots.test_corrected_votes import letters, said
 from tests.evaluation.review.reviews import UNITS, announced, rate, running_review
 from tests.evaluation.single.typed import day, hold, paper
+from tests.golden.reading_back import lines_of
 
 pytestmark = pytest.mark.pages
 SESSION = "样例市第九届人民代表大会第六次会议"
@@ -121,3 +124,18 @@ def test_a_departments_rules_offer_no_group_leader(clerk, people):
     plan = start_review(congress=by.congress, scheme="department", names=UNITS, meeting_on=day(30), by=by)
     offered = clerk.get(reverse("edit_plan", args=[plan.code])).context["form"].fields["reviewed_by"].choices
     assert [key for key, _label in offered] == ["office", "person"]
+
+
+def headings(meeting):
+    return [line for line in lines_of(render(host_script(meeting))) if line[1:2] == "、"]
+
+
+def test_the_printed_script_follows_the_sequence(clerk, people):
+    meeting = hold_with(clerk, "", 2, voter_groups="主会场\n分会场")
+    rules = {"sequence": ["report", "investigation", "vote", "questions"]}
+    revise_meeting_plan(plan=meeting.plan, title=meeting.title, day=day(0), rules=rules, by=people.insider)
+    meeting.refresh_from_db()
+    parts = ["三、代表述职", "四、听取调查报告", "五、民主测评", "六、宣布测评结果", "七、评议和提问", "八、结束"]
+    assert headings(meeting)[2:] == parts
+    further = add_vote(clerk, meeting, group="分会场", voters=8)
+    assert headings(further)[2:] == ["三、民主测评", "四、说明结果反馈办法", "五、结束"]

@@ -1,0 +1,78 @@
+"""The printed script from the first report to the close, in the order of the plan's sequence."""
+
+from collections.abc import Iterator
+from itertools import groupby, pairwise
+from typing import TYPE_CHECKING, NamedTuple
+
+from documents.statements.speeches import ADDRESSES, last_item
+
+if TYPE_CHECKING:
+    from documents.facts import HostScript
+
+NUMBERS = ("三", "四", "五", "六", "七", "八", "九", "十")  # after the opening and the officers
+SPEECHES = ("pledge", "leadership")
+
+
+class Passage(NamedTuple):
+    """In the order in which they are printed; each may be empty. `direction` is not read aloud."""
+
+    heading: str = ""
+    step: str = ""
+    direction: str = ""
+    words: str = ""
+
+
+def passages(script: "HostScript") -> Iterator[Passage]:
+    numbers = iter(NUMBERS)
+    for passage in (*_parts(script), Passage("结束", words=script.at_close)):
+        yield passage._replace(heading=f"{next(numbers)}、{passage.heading}") if passage.heading else passage
+
+
+def _order(script: "HostScript") -> tuple[str, ...]:
+    before, after = (
+        ("investigation",) * ("investigation" in script.speeches),
+        ("pledge",) * ("pledge" in script.speeches),
+    )
+    sequence = script.sequence or (*before, "report", "questions", "vote", *after)
+    return tuple(dict.fromkeys((*sequence, *["leadership"] * script.round.leader_remarks)))
+
+
+def _parts(script: "HostScript") -> Iterator[Passage]:
+    """An investigation report just before the reports shares their heading, and so do speeches in a row."""
+    order, shared = _order(script), script.round
+    leads_in = ("investigation", "report") in pairwise(order)
+    for part, run in groupby(order, lambda part: "speeches" if part in SPEECHES else part):
+        if part == "investigation" and not leads_in:
+            yield Passage(ADDRESSES["investigation"], words=script.at_investigation)
+        elif part == "report":
+            yield Passage(shared.hearing, words=script.at_investigation * leads_in)
+            yield Passage(
+                direction=f"（逐一进行{'，还剩2分钟时工作人员举牌提示' * bool(shared.minutes)}）",
+                words=script.at_report,
+            )
+        elif part == "questions":
+            yield Passage(f"{shared.discussion}和提问", words=script.at_questions)
+        elif part == "vote":
+            yield from _vote(script)
+        elif part == "speeches":
+            calls = {each: script.at_pledge if each == "pledge" else script.at_leadership for each in run}
+            heading = last_item(pledge="pledge" in calls, leadership="leadership" in calls)
+            yield from (Passage(heading, words="\n".join(calls.values())), Passage(direction="（讲话结束）"))
+
+
+def _vote(script: "HostScript") -> Iterator[Passage]:
+    words = script.round.words
+    yield Passage(words.secret_vote, "（一）发票", words=script.at_slips)
+    yield Passage(step="（二）投票", words=script.at_open_vote)
+    yield Passage(direction="（投票完毕后）", words=script.at_close_vote)
+    yield Passage(step="（三）计票", words=script.at_count)
+    yield Passage(direction=f"（{'可以休会，' * (not script.phone_only)}计票完毕后）", words=script.at_certify)
+    yield Passage(direction="（监票人签字并报告后）", words=script.at_ballots)
+    if not script.issued:
+        void = f"收回票数多于发出票数，本次{words.vote}无效，现在重新进行{words.vote}。"
+        yield Passage(direction=f"（如收回票数多于发出票数，改读）{void}")
+    if script.round.announced:
+        handed = "（监票人将签字的结果报告单交主持人，照单逐一宣读）"
+        yield Passage(f"宣布{words.vote}结果", direction=handed, words=script.at_result)
+    else:
+        yield Passage("说明结果反馈办法", words=script.at_result)

@@ -15,7 +15,7 @@ class RunOff:
 def run_off(held: RunOff) -> str:
     moot = "不再作为确定结果的依据。"
     if held.is_this:
-        return f"首次投票的结果此后有更正，原并列情况已改变，本次再次投票{moot}"
+        return f"前次投票的结果已有更正，原并列情况已改变，本次再次投票{moot}"
     votes = "、".join(f"{name}得{count}票" for name, count in held.votes)
     votes = f"，{votes}" if votes else ""
     if held.is_moot:

@@ -112,7 +112,7 @@ def with_aftermath(
 
 def with_meetings_aftermath(paper: WithResults, meeting: Meeting, *, with_votes: bool = True) -> WithResults:
     """For a paper that tells of the corrections to its meeting's own tally already."""
-    return with_aftermath(paper, meeting, named=meeting.tallies.all(), with_votes=with_votes)
+    return with_aftermath(paper, meeting, named=list(meeting.tallies.all()), with_votes=with_votes)
 
 
 def _box(box: Meeting, meeting: Meeting) -> str:

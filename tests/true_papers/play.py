@@ -27,7 +27,9 @@ from evaluation.plan.on_paper import possible_on_paper
 from evaluation.plan.queries import rules_of
 from evaluation.result.actions import feed_back
 from evaluation.result.queries import results_of
-from evaluation.review.actions import start_review
+from evaluation.review.actions import record_steps, start_review
+from evaluation.review.ratings import ratings_of
+from evaluation.review.states import Step as ReviewStep
 from evaluation.roster.models import Congress, Term
 from evaluation.roster.states import Role
 from tests.evaluation.single.typed import answers, confirming
@@ -275,6 +277,10 @@ class Office:
             plan = plans.record_paper_stages(plan=plan, on_paper=days, by=self.by)
         for step in plan.steps.filter(stage__in=("feedback", "archive", "reporting"), is_taken=False):
             plans.add_step(plan=plan, name=step.name, by=self.by)
+        if plan.is_review and self.case.is_sealed:  # sealing waits for a further rating, or the decision against it
+            rated = ratings_of(list(plan.assessments.filter(result__isnull=False)))
+            failed = [each.first for each in rated if each.needs_another]
+            record_steps(subjects=failed, step=ReviewStep.WAIVER, day=TOLD_ON, text="另行督办", by=self.by)
         self._print(AFTERWARDS, counted=True)
 
     def _seal(self) -> dict[str, tuple[str, ...]]:

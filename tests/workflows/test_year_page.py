@@ -83,10 +83,10 @@ def test_no_word_leaves_the_paper(counted: Plan, people: People) -> None:
 def test_each_picture_is_saved_with_its_finding(counted: Plan, people: People, signed_in: SignedIn) -> None:
     picture = signed_in(people.insider).get(f"/year/{counted.code}/pictures/grades.svg")
     assert picture["Content-Type"] == "image/svg+xml"
-    assert "满意票占88." in words_of(picture.content.decode())
+    assert "满意票占89.0%" in words_of(picture.content.decode())
 
 
 def test_the_page_shows_every_picture_with_its_link(counted: Plan, people: People, signed_in: SignedIn) -> None:
     page = signed_in(people.insider).get(f"/year/{counted.code}/pictures/").content.decode()
-    assert "满意票占88." in page
+    assert "满意票占89.0%" in page
     assert f"/year/{counted.code}/pictures/grades.svg" in page

@@ -28,9 +28,9 @@ def letters(meeting):
 def first(clerk):
     """托育 and 公路 tie at 62, and 公路 wins the run-off by 58 to 52."""
     typed = {"subjects": "matter", "ballot_kind": "choose", "seats": 2, "evaluators": "deputies", "voters": "120"}
-    meeting = hold(clerk, title="票决会", reporting="供水\n托育\n公路", day=day(0), **typed)
-    record(clerk, meeting, 113, (95,), (62,), (62,))
-    record(clerk, add_vote(clerk, meeting, run_off="yes"), 110, (52,), (58,))
+    meeting = hold(clerk, title="票决会", reporting="供水\n托育\n公路", day=day(-1), **typed)
+    record(clerk, meeting, 113, (95,), (62,), (62,), held_on=day(-1))
+    record(clerk, add_vote(clerk, meeting, run_off="yes"), 110, (52,), (58,), held_on=day(-1))
     return meeting
 
 
@@ -94,7 +94,7 @@ def test_a_correction_in_another_hall_is_told_with_the_joint_result(clerk):
 
 
 def test_the_last_day_to_object_is_explained_where_it_is_not_counted_from_the_telling(clerk):
-    meeting = hold_with(clerk, "", 1)
+    meeting = hold(clerk, reporting="柳承安", day=day(-20))
     record(clerk, meeting, 20, (17, 3), held_on=day(-20))
     (letter,) = letters(meeting)
     assert all(part in letter for part in ("得知结果之日起5日内", "补录，受理期限从该日起算"))

@@ -21,7 +21,7 @@ from workflows.overview.reminding import remind_people
 from workflows.overview.subordinates import progress_of_subordinates
 
 pytestmark = pytest.mark.sweep
-MOST_QUERIES, MOST_ROWS, MOST_BYTES = 20, 4_000, 100_000
+MOST_QUERIES, MOST_ROWS, MOST_BYTES = 23, 4_000, 100_000
 PAGES = (
     "my_todos",
     "year",

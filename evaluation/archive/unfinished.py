@@ -110,8 +110,6 @@ def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
     if missing := sum(row[1] for row in active):
         line = _("Deputies without a result: %(count)s") % {"count": missing}
         pages[line] = [(plan.title, reverse("plan", args=[plan.code]))]
-    for line in still_waiting(taking_part(plan)):
-        pages[line] = [(_("Read and release opinions"), reverse("list_opinions"))]
     first = list(pages)
     if stored:
         return Unfinished(first, [], pages=pages)
@@ -133,7 +131,9 @@ def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
         for name, people in names.items()
         if name in OF_PROBLEMS or (name.startswith(GOES_ON) and not name.startswith("rectification."))
     ]
-    return Unfinished(first, running, [*going_on(plan), *planning, *others], pages)
+    too_late = _("%(waiting)s. Read them first: after sealing they can only be referred or set aside.")
+    unread = [too_late % {"waiting": line} for line in still_waiting(taking_part(plan))]
+    return Unfinished(first, running, [*unread, *going_on(plan), *planning, *others], pages)
 
 
 def _tied(plan: Plan) -> list[str]:

@@ -32,15 +32,14 @@ def post(about: Assessment, people: People) -> actions.Posted:
     return actions.post_opinion(poster=poster, assessment=about, text="路灯坏了", by=system_membership(people.town))
 
 
-def test_sealing_waits_for_an_unread_opinion_and_names_a_poster_that_takes_more(about: Assessment, people: People):
+def test_sealing_names_an_unread_opinion_and_a_poster_that_takes_more(about: Assessment, people: People):
     before = unfinished(about.plan)
     opinion = post(about, people).opinion
     left = unfinished(about.plan)
-    (unread,), (poster,) = set(left.first) - set(before.first), set(left.running) - set(before.running)
+    (unread,), (poster,) = set(left.going_on) - set(before.going_on), set(left.running) - set(before.running)
     assert ("意见" in unread, "海报" in poster) == (True, True)
     assert about.subject.name in unread
     assert about.subject.name in poster
-    assert unread in unfinished(about.plan, stored=True).first
     actions.keep_opinion(opinion=opinion, by=people.insider)
     actions.close_collection(assessment=about, by=people.insider)
     assert unfinished(about.plan) == before

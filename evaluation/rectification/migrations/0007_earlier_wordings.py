@@ -10,7 +10,7 @@ from typing import Any
 from django.db import migrations
 from django.utils.text import Truncator
 
-from evaluation.core.personal_details import MASK, without_details
+from evaluation.core.personal_details import MASK, without_details, without_numbers
 
 
 def find_borrowed(apps: Any, _editor: Any) -> None:
@@ -38,7 +38,7 @@ def _bare(text: str) -> str:
 
 
 def _forms_of(*texts: str) -> set[str]:
-    return {_bare(form) for text in texts for form in (text, without_details(text))}
+    return {_bare(form) for text in texts for form in (text, without_numbers(text), without_details(text))}
 
 
 class Migration(migrations.Migration):

@@ -29,12 +29,10 @@ def final_version_page(congress: Congress, kind: str) -> str:
     )
     if plan is None:
         return ""
-    keys = [entry.key for entry in of_plan(plan) if entry.kind == kind]
-    for meeting in meetings_of(plan)[:2]:
-        if not (its := [entry.key for entry in of_meeting(meeting) if entry.kind == kind]):
-            break
-        keys += its
-    if len(keys) == 1:
+    meetings = list(meetings_of(plan)[:2])
+    of_first = [entry.key for meeting in meetings[:1] for entry in of_meeting(meeting) if entry.kind == kind]
+    keys = of_first or [entry.key for entry in of_plan(plan) if entry.kind == kind]
+    if len(keys) == 1 and not (of_first and len(meetings) > 1):
         return reverse("final_version", args=[plan.code, *keys])
     return reverse("list_papers", args=[plan.code])
 

@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -17,7 +17,7 @@ from documents.papers import title_of
 from evaluation.archive.attachments import Attachment, attachments
 from evaluation.archive.catalogue import meeting_name
 from evaluation.archive.data_tables import attendance_table, items_table, results_table
-from evaluation.archive.finals import current_finals
+from evaluation.archive.finals import current_finals, superseded_prints
 from evaluation.archive.models import OF_A_FINAL, FinalVersion, KeptCopy, Paper, UpwardReport
 from evaluation.archive.register import content_of as content_of  # noqa: PLC0414 - released under this path
 from evaluation.archive.register import filed_papers, handed_out
@@ -29,8 +29,8 @@ from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Plan
 from evaluation.plan.paper_registry import Entry
 from evaluation.plan.papers import round_of, vocabulary_of
-from evaluation.plan.parties import upward_parties
-from evaluation.plan.queries import approval_of
+from evaluation.plan.parties import session_presidium, upward_parties
+from evaluation.plan.queries import approval_of, rules_of
 from evaluation.rectification.models import Item
 from evaluation.roster.office import signature_of
 from voting.book import verifier
@@ -48,6 +48,7 @@ MAY_BECOME_JPEG = (".webp", ".heic")  # by losing their position
 BODY = "RD"  # 机构代码 in a 档号; a single meeting adds H and its number, a review P, a supplement B and its own
 MADE_AFTERWARDS = "无留存件，归档时据记录补制"
 MADE_AS_IT_STANDS = "归档时据变动后的记录补制"
+FINAL_COUNTS = "以定稿为准"
 
 Place = tuple[str, int | None, str, str]  # kind, deputy, meeting, and the number among several
 
@@ -136,7 +137,9 @@ def place_for(entry: Entry) -> Place:
 
 def bundle_entries(plan: Plan) -> Iterator[BundleEntry]:
     """Every file of the bundle; each is read when the writer asks for it."""
-    yield from supplement_entries(papers(plan), attachments(plan))
+    filed, superseded = papers(plan), {copy.paper_id for copy in superseded_prints(plan)}
+    old = {(paper.kind, _stem(paper)) for paper in filed if paper.pk in superseded}
+    yield from supplement_entries(filed, attachments(plan), old)
     certified = list(polls(plan))
     for poll in certified:
         yield BundleEntry.of(Folder.BALLOT_BOOK, book_name(poll), book_bytes(poll))
@@ -149,11 +152,14 @@ def bundle_entries(plan: Plan) -> Iterator[BundleEntry]:
     yield BundleEntry(Folder.TABLES, "整改事项.csv", lambda: items_table(plan))
 
 
-def supplement_entries(filed: Iterable[Paper], attached: Iterable[Attachment]) -> Iterator[BundleEntry]:
-    """The files of these papers and attachments, each in its folder."""
+def supplement_entries(
+    filed: Iterable[Paper], attached: Iterable[Attachment], old: Container[tuple[str, str]] = ()
+) -> Iterator[BundleEntry]:
+    """The files of these papers and attachments, each in its folder. `old`: kind and stem of superseded prints."""
     for paper in filed:
         name = handed_out(paper)[0] if paper.file_name.endswith(MAY_BECOME_JPEG) else paper.file_name
         stem, _dot, ending = name.rpartition(".")
+        stem = f"{stem[:70]}（旧稿）" if (paper.kind, stem) in old else stem
         yield BundleEntry(KINDS[paper.kind].folder, safe_name(stem, ending=ending), _content(paper))
     alike = Counter[str]()
     for attachment in attached:
@@ -221,6 +227,10 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper]) -> Iterator[tuple[str, Index
     copies = {copy.paper_id: copy for copy in plan.copies_kept.filter(is_form=False).defer("lines")}
     signed = [copies[paper.pk] for paper in filed if paper.final_id and paper.pk in copies]
     overtaken = {copy.key for copy in signed if copy.outdated_digest and not copy.is_replaced}
+    beside_final = {copy.pk: FINAL_COUNTS for copy in copies.values() if _gives_way(copy, finals, overtaken)}
+    beside_final |= {
+        copy.pk: f"印出后情况有变，{FINAL_COUNTS}" for copy in superseded_prints(plan) if copy.pk in beside_final
+    }
     left = {
         place_of(paper)
         for paper in filed
@@ -249,7 +259,9 @@ def _paper_rows(plan: Plan, filed: Sequence[Paper]) -> Iterator[tuple[str, Index
             remark = FROM_PAPER if paper.kind in OF_ITEMS and paper.assessment_id in from_paper else remark
         else:
             continue
-        remark = "；".join(filter(None, (remark, _copy_remark(copies.get(paper.pk), paper, overtaken))))
+        copy = copies.get(paper.pk)
+        of_copy = beside_final.get(copy.pk) if copy and not final else None
+        remark = "；".join(filter(None, (remark, of_copy or _copy_remark(copy, paper, overtaken))))
         if sent and paper.kind == "presidium_report":
             day, number = day or sent.reported_on, sent.document_number
         yield (
@@ -273,12 +285,23 @@ def _authors(plan: Plan, sent: UpwardReport | None) -> Callable[[Paper], str]:
     by_kind = {"presidium_report": reporter, "investigation_report": f"{shared.organiser}调查组"}
     upward = plan.letters.filter(key="upward", number__isnull=False).select_related("number")
     sheets = {f"发文稿纸（{letter.number}）" for letter in upward}
+    rules, titles = rules_of(plan), _meetings(plan).values_list("code", "title")
+    presidiums = {code: session_presidium(plan.congress, rules, title) for code, title in titles}
+    if plan.is_single_meeting and len(signers := set(presidiums.values())) == 1:
+        by_kind |= dict.fromkeys(("result_bulletin", "feedback_letter"), signers.pop() or shared.issuer)
 
     def author_of(paper: Paper) -> str:
+        calls_it = paper.kind in {*SENT_AHEAD, "reply_slip"}
+        issuer = ("" if calls_it else presidiums.get(paper.meeting_code)) or shared.issuer
         of_report = paper.final.key == "sheet-upward" if paper.final else _stem(paper) in sheets
-        return reporter if of_report else by_kind.get(paper.kind, shared.issuer)
+        return reporter if of_report else by_kind.get(paper.kind, issuer)
 
     return author_of
+
+
+def _gives_way(copy: KeptCopy, finals: Container[str], overtaken: set[str]) -> bool:
+    """Whether it was only printed, and its paper has a final version that is still right."""
+    return copy.key in finals and copy.key not in overtaken and not (copy.is_sent or copy.is_replaced)
 
 
 def _copy_remark(copy: KeptCopy | None, paper: Paper, overtaken: set[str]) -> str:

@@ -8,8 +8,9 @@ from django.db.models import Q, QuerySet
 from documents import zipping
 from documents.facts import Paper
 from documents.finals import lines_of_draft
+from documents.finals.changes import plain
 from documents.papers import render
-from evaluation.archive.models import FinalVersion
+from evaluation.archive.models import OF_A_FINAL, FinalVersion, KeptCopy
 from evaluation.archive.register import handed_out
 from evaluation.plan.models import Plan
 from evaluation.plan.paper_registry import Entry
@@ -36,6 +37,21 @@ def current_finals(plan: Plan) -> dict[str, FinalVersion]:
     """By the key of their paper."""
     finals = FinalVersion.objects.filter(_of(plan), withdrawn_because="")
     return {final.key: final for final in finals.defer("draft_lines")}
+
+
+def superseded_prints(plan: Plan) -> list[KeptCopy]:
+    """What was printed before its paper's final version, and from other facts. The job no longer compares these."""
+    finals = current_finals(plan)
+    printed = plan.copies_kept.filter(key__in=list(finals), is_sent=False, is_replaced=False, is_form=False)
+    return [copy for copy in printed.exclude(OF_A_FINAL) if _is_superseded(copy, finals[copy.key])]
+
+
+def _is_superseded(copy: KeptCopy, final: FinalVersion) -> bool:
+    if copy.at > final.uploaded_at:
+        return False
+    if copy.edition != final.edition:
+        return bool(copy.outdated_digest)
+    return list(map(plain, copy.lines)) != list(map(plain, final.draft_lines))
 
 
 def stem_of(final: FinalVersion) -> str:

@@ -21,7 +21,7 @@ from evaluation.archive.catalogue import Entry, entries, entries_at
 from evaluation.archive.contents import KEPT_BESIDE, Place, papers_in, place_for, place_of
 from evaluation.archive.contents import papers as papers_of_record
 from evaluation.archive.editions import edition
-from evaluation.archive.finals import current_finals
+from evaluation.archive.finals import current_finals, superseded_prints
 from evaluation.archive.letters import make_draft, scheme_of
 from evaluation.archive.models import OF_A_FINAL, Kit, Paper, UpwardReport
 from evaluation.archive.outdated import watched
@@ -112,6 +112,7 @@ def file_drafts(
     copies = plan.copies_kept.filter(is_replaced=False, is_form=False)
     outdated = watched().filter(is_sent=False).exclude(outdated_digest="")
     standing = set(copies.exclude(pk__in=outdated).exclude(OF_A_FINAL).values_list("key", flat=True))
+    standing -= {copy.key for copy in superseded_prints(plan)}
     if not beside_finals:
         standing |= {key for key, final in current_finals(plan).items() if final.kind not in KEPT_BESIDE}
     settled |= standing - set(outdated.filter(OF_A_FINAL, plan=plan).values_list("key", flat=True))

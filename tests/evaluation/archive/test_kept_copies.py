@@ -261,3 +261,23 @@ def test_another_releases_wording_is_no_change_of_facts(clerk, meeting, people, 
     correct(clerk, Meeting.objects.get(), 8)
     assert asked() == 1
     assert [len(clerk.get(page).context[name]) for name in ("outdated", "doubtful")] == [3, 0]
+
+
+@pytest.mark.parametrize(
+    ("corrected", "expected"),
+    [
+        (False, ["以定稿为准", "定稿"]),
+        (True, ["印出后情况有变，以定稿为准", "定稿", "归档时据变动后的记录补制"]),
+    ],
+)
+def test_a_print_beside_a_final_version_is_marked(clerk, meeting, people, corrected, expected):
+    count(clerk, meeting)
+    paper(clerk, meeting, "result_sheet")
+    if corrected:
+        correct(clerk, meeting, 9)
+    key, by = f"result_sheet-{meeting.code}", people.insider
+    actions.upload_final(congress=people.town, plan=meeting.plan, key=key, files=[("a.pdf", b"%PDF-1")], by=by)
+    texts, index = sealed(by)
+    assert remarks(index, "报告单") == expected
+    assert len(set(named(texts, "测评结果报告单"))) == 1 + corrected
+    assert ["20票" in text for text in named(texts, "（旧稿）")] == [True] * corrected

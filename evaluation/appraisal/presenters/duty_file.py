@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from functools import cache, partial
 
-from django.db.models import OuterRef, QuerySet, Subquery
+from django.db.models import Exists, OuterRef, QuerySet, Subquery
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
@@ -150,13 +150,17 @@ class DutyFile:
             plan=OuterRef("pk"), mandate=self.mandate, participation=Participation.ACTIVE
         )
         plans = Plan.objects.filter(congress=self.deputy.congress, year__in=years)
+        namesakes = Assessment.objects.filter(plan=OuterRef("pk"), mandate=None, name=self.deputy.name)
         published = plans.exclude(state__in=(PlanState.DRAFT, PlanState.CANCELLED)).annotate(
-            about=Subquery(taking_part.values("pk")[:1])
+            about=Subquery(taking_part.values("pk")[:1]), has_namesake=Exists(namesakes)
         )
         abouts = {}
-        for plan in published.prefetch_related("steps"):
+        listed = list(published.prefetch_related("steps"))
+        unsure = {plan.year for plan in listed if vars(plan)["has_namesake"]}  # a typed name may be this deputy
+        for plan in listed:
             year, about = years[plan.year], vars(plan)["about"]
-            year.reports = bool(year.reports or about)
+            if about or (plan.is_year and plan.year not in unsure):  # only a year's plan leaves anybody out
+                year.reports = bool(year.reports or about)
             if about:
                 abouts[about] = year
                 year.rectifies = has_step(plan, Stage.RECTIFICATION)

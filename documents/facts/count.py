@@ -9,7 +9,13 @@ from documents.facts.grid import NO_GRID, Grid
 from documents.facts.meeting import OfMeeting
 from documents.facts.recorded import Announcement, Recorded, Way
 from documents.statements.ballot import boxes_checked, what_was_printed
-from documents.statements.count import returned_by_channel, vote_stands, who_keeps_the_sheet, who_signed
+from documents.statements.count import (
+    returned_by_channel,
+    session_fell_short,
+    vote_stands,
+    who_keeps_the_sheet,
+    who_signed,
+)
 from documents.statements.result import after_signing, the_rule
 
 
@@ -171,7 +177,8 @@ class ResultSheet(OfCount):
     @property
     def returned(self) -> Annotated[str, P("收回情况", "paper and phone ballots, and that the vote stands")]:
         channels = "" if self.recorded else returned_by_channel(by_paper=self.by_paper, by_phone=self.by_phone)
-        return channels + vote_stands(self.round.words)
+        too_few = session_fell_short(self.round, self.totals.due, self.totals.present)
+        return channels + (too_few or vote_stands(self.round.words))
 
     @property
     def signed(self) -> Annotated[str, P("签字情况", "who signed a count by hand, as a sentence; may be empty")]:

@@ -8,7 +8,7 @@ from documents.facts.base import DeputyRow, OfRound, P, ReportingDeputies
 from documents.facts.grid import NO_GRID, Grid
 from documents.statements import chair
 from documents.statements.ballot import note_on_ballot, who_votes
-from documents.statements.count import BLANK, BoxCount, Count, ballots, vote_stands
+from documents.statements.count import BLANK, BoxCount, Count, ballots, session_fell_short, vote_stands
 from documents.statements.result import blank_results, results, the_rule, will_be_told
 from documents.statements.script import passages
 from documents.statements.speeches import last_item
@@ -200,7 +200,8 @@ class HostScript(OfMeeting, OralAndWritten):
     def at_ballots(self) -> Annotated[str, P("票数主持词", "the chair's words on the ballots returned")]:
         own = BoxCount(self.issued, self.returned, self.valid, self.invalid) if self.issued else None
         said = ballots(self.round.words, self.joint or own)
-        return ("" if self.joint else "共") + said + vote_stands(self.round.words)
+        too_few = "" if self.joint else session_fell_short(self.round, self.due, self.present)
+        return ("" if self.joint else "共") + said + (too_few or vote_stands(self.round.words))
 
     @property
     def at_result(self) -> Annotated[str, P("结果主持词", "the chair's words on the result")]:

@@ -166,6 +166,9 @@ class PresidiumReport(OfYear):
     has_list: bool = True  # the plan has a rectification stage
     archived: Annotated[bool, P("已归档", "the year's archive is sealed")] = False
     has_letterhead: bool = True  # who reports has one
+    due: int = 0  # voters expected across all meetings; 0: not known
+    all_told_in_hall: bool = False  # every recorded tally says that its results were announced at the meeting
+    rule: str = ""  # how projects were chosen, in words
 
     def without_progress(self) -> "PresidiumReport":
         """What became of the problems, the talks and the archive. The problems that it names stay."""

@@ -127,6 +127,17 @@ def returned_by_channel(*, by_paper: int, by_phone: int) -> str:
     return "收回票全部为手机票。" if by_phone else "收回票全部为纸质票。" if by_paper else ""
 
 
+def is_too_few_for_a_session(due: int, present: int) -> bool:
+    """地方组织法 art. 14: a congress meets only with two thirds of its deputies or more."""
+    return 3 * present < 2 * due
+
+
+def session_fell_short(shared: "Round", due: int, present: int) -> str:
+    """Nothing for another meeting, or while attendance is not known."""
+    is_short = shared.at_session and present and is_too_few_for_a_session(due, present)
+    return "实到代表不足应到代表的三分之二，未达到地方组织法第十四条规定的出席人数。" if is_short else ""
+
+
 def vote_stands(words: "Words") -> str:
     return f"收回票数不多于发出票数，本次{words.vote}有效。"
 

@@ -3,10 +3,11 @@
 from datetime import date
 from typing import TYPE_CHECKING
 
+from documents.statements.count import session_fell_short
 from documents.statements.notices import counted
 from documents.statements.plan import concerned
-from documents.statements.proceedings import met
-from documents.statements.result import AS_CORRECTED
+from documents.statements.proceedings import attendance, met
+from documents.statements.result import AS_CORRECTED, announced, the_rule
 from documents.vocabulary import MATTER
 
 if TYPE_CHECKING:
@@ -31,9 +32,12 @@ def meetings_held(report: "PresidiumReport") -> str:
         return held
     voters = "常委会组成人员" if convener == "常委会" and not shared.voters.own_word else shared.all_voters.name
     several = report.meetings > 1
+    came = f"{voters}到会{report.present}{'人次，共' if several else '人，'}"
+    if shared.at_session and report.due:
+        came = f"{attendance(voters, report.due, report.present)}，"
     return (
-        f"{held}{voters}到会{report.present}{'人次，共' if several else '人，'}发出{words.ballot}{report.issued}张，"
-        f"收回{report.returned}张，其中有效票{report.valid}张。"
+        f"{held}{came}发出{words.ballot}{report.issued}张，收回{report.returned}张，其中有效票{report.valid}张。"
+        f"{session_fell_short(shared, report.due, report.present)}"
     )
 
 
@@ -88,7 +92,8 @@ def _deliveries(report: "PresidiumReport") -> str:
 def _results(report: "PresidiumReport") -> str:
     words = report.round.words
     said = "" if report.counted_by_hand else f"{words.vote}以无记名方式进行，计票结果经监票人确认。"
-    said += report.way + (f"{words.vote}结果为{report.grade_summary}。" if report.grade_summary else "") + _told(report)
+    said += report.way + the_rule(report.round, report.rule)
+    said += (f"{words.vote}结果为{report.grade_summary}。" if report.grade_summary else "") + _told(report)
     if report.talks:
         said += f"会后约谈了{report.talks}" + (
             "名代表。" if report.round.about_deputies else f"{words.measure}{words.party}。"
@@ -100,11 +105,15 @@ def _told(report: "PresidiumReport") -> str:
     shared, words = report.round, report.round.words
     if not report.all_told:
         whom = "本人" if report.lists_people else words.party
-        return f"其中{report.told}{words.counted}的结果已告知{whom}。" if report.told else ""
+        how = "公布" if shared.announced else f"告知{whom}"
+        return f"其中{report.told}{words.counted}的结果已{how}。" if report.told else ""
+    if report.all_told_in_hall:
+        return announced(words, corrected=shared.is_corrected)
+    how = "公布" if shared.announced else f"告知{concerned(shared)}"
     if shared.is_corrected:
-        return f"结果曾告知{concerned(shared)}，{AS_CORRECTED}。"
+        return f"结果曾{how}，{AS_CORRECTED}。"
     if report.counted_by_hand:
-        return f"结果均已告知{concerned(shared)}。"
+        return f"结果均已{how}。"
     return "结果已在会上宣布。" if shared.announced else f"结果已逐一向{concerned(shared)}反馈。"
 
 

@@ -1,6 +1,7 @@
 """From a whole year to the papers about all of it: 测评结果通报 and 述职评议工作报告. Each sentence has its rows."""
 
 from collections import defaultdict
+from dataclasses import replace
 from typing import Any
 
 from django.db.models import QuerySet
@@ -80,6 +81,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         reviewed=taking_part(plan).filter(report__state=ReportState.ACCEPTED).count(),
         answered=questions.exclude(answer="").exists(),
         told=results.exclude(notified_at=None).count(),
+        **_of_the_votes(results),
         objections=_objections(results),
         talks=Talk.objects.filter(result__in=results, held=True).values("result").distinct().count(),
         on_paper=on_paper,
@@ -87,7 +89,18 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         next_steps=_reporting_again(plan, results),
         archived=sealed is not None and not (sent and _was_sent_before(sent, sealed)),
     )
-    return with_occasion(report, results)
+    return with_occasion(report if report.round.decides else replace(report, rule=""), results)
+
+
+def _of_the_votes(results: QuerySet[Result]) -> dict[str, Any]:
+    """Every result of a vote carries its head count."""
+    rows = list(results.values("poll_code", "tally", "due", "rule_text", "tally__announced_at_meeting"))
+    due = {(row["poll_code"], row["tally"]): row["due"] for row in rows}
+    return {
+        "due": sum(due.values()),
+        "all_told_in_hall": bool(rows) and all(row["tally__announced_at_meeting"] for row in rows),
+        "rule": rows[-1]["rule_text"] if rows else "",
+    }
 
 
 def _rated_again(plan: Plan) -> str:

@@ -9,6 +9,7 @@ from django.utils.formats import date_format
 from django.utils.html import format_html, format_html_join
 from django.utils.translation import gettext as _
 
+from documents.statements.count import is_too_few_for_a_session
 from evaluation.core.wording import join_clauses, join_words
 from evaluation.meeting.joint_count import joint_count, moot_run_offs
 from evaluation.meeting.models import Meeting
@@ -18,6 +19,7 @@ from evaluation.meeting.standing_words import placing
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
+from evaluation.plan.parties import session_presidium
 from evaluation.plan.queries import rules_of, schedule_of
 from evaluation.plan.relations import reader
 from evaluation.plan.states import Stage
@@ -42,6 +44,13 @@ def doubts_in(sheet: SignedSheet, plan: Plan) -> Iterator[str]:
     if not is_planned and sheet.held_on != stages_on_paper(plan).get(Stage.MEETING):
         days = {"day": day, "first": date_format(first), "last": date_format(last)}
         yield _("The meeting was on %(day)s, although the plan has it between %(first)s and %(last)s.") % days
+    due, present = sheet.totals.due, sheet.totals.present
+    if is_too_few_for_a_session(due, present) and session_presidium(plan.congress, rules_of(plan), sheet.title):
+        words = _(
+            "Present: %(present)s of %(due)s. By law a session of the congress needs two thirds. "
+            "The result sheet will say that too few attended."
+        )
+        yield words % {"present": present, "due": due}
     versions = ReportVersion.objects.filter(report__assessment__in=rated, submitted=True).order_by()
     handed_in = dict(versions.values_list("report__assessment").annotate(first=Min("saved_at")))
     late = [

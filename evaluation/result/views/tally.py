@@ -29,6 +29,7 @@ from evaluation.plan.parties import deputies_who_vote
 from evaluation.plan.queries import rules_of
 from evaluation.plan.relations import leader, office
 from evaluation.plan.states import Process, Stage
+from evaluation.plan.steps import has_step
 from evaluation.result import tally_actions
 from evaluation.result.correction_form import CorrectionForm, as_typed
 from evaluation.result.doubts import left_standing, rated_poorly
@@ -135,7 +136,8 @@ def correct_tally(request: MemberRequest, code: str) -> HttpResponse:
     def corrected(entry: RecordedTally) -> HttpResponse:
         messages.success(request, _("Scans saved.") if entry == tally else _("Correction recorded."))
         again = entry.results.filter(notified_entered_at__gte=began).select_related("assessment__mandate__deputy")
-        if names := join_words(result.assessment.subject.name for result in again):
+        names = join_words(result.assessment.subject.name for result in again)
+        if names and has_step(meeting.plan, Stage.FEEDBACK):
             words = _("The time to object starts anew for %(names)s. Give each of them the new feedback letter.")
             messages.warning(request, words % {"names": names})
         for sentence in left_standing(poor - rated_poorly(entry), request.membership):

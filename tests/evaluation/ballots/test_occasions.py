@@ -5,6 +5,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.papers import render
+from evaluation.archive.contents import index_rows
+from evaluation.archive.papers import presidium_report
 from evaluation.meeting.papers import host_script, meeting_notice
 from evaluation.plan.actions import revise_meeting_plan
 from evaluation.plan.parameters import Rules
@@ -16,7 +18,7 @@ from evaluation.review.actions import rate_again, start_review
 from evaluation.review.papers import rating_rounds
 from evaluation.roster.models import Congress
 from evaluation.roster.states import Level
-from tests.evaluation.ballots.counted import add_vote, hold_with, page_text, record
+from tests.evaluation.ballots.counted import add_vote, hold_with, page_text, record, totals
 from tests.evaluation.ballots.test_corrected_votes import letters, said
 from tests.evaluation.review.reviews import UNITS, announced, rate, running_review
 from tests.evaluation.single.typed import day, hold, paper
@@ -139,3 +141,36 @@ def test_the_printed_script_follows_the_sequence(clerk, people):
     assert headings(meeting)[2:] == parts
     further = add_vote(clerk, meeting, group="分会场", voters=8)
     assert headings(further)[2:] == ["三、民主测评", "四、说明结果反馈办法", "五、结束"]
+
+
+@pytest.mark.parametrize(("present", "is_short"), [(35, True), (36, False)])
+def test_a_session_needs_two_thirds_of_its_deputies(clerk, present, is_short):
+    meeting = projects(clerk, voters="54")
+    page = clerk.post(reverse("record_tally", args=[meeting.code]), totals(meeting, present, (30,), (5,), due=54))
+    assert (page.status_code, "三分之二" in page.text) == (422 if is_short else 302, is_short)
+    if is_short:
+        record(clerk, meeting, present, (30,), (5,), due=54)
+    sheet, report = paper(clerk, meeting, "result_sheet"), said(presidium_report(meeting.plan))
+    assert ("票决有效" in sheet, "三分之二" in sheet, "三分之二" in report) == (not is_short, is_short, is_short)
+    assert f"人大代表54人，实到{present}人" in report
+    assert "计算办法：" in report
+
+
+@pytest.mark.parametrize(
+    ("typed", "words"),
+    [({}, "票决结果已当场宣布。"), ({"notified": "later"}, "结果均已公布。")],
+)
+def test_the_report_says_how_a_recorded_result_was_told(clerk, typed, words):
+    meeting = projects(clerk)
+    record(clerk, meeting, 30, (20,), (9,), **typed | ({"notified_on": day(0)} if typed else {}))
+    report = said(presidium_report(meeting.plan))
+    assert (words in report, "告知" in report) == (True, False)
+
+
+@pytest.mark.usefixtures("city")
+def test_the_index_names_the_presidium_of_the_session(clerk):
+    meeting = projects(clerk)
+    paper(clerk, meeting, "meeting_notice")
+    record(clerk, meeting, 30, (20,), (9,))
+    paper(clerk, meeting, "result_sheet")
+    assert [row.author for row in index_rows(meeting.plan)] == ["样例市人民代表大会常务委员会", f"{SESSION}主席团"]

@@ -126,3 +126,18 @@ def test_an_office_without_a_term_is_asked_for_it_and_keeps_its_table(clerk, peo
     preview = clerk.post(address, {"number": 99, "started_on": day(-1)}, follow=True)
     assert preview.context["preview"].kind == "deputies"
     assert "林新雨" in preview.text
+
+
+def test_a_single_meeting_does_not_show_that_another_deputy_does_not_report(clerk, people):
+    record(clerk, hold(clerk, reporting="柳承安", day=day(0)), 30, (20, 10))
+    assert "当年不述职" not in page_text(clerk, "duty_file", people.deputy_mandate.pk)
+
+
+def test_a_correction_promises_no_letter_where_there_is_none(clerk):
+    meeting = hold(clerk, reporting="柳承安", day=day(0))
+    record(clerk, meeting, 30, (20, 10))
+    corrected = sheet(meeting, (10, 18), reason="录反", corrects=meeting.tallies.get().pk)
+    page = clerk.get(confirming(clerk, reverse("correct_tally", args=[meeting.code]), corrected).url, follow=True)
+    assert ("已更正。" in page.text, "异议期限重新计算" in page.text) == (True, False)
+    report = said(presidium_report(meeting.plan))
+    assert ("会上曾宣布测评结果" in report, "告知" in report) == (True, False)

@@ -20,6 +20,7 @@ from evaluation.result.papers import feedback_letter, result_sheet
 from evaluation.roster.models import Term
 from tests.evaluation.ballots.counted import codes, page_text, record
 from tests.evaluation.single.typed import confirming, day, hold, pack, paper, sheet
+from tests.factories import make_plan
 from tests.golden.reading_back import lines_of
 
 
@@ -141,3 +142,11 @@ def test_a_correction_promises_no_letter_where_there_is_none(clerk):
     assert ("已更正。" in page.text, "异议期限重新计算" in page.text) == (True, False)
     report = said(presidium_report(meeting.plan))
     assert ("会上曾宣布测评结果" in report, "告知" in report) == (True, False)
+
+
+def test_a_typed_name_may_be_the_deputy_whom_the_year_left_out(clerk, people):
+    mandate = people.deputy_mandate
+    make_plan(people.town, year=day(0).year)
+    assert "当年不述职" in page_text(clerk, "duty_file", mandate.pk)
+    hold(clerk, reporting=mandate.deputy.name, day=day(0), from_roster="")
+    assert "当年不述职" not in page_text(clerk, "duty_file", mandate.pk)

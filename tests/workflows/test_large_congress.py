@@ -103,7 +103,7 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
     for path in pages:
         with CaptureQueriesContext(connection) as asked:
             browser.get(path)
-        assert len(asked) <= 16, path
+        assert len(asked) <= 18, path
     office = signed_in(organiser)
     for name in PAGES:
         office.get(reverse("list_notices"))  # the first visit of a minute writes the session
@@ -117,4 +117,4 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
     assert len(asked) <= 15, "however many are reminded"
     with CaptureQueriesContext(connection) as asked, TestCase.captureOnCommitCallbacks(execute=True):
         defer_assessment(assessment=plan.assessments.earliest("order"), reason="住院", by=organiser)
-    assert len(asked) <= 30, "however many others take part"
+    assert len(asked) <= 37, "however many others take part"

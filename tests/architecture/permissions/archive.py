@@ -93,7 +93,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     found |= {"final_version": report, "withdraw_final": report, "final_file": report | {"number": 1}}
     bundle.supplements.create(number=1, file=bundle.file.name, size=2, retention_classes=[], sealed_by=people.insider)
     keep_printed(plan, [make_draft(people.town, next(upward_report(plan)))], people.insider)
-    copy = {"code": plan.copies_kept.get().code}
+    copy = {"code": plan.copies_kept.latest("pk").code}
     found |= dict.fromkeys(("kept_copy", "kept_file", "take_back_acceptance", "discard_copy"), copy)
     found["supplement"] = number | {"serial": 1}
     return found | {"paper": {"code": plan.code, "key": "plan"}, "bundle": number, "correct_bundle": number}

@@ -64,5 +64,5 @@ def posted(people: People) -> dict[str, dict[str, Any]]:
         "autosave_report": written,
         "remark_on_passage": {"quote": "走访选民", "about_passage": "请写具体户数"},
         "return_report": {"remarks": "请补充不足"},
-        "extend_report": {"due_on": "2027-01-31", "reason": "住院"},
+        "extend_report": {"due_on": "2026-11-25", "reason": "住院"},
     }

@@ -37,9 +37,9 @@ def test_a_letter_gives_the_deadlines_of_the_day_on_which_it_was_signed(insider)
     def signed(day):
         return "".join(lines_of(render(framed(plan.congress, facts, Letter(signed_on=day)))))
 
-    last_day, rule = f"可以于{chinese_day(last_day_to_object(result))}前", "得知结果之日起5日内"
+    last_day, rule = f"于{chinese_day(last_day_to_object(result))}前书面提出", "得知结果之日起5日内"
     letters = [signed(days_ago(days)) for days in (1, 0, -1)]
-    assert [(last_day in words, rule in words) for words in letters] == [(False, True), (True, False), (True, False)]
+    assert [(last_day in words, rule in words) for words in letters] == [(False, True), (True, True), (True, True)]
     asks = f"制定整改方案，于{chinese_day(due)}前"
     assert [asks in signed(due + timedelta(days=by)) for by in (-1, 0, 1)] == [True, True, False]
 

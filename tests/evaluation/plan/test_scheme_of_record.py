@@ -84,7 +84,7 @@ def test_the_generated_plan_says_every_rule_and_names_no_group_that_is_not_there
     for words in (
         "落实《述职办法》的方案", "不少于800字", "不少于30人，且不少于选区选民总数的2%", "只对本选区的代表",
         "并予以公布",
-        "书面述职的代表为唐小溪", "“基本称职”或“不称职”的代表，予以约谈，次年再次述职", "区、乡人大代表",
+        "书面述职的代表为唐小溪", "“基本称职”或“不称职”的代表，予以约谈，次年再次述职", "2026年乡人大代表",
     ):  # fmt: skip
         assert words in text
     notices = said(issuing_notice(plan)) + said(mobilisation_notice(plan))

@@ -11,7 +11,7 @@ from evaluation.opinion.errors import RowErrors
 from evaluation.plan.models import Assessment
 from evaluation.report.actions import open_report
 from evaluation.roster.actions import add_deputy
-from evaluation.roster.models import Membership
+from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.states import Level
 from tests.factories import make_assessment, make_plan
 from tests.people import People
@@ -43,7 +43,8 @@ def test_pages_name_the_unit_of_a_namesake(
     assert [address for address in addresses if SHOWN not in client.get(address).content.decode()] == []
 
 
-def test_an_opinion_about_a_mere_name_reaches_no_namesake(people: People, assessment: Assessment) -> None:
+def test_an_opinion_about_a_mere_name_reaches_neither_of_two_who_report(people: People, assessment: Assessment) -> None:
+    make_assessment(assessment.plan, Mandate.objects.filter(deputy__name="唐小溪").latest("pk"))
     row = OpinionRow(row=2, deputy="唐小溪", channel="visit", heard_on=None, text="路灯坏了")
     with pytest.raises(RowErrors) as refused:
         import_opinions(plan=assessment.plan, rows=[row], by=people.insider)

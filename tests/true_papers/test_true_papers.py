@@ -38,7 +38,7 @@ def keep(case: Case, met: set[str]) -> None:
 @pytest.mark.once
 @pytest.mark.django_db
 @pytest.mark.parametrize(
-    "case", [pytest.param(case, id=str(case), marks=() if case in QUICK else pytest.mark.sweep) for case in CASES]
+    "case", [pytest.param(case, id=str(case), marks=() if case in QUICK else pytest.mark.slow) for case in CASES]
 )
 def test_every_paper_agrees_with_what_was_done(case, settings, tmp_path):
     settings.DATA_DIR, record = tmp_path, Record(case)

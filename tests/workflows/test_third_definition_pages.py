@@ -119,7 +119,7 @@ def test_a_year_follows_a_definition_that_the_product_has_never_seen(third_defin
     kinds = {entry.kind for entry in entries(Plan.objects.get())}
     assert {"opinion_form", "duty_report", "feedback_letter", "presidium_report"} <= kinds
     assert not [kind for kind in kinds if kind.startswith("rectify")]
-    send("seal_bundle", plan)
+    send("seal_bundle", plan, {"cut_off": "on"})  # that item outdates the report that was sent
     with committed():
         run_due()
     assert (Bundle.objects.count(), Plan.objects.get().state, play.waiting(plan)) == (1, PlanState.FINISHED, [])

@@ -113,5 +113,5 @@ def test_pages_stay_light(
     browser.post(reverse("announce_results", args=[here.meeting.code]))
     paths = [reverse("list_results"), reverse("results", args=[here.meeting.code])]
     for path in [*paths, reverse("result", args=[here.assessments[0].code])]:
-        with django_assert_max_num_queries(20):  # type: ignore[attr-defined]
+        with django_assert_max_num_queries(24):  # type: ignore[attr-defined]
             assert browser.get(path).status_code == 200

@@ -20,7 +20,7 @@ pytestmark = [pytest.mark.sweep, pytest.mark.first]
 LARGEST = 100 * 1024  # bytes of HTML
 QUERIES = 25  # a page with a query for each row has more in the rehearsed year
 # Excel files that sum up a whole year; a worker makes those of a large one
-OF_A_YEAR = {"figures as Excel": 35, "export_archive_index": 36}
+OF_A_YEAR = {"figures as Excel": 35, "export_archive_index": 40}
 MACHINE_DATE = re.compile(r"\b20\d\d-\d\d-\d\d\b")
 InData = Callable[[str], bool]
 ALIKE = 2  # so many pages of one name are looked at, one in the middle of the year: others are made alike

@@ -1,6 +1,6 @@
 # Everything goes through these targets; `make run` and `make test` are the two that a newcomer needs.
 #   make run [PORT=8000] [HOST=127.0.0.1] [DATA_DIR=var]     start the site with its background work
-#   make test                                                style, types, contracts and the tests on SQLite, in minutes
+#   make test                                                style, types, contracts and the tests on SQLite
 #   make test ALL=yes [INSTALL=no]                           everything that CI runs; installs programs where it may
 #   make quick PART=evaluation/report                        style, types and the tests of one part, in a minute
 #   make setup [WHEELS=folder]                               environment and assets only (offline: from wheels)
@@ -10,7 +10,7 @@
 SHELL := /bin/bash
 PY := .venv/bin/python
 JOBS ?= $(shell nproc)
-PYTEST = $(NICE) $(PY) -m pytest -n $(JOBS) --dist worksteal
+PYTEST = $(NICE) $(PY) $(MEASURED) -m pytest -n $(JOBS) --dist worksteal
 # the tests start many programs: each module is compiled once, whatever the machine's habit
 export PYTHONDONTWRITEBYTECODE :=
 
@@ -23,7 +23,7 @@ PIP_EXACTLY := --disable-pip-version-check --require-hashes --no-deps
 PARTS ?= runtime servers develop
 REQUIREMENTS := $(PARTS:%=requirements/%.txt)
 
-.PHONY: webkit setup assets run wheelhouse folder windows test tools lint types contracts migrations test-sqlite test-services e2e journeys quick faults server bench screenshots
+.PHONY: webkit setup assets run wheelhouse folder windows test tools lint types contracts migrations test-sqlite test-sweeps test-covered test-services e2e journeys quick faults server bench screenshots
 
 setup: .venv/.ready assets
 .venv/.ready: $(REQUIREMENTS)
@@ -65,6 +65,7 @@ test: setup
 	  "other programs (a browser, LibreOffice, PostgreSQL, Redis and others), the checks of migrations, and coverage."
 endif
 ifdef TOGETHER
+test-covered: test-sweeps
 test-services: test-sqlite
 # browsers get half as many workers, and come first when the cores are busy
 e2e: override JOBS := $(shell echo $$((($(JOBS) + 1) / 2)))
@@ -92,16 +93,22 @@ contracts: setup
 # Of other people's migrations we choose none. Ours are linted on PostgreSQL, where old code runs beside a new schema
 # during an upgrade; on SQLite the linter takes every rebuilt table for a new NOT NULL column.
 # Those after 0001_initial in --ignore-name are refused only for a unique index on a column that they add, empty.
-# That of 0002_terms_and_objections also has old columns, but is weaker than the constraint that it replaces.
+# Those of the last three also have old columns, but are weaker than the constraint that they replace.
 OWN_APPS = $(notdir $(patsubst %/migrations,%,$(wildcard */migrations */*/migrations)))
 migrations: setup
 	@data=$$(mktemp -d); trap "rm -rf $$data" EXIT; export DATA_DIR=$$data; set -x; \
 	  $(PY) manage.py check && $(PY) manage.py makemigrations --skip-checks --check --dry-run && \
 	  $(PY) -m tests.with_services $(PY) manage.py lintmigrations --skip-checks --quiet ok ignore --no-cache --project-root-path . \
-	    --ignore-name 0001_initial 0003_subjects 0005_bare_names 0002_terms_and_objections --include-apps $(OWN_APPS)
+	    --ignore-name 0001_initial 0003_subjects 0005_bare_names 0002_terms_and_objections 0006_number_series \
+	    0007_number_issuer --include-apps $(OWN_APPS)
 
-test-sqlite: setup  # also measures branch coverage, into .coverage.json
-	$(PYTEST) -m "$(ON_SQLITE)" --cov --cov-report=json:.coverage.json
+test-sqlite: test-sweeps test-covered
+# A sweep says little about what is checked: branch coverage, into .coverage.json, is that of the other tests.
+test-sweeps: setup
+	$(PYTEST) -m "$(ON_SQLITE) and sweep"
+test-covered: MEASURED := -m slipcover --json --out .coverage.json
+test-covered: setup
+	$(PYTEST) -m "$(ON_SQLITE) and not sweep"
 test-services: setup  # every test to which the database or the broker could make a difference
 	$(PY) -m tests.with_services $(PYTEST) -m "not e2e and not once and not faults"
 e2e: setup
@@ -120,7 +127,7 @@ server: setup  # as root: the script for servers on a bare Debian 12 in a folder
 windows: setup  # the folder for Windows, used under Wine; wants wine, gcc-mingw-w64-x86-64-win32 and micromamba
 	$(PY) -m tests.windows.run
 
-BENCHES ?= casting scores evening slips papers pack deployment buttons idle tables suggestion_import archive mishaps \
+BENCHES ?= casting scores evening slips papers pack deployment buttons idle first_start tables suggestion_import archive mishaps \
   collation year_size duty points suggestions stations pages
 bench: setup  # all of them, even after one that is over its budget; wants PostgreSQL and wrk
 	@over=; for name in $(BENCHES); do \

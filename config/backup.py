@@ -6,6 +6,7 @@ The keys of open votes are never in it: an old copy could open a sealed ballot b
 
 import os
 import shutil
+import sqlite3
 import subprocess
 import tarfile
 from collections.abc import Callable, Iterator
@@ -21,18 +22,20 @@ from django.conf import settings
 from django.core.files import File
 from django.core.files.storage import default_storage
 from django.core.management import CommandError
-from django.db import connection, connections
+from django.db import DatabaseError, connection, connections
 
 from config import transfer
+from config.backups.errors import DatabaseDamaged
 from config.transfer import referenced_files
-from documents.portable import sync_folder
+from documents.portable import sync_folder, write_whole
+from evaluation.core import demonstration
 from evaluation.roster.models import Congress
 
 PUBLIC_KEY = Path(settings.DATA_DIR) / "backup.key"
 LOST_FILES = "lost-files.txt"  # in the data folder: names of missing files that no longer fail a backup
 RESTORING = "restore-unfinished"  # in the data folder: the stored files are those of a restore that failed
 # of the data folder: what makes sessions and personal links valid, and the certificate that phones know
-OWN = ("secret.key", "hall.pem", "hall.key", "demonstration", PUBLIC_KEY.name, LOST_FILES)
+OWN = ("secret.key", "hall.pem", "hall.key", demonstration.MARKER, PUBLIC_KEY.name, LOST_FILES)
 SQLITE, POSTGRES = "db.sqlite3", "db.dump"
 # options that Django does not pass on to PostgreSQL's programs
 VARIABLES = {"connect_timeout": "PGCONNECT_TIMEOUT", "target_session_attrs": "PGTARGETSESSIONATTRS"}
@@ -53,7 +56,7 @@ def make_key() -> str:
 
 
 def use_key(public: str) -> None:
-    PUBLIC_KEY.write_text(public)
+    write_whole(PUBLIC_KEY, public.encode())
 
 
 def has_office() -> bool:
@@ -217,12 +220,31 @@ def _pipe(work: Callable[[IO[bytes]], object], *, write: bool) -> Iterator[IO[by
 
 
 def _save_database(folder: Path) -> Path:
+    """Raises DatabaseDamaged."""
     if connection.vendor == "sqlite":
-        with connection.cursor() as cursor:
-            cursor.execute("VACUUM INTO %s", [str(folder / SQLITE)])  # without what was deleted
+        try:
+            verdict = _copy_and_check(folder / SQLITE)
+        except DatabaseError as error:
+            if getattr(error.__cause__, "sqlite_errorcode", 0) & 0xFF != sqlite3.SQLITE_CORRUPT:
+                raise
+            verdict = str(error)
+        if verdict != "ok":
+            raise DatabaseDamaged(detail=verdict)
         return folder / SQLITE
     _run_postgres("pg_dump", "--format=custom", f"--file={folder / POSTGRES}")
+    _check_database(folder)
     return folder / POSTGRES
+
+
+def _copy_and_check(copy: Path) -> str:
+    """On Django's connection, which has the functions that constraints use."""
+    with connection.cursor() as cursor:
+        cursor.execute("VACUUM INTO %s", [str(copy)])  # without what was deleted
+        cursor.execute("ATTACH %s AS saved", [str(copy)])
+        try:
+            return str(cursor.execute("PRAGMA saved.integrity_check(1)").fetchall()[0][0])
+        finally:
+            cursor.execute("DETACH saved")
 
 
 def _load_database(folder: Path) -> None:

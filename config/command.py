@@ -4,9 +4,12 @@ import os
 import sys
 from pathlib import Path
 
+from django.conf import settings
 from django.core.management import execute_from_command_line
-from django.db import NotSupportedError
+from django.db import NotSupportedError, OperationalError
 
+from config.command_list import command_list
+from config.environment import folder_trouble
 from config.places import NAME
 from config.version import VERSION
 
@@ -19,6 +22,18 @@ OLD_DATABASE = (
 def run(arguments: list[str]) -> None:
     """`arguments`: as in sys.argv."""
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
+    if arguments[1:] in ([], ["help"], ["--help"], ["-h"]):
+        sys.stdout.write(command_list(Path(arguments[0]).name))
+        return
+    try:
+        _run(arguments)
+    except (OSError, OperationalError) as error:
+        if "--traceback" in arguments or not (sentence := folder_trouble(error, settings.DATA_DIR)):
+            raise
+        raise SystemExit(sentence) from None
+
+
+def _run(arguments: list[str]) -> None:
     if arguments[1:2] == ["serve"]:
         # Django would first load every app into a process that only watches others
         from config.management.commands.serve import Command  # noqa: PLC0415

@@ -7,6 +7,8 @@ from typing import Any
 
 import environ
 
+from config.environment import mistyped, reading
+
 # Without these a machine that is off or cut off keeps a request for many minutes. Slow queries are not affected.
 TIMEOUTS = {
     "connect_timeout": 5,  # seconds for each host
@@ -15,11 +17,21 @@ TIMEOUTS = {
     "keepalives_count": 2,
     "tcp_user_timeout": 15_000,  # milliseconds
 }
+ADDRESS = ("like postgres://user:password@host:5432/name", "形如 postgres://账号:密码@主机:5432/库名 的地址")
+PRAGMAS = (
+    "PRAGMA journal_mode=WAL",
+    "PRAGMA synchronous=FULL",  # not NORMAL: an acknowledged ballot survives a power cut
+    "PRAGMA cache_size=-32000",  # 32 MB a connection (2 is usual): lists over ten years read each page once, not thrice
+    "PRAGMA wal_autocheckpoint=0",  # `voting.database` makes all checkpoints, and says why
+)
 
 
 def database(env: environ.Env, data: Path) -> dict[str, Any]:
     """The one database. DATABASE_URL (postgres://user:password@host:port/name) replaces the file."""
-    chosen: dict[str, Any] = env.db("DATABASE_URL", default="sqlite://")
+    with reading("DATABASE_URL", ADDRESS):
+        chosen: dict[str, Any] = env.db("DATABASE_URL", default="sqlite://")
+    if "." not in chosen.get("ENGINE", ""):  # an unknown scheme is passed on as the name of a module
+        raise mistyped("DATABASE_URL", ADDRESS)
     if "DATABASE_URL" not in env:
         chosen["NAME"] = str(data / "db.sqlite3")  # not through the URL, in which # ? % of a folder's name are signs
         _fetch_misplaced(data / "db.sqlite3")
@@ -29,9 +41,7 @@ def database(env: environ.Env, data: Path) -> dict[str, Any]:
         chosen["OPTIONS"] = {
             "transaction_mode": "IMMEDIATE",  # DEFERRED with a SELECT first fails when two write
             "timeout": env.int("DATABASE_WAIT_SECONDS", default=20),
-            # FULL, not NORMAL: an acknowledged ballot survives a power cut
-            # 32 MB of pages a connection (2 is usual): lists over ten years read each page once, not thrice
-            "init_command": "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA cache_size=-32000;",
+            "init_command": "; ".join(PRAGMAS),
         }
     elif "postgresql" in chosen["ENGINE"]:
         chosen["OPTIONS"] = TIMEOUTS | chosen.get("OPTIONS", {})

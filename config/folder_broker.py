@@ -8,6 +8,7 @@ the folder.
 
 import os
 import uuid
+from contextlib import suppress
 from pathlib import Path
 from queue import Empty
 from typing import Any
@@ -36,11 +37,12 @@ class Channel(filesystem.Channel):
                 continue
             taken = self.folder / f"{name}.taken"
             try:
-                (self.folder / name).rename(taken)  # one reader wins
-            except FileNotFoundError:
+                (self.folder / name).rename(taken)  # one reader wins; on Windows two may, and one loses below
+                payload = taken.read_bytes()
+            except (FileNotFoundError, PermissionError):  # if nobody gets it, the sweeper rings again
                 continue
-            payload = taken.read_bytes()
-            taken.unlink()
+            with suppress(FileNotFoundError, PermissionError):
+                taken.unlink()
             return loads(bytes_to_str(payload))
         raise Empty
 

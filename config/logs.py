@@ -11,6 +11,8 @@ from typing import Any
 
 import environ
 
+from config.environment import mistyped
+
 
 class JsonLine(logging.Formatter):
     """For a collector of logs: the facts of a plain line as one object, which holds the traceback as well."""
@@ -48,13 +50,16 @@ def log_settings(env: environ.Env) -> dict[str, Any]:
             "delay": True,
             "formatter": "line",
         }
+    level = env("LOG_LEVEL", default="WARNING").upper()
+    if level not in logging.getLevelNamesMapping():
+        raise mistyped("LOG_LEVEL", ("DEBUG, INFO, WARNING or ERROR", " DEBUG、INFO、WARNING 或 ERROR"))
     plain = {"format": "{asctime} {levelname} {name}: {message}", "style": "{"}
     return {
         "version": 1,
         "disable_existing_loggers": False,
         "formatters": {"line": {"()": JsonLine} if env.bool("LOG_JSON", default=False) else plain},
         "handlers": handlers,
-        "root": {"handlers": list(handlers), "level": env("LOG_LEVEL", default="WARNING")},
+        "root": {"handlers": list(handlers), "level": level},
         "loggers": {
             # Django would write the path of each refused request: a voter's page must leave none
             "django.request": {"level": "ERROR", "filters": [replace_path_with_view]},

@@ -7,9 +7,11 @@ For Windows the archive is python.org's “embeddable package”, for Linux a Py
 `python/bin/python3` in it). `--wheels FOLDER` takes the packages from a folder instead of the internet.
 """
 
+import re
 import shutil
 import subprocess
 import sys
+import tarfile
 import zipfile
 from argparse import ArgumentParser
 from pathlib import Path
@@ -22,12 +24,18 @@ START: Final = ROOT / "deploy"
 PRODUCT: Final = (
     "config", "workflows", "evaluation", "voting", "documents", "docs", "manage.py", "LICENSE", "README.md",
 )  # fmt: skip
+VERSIONS: Final = ("3.11", "3.12", "3.13", "3.14")
 WINDOWS_PATHS: Final = "python311.zip\n.\n..\\app\nimport site\n"
 """Where Python looks for modules there; the last line makes it read `Lib/site-packages`, too."""
 OTHER_PROCESSOR: Final = (
     "No folder can be built with {name}: its name must contain {known}. For other processors, such as LoongArch, the "
     "packages have no ready wheels."
 )
+OTHER_VERSION: Final = "No folder can be built with {name}: it must hold one of Python {known}."
+
+
+class OtherVersion(ValueError):  # noqa: N818 - the answer, worded for the console
+    """The archive holds no Python that the product runs on."""
 
 
 class OtherProcessor(ValueError):  # noqa: N818 - the answer, worded for the console
@@ -43,42 +51,62 @@ def processor_of(python: Path) -> str:
     raise OtherProcessor(OTHER_PROCESSOR.format(name=python.name, known=" or ".join(known)))
 
 
+def version_of(python: Path) -> str:
+    """By the files in the archive, or else by its name. Raises OtherVersion."""
+    if python.suffix == ".zip":
+        with zipfile.ZipFile(python) as zipped:
+            names = zipped.namelist()
+    else:
+        with tarfile.open(python) as packed:
+            names = packed.getnames()
+    match = re.search(r"(?:^|/)c?python-?3\.?(\d+)[./-]", "\n".join([*names, python.name]), re.MULTILINE)
+    if not match or f"3.{match[1]}" not in VERSIONS:
+        raise OtherVersion(OTHER_VERSION.format(name=python.name, known=", ".join(VERSIONS)))
+    return f"3.{match[1]}"
+
+
 def build(python: Path, target: Path, *, wheels: Path | None = None) -> None:
-    """Fill a new folder. Raises OtherProcessor, FileExistsError, and CalledProcessError if a package is missing."""
+    """Fill a new folder. Raises OtherProcessor, OtherVersion, FileExistsError; CalledProcessError from pip."""
     processor_of(python)
+    version = version_of(python)
     target.mkdir(parents=True)
-    (_for_windows if python.suffix == ".zip" else _for_linux)(python, target, wheels)
+    (_for_windows if python.suffix == ".zip" else _for_linux)(python, target, wheels, version)
     compile_all()
     for name in PRODUCT:
         _copy(ROOT / name, target / "app" / name)
     shutil.copy(START / "LICENSES.txt", target)
 
 
-def _for_windows(python: Path, target: Path, wheels: Path | None) -> None:
+def _for_windows(python: Path, target: Path, wheels: Path | None, version: str) -> None:
     with zipfile.ZipFile(python) as archive:
-        archive.extractall(target / "python")
-    (target / "python" / "python311._pth").write_text(WINDOWS_PATHS, encoding="ascii")
-    install(target / "python" / "Lib" / "site-packages", wheels, ["win_amd64"], ["runtime", "windows"])
+        archive.extractall(target / "python")  # noqa: S202 - a zip file, whose paths Python keeps inside
+    name = f"python{version.replace('.', '')}"
+    (target / "python" / f"{name}._pth").write_text(WINDOWS_PATHS.replace("python311", name), encoding="ascii")
+    install(target / "python" / "Lib" / "site-packages", wheels, ["win_amd64"], ["runtime", "windows"], version=version)
     # no other line ends are read in a .bat
     start = (START / "windows" / "start.bat").read_text(encoding="utf-8")
     (target / "开始使用.bat").write_text(start, encoding="utf-8", newline="\r\n")
 
 
-def _for_linux(python: Path, target: Path, wheels: Path | None) -> None:
+def _for_linux(python: Path, target: Path, wheels: Path | None, version: str) -> None:
     subprocess.run(["tar", "--extract", "--file", python, "--directory", target], check=True)  # noqa: S603, S607
     machine = processor_of(python)
     # as old as the systems of offices: glibc 2.28 is UOS 20's, 2.31 Kylin V10's
     systems = [f"manylinux_2_{glibc}_{machine}" for glibc in (28, 17)] + [f"manylinux2014_{machine}"]
-    install(target / "python" / "lib" / "python3.11" / "site-packages", wheels, systems, ["runtime"])
+    install(
+        target / "python" / "lib" / f"python{version}" / "site-packages", wheels, systems, ["runtime"], version=version
+    )
     shutil.copy(START / "linux" / "start.sh", target / "start.sh")
     shutil.copy(START / "linux" / "start.desktop", target / "开始使用.desktop")
     (target / "开始使用.desktop").chmod(0o755)  # desktops start nothing else
 
 
-def install(folder: Path, wheels: Path | None, systems: list[str], lists: list[str]) -> None:
+def install(
+    folder: Path, wheels: Path | None, systems: list[str], lists: list[str], version: str = VERSIONS[0]
+) -> None:
     command = [sys.executable, "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-compile"]
     command += ["--require-hashes", "--no-deps", "--target", str(folder), "--only-binary", ":all:"]
-    command += ["--python-version", "3.11", "--implementation", "cp"]
+    command += ["--python-version", version, "--implementation", "cp"]
     command += [word for system in systems for word in ("--platform", system)]
     command += ["--no-index", "--find-links", str(wheels)] if wheels else []
     command += [word for name in lists for word in ("-r", str(ROOT / "requirements" / f"{name}.txt"))]
@@ -101,7 +129,7 @@ def main() -> None:
     asked = parser.parse_args()
     try:
         build(asked.python, asked.target, wheels=asked.wheels)
-    except OtherProcessor as error:
+    except (OtherProcessor, OtherVersion) as error:
         parser.exit(1, f"{error}\n")
     except FileExistsError:
         parser.exit(1, f"{asked.target} exists and may hold an office's data. Name a new folder.\n")

@@ -44,12 +44,13 @@ class Web:
         # any ballots wait to go into the box together
         workers = 1 if one_worker or not UNIX else min(os.cpu_count() or 1, 4)
         threads = THREADS // workers
-        line = [*PYTHON, "-m", "granian", "--interface", "wsgi", "--host", self.host, "--port", str(self.port)]
+        line = [*PYTHON, "-m", "config.web_server", "--interface", "wsgi", "--host", self.host]
+        line += ["--port", str(self.port)]
         line += ["--workers", str(workers), "--blocking-threads", str(threads), "--respawn-failed-workers"]
-        # after a vote the workers are replaced: each may take 10 seconds to start on a busy laptop, and half a request
-        # that somebody keeps open must not keep alive what the old one knows.
-        # The old one is stopped after that time, ready or not. If it is the only one, nobody would listen then.
-        line += ["--respawn-interval", "30" if workers == 1 else "10", "--workers-kill-timeout", "10"]
+        # After a vote the workers are replaced. The old one answers for 10 seconds more; if its successor is later,
+        # requests wait. Then it finishes what it has begun, but half a request that somebody keeps open must not keep
+        # alive what it knows. Several workers are replaced in turn, so each has less time.
+        line += ["--respawn-interval", "10", "--workers-kill-timeout", "45" if workers == 1 else "20"]
         # its one warning at this level is that so many threads are many
         line += ["--no-access-log", "--log-level", "error", "--no-ws", "--http", "1"]
         if self.certificate:

@@ -3,39 +3,28 @@
 import importlib.util
 from pathlib import Path
 
-import environ
-from django.core.management.utils import get_random_secret_key
 from django.utils.translation import gettext_lazy as _
 
 from config.background import EMBEDDED, celery_settings
 from config.databases import database, direct_database
+from config.environment import Environment, preparing, reading, secret_key
 from config.logs import log_settings
 from config.mail import mail_settings
 from config.places import ROOT, default_data_folder
 from config.security import directory_settings, security_settings
 from config.storage import file_storage
+from config.version import VERSION
 
 BASE_DIR = ROOT
-env = environ.Env()
+env = Environment()
 
 DATA_DIR = Path(env("DATA_DIR", default=str(default_data_folder()))).resolve()
-DATA_DIR.mkdir(mode=0o700, parents=True, exist_ok=True)
+with preparing(DATA_DIR):
+    DATA_DIR.mkdir(mode=0o700, parents=True, exist_ok=True)
+    SECRET_KEY = secret_key(env, DATA_DIR)
 
+RELEASE = VERSION
 DEBUG = env.bool("DEBUG", default=False)
-
-
-def _secret_key() -> str:
-    """The key of this installation: from the environment, or made once and kept beside the data."""
-    if given := env("SECRET_KEY", default=""):
-        return str(given)
-    file = DATA_DIR / "secret.key"
-    if not file.exists():
-        file.touch(mode=0o600)
-        file.write_text(get_random_secret_key())
-    return file.read_text()
-
-
-SECRET_KEY = _secret_key()
 ALLOWED_HOSTS: list[str] = env.list("ALLOWED_HOSTS", default=["*"])
 
 INSTALLED_APPS = [
@@ -93,6 +82,7 @@ AUTHENTICATION_BACKENDS = [
 ]
 
 MIDDLEWARE = [
+    "voting.workers.middleware",
     "workflows.health.HealthMiddleware",  # before the name of the host is looked at
     "evaluation.meeting.live.NothingNew",  # a thousand times a second
     "django.middleware.security.SecurityMiddleware",
@@ -178,12 +168,14 @@ LISTENS_ON: str = env("LISTENS_ON", default="")
 
 # Without EMAIL_URL no mail leaves, and people are listed for a call instead.
 MAIL_LEAVES = bool(env("EMAIL_URL", default=""))
-vars().update(mail_settings(env))
+with reading("EMAIL_URL", ("like smtp+ssl://user:code@host:465", "形如 smtp+ssl://账号:授权码@主机:465 的地址")):
+    vars().update(mail_settings(env))
 EMAIL_TIMEOUT = 20
 
 # redis://… or amqp://…; without it the queue is a folder and needs no server
 CELERY_BROKER_URL: str = env("CELERY_BROKER_URL", default=EMBEDDED)
-vars().update(celery_settings(env, DATA_DIR, CELERY_BROKER_URL, SECRET_KEY))
+with preparing(DATA_DIR):
+    vars().update(celery_settings(env, DATA_DIR, CELERY_BROKER_URL, SECRET_KEY))
 # a worker that gives no sign of life for so long is dead, and its job free again
 JOB_LEASE_SECONDS: float = env.float("JOB_LEASE_SECONDS", default=env.float("ERRAND_LEASE_SECONDS", default=90.0))
 

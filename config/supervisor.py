@@ -6,6 +6,7 @@ import subprocess
 import time
 from collections import deque
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from types import FrameType
 
@@ -85,6 +86,17 @@ class Supervisor:
             process.start(environment)
         self.processes, self.environment = processes, environment
 
+    def exchange(self, name: str, successors: Sequence[Process]) -> None:
+        """Others take the place of one that has done its work and is about to end."""
+        for process in self.processes:
+            if process.name == name and process.popen is not None:
+                with suppress(subprocess.TimeoutExpired):
+                    process.popen.wait(timeout=PATIENCE)
+        self.end(name)
+        self.processes = [*(process for process in self.processes if process.name != name), *successors]
+        for process in successors:
+            process.start(self.environment)
+
     def _restart(self, process: Process) -> None:
         status = None
         if process.popen:
@@ -94,6 +106,10 @@ class Supervisor:
             raise CannotKeepAlive(process.name)
         self.report(f"{process.name} ended (status {status}) and is started again")
         process.start(self.environment)
+
+    def end(self, name: str) -> None:
+        """One process, ahead of `replace`."""
+        self._end([process for process in self.processes if process.name == name])
 
     def stop(self) -> None:
         self._end(self.processes)

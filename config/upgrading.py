@@ -2,7 +2,7 @@
 
 import sqlite3
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 
 from django.apps import apps
@@ -13,10 +13,13 @@ from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
 from config.format_one import FORMAT_TWO, is_format_one, refuse_unfinished_votes
+from documents.portable import write_whole
 
 OURS = ("workflows", "evaluation", "voting")
 COPIES = "before-upgrade"  # in the data folder
 COPIES_KEPT = 3
+UNFINISHED = "unfinished"  # beside the copies: names the copy of an upgrade that has begun and not ended
+HALFWAY = "halfway.sqlite3"  # what a resumed upgrade falls back on
 
 NEWER = (
     "This data was written by a newer version ({migration}) and was left as it is. Install that or a later version.\n"
@@ -35,6 +38,11 @@ NO_COPY = (
 UNDONE = (
     "The upgrade failed ({error}). The data is as it was, and the previous version still opens it.\n"
     "升级失败。数据已恢复原状，仍可用原来的版本打开。"
+)
+STILL_HALFWAY = (
+    "The upgrade failed ({error}). The data is as the interrupted upgrade left it. The previous version opens the copy "
+    "from before that: {copy}\n"
+    "升级失败。数据仍是上次升级中断时的状态。升级之前的副本是 {copy}，可用原来的版本打开。"
 )
 NOT_UNDONE = (
     "The upgrade failed, and the data could not be put back ({error}). Free some disk space, delete {file} with its "
@@ -67,23 +75,54 @@ def unfinished_votes(connection: BaseDatabaseWrapper) -> list[str]:
 
 @contextmanager
 def copy_kept(connection: BaseDatabaseWrapper) -> Iterator[Path]:
-    """Copy a SQLite database, and put the copy back unless the block ends well. Raises CommandError."""
-    copy = _copy(connection)
+    """Copy a SQLite database, and put the copy back unless the block ends well. Raises CommandError.
+
+    After an upgrade that was killed, its copy stays the one that is named: a new one would be half upgraded.
+    """
+    first = _copy_of_interrupted_upgrade(connection)
+    fallback = _copy(connection, HALFWAY if first else f"db-{timezone.localtime():%Y%m%d-%H%M%S-%f}.sqlite3")
+    copy = first or fallback
     try:
+        write_whole(copy.with_name(UNFINISHED), copy.name.encode())
         yield copy
     except BaseException as error:
-        _put_back(connection, copy)
+        _put_back(connection, fallback)
+        if not first:
+            end_upgrade()
         if isinstance(error, CommandError) or not isinstance(error, Exception):
             raise
-        raise CommandError(UNDONE.format(error=f"{type(error).__name__}: {error}")) from error
+        sentence = STILL_HALFWAY if first else UNDONE
+        raise CommandError(sentence.format(error=f"{type(error).__name__}: {error}", copy=copy)) from error
+    end_upgrade()
     earlier = sorted(set(copy.parent.glob("db-*.sqlite3")) - {copy}, reverse=True)
     for old in earlier[COPIES_KEPT - 1 :]:
         old.unlink()
 
 
-def _copy(connection: BaseDatabaseWrapper) -> Path:
+def end_upgrade() -> None:
+    """None is under way, so the next one makes a copy of its own."""
+    for name in (UNFINISHED, HALFWAY):
+        with suppress(FileNotFoundError, NotADirectoryError):
+            (settings.DATA_DIR / COPIES / name).unlink()
+
+
+def _copy_of_interrupted_upgrade(connection: BaseDatabaseWrapper) -> Path | None:
+    """None also if it was killed before its first step, or somebody went back to the copy and worked on."""
+    folder: Path = settings.DATA_DIR / COPIES
+    if not (folder / UNFINISHED).is_file():
+        return None
+    copy = folder / (folder / UNFINISHED).read_text()
+    return copy if copy.is_file() and _migrations(copy) != _migrations(connection.settings_dict["NAME"]) else None
+
+
+def _migrations(file: Path) -> set[tuple[str, str]]:
+    with closing(sqlite3.connect(file)) as database:
+        return set(database.execute("SELECT app, name FROM django_migrations"))
+
+
+def _copy(connection: BaseDatabaseWrapper, name: str) -> Path:
     folder = settings.DATA_DIR / COPIES
-    copy = folder / f"db-{timezone.localtime():%Y%m%d-%H%M%S-%f}.sqlite3"
+    copy = folder / name
     unfinished = folder / "db.part"
     try:
         folder.mkdir(mode=0o700, exist_ok=True)

@@ -18,6 +18,7 @@ from config import uploads
 from config.middleware import refused, typed_texts
 from config.ui import finding, guides, samples, sizes
 from config.ui import office as offices
+from documents.disk import DiskFull, is_disk_full
 from evaluation.core.tables import looked_for
 from evaluation.roster.models import User
 from evaluation.roster.requests import page_before, safe_path
@@ -31,11 +32,19 @@ def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:
 
 
 def forbidden(request: HttpRequest, exception: Exception) -> HttpResponse:  # noqa: ARG001 - Django's handler
-    return render(request, "errors/403.html", status=403)
+    return render(request, "errors/403.html", _for_another_role(request), status=403)
 
 
 def not_found(request: HttpRequest, exception: Exception) -> HttpResponse:  # noqa: ARG001 - Django's handler
-    return render(request, "errors/404.html", status=404)
+    return render(request, "errors/404.html", _for_another_role(request), status=404)
+
+
+def _for_another_role(request: HttpRequest) -> dict[str, object]:
+    """The role may have been changed in another window, after a form was filled in."""
+    if len(getattr(request, "memberships", ())) < 2:  # noqa: PLR2004 - this one and another
+        return {}
+    onward = request.get_full_path() if request.method == "GET" else page_before(request)
+    return {"onward": onward, "typed": list(typed_texts(request))}
 
 
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
@@ -47,10 +56,12 @@ def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
 
 def server_error(request: HttpRequest) -> HttpResponse:
     # a database that is away comes back: browsers, proxies and robots may ask again
-    away = isinstance(sys.exc_info()[1], InterfaceError | OperationalError)
+    error = sys.exc_info()[1]
+    away = isinstance(error, InterfaceError | OperationalError)
+    refusal = DiskFull() if isinstance(error, Exception) and is_disk_full(error) else None
     # without the request: no context processor may fail a second time
     try:
-        page = render_to_string("errors/500.html", {"office": offices.known(request)})
+        page = render_to_string("errors/500.html", {"office": offices.known(request), "cause": refusal})
     except Exception:  # noqa: BLE001 - whatever failed (no collectstatic, say) may fail the page about it, too
         page = render_to_string("errors/plain.html")
     return HttpResponse(page, status=503, headers={"Retry-After": "10"}) if away else HttpResponse(page, status=500)

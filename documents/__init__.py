@@ -20,6 +20,16 @@ keep_names(
             "OfficeMissing": "documents.libreoffice.LibreOfficeMissing",
             "ConversionFailed": "documents.libreoffice.ConversionFailed",
         },
+        "documents.templates": {
+            "default": "documents.templates.default_file",
+            "standard": "documents.templates.default_template",
+            "check": "documents.templates.find_errors",
+            "compiled": "documents.templates.compile_template",
+            "FaultyTemplate": "documents.templates.InvalidTemplate",
+            "Fault": "documents.templates.TemplateError",
+            "Place": "documents.templates.Location",
+            "Wrong": "documents.templates.ErrorKind",
+        },
         "documents.workbooks": {"write": "documents.tables.to_xlsx"},
     }
 )

@@ -26,6 +26,7 @@ _DOCX_TIMEOUT: Final = OFFICE_SECONDS + 30
 _FOR_ARCHIVES: Final = (
     '{"SelectPdfVersion":{"type":"long","value":"2"},"UseTaggedPDF":{"type":"boolean","value":"true"}}'
 )
+_FOR_PRINT: Final = '{"UseTaggedPDF":{"type":"boolean","value":"false"}}'
 _SETTINGS: Final = (
     ("Office.Common/Security/Scripting", "DisableMacrosExecution", "true"),
     ("Office.Common/Security/Scripting", "MacroSecurityLevel", "3"),
@@ -99,11 +100,16 @@ def why_no_archival_pdf() -> str:
 
 
 def to_pdf(
-    files: Sequence[bytes], *, ending: str = "docx", on_progress: Callable[[int], object] = lambda _count: None
+    files: Sequence[bytes],
+    *,
+    ending: str = "docx",
+    on_progress: Callable[[int], object] = lambda _count: None,
+    for_print: bool = False,
 ) -> list[bytes]:
     """The PDF of each Word file (or other text file, by its `ending`), converted by one LibreOffice process.
 
     `on_progress` is called several times a second with the number of finished files.
+    `for_print`: without the tags of PDF/A, which take most of the time in a long table.
     Raises LibreOfficeMissing, ConversionFailed.
     """
     program = find_libreoffice()
@@ -119,18 +125,20 @@ def to_pdf(
         for source, data in zip(sources, files, strict=True):
             source.write_bytes(data)
         (folder / "fonts.conf").write_text(fontconfig_rules(), encoding="utf-8")
-        _convert_to_pdf(program, folder, sources, on_progress)
+        _convert_to_pdf(program, folder, sources, on_progress, _FOR_PRINT if for_print else _FOR_ARCHIVES)
         results = [source.with_suffix(".pdf") for source in sources]
         if not all(result.exists() for result in results):
             raise ConversionFailed
         return [result.read_bytes() for result in results]
 
 
-def _convert_to_pdf(program: str, folder: Path, sources: Sequence[Path], on_progress: Callable[[int], object]) -> None:
+def _convert_to_pdf(
+    program: str, folder: Path, sources: Sequence[Path], on_progress: Callable[[int], object], options: str
+) -> None:
     process = start_group(
         [
             *isolated(), program, new_profile(folder), "--headless", "--norestore",
-            "--convert-to", f"pdf:writer_pdf_Export:{_FOR_ARCHIVES}", "--outdir", str(folder), *map(str, sources),
+            "--convert-to", f"pdf:writer_pdf_Export:{options}", "--outdir", str(folder), *map(str, sources),
         ],
         cwd=folder,
         env={**minimal_environment(folder), "FONTCONFIG_FILE": str(folder / "fonts.conf")},

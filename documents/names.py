@@ -18,6 +18,10 @@ def marked(name: str, mark: str) -> str:
     return f"{name}（{mark}）" if mark else name
 
 
+def unmarked(name: str) -> str:
+    return name.replace("(", "（").partition("（")[0] or name
+
+
 def distinguishing_marks(people: Sequence[Sequence[str]]) -> list[str]:
     """For each person the first mark that no namesake has, else a number; "" for a unique name."""
     namesakes = Counter(name for name, *_marks in people)

@@ -8,6 +8,7 @@ import re
 import zipfile
 
 from documents.facts import KINDS, Paper, kind_of
+from documents.layout.house_style import STANDARD, HouseStyle
 from documents.layout.properties import title_in
 from documents.templates import Template, default_template
 from documents.vocabulary import NAME_OF_PAPER, reword
@@ -17,9 +18,9 @@ _INVALID_IN_NAMES = re.compile(r'[\x00-\x1f<>:"/\\|?*\ud800-\udfff]')
 _MAX_NAME = 60
 
 
-def render(paper: Paper, template: Template | None = None) -> bytes:
+def render(paper: Paper, template: Template | None = None, *, style: HouseStyle = STANDARD) -> bytes:
     """The Word file (.docx) of a paper. The same facts and template give the same bytes."""
-    return (template or default_template(kind_of(paper), paper.vocabulary)).fill(paper)
+    return (template or default_template(kind_of(paper), paper.vocabulary)).fill(paper, style)
 
 
 def file_name(paper: Paper) -> str:

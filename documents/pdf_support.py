@@ -29,7 +29,15 @@ def libreoffice_version(program: str) -> tuple[int, int] | None:
 
 def chinese_fonts() -> frozenset[str]:
     """The names of the installed fonts that have simplified Chinese."""
-    return frozenset(_listed_by_fontconfig() if shutil.which("fc-list") else _in_font_folders())
+    return _fonts_with(_SAMPLE)
+
+
+def latin_fonts() -> frozenset[str]:
+    return _fonts_with("Az09")
+
+
+def _fonts_with(sample: str) -> frozenset[str]:
+    return frozenset(_listed_by_fontconfig(sample) if shutil.which("fc-list") else _in_font_folders(sample))
 
 
 def has_chinese_font() -> bool:
@@ -43,9 +51,9 @@ def missing_official_fonts(installed: frozenset[str]) -> list[str]:
     return [font.name for font in ALL if font.name not in installed]
 
 
-def _listed_by_fontconfig() -> Iterator[str]:
+def _listed_by_fontconfig(sample: str = _SAMPLE) -> Iterator[str]:
     """With the converter's environment, so without the fonts in the home folder, which it does not see either."""
-    wanted = " ".join(f"{ord(sign):x}" for sign in _SAMPLE)
+    wanted = " ".join(f"{ord(sign):x}" for sign in sample)
     command = ["fc-list", "--format=%{family},", f":charset={wanted}"]
     _status, output = run(command, stdin=b"", seconds=_FONT_SECONDS)
     yield from filter(None, output.decode(errors="replace").split(","))
@@ -57,11 +65,11 @@ def _font_folders() -> list[Path]:
     return folders or [Path("/usr/share/fonts"), Path("/System/Library/Fonts"), Path("/Library/Fonts")]
 
 
-def _in_font_folders() -> Iterator[str]:
+def _in_font_folders(sample: str = _SAMPLE) -> Iterator[str]:
     from fontTools.ttLib import TTFont  # noqa: PLC0415 - slow to load, and only needed without fontconfig
 
     for file in (file for folder in _font_folders() for file in folder.rglob("*.[OoTt][Tt][CcFf]")):
         # a damaged font can fail in any way, and is of no use then
         with suppress(Exception), file.open("rb") as content, TTFont(content, fontNumber=0, lazy=True) as font:
-            if set(map(ord, _SAMPLE)) <= font.getBestCmap().keys():
+            if set(map(ord, sample)) <= font.getBestCmap().keys():
                 yield from (name.toUnicode(errors="replace") for name in font["name"].names if name.nameID == 1)

@@ -4,6 +4,7 @@ Each function has its twin for Windows; `tests/windows` runs the product with th
 `make windows` under Wine.
 """
 
+import ctypes
 import os
 import signal
 import subprocess
@@ -12,6 +13,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from io import IOBase
 from pathlib import Path
+from tempfile import mkstemp
 from typing import Any, Final
 from weakref import WeakKeyDictionary
 
@@ -34,6 +36,9 @@ OWN_GROUP: Final[Mapping[str, Any]] = (
 """Arguments of Popen: Ctrl-C does not reach the process."""
 
 _PAUSE: Final = 0.01  # seconds between two tries to lock, where the system cannot wait by itself
+_STANDARD_INPUT: Final = -10
+_QUICK_EDIT: Final = 0x40
+_EXTENDED_FLAGS: Final = 0x80  # without it Windows leaves QuickEdit as it is
 _jobs: Final["WeakKeyDictionary[subprocess.Popen[bytes], Any]"] = WeakKeyDictionary()  # Windows' Job Objects
 
 
@@ -182,6 +187,38 @@ def sync_folder(folder: Path) -> None:
             os.fsync(handle)
         finally:
             os.close(handle)
+
+
+def write_whole(file: Path, content: bytes) -> None:
+    """For keys: readable by nobody else, and after a full disk or a power cut either whole or as it was before."""
+    handle, name = mkstemp(dir=file.parent, prefix=f"{file.name}.", suffix=".part")
+    try:
+        with os.fdopen(handle, "wb") as unfinished:
+            unfinished.write(content)
+            unfinished.flush()
+            os.fsync(handle)
+        Path(name).replace(file)
+    finally:
+        Path(name).unlink(missing_ok=True)
+    sync_folder(file.parent)
+
+
+@contextmanager
+def without_quick_edit() -> Iterator[None]:
+    """In Windows' console a click starts a selection, and every program that writes there waits until it ends."""
+    kernel = getattr(getattr(ctypes, "windll", None), "kernel32", None)
+    if kernel is None:
+        yield
+        return
+    kernel.GetStdHandle.restype = ctypes.c_void_p
+    console, mode = ctypes.c_void_p(kernel.GetStdHandle(_STANDARD_INPUT)), ctypes.c_ulong()
+    if is_console := kernel.GetConsoleMode(console, ctypes.pointer(mode)):
+        kernel.SetConsoleMode(console, (mode.value | _EXTENDED_FLAGS) & ~_QUICK_EDIT)
+    try:
+        yield
+    finally:
+        if is_console:
+            kernel.SetConsoleMode(console, mode.value)
 
 
 def interface_address(asked: int, number: int, packed: bytes) -> bytes:

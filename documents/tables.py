@@ -14,6 +14,7 @@ Value = str | int | float | date | None
 _MIN_WIDTH, _MAX_WIDTH = 6, 60
 _CREATED = datetime(2000, 1, 1, tzinfo=UTC)  # so that the same tables give the same bytes
 _STYLES: dict[str, dict[str, object]] = {
+    "title": {"bold": True, "font_size": 16, "align": "center"},
     "heading": {"text_wrap": True, "bold": True},
     "text": {"text_wrap": True},
     "time": {"num_format": "yyyy-mm-dd hh:mm"},
@@ -31,6 +32,7 @@ class Sheet:
     name: str
     heading: Sequence[str]
     rows: Sequence[Sequence[Value]]
+    title: str = ""  # in a row of its own above the heading
 
 
 def to_xlsx(sheets: Iterable[Sheet]) -> bytes:
@@ -43,13 +45,23 @@ def to_xlsx(sheets: Iterable[Sheet]) -> bytes:
         styles = {name: book.add_format({"valign": "vcenter", **style}) for name, style in _STYLES.items()}
         for sheet in sheets:
             page = book.add_worksheet(_title(sheet.name, book.sheetnames))
-            page.freeze_panes(1, 0)
+            top = 1 if sheet.title else 0
+            if sheet.title:
+                _write_title(page, sheet, styles["title"])
+            page.freeze_panes(top + 1, 0)
             for column, (name, width) in enumerate(zip(sheet.heading, _widths(sheet), strict=True)):
                 page.set_column(column, column, width)
-                _write_text(page, 0, column, name, styles["heading"])
-            for number, row in enumerate(sheet.rows, 1):
+                _write_text(page, top, column, name, styles["heading"])
+            for number, row in enumerate(sheet.rows, top + 1):
                 _write_row(page, number, row, styles)
     return out.getvalue()
+
+
+def _write_title(page: Any, sheet: Sheet, style: object) -> None:
+    if len(sheet.heading) > 1:
+        page.merge_range(0, 0, 0, len(sheet.heading) - 1, "", style)
+    _write_text(page, 0, 0, sheet.title, style)
+    page.set_row(0, 30)
 
 
 def _title(name: str, taken: Iterable[str]) -> str | None:

@@ -15,6 +15,9 @@ from django.utils.translation.reloader import translation_file_changed
 from pytest_django import DjangoDbBlocker
 
 from config.catalogues import compile_all
+from evaluation.core.append_only import statements, unprotected
+
+LEDGER = "points_entry"
 
 # the day of the run; the people and a rehearsed year are fixtures of every test
 pytest_plugins = ["tests.clock.plugin", "tests.skipping", "tests.people", "tests.year"]
@@ -29,15 +32,13 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """A test that says the same on every database runs once.
 
     That is one that asks for none and starts no server, and one marked `pages`: `test_every_page.py` opens all of them
-    on both databases. A sweep says little about what is checked, and tracing it would add minutes: no coverage.
+    on both databases.
     """
     for item in items:
         asks = {"db", "transactional_db"} & set(getattr(item, "fixturenames", ()))
         marks = {marker.name for marker in item.iter_markers()}
         if "pages" in marks or not (asks or marks & {"django_db", "services"}):
             item.add_marker(pytest.mark.once)
-        if "sweep" in marks and item.config.getoption("cov_source"):
-            item.add_marker(pytest.mark.no_cover)
 
 
 @pytest.hookimpl(trylast=True, specname="pytest_collection_modifyitems")
@@ -67,7 +68,11 @@ def _but_types(style: Style, connection: BaseDatabaseWrapper, **more: bool) -> l
     """
     tables = set(connection.introspection.django_table_names(only_existing=True, include_views=False))
     emptied = sorted(tables - {ContentType._meta.db_table})
-    if connection.vendor == "sqlite" or more.get("reset_sequences"):  # who asks for that compares where rows lie
+    if connection.vendor == "sqlite":
+        flushing = connection.ops.sql_flush(style, emptied, **more)
+        unlocking = [f"DROP TRIGGER IF EXISTS {LEDGER}_no_{event}" for event in ("update", "delete")]
+        return [*unlocking, *flushing, *statements(LEDGER, "sqlite")]
+    if more.get("reset_sequences"):  # who asks for that compares where rows lie
         return connection.ops.sql_flush(style, emptied, **more)
     # PostgreSQL makes a new file for each table that it truncates: fifty times slower than to delete a few rows
     deleting = [f"DELETE FROM {connection.ops.quote_name(table)}" for table in emptied]  # noqa: S608 - our own names
@@ -76,8 +81,11 @@ def _but_types(style: Style, connection: BaseDatabaseWrapper, **more: bool) -> l
 
 @pytest.fixture(scope="session")
 def django_db_setup(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> None:
-    """Django asks SQLite once whether it knows JSON: not in whichever test happens to count its queries first."""
-    with django_db_blocker.unblock():
+    """Django asks SQLite once whether it knows JSON: not in whichever test happens to count its queries first.
+
+    The tables are made without migrations, so the ledger gets its triggers here.
+    """
+    with django_db_blocker.unblock(), unprotected(LEDGER):
         assert connections["default"].features.supports_json_field
 
 

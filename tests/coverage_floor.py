@@ -26,6 +26,6 @@ def judge(summary, *, is_whole):
 
 
 if __name__ == "__main__":
-    line, passes = judge(json.loads(Path(sys.argv[1]).read_text())["totals"], is_whole=not what_is_left_out())
+    line, passes = judge(json.loads(Path(sys.argv[1]).read_text())["summary"], is_whole=not what_is_left_out())
     sys.stdout.write(f"{line}\n")
     sys.exit(0 if passes else "It has fallen. The branches that no test takes are listed in that file.")

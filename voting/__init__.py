@@ -1,0 +1,10 @@
+from documents.moved import keep_names, now_in
+
+keep_names(
+    {
+        "voting.forms": now_in(
+            "voting.paper_forms", "BallotForm", "CorrectForm", "MAX_COUNT", "MarksField", "ResolveForm", "TotalsForm"
+        ),
+        "voting.middleware": {"ShortWay": "voting.middleware.FastPath"},
+    }
+)

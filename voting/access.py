@@ -46,12 +46,16 @@ class Hooks:
     """`staff_access` returns None for a user who is not on the meeting's staff. `is_rated` tells whether the person
     with this reference is rated in the vote. `paper_ballot` returns the Word file of the paper ballot; None if no
     meeting holds this round any longer. `final_ballot` returns the name and bytes of a ballot that the office uploaded.
+    `count_voided` is told that two officers have voided a certified count; it returns the page to show next, or "".
+    `awaits_run_off` tells whether a tie is open in a meeting that goes on; whoever says so deletes the PINs at its end.
     """
 
     staff_access: Callable[[HttpRequest, Poll], StaffAccess | None] = lambda _request, _poll: None
     is_rated: Callable[[Poll, str], bool] = lambda _poll, _ref: False
     paper_ballot: Callable[[Poll], bytes | None] = lambda _poll: None
     final_ballot: Callable[[Poll], tuple[str, bytes] | None] = lambda _poll: None
+    count_voided: Callable[[HttpRequest, Poll], str] = lambda _request, _poll: ""
+    awaits_run_off: Callable[[Poll], bool] = lambda _poll: False
 
 
 hooks = Hooks()

@@ -33,7 +33,7 @@ MARK_SLIP = f"""
 UPDATE {_SLIP} SET status = {_SPENT} WHERE public_key = %s AND poll_id = %s AND status = {_USABLE}
   AND EXISTS (SELECT 1 FROM {_POLL} WHERE id = %s AND public_key = %s)"""  # noqa: S608 - our own table names
 INSERT_ENVELOPE = f"INSERT INTO {_ENVELOPE} (id, poll_id, sealed) VALUES (%s, %s, %s)"  # noqa: S608 - our own names
-FIND_POLL = f"SELECT state, frozen_sha256, public_key FROM {_POLL} WHERE code = %s"  # noqa: S608 - our own names
+FIND_POLL = f"SELECT state, frozen_sha256 || skipped, public_key FROM {_POLL} WHERE code = %s"  # noqa: S608 - our own names
 # Slips are locked in the order of their keys, as in voting.box.lock_slips: no deadlock.
 # A slip that occurs twice is marked once and brings one envelope.
 STORE_BALLOTS = f"""
@@ -65,7 +65,7 @@ def store_ballots(ballots: Sequence[SealedBallot]) -> set[uuid.UUID]:
 
 
 def find_poll(code: str) -> tuple[str, str, str] | None:
-    """State, digest of the printed questions and key of the box: read for every phone that opens the page."""
+    """State, digest of the printed questions with those skipped, and key of the box: read for every phone."""
     return next(iter(_execute(FIND_POLL, [code])), None)
 
 

@@ -19,19 +19,20 @@ from voting.signatures import is_signed
 from voting.statement import line_result, subject_results
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping, Sequence
+    from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
     from voting.counting import ChannelFigures, Discrepancy
-    from voting.models import Poll, Question
+    from voting.models import Poll, Question, RollEntry
     from voting.rules import QuestionCount
 
 # The content is that of the second release. It wrote /1 like the first, whose files have other keys.
 BOOK_FORMAT = "ballot-book/2"
 SHEET_FORMAT = "totals/2"
 FORMATS_WITH_SUBJECTS = ("ballot-book/3", "totals/3")  # of every ballot but one grade a subject without ranks
+FORMATS_WITH_VETO = ("ballot-book/4", "totals/4")
 EARLIER_FORMATS = ("ballot-book/1", "totals/1")
 RULES = ("blank_is", "void_scope", "k", "members", "recused_count", "grading", "ballot")  # that decide the result
-IN_VERIFIER = ("rules", "scoring", "kinds", "outcomes", "statement")  # each imports only those before it
+IN_VERIFIER = ("rules", "scoring", "kinds", "outcomes", "statement", "joint")  # each imports only those before it
 _OWN_IMPORT = re.compile(r"^from voting\.\w+ import (?:\([^)]*\)|.*)\n", re.MULTILINE)
 
 
@@ -49,9 +50,29 @@ def frozen_digest(poll: Poll, questions: Iterable[Question] | None = None) -> st
         "round": poll.round,
         "rules": poll.rules,
         "questions": [[q.number, q.title, q.subtitle, q.ref, q.recused, q.recused_ref] for q in questions],
-        "roll": [[p.order, p.name, p.kind, p.group, p.ref, p.may_vote] for p in poll.roll.order_by("order")],
+        "roll": list(_roll_at_printing(poll)),
     }
     return sha256(canonical_json(facts).encode())
+
+
+def _roll_at_printing(poll: Poll) -> Iterator[list[object]]:
+    """Each later admission has a signature of its own, so the digest on the zero report stays true."""
+    for entry in poll.roll.order_by("order"):
+        if not _is_signed_as(poll, "admitted", entry):
+            yield [*_identity(entry), entry.may_vote and not _is_signed_as(poll, "entitled", entry)]
+
+
+def _identity(entry: RollEntry) -> list[object]:
+    return [entry.order, entry.name, entry.kind, entry.group, entry.ref]
+
+
+def admission_text(entry: RollEntry) -> str:
+    return canonical_json([*_identity(entry), entry.may_vote])
+
+
+def _is_signed_as(poll: Poll, how: str, entry: RollEntry) -> bool:
+    name = f"{how} {entry.order}"
+    return name in poll.signatures and is_signed(poll, name, admission_text(entry))
 
 
 def is_frozen(poll: Poll, questions: Iterable[Question] | None = None) -> bool:
@@ -89,7 +110,7 @@ def sha256(content: bytes) -> str:
 def _formats(poll: Poll) -> tuple[str, str]:
     """Of book and sheet. A count from before an upgrade is certified as it was counted: its digest may be on paper."""
     if not poll.vote_rules.ballot.is_plain:
-        return FORMATS_WITH_SUBJECTS
+        return FORMATS_WITH_VETO if poll.vote_rules.ballot.veto else FORMATS_WITH_SUBJECTS
     counted_earlier = poll.totals and f'"format": "{EARLIER_FORMATS[1]}"' in poll.totals
     return EARLIER_FORMATS if counted_earlier else (BOOK_FORMAT, SHEET_FORMAT)
 

@@ -72,7 +72,7 @@ class ChannelFigures:
 
 @dataclass(frozen=True, slots=True)
 class Printed:
-    """Slips and paper ballots: printed, destroyed unused, and missing for a reason on record."""
+    """Slips and paper ballots: printed, destroyed (unused, or torn up once cast with a slip), and missing."""
 
     printed: int
     destroyed: int = 0

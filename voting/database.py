@@ -1,16 +1,18 @@
-"""What the ORM does not offer: fast bulk inserts, and overwriting deleted rows on the disk."""
+"""What the ORM does not offer: fast bulk inserts, overwriting deleted rows on the disk, and SQLite's checkpoints."""
 
 from __future__ import annotations
 
 import logging
 from contextlib import closing
 from itertools import islice
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import psycopg
 from django.conf import settings
 from django.db import OperationalError, connection
 
+from documents.portable import locked
 from voting.models import Credential, Poll
 from voting.models.ballot import Ballot, Envelope, Remark, SignedBook
 from voting.models.paper import PaperEntry
@@ -24,6 +26,8 @@ if TYPE_CHECKING:
 
 BATCH_SIZE = 2_000  # rows
 LOCK_TIMEOUT = "3s"  # VACUUM FULL gives up on tables that a dump uses: while it waits, no ballot could be stored
+LONGEST_LOG = 4 * 1024 * 1024  # bytes; about where SQLite itself would make a checkpoint
+READERS_WAIT = 100  # milliseconds that a routine checkpoint waits for readers; ballots wait with it
 SCRUBBED = tuple(model._meta.db_table for model in (Envelope, Credential, PaperEntry, Ballot, Remark, SignedBook))  # noqa: SLF001
 logger = logging.getLogger(__name__)
 
@@ -61,13 +65,43 @@ def scrub(*, at_night: bool = False) -> None:
         return
     with connection.cursor() as cursor:
         if connection.vendor == "sqlite":
-            cursor.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+            _checkpoint(cursor)
         elif not at_night and Poll.objects.filter(state__in=(State.TRIAL, State.OPEN, State.ENDED)).exists():
             cursor.execute(f"VACUUM (SKIP_LOCKED, TRUNCATE false, INDEX_CLEANUP false) {', '.join(SCRUBBED)}")
         elif settings.DIRECT_DATABASE:  # a pooler may give each statement another connection
             _rewrite_directly()
         else:
             _rewrite_all(cursor)
+
+
+def shorten_log() -> None:
+    """SQLite: empty the write-ahead log once it is long. The sweeper calls it, and long work that runs without one."""
+    if connection.vendor != "sqlite" or connection.in_atomic_block:
+        return
+    log = Path(f"{connection.settings_dict['NAME']}-wal")
+    with connection.cursor() as cursor:
+        if log.exists() and log.stat().st_size >= LONGEST_LOG:
+            _checkpoint(cursor, wait=READERS_WAIT)
+
+
+def _checkpoint(cursor: CursorWrapper, *, wait: int = 0) -> None:
+    """The only checkpoint beside other connections, made so that it cannot meet SQLite's WAL-reset fault.
+
+    Before 3.51.3, commits can be lost if a writer resets the log just as a checkpoint begins. TRUNCATE keeps writers
+    out, but goes on without its lock when it has waited too long. A writer resets only a log that is copied whole,
+    so a page is written first, and no other checkpoint can copy that page meanwhile.
+    """
+    (usual,) = cursor.execute("PRAGMA busy_timeout").fetchone()
+    try:
+        with Path(f"{connection.settings_dict['NAME']}-checkpoint").open("ab") as file, locked(file):
+            (version,) = cursor.execute("PRAGMA user_version").fetchone()
+            cursor.execute(f"PRAGMA user_version = {version}")
+            cursor.execute(f"PRAGMA busy_timeout = {wait or usual}")
+            cursor.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+    except (OperationalError, OSError) as error:  # a long write, or a full disk
+        logger.warning("the write-ahead log is emptied another time: %s", error)
+    finally:
+        cursor.execute(f"PRAGMA busy_timeout = {usual}")
 
 
 def _rewrite_directly() -> None:

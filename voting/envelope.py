@@ -74,10 +74,18 @@ def check_marks(layout: Layout, marks: str, *, paper: bool = False) -> None:
 
 
 def make_ballot(
-    layout: Layout, marks: str, trackers: Sequence[str], remarks: Mapping[int, str] | None = None
+    layout: Layout,
+    marks: str,
+    trackers: Sequence[str],
+    remarks: Mapping[int, str] | None = None,
+    *,
+    paper: bool = False,
 ) -> OpenBallot:
-    """Validate a ballot. `remarks`: text by index of the subject. Raises BadBallot or RemarkTooLong."""
-    check_marks(layout, marks)
+    """Validate a ballot. `remarks`: text by index of the subject. Raises BadBallot or RemarkTooLong.
+
+    `paper`: it may be the copy of a paper ballot, with its mistakes.
+    """
+    check_marks(layout, marks, paper=paper)
     if len(trackers) != layout.questions or not all(is_tracker(tracker) for tracker in trackers):
         raise BadBallot
     texts = {index: text.strip() for index, text in (remarks or {}).items() if text.strip()}
@@ -120,7 +128,7 @@ def unpack(layout: Layout, message: bytes) -> tuple[str, OpenBallot]:
     marks, joined = message[marks_at:trackers_at].decode("ascii"), message[trackers_at:remarks_at].decode("ascii")
     trackers = [joined[i : i + TRACKER_LENGTH] for i in range(0, len(joined), TRACKER_LENGTH)]
     try:
-        ballot = make_ballot(layout, marks, trackers, _unpack_remarks(layout, message[remarks_at:]))
+        ballot = make_ballot(layout, marks, trackers, _unpack_remarks(layout, message[remarks_at:]), paper=True)
     except (BadBallot, RemarkTooLong) as refusal:
         raise ValueError(refusal.code) from None
     return message[len(_MAGIC) : marks_at].hex(), ballot

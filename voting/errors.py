@@ -135,6 +135,13 @@ class NotEntitled(Refusal):
     now = _("Only issue slips and ballots to eligible voters.")
 
 
+class NoSpareSlip(Refusal):
+    code = "voting.no_spare_slip"
+    what = _("The voter was not added.")
+    why = _("No spare slip or ballot is left, and none can be printed once voting has opened.")
+    now = _("Let this person attend without voting, or void the round and vote again.")
+
+
 class NotPresent(Refusal):
     code = "voting.not_present"
     what = _("Nothing was issued.")

@@ -9,7 +9,6 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from voting.actions.print_slips import MAX_SLIPS
-from voting.paper_forms import MAX_COUNT, BallotForm, CorrectForm, MarksField, ResolveForm, TotalsForm  # noqa: F401 - their address in earlier releases
 from voting.specs import SecondOfficer
 from voting.states import Role
 
@@ -79,6 +78,24 @@ class VoidForm(forms.Form):
     @property
     def second_person(self) -> SecondOfficer:
         return SecondOfficer(self.cleaned_data["second"], pin=self.cleaned_data["second_pin"])
+
+
+class BookForm(forms.Form):
+    """A scrutineer fetches a file that nobody else may read."""
+
+    officer = forms.TypedChoiceField(label=Role.SCRUTINEER.label, coerce=int)
+    pin = pin_field(_("The scrutineer's PIN"))
+    file = forms.ChoiceField(
+        label=_("File to download"),
+        choices=[("book", _("Download ballot book")), ("totals", _("Download totals"))],
+        initial="book",
+        widget=forms.RadioSelect,
+    )
+
+    def __init__(self, *args: Any, officers: Iterable[Officer], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        watching = [officer for officer in officers if officer.role in {Role.CHIEF, Role.SCRUTINEER}]
+        self.fields["officer"].choices = officer_choices(watching)  # type: ignore[attr-defined]
 
 
 class PrintForm(forms.Form):

@@ -26,6 +26,7 @@ MAX_SUBJECTS, MAX_CRITERIA, MAX_LINES, MAX_SCORE, MAX_CRITERION_NAME = 99, 10, 4
 _ONLY_FOR = {
     "criteria": ("criteria", "score"),
     "overall": ("criteria",),
+    "veto": ("criteria",),
     "points": ("grade", "criteria"),
     "averaged": ("score",),
     "trim": ("score",),
@@ -44,6 +45,14 @@ class Criterion:
     maximum: int = 0
 
 
+@dataclass(frozen=True, slots=True)
+class Veto:
+    """一票否决: it applies when the votes for the worst grade on this criterion pass the threshold."""
+
+    criterion: str
+    threshold: Threshold
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BallotSpec:
     """What the ballot asks about every subject. Without arguments: one grade a subject.
@@ -60,6 +69,7 @@ class BallotSpec:
     last           so many of the worst are named
     choices        for_against, choose: a ballot with more votes in favour is void; for choose, 0 means `seats`
     majority       for_against, choose: the votes in favour without which nothing is chosen
+    veto           criteria: the subject gets the worst grade and no seat, whatever else was marked
     """
 
     kind: Kind = "grade"
@@ -76,6 +86,7 @@ class BallotSpec:
     last: int = 0
     choices: int = 0
     majority: Threshold | None = None
+    veto: Veto | None = None
 
     @property
     def is_plain(self) -> bool:
@@ -158,6 +169,11 @@ class BallotSpec:
         if subjects is not None:
             self._check_subjects(subjects)
 
+    def check_grading(self, *, has_rule: bool) -> None:
+        """Raises BallotRuleError for a veto where nothing gives a grade that it could overrule."""
+        if self.veto and not (has_rule or self.bands):
+            raise BallotRuleError("veto_grade")
+
     def _check_criteria(self) -> None:
         names = self.line_names
         if self.kind in ("criteria", "score") and not (
@@ -166,6 +182,10 @@ class BallotSpec:
             and all(name.strip() and len(name) <= MAX_CRITERION_NAME for name in names)
         ):
             raise BallotRuleError("criteria", most=MAX_CRITERIA, length=MAX_CRITERION_NAME)
+        if self.veto and self.veto.criterion not in (criterion.name for criterion in self.criteria):
+            raise BallotRuleError("veto_criterion", name=self.veto.criterion)
+        if self.veto and not (self.overall or self.bands):
+            raise BallotRuleError("veto_grade")
         for criterion in self.criteria if self.is_scored else ():
             if type(criterion.maximum) is not int or not 0 < criterion.maximum <= MAX_SCORE:
                 raise BallotRuleError("maximum", name=criterion.name, most=MAX_SCORE)
@@ -186,7 +206,11 @@ class BallotSpec:
         ]
         majority = self.majority and {**asdict(self.majority), "share": str(self.majority.share)}
         lists = {"criteria": [asdict(criterion) for criterion in self.criteria], "points": list(self.points)}
-        return {**asdict(self), **lists, "bands": bands, "majority": majority}
+        stored = {**asdict(self), **lists, "bands": bands, "majority": majority}
+        del stored["veto"]  # absent without one, as earlier releases wrote it
+        if veto := self.veto:
+            stored["veto"] = {"criterion": veto.criterion, **asdict(veto.threshold), "share": str(veto.threshold.share)}
+        return stored
 
     @classmethod
     def of(cls, stored: Mapping[str, Any] | None) -> "BallotSpec":
@@ -199,6 +223,7 @@ class BallotSpec:
             for band in given.get("bands", ())
         )
         given["majority"] = Threshold.of(given["majority"]) if given.get("majority") else None
+        given["veto"] = Veto(given["veto"]["criterion"], Threshold.of(given["veto"])) if given.get("veto") else None
         return cls(**given)
 
 

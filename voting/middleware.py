@@ -75,6 +75,3 @@ def _body_error(request: HttpRequest) -> int:
         return UNSUPPORTED_TYPE
     is_form = request.content_type == "application/x-www-form-urlencoded"
     return TOO_LARGE if is_form and request.body.count(b"&") >= MAX_FIELDS else 0
-
-
-ShortWay = FastPath  # its name in the first release

@@ -4,7 +4,7 @@ It imports only the standard library and its like, because the verifier contains
 whoever joins halls or groups gives them in the same order.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from functools import reduce
@@ -66,6 +66,7 @@ class Outcome:
     rank         shared by equals (1, 2, 2, 4), who are `tied`; None without ranks or without any mark
     chosen       has a seat, or the majority where there are no seats; None: tied for the last seats
     last         is among the last places; None: tied for them
+    vetoed_by    the criterion whose veto gave the grade
     groups       the score of each weighted group
     """
 
@@ -80,11 +81,13 @@ class Outcome:
     tied: bool = False
     chosen: bool | None = False
     last: bool | None = False
+    vetoed_by: str = ""
     groups: Mapping[str, Fraction | None] = field(default_factory=dict)
 
     def as_json(self) -> dict[str, Any]:
         """As ballot book and sheet of totals state it."""
         stated = {name: getattr(self, name) for name in ("grade", "points", "rank", "tied", "chosen", "last")}
+        stated |= {"vetoed_by": self.vetoed_by} if self.vetoed_by else {}
         return {**stated, "score": self.score_text, "exact": None if self.score is None else str(self.score)}
 
 
@@ -135,6 +138,36 @@ def _joined(spec: BallotSpec, counts: Sequence[SubjectCount]) -> SubjectCount:
     )
 
 
+def valid_marks(counted: SubjectCount) -> list[int]:
+    """How many marks stand behind each mean of a subject."""
+    return [counted.scores.valid] if counted.scores else [sum(line.grades) for line in counted.lines]
+
+
+def is_thin(spec: BallotSpec, counted: SubjectCount, k: int) -> bool:
+    """Whether a mean of this subject would tell of fewer than `k` people."""
+    return spec.has_score and any(0 < marks < k for marks in valid_marks(counted))
+
+
+def without(
+    groups: Mapping[str, Sequence[SubjectCount]], unread: Collection[tuple[str, int]]
+) -> dict[str, list[SubjectCount]]:
+    """The counts without the marks of these groups for these subjects, so that no difference gives them away."""
+    return {
+        group: [_unmarked(counted) if (group, index) in unread else counted for index, counted in enumerate(counts)]
+        for group, counts in groups.items()
+    }
+
+
+def _unmarked(counted: SubjectCount) -> SubjectCount:
+    if scores := counted.scores:
+        return SubjectCount(scores=ScoreCount(0, (0,) * len(scores.sums), scores.abstain, scores.invalid))
+    pairs = zip(valid_marks(counted), counted.bases, strict=True)
+    return SubjectCount(
+        tuple(replace(line, grades=(0,) * len(line.grades)) for line in counted.lines),
+        tuple({base: size - marks for base, size in bases.items()} for marks, bases in pairs),
+    )
+
+
 def decide(
     spec: BallotSpec, counts: Sequence[SubjectCount], *, scale: Sequence[str] = (), grading: GradingRule | None = None
 ) -> list[Outcome]:
@@ -143,12 +176,18 @@ def decide(
 
 
 def weigh(
-    spec: BallotSpec, groups: Mapping[str, Sequence[SubjectCount]], weights: Mapping[str, Exact], *, k: int
+    spec: BallotSpec,
+    groups: Mapping[str, Sequence[SubjectCount]],
+    weights: Mapping[str, Exact],
+    *,
+    k: int,
+    unread: Collection[tuple[str, int]] = (),
 ) -> list[Outcome]:
     """The results where groups of voters have weights. Each group has voted in a poll of its own.
 
     The highest and lowest are dropped within each group. Only bands give a grade. Raises BallotRuleError: for ballots
     without scores, for a group without a weight or without ballots, and for one with fewer than `k` ballots.
+    `unread`: as in `without`; for that subject the other groups share the weight.
     """
     if not spec.has_score:
         raise BallotRuleError("no_score")
@@ -156,13 +195,15 @@ def weigh(
     for group, counts in groups.items():
         if any(counted.returned < k for counted in counts):
             raise BallotRuleError("small_group", group=group, k=k)
-    outcomes = []
+    groups, outcomes = without(groups, unread), []
     for index, joined in enumerate(together(spec, list(groups.values()))):
         parts = {group: _alone(spec, counts[index], (), None) for group, counts in groups.items()}
         scores = {group: part.score for group, part in parts.items()}
-        columns = zip(*(part.means for part in parts.values()), strict=True)
-        means = tuple(weighted_mean(dict(zip(parts, column, strict=True)), weights) for column in columns)
-        outcomes.append(Outcome(count=joined, score=weighted_mean(scores, weights), means=means, groups=scores))
+        shares = {group: weight for group, weight in weights.items() if (group, index) not in unread} or weights
+        columns = zip(*(parts[group].means for group in shares), strict=True)
+        means = tuple(weighted_mean(dict(zip(shares, column, strict=True)), shares) for column in columns)
+        score = weighted_mean({group: scores[group] for group in shares}, shares)
+        outcomes.append(Outcome(count=joined, score=score, means=means, groups=scores))
     return _placed(spec, outcomes, (), None)
 
 
@@ -210,17 +251,23 @@ def _worth(spec: BallotSpec, line: QuestionCount) -> Fraction | None:
 def _placed(
     spec: BallotSpec, outcomes: list[Outcome], scale: Sequence[str], grading: GradingRule | None
 ) -> list[Outcome]:
+    outcomes = [_after_veto(spec, outcome, scale, grading) for outcome in outcomes]
     if not spec.has_ranks:
         return outcomes
     merits = [_merit(spec, outcome, scale, grading) for outcome in outcomes]
     places, last = ranks(merits), fill_last(merits, spec.last)
-    eligible = [merit if _has_majority(spec, o.count) else None for merit, o in zip(merits, outcomes, strict=True)]
+    eligible = [
+        merit if _has_majority(spec, o.count) and not o.vetoed_by else None
+        for merit, o in zip(merits, outcomes, strict=True)
+    ]
     chosen = fill_seats(eligible, spec.seats or (len(outcomes) if spec.majority else 0))
     texts = score_texts([outcome.score for outcome in outcomes], band_edges(spec.bands))
     return [
         replace(
             outcome,
-            grade=band_of(outcome.score, spec.bands, spec.top_score) if spec.bands else outcome.grade,
+            grade=band_of(outcome.score, spec.bands, spec.top_score)
+            if spec.bands and not outcome.vetoed_by
+            else outcome.grade,
             score_text=texts[index] if spec.has_score else "",
             rank=places[index],
             tied=places[index] is not None and places.count(places[index]) > 1,
@@ -229,6 +276,25 @@ def _placed(
         )
         for index, outcome in enumerate(outcomes)
     ]
+
+
+def worst_grade(spec: BallotSpec, scale: Sequence[str], grading: GradingRule | None) -> str:
+    """The worst that the bands, or else the rule, can give; "" without either."""
+    if spec.bands:
+        return min(spec.bands, key=lambda band: band.start or 0).grade
+    if grading is None:
+        return ""
+    given = [*(step.grade for step in grading.steps), grading.otherwise]
+    return max(given, key=scale.index) if set(given) <= set(scale) else grading.otherwise
+
+
+def _after_veto(spec: BallotSpec, outcome: Outcome, scale: Sequence[str], grading: GradingRule | None) -> Outcome:
+    if (veto := spec.veto) is None:
+        return outcome
+    place = spec.line_names.index(veto.criterion)
+    if not veto.threshold.met(outcome.count.lines[place].grades[-1], outcome.count.bases[place][veto.threshold.base]):
+        return outcome
+    return replace(outcome, grade=worst_grade(spec, scale, grading), vetoed_by=veto.criterion)
 
 
 def _has_majority(spec: BallotSpec, counted: SubjectCount) -> bool:

@@ -2,6 +2,8 @@
 
 They follow from the SECRET_KEY, which is outside of the database. Signed are
   frozen  the digest of what printing freezes
+  admitted, entitled   each voter who was added to the roll, or given a vote, after that
+  skipped the subjects that phones pass over
   slips   the public keys of each batch of slips
   cards   the public keys of the key cards
   box     the public key of the box, and the key of the trackers

@@ -14,6 +14,8 @@ MESSAGES = {
     "other_kind": _("The rule “%(rule)s” does not apply to this kind of ballot. Remove it, or choose another kind."),
     "criteria": _("Name 1 to %(most)s criteria, all different and each of at most %(length)s characters."),
     "maximum": _("The maximum for “%(name)s” must be a whole number from 1 to %(most)s."),
+    "veto_criterion": _("“%(name)s” is not among the criteria. Enter one of them, or none."),
+    "veto_grade": _("A veto overrules a grade. It needs an overall grade with a grading rule, or grades by score."),
     "negative": _("Points, seats and the number of scores to drop cannot be negative."),
     "two_grades": _("This kind of ballot has exactly two answers, and the first is in favour."),
     "no_seats": _("Say how many are to be chosen."),

@@ -108,6 +108,7 @@ class VoteRules:
         """Raises InvalidRules with the first error. `subjects`: how many are on the ballot, once that is known."""
         try:
             self.ballot.check(len(self.grades), subjects)
+            self.ballot.check_grading(has_rule=self.grading is not None)
         except BallotRuleError as error:
             raise InvalidRules(error=in_words(error)) from None
         for choice, allowed in (
@@ -139,6 +140,12 @@ class VoteRules:
     def codes_on_line(self, number: int) -> int:
         """How many grades or scores the line with this number can have."""
         return self.ballot.codes_on_line(number - 1, len(self.grades))
+
+    @property
+    def needs_every_line(self) -> bool:
+        """Whether one blank line can decide if a whole ballot is valid."""
+        blank_voids = (self.blank_is, self.void_scope) == ("invalid", "ballot") and self.ballot.kind != "choose"
+        return blank_voids or self.ballot.void_all_full or self.ballot.void_all_same
 
     @property
     def takes_totals(self) -> bool:
@@ -245,6 +252,7 @@ class CertifiedTally:
     signed_by: tuple[str, ...]
     ballot: BallotSpec = PLAIN_BALLOT
     subjects: tuple[SubjectTally, ...] = ()
+    paper_moved: int = 0  # paper ballots that were cast with unused slips: `channels` has them among the slips
 
 
 @dataclass(frozen=True, slots=True)

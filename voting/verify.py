@@ -1,14 +1,15 @@
 """Check a ballot book with Python's standard library alone.
 
     python -m voting.verify BOOK [--sheet TOTALS]        (or: python verify.py BOOK --sheet TOTALS)
+    python -m voting.verify --joint JOINT [BOOK ...]     (several halls or weighted groups)
 
 With the signed sheet of totals it checks that the book is the one whose SHA-256 the scrutineers signed, and that
 counting its ballots again gives the figures and grades on the sheet. Exit status 0: valid, 1: not valid.
 Without the sheet it can only check that the book is consistent: whoever changes a ballot can recompute every digest in
 the book, but not the one on signed paper.
 
-It reads every book that was ever written: ballot-book/3 (criteria, scores, ranks and seats), ballot-book/2, and
-ballot-book/1 of both earlier releases.
+It reads every book that was ever written: ballot-book/4 (a veto), ballot-book/3 (criteria, scores, ranks and seats),
+ballot-book/2, and ballot-book/1 of both earlier releases.
 
 用法：python -m voting.verify 票册文件 --sheet 结果文件。请再与纸质报告单上印的摘要核对。
 """
@@ -23,12 +24,13 @@ from fractions import Fraction
 from pathlib import Path
 from typing import Any, NoReturn
 
+from voting.joint import check_joint, joint_lines
 from voting.rules import ABSTAIN, INVALID, count
 from voting.statement import line_result, spec_of, subject_results
 
 FIGURES = ("issued", "returned", "valid", "invalid")
 TRACKER = re.compile(r"[2-9A-HJ-NP-Z]{10}(-[0-9]+)?")
-SHEET_OF = {"ballot-book/1": "totals/1", "ballot-book/2": "totals/2", "ballot-book/3": "totals/3"}
+SHEET_OF = {f"ballot-book/{number}": f"totals/{number}" for number in (1, 2, 3, 4)}
 PERCENT = re.compile(r"[0-9]+\.([0-9]+)")
 MAX_SIZE = 256 * 1024 * 1024  # bytes; 20,000 ballots with 400 lines need two thirds of it
 MAX_LISTED = 20  # errors
@@ -39,6 +41,10 @@ NOT_CHECKED = (
 NOT_CHECKED_BY_BALLOT = (
     "Not checked, because lines are not tied to each other: whether each single ballot kept to the rules, and which "
     "scores made which total. / 未核验（各行互不关联）：单张票是否符合规则，每个总分由哪些分项得分相加而成"
+)
+ONE_BOX = (
+    "This is one box. If it was counted with other halls or groups, its grades and ranks are not the result: use "
+    "--joint. / 本票册只是一个票箱；合并计票的，其等次、名次不是最终结果，请用 --joint 核验"
 )
 VOTE = ("poll", "round", "title", "scale", "rules", "due", "present", "printed")  # equal in book and sheet
 FIRST_VOTE = ("session", "round", "title", "scale")  # the same in the first release
@@ -117,7 +123,9 @@ def check_book(book: Json) -> list[str]:
     if not isinstance(scale, list) or len(set(scale)) != len(scale):
         return ["the scale is no list of different grades / 等次表不成立"]
     spec = spec_of(book)
-    if spec.is_plain == (book["format"] == "ballot-book/3"):
+    if book["format"].removeprefix("ballot-book/") not in (
+        ("1", "2") if spec.is_plain else ("4" if spec.veto else "3",)
+    ):
         return ["the format does not fit the kind of ballot / 票册格式与票型不符"]
     if not spec.is_plain:
         spec.check(len(scale), len(book["subjects"]))
@@ -148,7 +156,9 @@ def check_subjects(book: Json) -> list[str]:
             errors.append(f"subject {name}: its lines do not belong together / 第 {name} 个对象的各行不一致")
         if spec.is_scored and size > 1 and sum(line["points"] for line in own[:-1]) != own[-1]["points"]:
             errors.append(f"subject {name}: criteria and totals differ / 第 {name} 个对象的分项之和不等于总分")
-        if not all(same(counted, stated, part) for part in counted):
+        if ("vetoed_by" in counted) != ("vetoed_by" in stated) or not all(
+            same(counted, stated, part) for part in counted
+        ):
             errors.append(f"subject {name}: score, rank or seat do not follow / 第 {name} 个对象的得分、名次或结果不符")
     return errors
 
@@ -281,6 +291,38 @@ def check_printed(slips: Json, issued: int) -> list[str]:
     return []
 
 
+def verify_joint(raw_joint: bytes, raw_books: list[bytes]) -> list[str]:
+    """All errors of a joint count and of its books."""
+    errors = [error for raw_book in raw_books for error in verify(raw_book)]
+    try:
+        return errors or check_joint(
+            parse(raw_joint), {hashlib.sha256(raw).hexdigest(): parse(raw) for raw in raw_books}
+        )
+    except UnreadableError as error:
+        return [str(error)]
+    except (ValueError, LookupError, TypeError, AttributeError, RecursionError, MemoryError, ArithmeticError):
+        return ["a part is missing or has not the form that it should have / 缺少内容或格式不符，无法读取"]
+
+
+def main_joint(joint: Path, books: list[Path]) -> int:
+    try:
+        raw_joint = read(joint)
+        errors = verify_joint(raw_joint, [read(book) for book in books])
+    except UnreadableError as error:
+        errors = [str(error)]
+    if errors:
+        write_lines(["NOT VALID / 核验未通过", *(f"- {error}" for error in errors[:MAX_LISTED])])
+        return 1
+    write_lines(["VALID: the joint count, counted again / 核验通过：合并计票重算相符", *joint_lines(parse(raw_joint))])
+    return 0
+
+
+def write_lines(lines: list[str]) -> None:
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        sys.stdout.reconfigure(errors="backslashreplace")  # a console that cannot show Chinese
+    sys.stdout.write("\n".join(lines) + "\n")
+
+
 def verify(raw_book: bytes, raw_sheet: bytes | None = None) -> list[str]:
     """All errors; an empty list means that everything is correct."""
     try:
@@ -297,15 +339,20 @@ def verify(raw_book: bytes, raw_sheet: bytes | None = None) -> list[str]:
 
 def main(arguments: list[str]) -> int:
     parser = argparse.ArgumentParser(prog="voting.verify", description="Check a ballot book / 核验票册")
-    parser.add_argument("book", type=Path, help="ballot-book-*.json")
+    parser.add_argument("books", type=Path, nargs="*", help="ballot-book-*.json")
     parser.add_argument("--sheet", type=Path, help="totals-*.json")
+    parser.add_argument("--joint", type=Path, help="joint-count-*.json")
     try:
         options = parser.parse_args(arguments)
+        if options.sheet if options.joint else len(options.books) != 1:
+            parser.error("give one book, or --joint with its books / 请提供一份票册，或用 --joint 提供合并计票文件")
     except SystemExit as error:
         return 1 if error.code else 0
+    if options.joint:
+        return main_joint(options.joint, options.books)
     lines: list[str] = []
     try:
-        raw_book = read(options.book)
+        raw_book = read(options.books[0])
         lines.append(f"SHA-256 {hashlib.sha256(raw_book).hexdigest()}")
         errors = verify(raw_book, read(options.sheet) if options.sheet else None)
     except UnreadableError as error:
@@ -313,13 +360,11 @@ def main(arguments: list[str]) -> int:
     if errors:
         lines += ["NOT VALID / 核验未通过", *(f"- {error}" for error in errors[:MAX_LISTED])]
     elif options.sheet:
-        lines += ["VALID: the signed book, counted again / 核验通过：与签字结果一致", NOT_CHECKED]
+        lines += ["VALID: the signed book, counted again / 核验通过：与本票箱签字的计票数一致", ONE_BOX, NOT_CHECKED]
         lines += [] if spec_of(parse(raw_book)).is_plain else [NOT_CHECKED_BY_BALLOT]
     else:
         lines += ["internally consistent only: give --sheet / 仅自身一致：请同时提供结果文件"]
-    if isinstance(sys.stdout, io.TextIOWrapper):
-        sys.stdout.reconfigure(errors="backslashreplace")  # a console that cannot show Chinese
-    sys.stdout.write("\n".join(lines) + "\n")
+    write_lines(lines)
     return 1 if errors else 0
 
 

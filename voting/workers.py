@@ -14,8 +14,8 @@ import signal
 import sys
 from contextlib import suppress
 from pathlib import Path
-from threading import Event, Lock, Thread
-from time import monotonic
+from threading import Event, Lock, Thread, get_ident
+from time import monotonic, sleep
 from typing import TYPE_CHECKING, Any
 
 from django.conf import settings
@@ -27,7 +27,9 @@ from voting.models import Poll
 from voting.states import BEFORE_CLOSING
 
 if TYPE_CHECKING:
-    from collections.abc import Collection
+    from collections.abc import Callable, Collection
+
+    from django.http import HttpRequest, HttpResponse
 
 LOOKS = 3.0  # seconds between two looks at the state of the vote
 AGAIN = 60.0  # granian can lose a signal while it replaces workers, so it gets another one after so many seconds
@@ -35,6 +37,7 @@ START = 10.0  # seconds that a new worker may need on a busy laptop
 LATE = 300.0  # whoever sends late ballots all day long has the workers replaced this often, in seconds
 QUIET = 60.0  # seconds in which nobody opened a page or sent a form
 QUIET_AT_LATEST = 600.0  # seconds after which the worker ends although people go on working
+FINISH = 45.0  # seconds that it then leaves to requests that have begun
 ON_PURPOSE = (
     "To wipe the ballots from memory, the web worker is replaced. The next line is no fault.\n"
     "为清除内存中的测评票，正在更换网站进程，约需十秒。下一行提示不是故障。\n"
@@ -42,6 +45,24 @@ ON_PURPOSE = (
 _polls: set[str] = set()
 _delays: set[float] = set()
 _lock = Lock()
+_ending = Event()
+_answering: set[int] = set()  # threads
+
+
+def middleware(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HttpRequest], HttpResponse]:
+    """A worker that is about to end keeps no connection open: the next request on it could meet its closing."""
+
+    def respond(request: HttpRequest) -> HttpResponse:
+        _answering.add(get_ident())
+        try:
+            response = get_response(request)
+        finally:
+            _answering.discard(get_ident())
+        if _ending.is_set():
+            response["Connection"] = "close"
+        return response
+
+    return respond
 
 
 def end_with(code: str) -> None:
@@ -102,8 +123,10 @@ def _replace_workers(after: float = 0) -> None:
     if not UNIX:
         _wait_for_a_quiet_moment()
         sys.stderr.write(ON_PURPOSE)
+        _finish_requests()
         os.kill(os.getpid(), signal.SIGTERM)  # granian starts another one
         return
+    _ending.set()
     granian = multiprocessing.parent_process()
     while granian and granian.is_alive():
         os.kill(os.getppid(), signal.SIGHUP)
@@ -127,3 +150,11 @@ def _wait_for_a_quiet_moment() -> None:
     while worked.wait(QUIET) and monotonic() < deadline:
         worked.clear()
     request_started.disconnect(notice)
+
+
+def _finish_requests() -> None:
+    """Windows ends a process at once, with whatever it is answering."""
+    _ending.set()
+    deadline = monotonic() + FINISH
+    while _answering and monotonic() < deadline:
+        sleep(0.05)

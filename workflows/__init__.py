@@ -1,6 +1,6 @@
 """The year's process, to-do lists and background jobs."""
 
-from documents.moved import keep_names
+from documents.moved import keep_names, now_in
 
 _OVERVIEW = (
     "chart", "handing_over", "home", "inbox", "newcomer", "onboarding", "results_table", "subordinates", "tables",
@@ -11,6 +11,10 @@ keep_names(
     {f"workflows.{name}": f"workflows.overview.{name}" for name in _OVERVIEW}
     | {f"workflows.{name}.runners": f"workflows.jobs.runners.{name}" for name in _RUNNERS}
     | {
+        "workflows.conditions": now_in("workflows.former", "announced_on_the_spot", "collects_opinions", "rectifies"),
+        "workflows.deployment": now_in("workflows.jobs.runners.deployment", "deploy_the_rest"),
+        "workflows.jobs.registry": now_in("evaluation.core.jobs", "NotSent"),
+        "workflows.rehearsal.paper_work": now_in("workflows.rehearsal.problems", "list_problems", "sign_off"),
         "workflows.expiry": "workflows.jobs.runners.expiry",
         "workflows.lists.urls": "workflows.jobs.urls",
         "workflows.lists.views": "workflows.jobs.views",

@@ -15,6 +15,7 @@ from evaluation.core.models import Todo
 from evaluation.core.todos import Subject
 from evaluation.meeting.earlier_stages import has_met
 from evaluation.meeting.models import Meeting
+from evaluation.plan.actions.join_year import release_unheard, settle_heard
 from evaluation.plan.models import Assessment, Plan, PlanStep, StepHold
 from evaluation.plan.states import PlanState, Stage
 from evaluation.plan.steps import EVERYBODY, steps_of, write_steps
@@ -33,14 +34,33 @@ Rounds = dict[int, int | None]  # assessment → its group
 WAITING = (STATUS.NEW, STATUS.STARTED)
 # actions after which more than their own subject has other to-dos
 AMENDING = frozenset({"plan.amend_plan", "plan.revise_meeting_plan"})
-WHOLE_PLAN = AMENDING | {"plan.add_step", "plan.cancel_plan", "plan.record_paper_stages", "archive.seal_bundle"}
+OPTIONAL = frozenset({"plan.add_step", "plan.drop_step"})
+WHOLE_PLAN = AMENDING | OPTIONAL | {"plan.cancel_plan", "plan.record_paper_stages", "archive.seal_bundle"}
+# actions that take a plan or a meeting back, or bring it back
+TAKING_BACK = frozenset({
+    "plan.restore_plan", "meeting.delete_meeting", "meeting.withdraw_meeting", "meeting.restore_meeting",
+    "meeting.resume_meeting", "result.withdraw_tally", "result.withdraw_void_count", "result.withdraw_announcement",
+})  # fmt: skip
+WHOLE_PLAN |= TAKING_BACK
 WHOLE_MEETING = frozenset({"result.make_results", "result.announce_results"})
 LIST = frozenset(
     f"plan.{name}"
     for name in ("defer_assessment", "withdraw_assessment", "replace_assessment", "rejoin_round", "name_reviewer")
 )
+# a tally that waits for a decision ends a meeting and makes no result. After `LIST` nobody may be left to wait for
+WITHOUT_RESULT = frozenset({"result.record_tally", "result.decide_shortfalls"})
 # actions after which the process may belong further on or further back
-ANEW = frozenset({"plan.add_step", "plan.record_paper_stages", "plan.remove_assessment", "result.correct_tally"})
+ANEW = OPTIONAL | frozenset(
+    {
+        "plan.add_assessment",
+        "review.remove_step",
+        "plan.record_paper_stages",
+        "plan.remove_assessment",
+        "result.correct_tally",
+    }
+)
+ANEW |= TAKING_BACK | {"meeting.cancel_meeting", "result.withdraw_feedback", "archive.take_back_upward"}
+ANEW_AFTER_SEALING = OPTIONAL | {"archive.take_back_upward"}
 OF_A_FURTHER_RATING = frozenset(
     {*WHOLE_MEETING, *LIST, *ANEW, "plan.publish_plan", "plan.cancel_plan", "result.record_tally"}
     | {"result.feed_back", "result.take_back_feedback"}
@@ -58,6 +78,26 @@ def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
             _follow(plan, subjects, by, action, targets[0])
             if plan.rates_again and action in OF_A_FURTHER_RATING:
                 _follow_review(plan, by, action)
+            if plan.part_of_id:
+                _follow_year(plan, action)
+        elif action == "plan.unpublish_plan":
+            _stop(plan)
+
+
+def _follow_year(joined: Plan, action: str) -> None:
+    """The year does not wait for deputies who have their result from a meeting that is joined to it."""
+    year = Plan.objects.filter(pk=joined.part_of_id or 0, state=PlanState.RUNNING).first()
+    is_settled = year and action == "result.make_results" and settle_heard(joined, year)
+    if year and (release_unheard(year) or is_settled or action in {"plan.join_year", "plan.leave_year"}):
+        todos.refresh(Assessment, year.assessments.values_list("pk", flat=True))
+        start_anew(year)
+
+
+def _stop(plan: Plan) -> None:
+    if process := running_cycle(plan, lock=True):
+        flow_of(plan).instance.cancel(process)
+    todos.refresh(Assessment, plan.assessments.values_list("pk", flat=True))
+    todos.refresh(Plan, [plan.pk])
 
 
 def _follow_review(further: Plan, by: Membership, action: str) -> None:
@@ -66,7 +106,7 @@ def _follow_review(further: Plan, by: Membership, action: str) -> None:
     if review.state != PlanState.RUNNING:
         return
     todos.refresh(Assessment, review.assessments.values_list("pk", flat=True))
-    if action in {"plan.publish_plan", "result.correct_tally"}:  # it may have gone on to its archive
+    if action in {"plan.publish_plan", "result.correct_tally", *TAKING_BACK}:  # it may have gone on to its archive
         start_anew(review)
     advance(review, by)
     todos.refresh(Plan, [review.pk])
@@ -76,16 +116,19 @@ def _follow(plan: Plan, subjects: Rounds, by: Membership, action: str, target: M
     definition = flow_of(plan)
     if action == "plan.publish_plan":
         _start(plan)
-    if action in {"plan.rejoin_round", "plan.replace_assessment"}:
+    if action in {"plan.rejoin_round", "plan.replace_assessment", "plan.add_assessment"}:
         subjects |= _come_in(action, target)
     has_other_steps = action in AMENDING and write_steps(plan)
     changed = todos.refresh(Assessment, subjects) if subjects else False
     if action == "plan.cancel_plan" and (process := running_cycle(plan)):
         definition.instance.cancel(process)
     undone = [step for step in steps_in(definition) if action in step.undone_by]
-    if action in ANEW or has_other_steps or (undone and _has_passed(plan, undone, target)):
+    may_go_back = plan.state == PlanState.RUNNING or action in ANEW_AFTER_SEALING
+    if action == "meeting.delete_meeting":  # it had no result, so only a process that still runs has counted on it
+        may_go_back = may_go_back and running_cycle(plan) is not None
+    if (action in ANEW and may_go_back) or has_other_steps or (undone and _has_passed(plan, undone, target)):
         start_anew(plan)
-    advances = action in actions_that_advance(definition)
+    advances = action in actions_that_advance(definition) or action in LIST | WITHOUT_RESULT
     moved = (changed or advances) and advance(plan, by, set(subjects.values()))
     if moved or advances or undone or action in WHOLE_PLAN | LIST | {"plan.publish_plan"}:
         todos.refresh(Plan, [plan.pk])
@@ -100,7 +143,7 @@ def _subjects(action: str, targets: Sequence[Model]) -> dict[Plan, Rounds]:
                 found[target] |= dict(target.assessments.values_list("pk", "group")) if action in WHOLE_PLAN else {}
             case Meeting():
                 of_meeting = target.deputies.values_list("assessment", "assessment__group")
-                found[target.plan] |= dict(of_meeting) if action in WHOLE_MEETING else {}
+                found[target.plan] |= dict(of_meeting) if action in WHOLE_MEETING | TAKING_BACK else {}
             case Assessment():
                 found[target.plan][target.pk] = target.group_id
             case Objection():
@@ -114,7 +157,7 @@ def _come_in(action: str, target: Model) -> Rounds:
     """A deputy takes part again, or in the place of another: a report is opened."""
     if not isinstance(target, Assessment):
         return {}
-    coming = target if action == "plan.rejoin_round" else target.replaced_by or target
+    coming = (target.replaced_by or target) if action == "plan.replace_assessment" else target
     deployment.deploy_some([coming], system_membership(target.plan.congress))
     return {coming.pk: coming.group_id}
 

@@ -19,6 +19,13 @@ class FilesMissing(Refusal):
     now = _("Put them back from an older backup, or tick the box below to go on without them.")
 
 
+class DatabaseDamaged(Refusal):
+    code = "backup.database_damaged"
+    what = _("No backup was made.")
+    why = _("The database is damaged (%(detail)s).")
+    now = _("Keep all earlier backups. Stop the system, copy its data folder, and contact your IT support.")
+
+
 class KeyKeptByServer(Refusal):
     code = "backup.key_kept_by_server"
     what = _("The key was not replaced.")
@@ -64,10 +71,10 @@ class OfOtherVersion(Refusal):
 class UnfinishedVotes(Refusal):
     code = "backup.unfinished_votes"
     what = NOT_RESTORED
-    why = _("The backup holds votes of the first release that this version cannot continue: %(votes)s")
+    why = _("The backup holds votes of version 0.1.0 that this version cannot continue: %(votes)s")
     now = _(
         "Choose a backup from before or after these votes. If there is none, ask the person who installed the system "
-        "to run the “restore” command and void them in the first release."
+        "to run the “restore” command and void them in version 0.1.0."
     )
 
 

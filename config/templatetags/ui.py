@@ -11,6 +11,7 @@ from urllib.parse import urlencode
 from django import template
 from django.core.paginator import Page
 from django.forms import BoundField
+from django.http import HttpRequest
 from django.template.context import Context
 from django.template.loader import render_to_string
 from django.template.loader_tags import BLOCK_CONTEXT_KEY
@@ -23,10 +24,14 @@ from config.static import ALL_STYLES
 from config.ui import dates, guides, navigation, rows, sizes
 from config.ui import office as offices
 from config.ui import tally as tallies
+from documents.grades import glossed
 from documents.pictures.bars import bars_of
 from documents.pictures.patterns import defs
+from evaluation.core import demonstration
+from evaluation.core.demonstration import is_demonstration
 from evaluation.core.tables import Table
 from evaluation.core.wording import join_words
+from evaluation.roster.demo_accounts import may_take_tour
 from evaluation.roster.models import Congress
 
 register = template.Library()
@@ -39,6 +44,20 @@ def ui_styles(*only: str) -> SafeString:
     """Links to the style sheets; a page that must be light names the `only` ones it needs."""
     sheets = [f"config/ui/{name}.css" for name in only] or [ALL_STYLES]
     return format_html_join("\n    ", '<link rel="stylesheet" href="{}">', ((static(sheet),) for sheet in sheets))
+
+
+@register.simple_tag
+def demonstration_notice(request: HttpRequest | None = None) -> str:
+    """With a `request` also the way to the tour, and how much of the demonstration is there."""
+    if not is_demonstration():
+        return ""
+    by = getattr(request, "membership", None)
+    offers_tour = request and by and request.path != reverse("tour") and may_take_tour(by)
+    reached = request and demonstration.progress()
+    return render_to_string("ui/demonstration.html", {"offers_tour": offers_tour, "progress": reached})
+
+
+register.filter("glossed", glossed)
 
 
 @register.filter

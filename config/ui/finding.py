@@ -16,9 +16,6 @@ from evaluation.core.site_map import Hit, SearchKind, search_kinds
 from evaluation.roster.models import Membership
 
 MOST = 6  # of each kind; the list of the kind has the rest
-KINDS = tuple(
-    (kind.label, kind.list_name, kind.rows, kind.hit) for kind in search_kinds
-)  # released; `find` reads the registry
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +32,7 @@ def find(request: HttpRequest, by: Membership | None, typed: str) -> Iterator[Gr
     def holds(words: object) -> bool:
         return typed.casefold() in str(words).casefold()
 
-    menu = menu_of(request)
+    menu = menu_of(request, with_unused_areas=True)
     pages = [page for area in menu.main for page in area.pages] + menu.personal
     open_to = {page.url for page in pages}
     guides = [guide for _label, group in grouped_guides() for guide in group if holds(guide.title + guide.text)]

@@ -3,6 +3,7 @@
 import re
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import compress
 from typing import TypeVar
 
 from django.http import HttpRequest
@@ -14,10 +15,11 @@ from django.utils.translation import pgettext_lazy
 
 from documents.speaking import plain_language, speaking_of
 from documents.vocabulary import DEPUTY
-from evaluation.core.site_map import BESIDE_NAME, EVALUATION, MenuArea, menu_entries
-from evaluation.plan.queries import A_YEAR, stages_never_used
+from evaluation.core.site_map import BESIDE_NAME, EVALUATION, MenuArea, OptionalArea, menu_entries
+from evaluation.plan.queries import A_YEAR, stages_missing_from, stages_used
 from evaluation.roster.audiences import EVERYBODY, LEADERS, OFFICE  # noqa: F401 - an earlier release had them here
-from evaluation.roster.models import Deputy
+from evaluation.roster.models import Deputy, Membership
+from evaluation.roster.queries.areas import holding_data, holds_data, is_switched_on
 
 Line = tuple[str, Promise, frozenset[str]]  # URL name, words, roles
 
@@ -32,6 +34,7 @@ TABLE = tuple((area.label, _pages(area)) for area in _AREAS)
 PERSONAL = _pages(BESIDE_NAME)
 OF_STAGE = {entry.url_name: entry.stage for entry in menu_entries if entry.stage}
 SEE_STAGES = {role for entry in menu_entries if entry.stage for role in entry.roles}
+OPTIONAL = {entry.url_name: entry.optional for entry in menu_entries if entry.optional}
 MORE = pgettext_lazy("menu", "More")
 CODE = re.compile(r"/[A-Z0-9]+/")
 CURRENT = SafeString(' aria-current="page"')
@@ -72,21 +75,33 @@ class Menu:
         return next((area.pages for area in self.main if area.here and len(area.pages) > 1), Items())
 
 
-def menu_of(request: HttpRequest | None) -> Menu:
-    """The items for the current membership."""
+def menu_of(request: HttpRequest | None, *, with_unused_areas: bool = False) -> Menu:
+    """The items for the current membership, without the optional areas that its office does not use."""
     membership = getattr(request, "membership", None)
     if request is None or membership is None:
         return Menu(Items(), Items())
-    unused = stages_never_used(membership.congress_id) if membership.role in SEE_STAGES else ()
+    of_role = {entry.optional for entry in menu_entries if entry.optional and membership.role in entry.roles}
+    off = [] if with_unused_areas else [area for area in of_role if not is_switched_on(area, membership.congress)]
+    unused = _unused(membership, off)
     path = CODE.sub("/-/", request.path)  # the pages of all rows have one menu
-    is_short = A_YEAR in unused and not Deputy.objects.filter(congress=membership.congress_id).exists()
-    return _menu(membership.role, frozenset(unused), path, plain_language(), is_short=is_short)
+    congress = membership.congress
+    is_short = A_YEAR in unused and not congress.areas and not Deputy.objects.filter(congress=congress).exists()
+    return _menu(membership.role, unused, path, plain_language(), is_short=is_short)
+
+
+def _unused(membership: Membership, off: list[OptionalArea]) -> frozenset[str | OptionalArea]:
+    """The stages that no plan has, and those of the areas `off` that hold no data. With a plan, in one query."""
+    congress = membership.congress
+    checks = (holds_data(area, congress) for area in off)
+    used = list(stages_used(congress.pk, *checks)) if membership.role in SEE_STAGES else []
+    holding = set(compress(off, used[0][2:])) if used else holding_data(off, congress)
+    return frozenset(stages_missing_from(used) | (set(off) - holding))
 
 
 def _for_meetings(*, is_short: bool) -> list[tuple[Promise, tuple[Line, ...]]]:
     """For an office that has held single meetings alone: they come before plans.
 
-    `is_short`: it has no roster either, so plans and every area after the evaluation are folded into one.
+    `is_short`: it has no roster and ticked no area, so plans and all after the evaluation are folded into one.
     """
     place = _AREAS.index(EVALUATION)
     label, lines = TABLE[place]
@@ -100,12 +115,14 @@ def _for_meetings(*, is_short: bool) -> list[tuple[Promise, tuple[Line, ...]]]:
 
 @lru_cache(maxsize=1024)
 @speaking_of(DEPUTY)  # the same on the pages of every plan
-def _menu(role: str, unused: frozenset[str], path: str, _language: str | None, *, is_short: bool = False) -> Menu:
+def _menu(
+    role: str, unused: frozenset[str | OptionalArea], path: str, _language: str | None, *, is_short: bool = False
+) -> Menu:
     def items(lines: tuple[Line, ...]) -> Items[MenuItem]:
         return Items(
             MenuItem(str(label), url, path == url or (url != "/" and path.startswith(url)))
             for name, label, roles in lines
-            if role in roles and OF_STAGE.get(name) not in unused and (url := _url(name))
+            if role in roles and unused.isdisjoint((OF_STAGE.get(name), OPTIONAL.get(name))) and (url := _url(name))
         )
 
     main = Items(

@@ -74,7 +74,7 @@ def _colours() -> list[tuple[str, str, str]]:
         ("gold", pgettext("sample", "Gold"), pgettext("sample", "lines only")),
         ("wait", pgettext("sample", "Ochre"), pgettext("sample", "unfinished, waiting for someone")),
         ("done", pgettext("sample", "Pine"), pgettext("sample", "finished")),
-        ("ground", pgettext("sample", "Paper"), pgettext("sample", "page background")),
+        ("background", pgettext("sample", "Paper"), pgettext("sample", "page background")),
     ]
 
 

@@ -3,10 +3,12 @@
 import csv
 import io
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
 HEADINGS: Final = ("序号", "档号", "文号", "责任者", "题名", "日期", "密级", "页数", "备注")
+FILE_HEADINGS: Final = ("文件名", "版本")
+"""The standard has no such columns, so a bundle lists them in a table of their own."""
 CATEGORY: Final = "WS"
 """文书档案, the class of office papers."""
 BYTE_ORDER_MARK: Final = b"\xef\xbb\xbf"
@@ -26,6 +28,8 @@ class IndexRow:
     secrecy: str = ""
     pages: int | None = None
     remark: str = ""
+    file_name: str = ""
+    version: str = ""
 
     def __post_init__(self) -> None:
         if not (len(self.date) == 8 and self.date.isdecimal()):  # noqa: PLR2004 - DA/T 22 writes eight digits
@@ -57,6 +61,17 @@ def index_rows(rows: Iterable[IndexRow]) -> Iterator[tuple[object, ...]]:
             "" if row.pages is None else row.pages,
             row.remark,
         )
+
+
+def file_rows(rows: Iterable[IndexRow]) -> Iterator[tuple[object, ...]]:
+    """The rows under 档号, 题名 and FILE_HEADINGS."""
+    return ((row.code, row.title, row.file_name, row.version) for row in rows)
+
+
+def with_files(rows: list[IndexRow], content: bytes) -> list[IndexRow]:
+    """These rows with what a CSV file that was written from `file_rows` says of each."""
+    _headings, *files = csv.reader(io.StringIO(content.decode("utf-8-sig"), newline=""))
+    return [replace(row, file_name=file[2], version=file[3]) for row, file in zip(rows, files, strict=True)]
 
 
 def parse_index(content: bytes) -> list[IndexRow]:

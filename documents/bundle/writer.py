@@ -8,7 +8,16 @@ from dataclasses import asdict, dataclass
 from typing import BinaryIO, Final
 
 from documents.bundle.content import BundleEntry, BundleMeta, Folder
-from documents.bundle.index import HEADINGS, IndexRow, index_rows, parse_index, table
+from documents.bundle.index import (
+    FILE_HEADINGS,
+    HEADINGS,
+    IndexRow,
+    file_rows,
+    index_rows,
+    parse_index,
+    table,
+    with_files,
+)
 from documents.bundle.verify import (
     FORMAT,
     MANIFEST,
@@ -22,6 +31,7 @@ from documents.bundle.verify import (
 )
 
 INDEX_NAME: Final = "归档目录.csv"
+FILES_NAME: Final = "文件名和版本.csv"
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +54,11 @@ def write_bundle(out: BinaryIO, entries: Iterable[BundleEntry], index: Iterable[
             raise ValueError(earlier)
     rows = list(index)
     index_entry = BundleEntry(Folder.INDEX, INDEX_NAME, lambda: table(HEADINGS, index_rows(rows)))
-    ordered = sorted([index_entry, *entries], key=lambda entry: entry.path)
+    files_entry = BundleEntry(
+        Folder.INDEX, FILES_NAME, lambda: table(("档号", "题名", *FILE_HEADINGS), file_rows(rows))
+    )
+    tables = [index_entry, files_entry] if any(row.file_name for row in rows) else [index_entry]
+    ordered = sorted([*tables, *entries], key=lambda entry: entry.path)
     _refuse_bad_paths([entry.path for entry in ordered])
     with zipfile.ZipFile(out, "w", zipfile.ZIP_STORED) as archive:
         files = [_add(archive, entry.path, entry.content()) for entry in ordered]
@@ -57,7 +71,9 @@ def read_index(bundle: BinaryIO) -> list[IndexRow] | None:
     """The index as it was sealed; None if the file holds none."""
     try:
         with zipfile.ZipFile(bundle) as archive:
-            return parse_index(archive.read(f"{Folder.INDEX.value}/{INDEX_NAME}"))
+            rows = parse_index(archive.read(f"{Folder.INDEX.value}/{INDEX_NAME}"))
+            files = f"{Folder.INDEX.value}/{FILES_NAME}"
+            return with_files(rows, archive.read(files)) if files in archive.namelist() else rows
     except (zipfile.BadZipFile, KeyError):
         return None
 

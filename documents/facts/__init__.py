@@ -18,6 +18,7 @@ from documents.facts.after import (
     RectifyPlan,
     RectifyReport,
 )
+from documents.facts.appraisal import AppraisalBulletin, AppraisalSheet
 from documents.facts.base import (
     NOT_ISSUED,
     DeputyRow,
@@ -42,6 +43,8 @@ from documents.facts.count import (
     Totals,
     ZeroReport,
 )
+from documents.facts.cover_letter import CoverLetter
+from documents.facts.decisions import DecisionNotice, DecisionRules
 from documents.facts.duty import ActivityRow, DutyFile, FileYearRow, PointsRow, PointsSheet, WorkPlan
 from documents.facts.exits import (
     AcceptanceDecision,
@@ -52,6 +55,7 @@ from documents.facts.exits import (
     TalkMinutes,
     TerminationNotice,
 )
+from documents.facts.forms import Form
 from documents.facts.invitations import Invitation, LeaveRequest, ReplySlip
 from documents.facts.letters import DispatchSheet, StepRow
 from documents.facts.meeting import (
@@ -66,6 +70,7 @@ from documents.facts.meeting import (
     SignInSheet,
 )
 from documents.facts.minutes import CommentRow, CommentSummary, MeetingRecord, MeetingSummary, SpokenRow
+from documents.facts.news import NewsBrief
 from documents.facts.opinions import (
     ChannelRow,
     ForumRecord,
@@ -113,6 +118,7 @@ class Kind:
     retention: str  # a key of documents.bundle.RETAINED
     filed: bool = True  # a blank form is printed and not filed
     letter: bool = False  # goes out with a number under the office's letterhead
+    form: Form = Form.DOCUMENT  # of that letterhead and number
 
 
 # in the order of the year; the wording of each stands in documents/wording/KEY.txt
@@ -133,11 +139,13 @@ KINDS: dict[str, Kind] = {
     "forum_record": Kind("座谈会记录", ForumRecord, Folder.OPINION, "opinion"),
     "agenda": Kind("会议议程", Agenda, Folder.MEETING, "notice"),
     "host_script": Kind("主持词", HostScript, Folder.MEETING, "notice"),
+    "decision_rules": Kind("票决办法", DecisionRules, Folder.MEETING, "notice"),
     "sign_in_sheet": Kind("签到册", SignInSheet, Folder.MEETING, "notice"),
     "name_cards": Kind("座签", NameCards, Folder.MEETING, "notice", filed=False),
     "name_plates": Kind("座签（200×100毫米）", NamePlates, Folder.MEETING, "notice", filed=False),
     "meeting_record": Kind("会议记录", MeetingRecord, Folder.MEETING, "result"),
-    "meeting_summary": Kind("会议纪要", MeetingSummary, Folder.MEETING, "result"),
+    "meeting_summary": Kind("会议纪要", MeetingSummary, Folder.MEETING, "result", letter=True, form=Form.MINUTES),
+    "news_brief": Kind("会议信息", NewsBrief, Folder.MEETING, "notice", letter=True, form=Form.BRIEFING),
     "comment_summary": Kind("评议意见汇总", CommentSummary, Folder.MEETING, "result"),
     "ballot": Kind("民主测评票", Ballot, Folder.VOTE, "result"),
     "half_ballot": Kind("民主测评票（A5）", HalfBallot, Folder.VOTE, "result", filed=False),
@@ -146,6 +154,8 @@ KINDS: dict[str, Kind] = {
     "blank_result_sheet": Kind("测评结果报告单（空表）", BlankResultSheet, Folder.VOTE, "result", filed=False),
     "result_sheet": Kind("测评结果报告单", ResultSheet, Folder.VOTE, "result"),
     "result_bulletin": Kind("测评结果通报", ResultBulletin, Folder.VOTE, "result", letter=True),
+    "decision_notice": Kind("票决结果公告", DecisionNotice, Folder.VOTE, "result", letter=True, form=Form.ANNOUNCEMENT),
+    "cover_letter": Kind("评议意见交办函", CoverLetter, Folder.FEEDBACK, "feedback", letter=True, form=Form.LETTER),
     "feedback_letter": Kind("反馈意见书", FeedbackLetter, Folder.FEEDBACK, "feedback", letter=True),
     "objection_answer": Kind("异议核查答复书", ObjectionAnswer, Folder.FEEDBACK, "feedback", letter=True),
     "rectify_notice": Kind("整改通知", RectifyNotice, Folder.RECTIFICATION, "rectification", letter=True),
@@ -158,19 +168,27 @@ KINDS: dict[str, Kind] = {
     "work_plan": Kind("年度代表工作计划", WorkPlan, Folder.PLAN, "plan"),
     "points_sheet": Kind("履职积分公布表", PointsSheet, Folder.PLAN, "notice"),
     "duty_file": Kind("履职档案", DutyFile, Folder.REPORT, "report"),
+    "appraisal_sheet": Kind("履职考核结果表", AppraisalSheet, Folder.VOTE, "result"),
+    "appraisal_bulletin": Kind("履职考核结果通报", AppraisalBulletin, Folder.VOTE, "result", letter=True),
     "talk_minutes": Kind("约谈记录", TalkMinutes, Folder.FEEDBACK, "feedback"),
     "resignation_advice": Kind("劝辞意见书", ResignationAdvice, Folder.FEEDBACK, "feedback"),
     "resignation_letter": Kind("辞职书", ResignationLetter, Folder.FEEDBACK, "feedback", filed=False),
     "acceptance_decision": Kind("接受辞职的决定", AcceptanceDecision, Folder.FEEDBACK, "feedback"),
-    "acceptance_notice": Kind("接受辞职的公告", AcceptanceNotice, Folder.FEEDBACK, "feedback"),
+    "acceptance_notice": Kind(
+        "接受辞职的公告", AcceptanceNotice, Folder.FEEDBACK, "feedback", letter=True, form=Form.ANNOUNCEMENT
+    ),
     "credentials_report": Kind("代表资格审查报告", CredentialsReport, Folder.FEEDBACK, "feedback"),
-    "termination_notice": Kind("代表资格终止的公告", TerminationNotice, Folder.FEEDBACK, "feedback"),
+    "termination_notice": Kind(
+        "代表资格公告", TerminationNotice, Folder.FEEDBACK, "feedback", letter=True, form=Form.ANNOUNCEMENT
+    ),
     "suggestion_sheet": Kind("代表建议表", SuggestionSheet, Folder.PLAN, "notice"),
     "hand_over_list": Kind("代表建议交办清单", HandOverList, Folder.PLAN, "notice"),
     "hand_over_notice": Kind("代表建议交办通知", HandOverNotice, Folder.PLAN, "notice", letter=True),
     "suggestion_reply": Kind("代表建议答复", SuggestionReply, Folder.PLAN, "notice"),
     "suggestion_feedback": Kind("代表建议办理情况反馈表", SuggestionFeedback, Folder.PLAN, "notice", filed=False),
-    "suggestion_reminder": Kind("代表建议催办函", SuggestionReminder, Folder.PLAN, "notice", letter=True),
+    "suggestion_reminder": Kind(
+        "代表建议催办函", SuggestionReminder, Folder.PLAN, "notice", letter=True, form=Form.LETTER
+    ),
     "handling_report": Kind("代表建议办理情况报告", HandlingReport, Folder.PLAN, "notice"),
     "annual_figures": Kind("年度代表工作统计表", AnnualFigures, Folder.UPWARD, "upward"),
     "archive_index": Kind("归档文件目录", ArchiveIndex, Folder.INDEX, "index"),
@@ -204,6 +222,9 @@ __all__ = [
     "ChannelRow",
     "CommentRow",
     "CommentSummary",
+    "CoverLetter",
+    "DecisionNotice",
+    "DecisionRules",
     "Deferral",
     "DeferredRow",
     "DeputyRow",
@@ -213,6 +234,7 @@ __all__ = [
     "FeedbackLetter",
     "FigureRow",
     "FileYearRow",
+    "Form",
     "ForumRecord",
     "GradeCell",
     "HalfBallot",
@@ -237,6 +259,7 @@ __all__ = [
     "MobilisationNotice",
     "NameCards",
     "NamePlates",
+    "NewsBrief",
     "ObjectionAnswer",
     "OfDeputy",
     "OfRound",

@@ -5,13 +5,18 @@ from datetime import date
 from typing import Annotated, Literal
 
 from documents.facts.base import ByDeputy, OfDeputy, OfRound, P
+from documents.facts.deadlines import Deadlines
 from documents.facts.recorded import Announcement, Recorded, Way
+from documents.facts.sections import Section
 from documents.statements import feedback
+from documents.statements.count import day_words
+from documents.statements.parts import PartRow, under_a_heading
+from documents.statements.problems import evidence_given, what_follows
 from documents.statements.result import was_told_to_you
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
-class FeedbackLetter(OfDeputy):
+class FeedbackLetter(OfDeputy, Deadlines):
     """反馈意见书: the result and the opinions, for one deputy."""
 
     met_on: Annotated[date | None, P("会议日期", "meeting date; may be empty")]
@@ -28,9 +33,12 @@ class FeedbackLetter(OfDeputy):
     objection_days: Annotated[int, P("异议天数", "days allowed to object to a result; 0 = no deadline")] = 0
     objection_from: date | None = None  # the day from which `objection_due` is counted
     objection_later: Literal["", "entered", "corrected"] = ""  # why that is not the day of the telling
-    measures_due: date | None = None  # `plan_due`, also where it had passed on `made_on`
+    finish_by: date | None = None  # the end of rectification, once the day for the plan has passed
+    measures_due: date | None = None
+    stage_ends: date | None = None
     written: Annotated[bool, P("书面述职", "the deputy reported in writing")] = False
     silent: Annotated[bool, P("未述职", "the deputy was rated without having reported")] = False
+    is_poor: bool = False
     way: Way = ""
     recorded: Recorded = ""
     announcement: Announcement = ""
@@ -45,6 +53,10 @@ class FeedbackLetter(OfDeputy):
     @property
     def heard(self) -> Annotated[bool, P("有意见", "there are comments to pass on to the deputy")]:
         return bool(self.comments or self.problems or self.remarks)
+
+    @property
+    def comment_parts(self) -> Annotated[tuple[PartRow, ...], P("评议意见各段", "the evaluation, with its headings")]:
+        return under_a_heading(self.comments)
 
     @property
     def title(self) -> Annotated[str, P("信函标题", "title of the letter")]:
@@ -78,17 +90,12 @@ class FeedbackLetter(OfDeputy):
 
     @property
     def closing(self) -> Annotated[str, P("结束语", "last sentence of the letter")]:
-        return feedback.closing(self.round)
+        return feedback.closing(self.round, is_poor=self.is_poor)
 
     def as_signed_on(self, day: date) -> "FeedbackLetter":
         """With the deadlines of that day. A last day to object that was set later gives way to its rule."""
         is_early = self.objection_from is not None and day < self.objection_from
-        is_ahead = self.measures_due is not None and day <= self.measures_due
-        return replace(
-            self,
-            objection_due=None if is_early else self.objection_due,
-            plan_due=self.measures_due if is_ahead else self.plan_due,
-        )
+        return replace(self, objection_due=None if is_early else self.objection_due, **self.deadlines_on(day))
 
     def with_rule_as_last_day(self) -> "FeedbackLetter":
         """For a template that knows only “于{{异议期限}}前”: without a last day it would omit the right to object."""
@@ -130,6 +137,12 @@ class ItemRow:
     state: Annotated[str, P("办理结果", "status (已销号, 整改中); may be empty")] = ""
     carried: Annotated[bool, P("上年遗留", "carried over from an earlier year")] = False
 
+    @property
+    def outcome(self) -> Annotated[str, P("办理结论", "status as a report words it (已办结, 正在整改); may be empty")]:
+        if self.state == "整改中":
+            return "正在整改" + (f"（完成时限{day_words(self.due_on)}）" if self.due_on else "")
+        return self.state.replace(CLOSED, "已办结").replace("申请销号", "已报请核实")
+
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class OfItems(OfDeputy):
@@ -143,7 +156,7 @@ class OfItems(OfDeputy):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
-class RectifyNotice(OfItems):
+class RectifyNotice(OfItems, Deadlines):
     """整改通知: the problems that the deputy must solve, with deadlines."""
 
     plan_due: Annotated[date | None, P("整改方案期限", "when the plan is due; may be empty")]
@@ -151,6 +164,17 @@ class RectifyNotice(OfItems):
         date | None,
         P("整改报告期限", "report deadline; empty if no measure ends after the plan is due"),
     ] = None
+    finish_by: Annotated[
+        date | None, P("整改完成期限", "when rectification ends; empty until the day for the plan has passed")
+    ] = None
+    measures_due: date | None = None
+    stage_ends: date | None = None
+
+    def work_due(self) -> tuple[date | None, ...]:
+        return tuple(item.due_on for item in self.items)
+
+    def as_signed_on(self, day: date) -> "RectifyNotice":
+        return replace(self, **self.deadlines_on(day))
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -162,7 +186,24 @@ class RectifyPlan(OfItems, ByDeputy):
 class RectifyReport(OfItems, ByDeputy):
     """整改情况报告: what the deputy did about each problem."""
 
-    summary: Annotated[str, P("总体情况", "overview, a paragraph or more; may be empty")] = ""
+    summary: str = ""  # the draft of the overview
+    photos: int = 0  # handed in as evidence
+    other_files: int = 0
+
+    def sections(self) -> tuple[Section, ...]:
+        return Section("overview", "总体情况", self.summary), Section("next_steps", "下一步打算", what_follows(self))
+
+    @property
+    def overview(self) -> Annotated[str, P("总体情况", "overview, a paragraph or more; may be empty")]:
+        return self.text_of("overview")
+
+    @property
+    def next_steps(self) -> Annotated[str, P("今后打算", "what is to follow; may be empty")]:
+        return self.text_of("next_steps")
+
+    @property
+    def evidence(self) -> Annotated[str, P("佐证材料", "photos and files that were handed in; may be empty")]:
+        return evidence_given(self.photos, self.other_files)
 
     @property
     def closed_count(self) -> Annotated[int, P("已办结数", "problems signed off")]:
@@ -187,6 +228,10 @@ class LedgerRow(ItemRow):
 
     name: Annotated[str, P("姓名", "deputy")]
     signer: Annotated[str, P("核实人", "who signed the item off; may be empty")] = ""
+
+    @property
+    def outcome(self) -> Annotated[str, P("办理情况", "action taken, then the status")]:
+        return f"{self.progress}（{self.state}）" if self.progress and self.state else self.progress or self.state
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

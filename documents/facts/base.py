@@ -11,12 +11,15 @@ from datetime import date
 from functools import cache
 from typing import Annotated, Any, get_args, get_origin, get_type_hints
 
+from documents.facts.forms import Form
 from documents.facts.parties import Electorate, Voters
-from documents.facts.placeholder import P as P  # noqa: PLC0414 - the other facts import it from here
+from documents.facts.sections import Section
 from documents.facts.words import Words, words_of
 from documents.moved import former_arguments
+from documents.placeholder import P as P  # noqa: PLC0414 - the other facts import it from here
 from documents.statements.ballot import ONE_GRADE, BallotForm, on_the_ballot
 from documents.statements.proceedings import discussing, hall_words
+from documents.statements.scores import ScoresBehind, scores_explained
 from documents.vocabulary import DECISION, DEPUTY, MATTER, PEOPLE
 
 
@@ -84,10 +87,13 @@ class Round(Office):
     in_groups: bool = True  # those who report belong to deputies' groups
     named_voters: Voters | None = None  # None: a committee or voters, by `by_committee`
     joint_voters: Voters | None = None  # of all weighted groups, in the papers of one group's meeting
+    groups_left_out: tuple[str, ...] = ()  # halls or groups without which the result was made
+    projects: str = ""  # what the office calls those of a 票决 (2027年度民生实事项目)
     own_name: str = ""  # what the office calls the evaluation
     meeting_title: str = ""  # of a paper about one meeting
     at_session: bool = False  # that meeting is a session of the congress, and its presidium signs
     is_corrected: bool = False  # the paper's results follow from a corrected tally
+    scores: tuple[ScoresBehind, ...] = ()  # of the paper's results, where they are trimmed or weighted
 
     @property
     def words(self) -> Words:
@@ -109,8 +115,22 @@ class Round(Office):
 
     @property
     def all_voters(self) -> Voters:
-        """Whose votes make the result."""
+        """Whose votes are to make the result."""
         return self.joint_voters or self.voters
+
+    @property
+    def counted_voters(self) -> Voters:
+        """Whose votes made it."""
+        voters = self.all_voters
+        if voters.kind != Electorate.GROUPS:
+            return voters
+        counted = "、".join(name for name in voters.name.split("、") if name not in self.groups_left_out)
+        return replace(voters, name=counted)
+
+    @property
+    def counted_halls(self) -> str:
+        """Before a number of people that lacks those of a hall."""
+        return "计入结果的会场中，" if self.groups_left_out and self.counted_voters == self.all_voters else ""
 
     @property
     def voters_called(self) -> Annotated[str, P("参评人员", "who votes, in short (组成人员 / 选民代表 / 人大代表)")]:
@@ -176,6 +196,10 @@ class Round(Office):
         return self.words.oral
 
     @property
+    def score_note(self) -> Annotated[str, P("得分说明", "how a trimmed or weighted score came about; may be empty")]:
+        return scores_explained(self.scores)
+
+    @property
     def grade_count(self) -> Annotated[int, P("等次数", "number of grades")]:
         return len(self.grades)
 
@@ -192,6 +216,7 @@ class Letter:
     printed_on: Annotated[date | None, P("印发日期", "date of issue")] = None
     mark: Annotated[str, P("首页标注", "text at the top right of the first page (B类); may be empty")] = ""
     upward: Annotated[bool, P("上行文", "a report to a higher body, showing the signatory")] = False
+    form: Form = Form.DOCUMENT
 
 
 NOT_ISSUED = Letter()
@@ -206,6 +231,20 @@ class Paper:
     round: Office
     made_on: date | None
     letter: Letter = NOT_ISSUED
+    typed_sections: tuple[tuple[str, str], ...] = ()  # key and text
+
+    def sections(self) -> tuple[Section, ...]:
+        """What the office may type in this paper."""
+        return ()
+
+    def text_of(self, key: str) -> str:
+        """What was typed in a section, even if that is nothing; otherwise its draft."""
+        drafts = {section.key: section.draft for section in self.sections()}
+        return (drafts | dict(self.typed_sections)).get(key, "")
+
+    def names_barred_in(self, _text: str) -> tuple[str, ...]:
+        """Those of whom a typed text says what this paper must not."""
+        return ()
 
     @property
     def dated(
@@ -215,6 +254,10 @@ class Paper:
 
     def without_progress(self) -> "Paper":
         """Without what moves on after its day and does not make it false. Copies are compared in this form."""
+        return self
+
+    def as_signed_on(self, _day: date) -> "Paper":
+        """With the deadlines that a letter of that day can name."""
         return self
 
     @property
@@ -312,7 +355,8 @@ class OfDeputy(OfRound):
 
     @property
     def signature(self) -> Annotated[str, P("本人署名", "signature of who answers for this subject (述职人：沈望舒)")]:
-        return f"{self.round.words.signer}：{self.salutation if self.round.subjects == MATTER else self.deputy}"
+        name = self.salutation if self.round.subjects == MATTER else self.deputy
+        return f"{self.round.words.signer}：{name}" if self.lists_people or name == BLANK_NAME else name
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -5,14 +5,14 @@ from dataclasses import dataclass
 from typing import Annotated, Any
 
 from documents.facts.base import DeputyRow, P
-from documents.facts.grid import NO_GRID, Grid
+from documents.facts.grid import NO_CRITERIA, NO_GRID, CriteriaVotes, Grid
 from documents.facts.meeting import OfMeeting
 from documents.facts.recorded import Announcement, Recorded, Way
 from documents.statements.ballot import boxes_checked, what_was_printed
 from documents.statements.count import (
+    cast_with_slips,
     returned_by_channel,
-    session_fell_short,
-    vote_stands,
+    validity,
     who_keeps_the_sheet,
     who_signed,
 )
@@ -99,6 +99,7 @@ class BallotsRow:
 
 
 PAPER = "纸质票"
+Moved = Annotated[int, P("代投票数", "paper ballots that scrutineers cast with unused slips")]
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -108,6 +109,7 @@ class TallySheet(OfCount):
     counted: Annotated[bool, P("已计票", "figures are printed; otherwise the cells stay empty")] = True
     channels: Annotated[tuple[BallotsRow, ...], P("各票种", "paper and phone ballots shown separately")] = ()
     beside_phones: Annotated[bool, P("另有手机票", "the empty form counts the paper ballots of a mixed vote")] = False
+    moved: Moved = 0
 
     @property
     def on_paper(self) -> Annotated[bool, P("有纸质票", "some ballots were on paper")]:
@@ -117,7 +119,7 @@ class TallySheet(OfCount):
     def note(self) -> Annotated[str, P("制表说明", "how the figures came about, and who keeps the sheet")]:
         if self.recorded:
             return self.recorded + who_signed(self.signed_names, typed=self.typed)
-        return who_keeps_the_sheet(self.round, counted=self.counted, on_paper=self.on_paper)
+        return who_keeps_the_sheet(self.round, counted=self.counted, on_paper=self.on_paper, moved=self.moved)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -159,6 +161,8 @@ class ResultSheet(OfCount):
     way: Way = ""
     read_out: Annotated[bool, P("已宣布", "the chair has announced the results")] = False
     own_box: Annotated[str, P("票箱范围", "本会场 where the totals are of several boxes; otherwise empty")] = ""
+    by_criterion: CriteriaVotes = NO_CRITERIA
+    moved: Moved = 0
 
     @property
     def grade_heading(self) -> Annotated[tuple[str, ...], P("等次栏", "grade column heading, if any")]:
@@ -177,8 +181,7 @@ class ResultSheet(OfCount):
     @property
     def returned(self) -> Annotated[str, P("收回情况", "paper and phone ballots, and that the vote stands")]:
         channels = "" if self.recorded else returned_by_channel(by_paper=self.by_paper, by_phone=self.by_phone)
-        too_few = session_fell_short(self.round, self.totals.due, self.totals.present)
-        return channels + (too_few or vote_stands(self.round.words))
+        return channels + cast_with_slips(self.moved) + validity(self.round, self.totals.due, self.totals.present)
 
     @property
     def signed(self) -> Annotated[str, P("签字情况", "who signed a count by hand, as a sentence; may be empty")]:

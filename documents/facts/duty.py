@@ -68,6 +68,15 @@ class FileYearRow:
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class DoneRow:
+    """An activity that a deputy attended, or other work that was verified."""
+
+    day: Annotated[date, P("履职日期", "day of the activity")]
+    kind: Annotated[str, P("活动类别", "activity type (视察, 学习培训)")]
+    title: Annotated[str, P("活动名称", "activity name")]
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class DutyFile(Paper):
     """履职档案: a deputy's whole term."""
 
@@ -83,6 +92,7 @@ class DutyFile(Paper):
     proposals: Annotated[tuple[str, ...], P("议案建议", "motions and suggestions with their year")] = ()
     work: Annotated[tuple[str, ...], P("其他履职记录", "other duty records of each year, counted by kind")] = ()
     honours: Annotated[tuple[str, ...], P("表彰", "honours with their year")] = ()
+    done: Annotated[tuple[DoneRow, ...], P("履职活动", "activities and other work, by day")] = ()
 
     @property
     def about(self) -> str:

@@ -5,6 +5,7 @@ from datetime import date
 from typing import Annotated
 
 from documents.facts.base import P, Paper
+from documents.statements.mandates import Arrival, Departure, by_elected, ended, strength
 
 Reasons = Annotated[tuple[str, ...], P("事由", "grounds for the talk or advice")]
 Body = Annotated[str, P("受理机关", "body that accepts a resignation; may be empty")]
@@ -68,16 +69,45 @@ class AcceptanceNotice(OfSeat):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
-class CredentialsReport(OfSeat):
-    """代表资格审查委员会's report on the end of a mandate."""
+class OfMandates(Paper):
+    """A paper about mandates that ended or began during a term."""
 
-    addressee: Annotated[str, P("主送单位", "addressee")]
-    grounds: Annotated[str, P("终止情形", "why the mandate ends")]
-    has_died: Annotated[bool, P("自然终止", "the deputy has died")] = False
+    mandate: Annotated[str, P("代表职务", "deputy's elected office (临江市第五届人大代表); may be empty")]
+    departures: tuple[Departure, ...] = ()
+    arrivals: tuple[Arrival, ...] = ()
+    remaining: int | None = None
+
+    @property
+    def about(self) -> str:
+        names = [each.name for each in self.departures] + [each.name for each in self.arrivals]
+        return names[0] + "等" * (len(names) > 1) if names else ""
+
+    @property
+    def ended(self) -> Annotated[str, P("资格终止情况", "whose mandates ended, a paragraph for each ground")]:
+        return ended(self.departures, self.mandate)
+
+    @property
+    def by_elected(self) -> Annotated[str, P("补选情况", "who was by-elected; may be empty")]:
+        return by_elected(self.arrivals, self.mandate)
+
+    @property
+    def newcomers(self) -> Annotated[str, P("补选代表", "names of those by-elected; may be empty")]:
+        return "、".join(each.name for each in self.arrivals)
+
+    @property
+    def strength(self) -> Annotated[str, P("实有代表", "how many deputies remain, as a sentence; may be empty")]:
+        return strength(self.mandate, self.remaining)
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
-class TerminationNotice(OfSeat):
-    """The public notice (公告) of a mandate that the law has ended."""
+class CredentialsReport(OfMandates):
+    """代表资格审查委员会's report."""
 
-    grounds: Annotated[str, P("终止情形", "why the mandate ended; empty unless by a move or death")] = ""
+    addressee: Annotated[str, P("主送单位", "addressee")]
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class TerminationNotice(OfMandates):
+    """The public notice (公告) that follows that report."""
+
+    meeting: Annotated[str, P("审议会议", "meeting that heard the report; may be empty")] = ""

@@ -21,6 +21,7 @@ class Grid:
     first: Annotated[str, P("首栏", "heading of the first column (序号 / 名次)")] = "序号"
     columns: Annotated[tuple[str, ...], P("各栏", "headings of the columns that depend on the ballot")] = ()
     rows: Annotated[tuple[GridRow, ...], P("各行", "rows of the table for other ballots")] = ()
+    vetoes: str = ""  # the votes behind each grade that a criterion's veto gave, in words
 
     @property
     def criterion(self) -> Annotated[tuple[str, ...], P("项目栏", "heading of the criteria column, if any")]:
@@ -32,3 +33,14 @@ class Grid:
 
 
 NO_GRID = Grid()
+
+
+@dataclass(frozen=True, slots=True)
+class CriteriaVotes:
+    """The votes on each criterion, under a table that has room only for its grade."""
+
+    columns: Annotated[tuple[str, ...], P("分项各栏", "headings of the votes on a criterion")] = ()
+    rows: Annotated[tuple[GridRow, ...], P("分项各行", "votes by criterion; empty for other ballots")] = ()
+
+
+NO_CRITERIA = CriteriaVotes()

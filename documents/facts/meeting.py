@@ -8,7 +8,7 @@ from documents.facts.base import DeputyRow, OfRound, P, ReportingDeputies
 from documents.facts.grid import NO_GRID, Grid
 from documents.statements import chair
 from documents.statements.ballot import note_on_ballot, who_votes
-from documents.statements.count import BLANK, BoxCount, Count, ballots, session_fell_short, vote_stands
+from documents.statements.count import BLANK, BoxCount, Count, ballots, validity
 from documents.statements.result import blank_results, results, the_rule, will_be_told
 from documents.statements.script import passages
 from documents.statements.speeches import last_item
@@ -131,7 +131,16 @@ class HostScript(OfMeeting, OralAndWritten):
     is_way_open: bool = False  # nobody has said whether the vote is on paper or by phone
     speeches: tuple[str, ...] = ()  # of "investigation" and "pledge", those that the plan foresees
     sequence: tuple[str, ...] = ()  # the plan's order of the parts; empty for the usual one
+    waits_for_others: bool = False  # the first of several halls or groups
+    is_undecided: bool = False  # the count fell short of a rule, and has no result
     votes_only: bool = False  # a further hall or a run-off, where nobody reports
+    run_off_seats: int = 0
+    continues: Annotated[bool, P("会中再次投票", "a run-off within a meeting that is under way")] = False
+    may_tie: bool = False  # seats or last places are filled
+
+    @property
+    def is_item(self) -> Annotated[bool, P("大会票决", "the vote on projects is one item of a session")]:
+        return self.round.at_session and self.round.decides
 
     @property
     def voting(self) -> chair.Voting:
@@ -200,8 +209,9 @@ class HostScript(OfMeeting, OralAndWritten):
     def at_ballots(self) -> Annotated[str, P("票数主持词", "the chair's words on the ballots returned")]:
         own = BoxCount(self.issued, self.returned, self.valid, self.invalid) if self.issued else None
         said = ballots(self.round.words, self.joint or own)
-        too_few = "" if self.joint else session_fell_short(self.round, self.due, self.present)
-        return ("" if self.joint else "共") + said + (too_few or vote_stands(self.round.words))
+        joint = self.joint or (BoxCount(0, 0, 0, 0) if self.waits_for_others else None)
+        stands = "" if self.is_undecided else validity(self.round, self.due, self.present, joint)
+        return ("" if self.joint else "共") + said + stands
 
     @property
     def at_result(self) -> Annotated[str, P("结果主持词", "the chair's words on the result")]:
@@ -210,7 +220,7 @@ class HostScript(OfMeeting, OralAndWritten):
             return self._at("private")
         known = results(shared.words, self.outcomes, title=shared.words.title)
         read = known or blank_results(shared, names, graded=bool(self.rule))
-        return "\n".join(filter(None, (self._at("announce"), read, the_rule(shared, self.rule))))
+        return "\n".join(filter(None, (self._at("announce"), read, the_rule(shared, self.rule), shared.score_note)))
 
     @property
     def at_pledge(self) -> str:

@@ -1,14 +1,18 @@
 """Facts of the papers about what was said at a meeting: 会议记录, 会议纪要, 评议意见汇总."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Annotated
 
 from documents.facts.base import DeputyRow, P, ReportingDeputies
+from documents.facts.grid import NO_CRITERIA, NO_GRID, CriteriaVotes, Grid
 from documents.facts.meeting import OfMeeting, OutcomeRow
 from documents.facts.recorded import Announcement, Recorded, Way
-from documents.statements import proceedings
+from documents.facts.sections import Section
+from documents.statements import proceedings, summary
 from documents.statements.count import BoxCount, Count
 from documents.statements.feedback import comments_listed
+from documents.statements.parts import PartRow
+from documents.statements.result import the_rule, votes_required
 from documents.statements.speeches import SpeechRow, last_item, paragraphs_of
 
 
@@ -65,6 +69,10 @@ class OfMinutes(OfMeeting, ReportingDeputies):
     announcement: Announcement = ""
     speeches: tuple[SpeechRow, ...] = ()  # those of the leadership stand in `leaders` too
     joint: Count | None = None  # where several boxes are counted together: all of them, or until then this one
+    grid: Grid = NO_GRID  # `outcomes` as a table
+    by_criterion: CriteriaVotes = NO_CRITERIA
+    rule: str = ""  # in words, where votes decide seats or need a majority
+    needed: tuple[tuple[str, int], ...] = ()  # by subject, the votes in favour that the rule asked for
 
     @property
     def count(self) -> Count | None:
@@ -112,6 +120,14 @@ class OfMinutes(OfMeeting, ReportingDeputies):
         return proceedings.the_vote(self)
 
     @property
+    def vote_held(self) -> Annotated[str, P("投票概况", "ballots and way of counting, before the table of results")]:
+        return proceedings.vote_held(self) if self.grid.rows else self.the_vote
+
+    @property
+    def how_decided(self) -> Annotated[str, P("表决办法", "the rule and the votes needed; may be empty")]:
+        return the_rule(self.round, self.rule) + votes_required(self.needed) + self.grid.vetoes
+
+    @property
     def what_leaders_said(self) -> Annotated[str, P("讲话情况", "leaders' remarks, or that they spoke; may be empty")]:
         return "\n".join(self.leaders) or ("与会领导作了讲话。" if self.leader_spoke else "")
 
@@ -145,6 +161,21 @@ class MeetingRecord(OfMinutes):
 class MeetingSummary(OfMinutes):
     """会议纪要: what the meeting did, for those who were not there."""
 
+    def sections(self) -> tuple[Section, ...]:
+        return Section("views", "会议认为"), Section("demands", "会议要求", self.what_leaders_said)
+
+    @property
+    def before_table(self) -> Annotated[tuple[PartRow, ...], P("表前各部分", "the parts up to the table of results")]:
+        return summary.parts(self)[0]
+
+    @property
+    def after_table(self) -> Annotated[tuple[PartRow, ...], P("表后各部分", "the parts after the table of results")]:
+        return summary.parts(self)[1]
+
+    @property
+    def who_had_leave(self) -> Annotated[str, P("请假名单", "everyone on leave, without reasons")]:
+        return "、".join(row.name for row in self.excused)
+
     @property
     def who_attended(self) -> Annotated[str, P("出席情况", "voters present by name, or else their number")]:
         return "、".join(self.present) or f"{self.round.voters.called}{self.present_count}人"
@@ -158,7 +189,6 @@ class CommentRow:
     text: Annotated[str, P("意见建议", "spoken or written comment")]
     source: Annotated[str, P("来源", "source (会上提问, 会上评议, 测评票)")]
     problem: Annotated[bool, P("反映问题", "the opinion raises a problem")] = False
-    as_raised: str = ""  # where `text` is the office's wording
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -168,10 +198,7 @@ class CommentSummary(OfMeeting):
     comments: Annotated[tuple[CommentRow, ...], P("评议意见", "comments by deputy, in speaking order")]
     withheld: int = 0  # on ballots, as `unread`
     unread: int = 0
-
-    def without_progress(self) -> "CommentSummary":
-        """The office may word a problem after the summary went out."""
-        return replace(self, comments=tuple(replace(row, text=row.as_raised or row.text) for row in self.comments))
+    reworded: int = 0  # of `comments`: the office changed the voter's words before it passed them on
 
     @property
     def listed(self) -> Annotated[str, P("意见概况", "how many comments are listed, and how many on ballots are not")]:

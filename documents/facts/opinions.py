@@ -53,7 +53,7 @@ class VisitRecord(OfDeputy):
 
     on: Annotated[date, P("走访日期", "date")]
     place: Annotated[str, P("走访地点", "place")]
-    collector: Annotated[str, P("走访人", "who visited")]
+    collector: Annotated[str, P("走访人", "who visited; may be empty")]
     visited: Annotated[str, P("走访对象", "who was visited, without names (村民6户)")]
     opinions: Annotated[tuple[str, ...], P("意见建议", "opinions given, one entry each")]
 
@@ -79,7 +79,7 @@ class ForumRecord(OfRound):
     on: Annotated[date, P("座谈日期", "date")]
     place: Annotated[str, P("座谈地点", "place")]
     host: Annotated[str, P("主持人", "chair; may be empty")] = ""
-    recorder: Annotated[str, P("记录人", "note taker")]
+    recorder: Annotated[str, P("记录人", "note taker; may be empty")]
     present: Annotated[int | None, P("参加人数", "number of attendees; may be empty")] = None
     concerning: Annotated[str, P("涉及代表", "deputies discussed, in words")]
     speeches: Annotated[tuple[SpeechRow, ...], P("发言记录", "contributions in order")]

@@ -1,10 +1,21 @@
 """Who votes, as papers name them. `evaluation.plan.parties` decides it for a plan."""
 
+import re
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import assert_never
 
 BODIES = ("团", "会", "组")  # 评审团 is addressed and counted by its members
+_HALL = re.compile(r".*(?:会场|票箱|投票[站点])[\dA-Za-z一二三四五六七八九十]{0,2}(?:（.*）)?")
+
+
+def is_hall(name: str) -> bool:
+    """Whether a group's name is that of a place (主会场), and so says nothing of who votes there."""
+    return _HALL.fullmatch(name) is not None
+
+
+def _people_of(name: str) -> str:
+    return f"{name}成员" if name.endswith(BODIES) else f"{name}参评人员" if is_hall(name) else name
 
 
 class Electorate(StrEnum):
@@ -32,7 +43,7 @@ class Voters:
         short = {Electorate.COMMITTEE: "组成人员", Electorate.PRESIDIUM: "主席团成员", Electorate.DEPUTIES: "人大代表"}
         if self.own_word:
             names = self.name.split("、") if self.kind == Electorate.GROUPS else [self.name]
-            return "、".join(f"{name}成员" if name.endswith(BODIES) else name for name in names)
+            return "、".join(map(_people_of, names))
         return short.get(self.kind, self.name)
 
     @property

@@ -8,8 +8,10 @@ from documents.facts.base import OfRound, P
 from documents.facts.count import GradeCell, grade_column
 from documents.facts.grid import NO_GRID, Grid
 from documents.facts.recorded import Way
+from documents.facts.sections import Section
 from documents.statements import upward
-from documents.statements.count import WholeCount
+from documents.statements.count import WholeCount, day_words
+from documents.statements.parts import PartRow
 from documents.statements.problems import ProblemCounts, problems_accounted
 from documents.statements.proceedings import meetings_held
 from documents.statements.result import the_rule
@@ -88,14 +90,15 @@ class OfYear(OfRound):
     way: Way = ""
     title: Annotated[str, P("会议名称", "name of a single meeting; empty for a year's plan")] = ""
     correction: Annotated[str, P("更正说明", "note on corrections and run-offs; may be empty")] = ""
+    unnamed: int = 0  # results that are counted, but are private and so not among `results`
 
     @property
     def deputy_count(self) -> Annotated[int, P("代表人数", "number of deputies who reported")]:
-        return len(self.results) + self.unrated - len(self.silent)
+        return self.rated_count + self.unrated - len(self.silent)
 
     @property
     def rated_count(self) -> Annotated[int, P("测评人数", "number of deputies with a result")]:
-        return len(self.results)
+        return len(self.results) + self.unnamed
 
     @property
     def all_spoke(self) -> Annotated[bool, P("均口头述职", "everybody who reported spoke at a meeting")]:
@@ -114,7 +117,7 @@ class OfYear(OfRound):
         first, last = self.first_on, self.last_on
         if first is None or last is None:
             return ""
-        begin = f"{first.year}年{first.month}月{first.day}日"
+        begin = day_words(first)
         if first == last:
             return begin
         year = f"{last.year}年" if last.year != first.year else ""
@@ -124,6 +127,22 @@ class OfYear(OfRound):
     @property
     def single(self) -> Annotated[bool, P("一场会议", "only one meeting was held")]:
         return self.meetings == 1
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class JoinedRow:
+    name: str
+    votes: str
+    grade: str = ""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class JoinedMeeting:
+    """A single meeting that counts in the year."""
+
+    title: str
+    held_on: date | None
+    rows: tuple[JoinedRow, ...]
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -160,6 +179,7 @@ class PresidiumReport(OfYear):
     undecided: Annotated[int, P("未记录处理意见数", "problems for which no decision is on record")] = 0
     reasons: Annotated[str, P("未列入整改", "the problems not taken up, and why; may be empty")] = ""
     table_note: Annotated[str, P("附表说明", "which problems in the table need no sign-off; may be empty")] = ""
+    joined: tuple[JoinedMeeting, ...] = ()
     opinions_apart: int = 0  # referred or set aside: one figure, so that it hints at no accusation
     opinions_waiting: int = 0
     upheld: int = 0  # of those disputed
@@ -169,6 +189,29 @@ class PresidiumReport(OfYear):
     due: int = 0  # voters expected across all meetings; 0: not known
     all_told_in_hall: bool = False  # every recorded tally says that its results were announced at the meeting
     rule: str = ""  # how projects were chosen, in words
+    poor: tuple[upward.PoorResult, ...] = ()  # told to the office's own body
+    investigated: int = 0  # subjects of a review that have an investigation report
+
+    def sections(self) -> tuple[Section, ...]:
+        return (
+            Section("methods", "主要做法", upward.methods(self)),
+            Section("effects", "取得的成效", upward.effects(self)),
+            Section("problems", "存在问题", upward.main_problems(self)),
+            Section("next_steps", "下一步打算", upward.next_steps(self)),
+        )
+
+    @property
+    def parts(self) -> Annotated[tuple[PartRow, ...], P("各部分", "the numbered parts, with what the office typed")]:
+        return upward.parts(self)
+
+    @property
+    def in_title(self) -> Annotated[str, P("标题单位", "who reports, where the title names it; may be empty")]:
+        """A town's presidium, whose title would otherwise be that of every town."""
+        return self.reporter if self.reporter.endswith("主席团") and not self.title else ""
+
+    @property
+    def joined_note(self) -> Annotated[str, P("并入会议情况", "single meetings that count in the year; may be empty")]:
+        return upward.joined_said(self.joined, self.deputy_count)
 
     def without_progress(self) -> "PresidiumReport":
         """What became of the problems, the talks and the archive. The problems that it names stay."""
@@ -222,11 +265,11 @@ class PresidiumReport(OfYear):
 
     @property
     def all_reviewed(self) -> Annotated[bool, P("全部审核", "every duty report was accepted")]:
-        return self.reviewed >= max(len(self.results) + self.unrated + self.waiting, 1)
+        return self.reviewed >= max(self.rated_count + self.unrated + self.waiting, 1)
 
     @property
     def all_told(self) -> Annotated[bool, P("全部告知", "every deputy was told the result")]:
-        return self.told == len(self.results) > 0
+        return self.told == self.rated_count > 0
 
     @property
     def has_parts(self) -> Annotated[bool, P("分节", "the report has more than one section")]:
@@ -244,6 +287,27 @@ class ResultBulletin(OfYear):
     rule: Annotated[str, P("等次认定", "the grading rule and its base in words; may be empty")] = ""
     use_of_result: Annotated[str, P("结果运用", "what the result is used for; may be empty")] = ""
     unpublished: Annotated[int, P("未公布人数", "deputies whose results are not public yet")] = 0
+    joined: tuple[JoinedMeeting, ...] = ()
+    rated_again: Annotated[str, P("再次测评情况", "results of further ratings, in words; may be empty")] = ""
+
+    @property
+    def joined_note(self) -> Annotated[str, P("并入会议情况", "single meetings that count in the year; may be empty")]:
+        return upward.joined_said(self.joined, self.deputy_count + self.unpublished)
+
+    def sections(self) -> tuple[Section, ...]:
+        return (Section("demands", "有关要求"),)
+
+    @property
+    def demands(self) -> Annotated[str, P("有关要求", "what the office typed as its demands; may be empty")]:
+        return self.text_of("demands")
+
+    @property
+    def heading(self) -> Annotated[str, P("通报标题", "title of the bulletin")]:
+        """At a session the presidium that signs bears the meeting's name already."""
+        shared = self.round
+        body = shared.issuer if shared.at_session else shared.organiser
+        is_named = self.title and not shared.at_session
+        return f"{body}关于{self.title + shared.words.vote if is_named else f'{shared.year}年{shared.scope}'}结果的通报"
 
     @property
     def count(self) -> WholeCount:
@@ -255,7 +319,7 @@ class ResultBulletin(OfYear):
 
     @property
     def named_rule(self) -> Annotated[str, P("认定办法", "the rule with its heading; may be empty")]:
-        return the_rule(self.round, self.rule)
+        return the_rule(self.round, self.rule) + self.grid.vetoes
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -270,6 +334,8 @@ class ArchiveRow:
     number: Annotated[str, P("文号", "document number; may be empty")] = ""
     secrecy: Annotated[str, P("密级", "security classification; may be empty")] = ""
     note: Annotated[str, P("备注", "note; may be empty")] = ""
+    file_name: Annotated[str, P("文件名", "name of its file in the bundle; may be empty")] = ""
+    version: Annotated[str, P("版本", "version (第2版, 定稿第1版); may be empty")] = ""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -4,7 +4,7 @@ from dataclasses import dataclass, fields, replace
 from functools import lru_cache
 from typing import Annotated
 
-from documents.facts.placeholder import P
+from documents.placeholder import P
 from documents.vocabulary import word_for
 
 

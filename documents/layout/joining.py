@@ -21,13 +21,18 @@ def join_papers(papers: Sequence[tuple[bytes, int]], *, title: str, issuer: str)
     for word, copies in papers:
         with zipfile.ZipFile(io.BytesIO(word)) as package:
             opening, _tag, rest = package.read(_MAIN).decode().partition("<w:body>")
+            styles = {name: package.read(name).decode() for name in ("word/styles.xml", "word/fontTable.xml")}
         content, tag, page = rest.partition("</w:body>")[0].rpartition("<w:sectPr>")
         sections += [(content, _on_its_own(tag + page))] * copies
     body = "".join(_ended(*section) for section in sections[:-1]) + "".join(sections[-1])
-    parts = parts_for_joining() | {
-        CORE: core_properties(title, issuer),
-        _MAIN: f"{opening}<w:body>{body}</w:body></w:document>",
-    }
+    parts = (
+        parts_for_joining()
+        | styles
+        | {
+            CORE: core_properties(title, issuer),
+            _MAIN: f"{opening}<w:body>{body}</w:body></w:document>",
+        }
+    )
     return zipping.join(zipping.pack(name, text.encode()) for name, text in parts.items())
 
 

@@ -4,6 +4,7 @@ Word cannot rotate text by 180 degrees in a table, so both names are VML word ar
 support. `fit_word_art` gives each name a box of its own shape; without `trim` LibreOffice changes the box's height.
 """
 
+import html
 import re
 from xml.sax.saxutils import quoteattr
 
@@ -62,6 +63,11 @@ def _name(text: str, *, top: float, rotated: bool) -> str:
         f'<v:shape type="#_x0000_t136" style="{style}" fillcolor="black" stroked="f">'
         f'<v:textpath style="{font}" trim="t" string={quoteattr(text)}/></v:shape>'
     )
+
+
+def in_font(document: str, font: str) -> str:
+    """The XML of name cards with the office's font for titles."""
+    return document.replace(f"&quot;{TITLE.name}&quot;", f"&quot;{html.escape(font)}&quot;")
 
 
 def fit_word_art(style: str, text: str) -> str:

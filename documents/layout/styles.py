@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from xml.sax.saxutils import quoteattr
 
 from documents.layout.fonts import ALL, BLACK, BODY, KAI, LATIN, SONG, TITLE, Font
+from documents.layout.house_style import STANDARD, HouseStyle
 from documents.layout.page import PITCH
 
 W_NS = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
@@ -13,7 +14,6 @@ SIZE_SMALL_5 = 18
 _TIGHT = '<w:spacing w:val="-5"/>'
 _NO_GAPS = '<w:overflowPunct w:val="0"/><w:autoSpaceDE w:val="0"/><w:autoSpaceDN w:val="0"/><w:snapToGrid w:val="0"/>'
 _EXACT = f'<w:spacing w:line="{PITCH}" w:lineRule="exact"/>'
-_LOOSE = '<w:spacing w:line="240" w:lineRule="auto"/>'
 _TWO_CHARS = '<w:ind w:firstLineChars="200" w:firstLine="632"/>'
 
 
@@ -41,13 +41,19 @@ class Style:
 _FILLED = '<w:shd w:val="clear" w:color="auto" w:fill="7F7F7F"/>'  # behind blanks it is a bar
 
 
+def _lines(size: int, around: int = 0) -> str:
+    """Exact, since an automatic line is as high as its font likes."""
+    space = f' w:before="{around}" w:after="{around}"' if around else ""
+    return f'<w:spacing{space} w:line="{size * 14}" w:lineRule="exact"/>'
+
+
 def _cells(kind: str, size: int) -> tuple[Style, ...]:
     name = {"": "", "Small": "（小）", "Large": "（大）"}[kind]
     return (
-        Style(f"Cell{kind}", f"表格文字{name}", BODY, size, f'{_LOOSE}<w:jc w:val="center"/>'),
-        Style(f"CellLeft{kind}", f"表格文字左{name}", BODY, size, f'{_LOOSE}<w:jc w:val="left"/>'),
-        Style(f"CellHead{kind}", f"表格栏目{name}", BLACK, size, f'{_LOOSE}<w:jc w:val="center"/>'),
-        Style(f"CellBar{kind}", f"表格条形图{name}", BODY, size, f'{_LOOSE}<w:jc w:val="left"/>', _FILLED),
+        Style(f"Cell{kind}", f"表格文字{name}", BODY, size, f'{_lines(size)}<w:jc w:val="center"/>'),
+        Style(f"CellLeft{kind}", f"表格文字左{name}", BODY, size, f'{_lines(size)}<w:jc w:val="left"/>'),
+        Style(f"CellHead{kind}", f"表格栏目{name}", BLACK, size, f'{_lines(size)}<w:jc w:val="center"/>'),
+        Style(f"CellBar{kind}", f"表格条形图{name}", BODY, size, f'{_lines(size)}<w:jc w:val="left"/>', _FILLED),
     )
 
 
@@ -69,21 +75,23 @@ STYLES = (
         "表格标题",
         TITLE,
         SIZE_2,
-        '<w:keepNext/><w:spacing w:after="120"/><w:jc w:val="center"/><w:outlineLvl w:val="0"/>',
+        '<w:keepNext/><w:spacing w:after="120" w:line="580" w:lineRule="exact"/>'
+        '<w:jc w:val="center"/><w:outlineLvl w:val="0"/>',
     ),
-    Style("Note", "表格说明", BODY, SIZE_SMALL_4, '<w:spacing w:before="60" w:after="60"/><w:jc w:val="both"/>'),
-    Style("NoteRight", "表格落款", BODY, SIZE_SMALL_4, '<w:spacing w:before="60" w:after="60"/><w:jc w:val="right"/>'),
+    Style("Note", "表格说明", BODY, SIZE_SMALL_4, f'{_lines(SIZE_SMALL_4, 60)}<w:jc w:val="both"/>'),
+    Style("NoteRight", "表格落款", BODY, SIZE_SMALL_4, f'{_lines(SIZE_SMALL_4, 60)}<w:jc w:val="right"/>'),
     *_cells("", SIZE_SMALL_4),
     *_cells("Small", SIZE_5),
     *_cells("Large", SIZE_4),
-    Style("Digest", "摘要数字", SONG, SIZE_SMALL_5, f'{_LOOSE}<w:jc w:val="left"/>'),
+    Style("Digest", "摘要数字", SONG, SIZE_SMALL_5, f'{_lines(SIZE_SMALL_5)}<w:jc w:val="left"/>'),
     Style("Marker", "重复与条件", BODY, SIZE_5, "<w:keepNext/>", '<w:color w:val="808080"/>'),
     Style("PageNumber", "公文页码", SONG, SIZE_4, '<w:spacing w:line="280" w:lineRule="exact"/>'),
 )  # fmt: skip
 
 
-def _fonts(font: Font, latin: str = LATIN) -> str:
-    names = {"ascii": latin, "hAnsi": latin, "eastAsia": font.name, "cs": latin}
+def _fonts(font: Font, house: HouseStyle, latin: str = "") -> str:
+    latin = latin or house.latin_font
+    names = {"ascii": latin, "hAnsi": latin, "eastAsia": house.name_of(font), "cs": latin}
     return "<w:rFonts" + "".join(f" w:{kind}={quoteattr(name)}" for kind, name in names.items()) + "/>"
 
 
@@ -93,20 +101,20 @@ def _split(layout: str) -> str:
     return keep + _NO_GAPS + layout.removeprefix(keep) if layout.startswith(keep) else _NO_GAPS + layout
 
 
-def _style(style: Style) -> str:
-    latin = {"PageNumber": SONG.name, "Digest": "Courier New"}.get(style.id, LATIN)
+def _style(style: Style, house: HouseStyle) -> str:
+    latin = {"PageNumber": SONG.name, "Digest": "Courier New"}.get(style.id, "")
     color, rest = (style.extra, "") if style.extra.startswith("<w:color") else ("", style.extra)
     own = "" if style.name in _BUILT_IN else ' w:customStyle="1"'
     following = f'<w:next w:val="{style.next}"/>' if style.next else ""
     return (
         f'<w:style w:type="paragraph"{own} w:styleId="{style.id}"><w:name w:val="{style.name}"/>'
         f'<w:basedOn w:val="Base"/>{following}<w:qFormat/><w:pPr>{_split(style.layout)}</w:pPr>'
-        f"<w:rPr>{_fonts(style.font, latin)}{color}{_TIGHT if style.size == SIZE_3 else ''}"
+        f"<w:rPr>{_fonts(style.font, house, latin)}{color}{_TIGHT if style.size == SIZE_3 else ''}"
         f'<w:sz w:val="{style.size}"/><w:szCs w:val="{style.size}"/>{rest}</w:rPr></w:style>'
     )
 
 
-def styles_xml() -> str:
+def styles_xml(house: HouseStyle = STANDARD) -> str:
     """word/styles.xml.
 
     No extra space between Latin and Chinese letters and no hanging punctuation, so that 28 characters fit on a line
@@ -114,7 +122,7 @@ def styles_xml() -> str:
     """
     return (
         f'<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n<w:styles xmlns:w="{W_NS}"><w:docDefaults>'
-        f"<w:rPrDefault><w:rPr>{_fonts(BODY)}"
+        f"<w:rPrDefault><w:rPr>{_fonts(BODY, house)}"
         f'<w:sz w:val="{SIZE_3}"/><w:szCs w:val="{SIZE_3}"/>'
         '<w:lang w:val="en-US" w:eastAsia="zh-CN" w:bidi="ar-SA"/></w:rPr></w:rPrDefault>'
         "<w:pPrDefault/></w:docDefaults>"
@@ -128,17 +136,17 @@ def styles_xml() -> str:
         '<w:uiPriority w:val="99"/><w:semiHidden/><w:tblPr><w:tblInd w:w="0" w:type="dxa"/><w:tblCellMar>'
         '<w:top w:w="0" w:type="dxa"/><w:left w:w="108" w:type="dxa"/><w:bottom w:w="0" w:type="dxa"/>'
         '<w:right w:w="108" w:type="dxa"/></w:tblCellMar></w:tblPr></w:style>'
-        + "".join(_style(style) for style in STYLES)
+        + "".join(_style(style, house) for style in STYLES)
         + "</w:styles>"
-    )
+    ).replace(_EXACT, _EXACT.replace(str(PITCH), str(house.pitch)))
 
 
-def font_table_xml() -> str:
+def font_table_xml(house: HouseStyle = STANDARD) -> str:
     """word/fontTable.xml: the official fonts and what Windows calls its own of the kind."""
     fonts = "".join(
-        f"<w:font w:name={quoteattr(font.name)}><w:altName w:val={quoteattr(font.other)}/>"
+        f"<w:font w:name={quoteattr(name)}><w:altName w:val={quoteattr(font.other)}/>"
         '<w:charset w:val="86"/><w:family w:val="auto"/><w:pitch w:val="variable"/></w:font>'
-        for font in ALL
+        for name, font in {house.name_of(font): font for font in ALL}.items()
     )
     return f'<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n<w:fonts xmlns:w="{W_NS}">{fonts}</w:fonts>'
 

@@ -44,20 +44,20 @@ def width(text: str) -> float:
 
 
 @lru_cache(maxsize=4096)  # takes a millisecond, and many papers have the same title
-def shape_title(text: str) -> tuple[str, ...]:
-    """The lines of a title. A title that contains newlines is broken only there."""
+def shape_title(text: str, line: int = LINE) -> tuple[str, ...]:
+    """The lines of a title, of `line` characters at most. A title that contains newlines is broken only there."""
     if "\n" in text:
         return tuple(text.split("\n"))
-    if width(text) <= LINE:
+    if width(text) <= line:
         return (text,)
     breaks = _breaks(text)
     reach = [0.0, *accumulate(map(width, text))]  # width up to each place
-    for count in range(ceil(reach[-1] / LINE), _MAX_LINES + 1):
+    for count in range(ceil(reach[-1] / line), _MAX_LINES + 1):
         places = combinations(sorted(breaks), count - 1)
         fitting = [
             _cut(text, at)
             for at in places
-            if all(reach[b] - reach[a] <= LINE for a, b in pairwise((0, *at, len(text))))
+            if all(reach[b] - reach[a] <= line for a, b in pairwise((0, *at, len(text))))
         ]
         if fitting:
             return min(fitting, key=lambda lines: _cost(lines, breaks))

@@ -1,10 +1,14 @@
 """Builds the Word file of a template from its wording (see markup.py)."""
 
+import io
+import zipfile
 from dataclasses import replace
+from functools import lru_cache
 from itertools import accumulate
 from xml.sax.saxutils import escape
 
 from documents import zipping
+from documents.layout.house_style import HouseStyle
 from documents.layout.markup import Block, Cell, Paragraph, Row, Table, parse
 from documents.layout.name_cards import name_card
 from documents.layout.page import PAGES, Page, mm, section
@@ -276,6 +280,22 @@ _FIXED = {
     "word/footer2.xml": _footer("left"),
     "word/footer3.xml": _form_footer(),
 }
+
+
+@lru_cache(maxsize=64)
+def styled_parts(house: HouseStyle) -> dict[bytes, zipping.Part]:
+    """The parts of a standard template that a house style replaces, by their names."""
+    texts = {"word/styles.xml": styles_xml(house), "word/fontTable.xml": font_table_xml(house)}
+    return {name.encode(): zipping.pack(name, text.encode()) for name, text in texts.items()}
+
+
+def restyled(word: bytes, house: HouseStyle) -> bytes:
+    """A file of `build_word_file` in a house style."""
+    styled = styled_parts(house)
+    with zipfile.ZipFile(io.BytesIO(word)) as package:
+        return zipping.join(
+            styled.get(name.encode()) or zipping.pack(name, package.read(name)) for name in package.namelist()
+        )
 
 
 def parts_for_joining() -> dict[str, str]:

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from documents.facts import ResultSheet
 from documents.pictures.drawing import INK, PAGE, RED, SOFT, Drawing, width_of, wrapped
+from documents.statements.count import day_words
 from documents.vocabulary import reword
 
 WIDTH, EDGE = PAGE[1], 18  # mm: A4 on its side, and longer where the names need it
@@ -21,7 +22,7 @@ def results_picture(sheet: ResultSheet) -> str:
     for line in (*wrapped(sheet.full_title, INNER / TITLE), heading):
         on.text(WIDTH / 2, y, line, TITLE, bold=True, song=True, colour=RED, anchor="middle")
         y += TITLE * 1.35
-    for line in wrapped(f"{sheet.on.year}年{sheet.on.month}月{sheet.on.day}日　{sheet.place}", INNER / NOTE):
+    for line in wrapped(f"{day_words(sheet.on)}　{sheet.place}", INNER / NOTE):
         on.text(WIDTH / 2, y - 3, line, NOTE, colour=SOFT, anchor="middle")
         y += NOTE * 1.45
     y = _table(on, _cells(sheet), y - 3) + 10

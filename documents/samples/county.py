@@ -30,6 +30,7 @@ from documents.samples.county_meeting import after, hall
 from documents.samples.county_minutes import minutes
 from documents.samples.duty_year import duty_year
 from documents.samples.exits import exits
+from documents.samples.outgoing import outgoing
 from documents.samples.review import review
 from documents.samples.suggestions import suggestions
 
@@ -198,5 +199,5 @@ def _reports_and_opinions() -> tuple[Paper, ...]:
 def papers() -> dict[str, Paper]:
     """One of each kind of paper, by its key in `documents.facts.PAPERS`."""
     opening = (*_opening(), _dispatch_sheet(), *_reports_and_opinions())
-    all_year = (*duty_year(), *exits(), *review(), *suggestions())
+    all_year = (*duty_year(), *exits(), *review(), *suggestions(), *outgoing(ROUND, MEETING, DAY, PLACE))
     return {kind_of(paper): paper for paper in (*opening, *hall(), *after(), *minutes(), *all_year)}

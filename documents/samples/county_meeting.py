@@ -189,7 +189,7 @@ def after() -> tuple[Paper, ...]:
             kinds=2,
             main_problems=("有的代表到边远村走访偏少", "有的建议提出以后跟踪问效不够"),
             deferred=(DeferredRow(name="顾长宁", reason="援外医疗"),),
-            next_steps=("跟踪督办未办结事项，直至办结", "总结经验，进一步完善述职评议办法"),
+            next_steps=("总结经验，进一步完善述职评议办法",),
         ),
         ArchiveIndex(
             round=ROUND,

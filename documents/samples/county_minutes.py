@@ -22,6 +22,7 @@ from documents.facts import (
     ResultBulletin,
     SpokenRow,
 )
+from documents.facts.grid import Grid, GridRow
 from documents.facts.minutes import ReasonRow
 from documents.samples.county_facts import (
     DAY,
@@ -84,6 +85,13 @@ def minutes() -> tuple[Paper, ...]:
         "issued": 4,
         "returned": 4,
         "valid": 4,
+        "grid": Grid(
+            columns=(*ROUND.grades, "弃权", "无效", "测评结果"),
+            rows=tuple(
+                GridRow(number=str(number), name=deputy.name, cells=("4", "0", "0", "0", "0", "满意"))
+                for number, deputy in enumerate(DEPUTIES, 1)
+            ),
+        ),
         "outcomes": tuple(
             OutcomeRow(name=deputy.name, counts="“满意”4票、“基本满意”0票、“不满意”0票", grade="满意")
             for deputy in DEPUTIES

@@ -1,8 +1,11 @@
 """Papers about what deputies do all year."""
 
 from datetime import date
+from typing import Any
 
 from documents.facts import ActivityRow, DutyFile, FileYearRow, Paper, PointsRow, PointsSheet, WorkPlan
+from documents.facts.appraisal import AppraisalBulletin, AppraisalSheet, AppraisedRow
+from documents.facts.duty import DoneRow
 from documents.samples.county_facts import ROUND
 
 EVERYBODY = "全体代表"
@@ -28,6 +31,7 @@ def duty_year() -> tuple[Paper, ...]:
         ),
     )
     return (
+        *_appraisal(),
         WorkPlan(round=ROUND, made_on=date(2026, 1, 12), activities=activities),
         PointsSheet(
             round=ROUND, made_on=date(2026, 7, 10), quarter="第二季度", until=date(2026, 6, 30), rows=points,
@@ -38,5 +42,25 @@ def duty_year() -> tuple[Paper, ...]:
             post="河湾小学校长", mandate="第五届人大代表", constituency="第2选区", group="第一小组", years=years,
             proposals=("2025年：关于增开农村校车的建议", "2026年：关于河湾村饮水工程的建议"),
             honours=("2025年：履职先进个人",),
+            done=(DoneRow(day=date(2026, 6, 10), kind="视察", title="视察农村饮水安全工程"),),
         ),
     )  # fmt: skip
+
+
+def _appraisal() -> tuple[Paper, ...]:
+    shared: dict[str, Any] = {
+        "round": ROUND,
+        "made_on": date(2026, 12, 24),
+        "sources": (("述职测评", "40%"), ("履职积分", "60%")),
+        "bands": (("先进", 1), ("合格", 1), ("不合格", 0)),
+        "left_out": 1,
+    }
+    rows = (
+        AppraisedRow(name="沈望舒", cells=("95", "90", "92"), band="先进"),
+        AppraisedRow(name="江听澜", cells=("85", "70", "76"), band="合格"),
+        AppraisedRow(name="莫远山", cells=("", "12", ""), band="不参加考核", remark="当年任职不满6个月"),
+    )
+    return (
+        AppraisalSheet(**shared, headings=("述职测评", "履职积分", "总分"), rows=rows),
+        AppraisalBulletin(**shared, commended=("沈望舒",)),
+    )

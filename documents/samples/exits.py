@@ -15,6 +15,7 @@ from documents.facts.exits import (
     TerminationNotice,
 )
 from documents.samples.county_facts import ROUND
+from documents.statements.mandates import Arrival, Departure
 
 
 def examining(announcing: Round) -> Round:
@@ -25,7 +26,16 @@ def exits() -> tuple[Paper, ...]:
     seat: dict[str, Any] = {"round": ROUND, "name": "莫远山", "mandate": "第五届人大代表", "constituency": "第7选区"}
     reasons = ("届内连续2年考核不合格（2025年、2026年）", "因身体等原因长期不能正常履职")
     talked_on, accepted_on, meeting = date(2026, 12, 8), date(2026, 12, 24), "第五届人大第六次会议"
-    moved = "迁出或者调离本行政区域"
+    changes: dict[str, Any] = {
+        "mandate": "第五届人民代表大会代表",
+        "departures": (
+            Departure("莫远山", "第7选区", "调离本行政区域"),
+            Departure("祝听松", "第9选区", "调离本行政区域"),
+            Departure("何望川", "第3选区", "去世", has_died=True),
+        ),
+        "arrivals": (Arrival("唐小溪", date(2026, 12, 18), "第3选区"),),
+        "remaining": 61,
+    }
     minutes = "通报了两年的考核情况。本人表示长期在外地治疗，难以参加代表活动。"
     return (
         TalkMinutes(**seat, made_on=talked_on, reasons=reasons, people="祝溪、何清", place="代表之家", minutes=minutes),
@@ -33,6 +43,6 @@ def exits() -> tuple[Paper, ...]:
         ResignationLetter(**seat, made_on=None),
         AcceptanceDecision(**seat, made_on=accepted_on, meeting=meeting),
         AcceptanceNotice(**seat, made_on=accepted_on, meeting=meeting, accepted_on=accepted_on),
-        CredentialsReport(**seat | {"round": examining(ROUND)}, made_on=None, addressee=ROUND.issuer, grounds=moved),
-        TerminationNotice(**seat, made_on=accepted_on, grounds=moved),
+        CredentialsReport(**changes, round=examining(ROUND), made_on=accepted_on, addressee=ROUND.issuer),
+        TerminationNotice(**changes, round=ROUND, made_on=accepted_on),
     )

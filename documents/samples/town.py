@@ -19,12 +19,15 @@ from documents.facts import (
     ScheduleRow,
     StepRow,
     TallyRow,
+    kind_of,
 )
+from documents.facts.grid import NO_GRID
 from documents.facts.minutes import ReasonRow
 from documents.samples import county
 from documents.samples.county_facts import cells
 from documents.samples.county_minutes import ledger
 from documents.samples.exits import examining
+from documents.samples.outgoing import outgoing
 from documents.samples.town_facts import (
     ARCHIVED,
     CHANNELS,
@@ -91,6 +94,7 @@ _MINUTES: dict[str, Any] = {
     "returned": 3,
     "valid": 3,
     "outcomes": (),
+    "grid": NO_GRID,
 }
 _YEAR: dict[str, Any] = {
     "meetings": 4,
@@ -314,4 +318,5 @@ def papers() -> dict[str, Paper]:
     for kind, paper in county.papers().items():
         changes = {"round": ROUND, **(ONE if hasattr(paper, "deputy") else {}), **_CHANGES.get(kind, {})}
         made[kind] = replace(paper, **changes | announced.get(kind, {}))
+    made |= {kind_of(paper): paper for paper in outgoing(ROUND, MEETING, DAY, _HALL["place"])}
     return {**made, **_town_only()}

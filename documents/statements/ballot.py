@@ -61,9 +61,16 @@ def how_marked(shared: "Round", *, on_paper: bool = True) -> tuple[str, str]:
     return f"对每{words.measure}{words.noun}只选一个等次{tick}。", f"{blank}{twice if on_paper else ''}。"
 
 
+def left_blank(shared: "Round") -> str:
+    """Where projects are chosen, an unmarked row is no abstention: only an unmarked ballot is."""
+    if not shared.decides or shared.ballot_form.kind != "choose":
+        return ""
+    return f"一项都不选的，视为{'弃权' if shared.blank_abstains else '无效'}。"
+
+
 def boxes_checked(*, by_phone: bool, on_paper: bool) -> str:
     """What the scrutineers look at before the vote. A vote by phone alone has no box to open."""
-    return "票箱和手机投票系统" if by_phone and on_paper else "手机投票系统" if by_phone else "票箱"
+    return "实物票箱和电子票箱" if by_phone and on_paper else "电子票箱" if by_phone else "票箱"
 
 
 def what_was_printed(ballot: str, *, by_phone: bool, on_paper: bool) -> str:

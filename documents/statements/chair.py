@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING, Literal, assert_never
 
-from documents.statements.ballot import how_marked, on_the_ballot
+from documents.statements.ballot import how_marked, left_blank, on_the_ballot
 from documents.statements.count import BLANK
 from documents.statements.own_lines import fill
 from documents.statements.proceedings import (
@@ -34,6 +34,8 @@ ABOUT_SUBJECTS = frozenset({"report", "questions", "slips", "announce", "private
 
 def words_at(step: StepKind, script: "HostScript", speaker: "DeputyRow | None" = None, *, blank: str = "") -> str:
     """The office's own line where it fits, else the usual one. `blank` stands for what is not known yet, on paper."""
+    if script.continues and step in (within := _within_meeting(script)):
+        return within[step]
     said = _own_line(step, script, speaker, blank) or _usual(step, script, speaker)
     if step != "slips":
         return said
@@ -41,10 +43,25 @@ def words_at(step: StepKind, script: "HostScript", speaker: "DeputyRow | None" =
     return said + script.own_line + dropped
 
 
+def _within_meeting(script: "HostScript") -> dict[StepKind, str]:
+    """A run-off neither opens nor closes the meeting, and its officers were adopted before."""
+    names, called = "、".join(row.name for row in script.rated), script.round.voters.called
+    officers = "监票人" if script.voting == "phone" else "监票人、计票人"
+    return {
+        "sign_in": "",
+        "quorum": f"{names}并列，现在进行再次投票，从中选出{script.run_off_seats}{script.round.words.measure}，"
+        f"以得票多者在前。{attendance(called, script.due, script.present or BLANK)}。",
+        "scrutineers": f"{officers}不变，请就位。",
+        "close": "再次投票结束，会议继续进行。",
+    }
+
+
 def _own_line(step: StepKind, script: "HostScript", speaker: "DeputyRow | None", blank: str) -> str:
     """Nothing where it would say what does not happen, or names what is not known."""
     shared = script.round
     is_unusual = {
+        "sign_in": script.is_item,
+        "quorum": script.is_item,
         "report": speaker not in script.speaking or shared.rates_again,
         "slips": shared.other_ballot,
         "private": shared.is_part,
@@ -69,7 +86,7 @@ def _usual(step: StepKind, script: "HostScript", speaker: "DeputyRow | None") ->
     shared, vote = script.round, script.round.words.vote
     match step:
         case "sign_in":
-            return before_the_meeting(script.title)
+            return "请各位代表签到后入座。" if script.is_item else before_the_meeting(script.title)
         case "quorum":
             return _opening(script)
         case "scrutineers":
@@ -128,13 +145,18 @@ def void_round(words: "Words") -> str:
 
 
 def closing_without_result(shared: "Round") -> str:
+    if shared.at_session and shared.decides:
+        return "本次票决没有形成结果。票决结束。"
     return f"今天的会议没有形成{shared.words.vote}结果。现在散会。"
 
 
 def _opening(script: "HostScript") -> str:
     shared, words = script.round, hall_words(script.round)
-    others = "、各位代表、乡亲们" if shared.by_voters else "，各位代表，同志们" if shared.by_committee else ""
-    enough = f"，达到规定的{script.quorum}人，可以开会" if script.quorum else ""
+    others = "、各位代表、同志们" if shared.by_voters else "，各位代表，同志们" if shared.by_committee else ""
+    enough = f"，达到规定的{script.quorum}人{'，可以开会' * (not script.is_item)}" if script.quorum else ""
+    begins = "现在进行票决" if script.is_item else "现在开会"
+    occasion = "这项议程是" if script.is_item else f"今天我们召开{script.title}，"
+    order = "程序如下" if script.is_item else "会议有以下几项内容"
     parts = [
         "通过监票人、计票人名单",
         *([ADDRESSES["investigation"]] if "investigation" in script.speeches else []),
@@ -146,12 +168,12 @@ def _opening(script: "HostScript") -> str:
     agenda = "；".join(f"{number}是{part}" for number, part in zip("一二三四五六七", parts, strict=False))
     lines = (
         f"{shared.voters.greeting}{others}：",
-        f"本次会议{attendance(shared.voters.called, script.due, script.present or BLANK)}{enough}。现在开会。",
-        f"今天我们召开{script.title}，{_purpose(script)}。",
+        f"本次会议{attendance(shared.voters.called, script.due, script.present or BLANK)}{enough}。{begins}。",
+        f"{occasion}{_purpose(script)}。",
         f"列席今天会议的还有{script.guests}，对大家的到来表示欢迎。列席人员不参加{words.vote}。"
         if script.guests
         else "",
-        f"会议有以下几项内容：{agenda}。请大家把手机调到静音，保持会场安静。",
+        f"{order}：{agenda}。请大家把手机调到静音，保持会场安静。",
     )
     return "\n".join(filter(None, lines))
 
@@ -164,7 +186,7 @@ def _purpose(script: "HostScript") -> str:
         return f"请{count}名{shared.deputies}向选民述职，由大家当面评议和测评"
     if script.written:
         return f"由{count}{words.measure}{shared.deputies}{words.speak}，并接受评议和民主测评"
-    return f"{hearing_of(shared, count)}，并进行评议和民主测评"
+    return f"{hearing_of(shared, count, [row.name for row in script.reporting])}，并进行评议和民主测评"
 
 
 def _officers(script: "HostScript") -> str:
@@ -218,6 +240,14 @@ def _questions(shared: "Round", speaker: "DeputyRow | None") -> str:
     return f"下面请各位{shared.voters.called}{asked}，也可以提问，请{words.party}简要回答。请工作人员做好记录。"
 
 
+def _rules_read(script: "HostScript") -> str:
+    """Before projects are voted on. A session adopts the rules itself."""
+    if not script.round.decides or script.votes_only:
+        return ""
+    adopted = "同意这个办法的请举手。（稍停）请放下。不同意的请举手。（稍停）弃权的请举手。（稍停）通过。"
+    return f"投票之前，请工作人员宣读票决办法。（宣读完毕）{adopted * script.round.at_session}\n"
+
+
 def _handing_out(script: "HostScript") -> str:
     shared, words = script.round, script.round.words
     match script.voting:
@@ -236,15 +266,15 @@ def _handing_out(script: "HostScript") -> str:
     asked = "" if shared.other_ballot and not shared.decides else f"，{on_the_ballot(shared)}"
     unmarked = "票上不要写姓名、不要做记号，也不要互相商量" if on_paper else "任何人都无法得知谁投了什么票"
     return (
-        f"下面进行无记名{words.secret_vote}。{taking}。没有领到的、多领的，请举手。（稍停）剩余的请监票人清点后当众剪角作废。\n"
-        f"{listed}{asked}。{''.join(how_marked(shared, on_paper=on_paper))}\n"
+        f"{_rules_read(script)}下面进行无记名{words.secret_vote}。{taking}。没有领到的、多领的，请举手。（稍停）剩余的请监票人清点后当众剪角作废。\n"
+        f"{listed}{asked}。{''.join(how_marked(shared, on_paper=on_paper))}{left_blank(shared)}\n"
         f"{words.vote}不记名，{unmarked}。确有困难的，可以请自己信任的人按本人意愿代为填写。"
     )
 
 
 def _opening_of_vote(script: "HostScript") -> str:
     zero = f"电子票箱票数为零{'，试投的票已全部作废' * script.tried}，请监票人核对零票证明并签字。"
-    scan = "请用手机扫描手中的投票码，按页面提示填写，核对后提交。每个投票码只能用一次，投出后不能更改。"
+    scan = "请用手机扫描手中的投票码，按提示填写，核对后提交。每个投票码只能用一次，投出后不能更改。"
     box = "请填好后投入票箱，监票人先投，其他同志依次投票。"
     match script.voting:
         case "paper":
@@ -261,6 +291,8 @@ def _opening_of_vote(script: "HostScript") -> str:
 
 def _closing(script: "HostScript") -> str:
     shared, party = script.round, script.round.words.party
+    if script.is_item:
+        return "票决确定的项目，请有关方面认真组织实施。" * (not script.votes_only) + "票决结束。"
     if script.votes_only:
         return "会议各项议程进行完毕。现在散会。"
     done, measures = (
@@ -271,8 +303,8 @@ def _closing(script: "HostScript") -> str:
     match kind := subjects_of(shared):
         case "deputy" if shared.by_voters:
             return (
-                "各位乡亲，今天的会开完了。代表是大家选的，代表干得怎么样大家最清楚。希望述职代表记住大家的意见，"
-                f"{'对提出的问题尽快拿出整改措施，' * shared.rectifies}多到选民中去，多为选民办事。现在散会。"
+                f"{done}希望述职代表认真对待选民的意见，"
+                f"{'对提出的问题尽快拿出整改措施，' * shared.rectifies}密切联系选民，更好地依法履行代表职务。现在散会。"
             )
         case "deputy":
             return f"{done}{hope}代表职务。{measures}现在散会。"

@@ -29,6 +29,8 @@ class BoxCount(_Ballots):
 
     counting: Counting | None = None
     name: str = ""
+    due: int = 0
+    present: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +49,7 @@ Count = BoxCount | WholeCount
 
 
 def day_words(day: date) -> str:
+    """2026年11月8日, without leading zeros, as GB/T 9704 writes dates."""
     return f"{day.year}年{day.month}月{day.day}日"
 
 
@@ -55,11 +58,11 @@ def counting_of(*, by_phone: int, by_paper: int) -> Counting:
     return "both" if by_phone and by_paper else "paper" if by_paper else "phone"
 
 
-def way(counting: Counting) -> str:
+def way(counting: Counting, *, on_sheet: bool = False) -> str:
     """How people voted and who counted, as a clause."""
     match counting:
         case "hand":
-            return "人工计票，以签字的计票单为准"
+            return "人工计票" + "，以签字的计票单为准" * on_sheet
         case "typed_once":
             return "纸质投票，逐张登记一次后汇总计票"
         case "typed_twice":
@@ -74,10 +77,10 @@ def way(counting: Counting) -> str:
             assert_never(counting)
 
 
-def how_counted(words: "Words", count: Count | None) -> str:
+def how_counted(words: "Words", count: Count | None, *, on_sheet: bool = False) -> str:
     """Box by box, where they differ."""
     boxes = count.boxes if isinstance(count, WholeCount) else (count,) if count else ()
-    ways = {box.name: way(box.counting) for box in boxes if box.counting}
+    ways = {box.name: way(box.counting, on_sheet=on_sheet) for box in boxes if box.counting}
     if len(set(ways.values())) > 1:
         return f"本次{words.vote}中，" + "；".join(f"{name}为{clause}" for name, clause in ways.items()) + "。"
     return "".join(f"本次{words.vote}为{clause}。" for clause in set(ways.values()))
@@ -111,7 +114,7 @@ def ballots(words: "Words", count: Count | None) -> str:
         case BoxCount():
             return f"本会场{figures}" if count.name else figures
         case WholeCount():
-            return f"各会场合计{figures}{returned_by_box(count)}" if count.boxes else figures
+            return f"合计{figures}{returned_by_box(count)}" if count.boxes else figures
         case _:
             assert_never(count)
 
@@ -125,6 +128,11 @@ def returned_by_channel(*, by_paper: int, by_phone: int) -> str:
     if by_paper and by_phone:
         return f"收回票中，纸质票{by_paper}张，手机票{by_phone}张。"
     return "收回票全部为手机票。" if by_phone else "收回票全部为纸质票。" if by_paper else ""
+
+
+def cast_with_slips(moved: int) -> str:
+    """`moved`: paper ballots that were put among the phone ballots, so that neither kind is too few to stay secret."""
+    return f"为保密，{moved}张纸质票由两名监票人用多余投票码代投，与手机票一并计票。" if moved else ""
 
 
 def is_too_few_for_a_session(due: int, present: int) -> bool:
@@ -142,17 +150,28 @@ def vote_stands(words: "Words") -> str:
     return f"收回票数不多于发出票数，本次{words.vote}有效。"
 
 
-def who_keeps_the_sheet(shared: "Round", *, counted: bool, on_paper: bool) -> str:
+def validity(shared: "Round", due: int, present: int, joint: Count | None = None) -> str:
+    """Whether the vote stands. One box of several cannot tell. `joint`: as far as the boxes are counted."""
+    if isinstance(joint, WholeCount):
+        due, present = sum(box.due for box in joint.boxes), sum(box.present for box in joint.boxes)
+    elif shared.is_part:  # true before the other boxes are counted, and after
+        return f"本会场收回票数不多于发出票数。本次{shared.words.vote}是否有效，以合并计票为准。"
+    elif joint:
+        return f"收回票数不多于发出票数。本次{shared.words.vote}是否有效，待合并计票后确定。"
+    return session_fell_short(shared, due, present) or vote_stands(shared.words)
+
+
+def who_keeps_the_sheet(shared: "Round", *, counted: bool, on_paper: bool, moved: int = 0) -> str:
     """Under the 计票统计表 of a poll, or under the empty form."""
     with_ballots = f"连同{shared.words.ballot}"
     if not counted:
         made = f"本表由计票人在监票人监督下填写，{with_ballots}"
     elif on_paper:
-        made = "本表为电子计票汇总，其中纸质票由两名计票人分别登记、核对一致后计入。"
+        made = f"本表为电子计票汇总，{'其余' if moved else '其中'}纸质票由两名计票人分别登记、核对一致后计入。"
         made += f"经计票人、监票人核对签字后，{with_ballots}"
     else:
         made = "本表为电子计票汇总。经计票人、监票人核对签字后，"
-    return f"{made}由{shared.handled_by}封存{'' if shared.announced else '，不在现场公布'}。"
+    return f"{cast_with_slips(moved)}{made}由{shared.handled_by}封存{'' if shared.announced else '，不在现场公布'}。"
 
 
 def who_signed(names: str, *, typed: bool) -> str:

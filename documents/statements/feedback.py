@@ -5,11 +5,11 @@ from datetime import date
 from typing import TYPE_CHECKING, assert_never
 
 from documents.statements.count import day_words
-from documents.statements.proceedings import hall_words, met, subjects_of
+from documents.statements.proceedings import are_things, hall_words, met, subjects_of
 from documents.statements.result import result
 
 if TYPE_CHECKING:
-    from documents.facts import CommentSummary, FeedbackLetter, Round
+    from documents.facts import CommentSummary, CoverLetter, FeedbackLetter, Round
     from documents.facts.words import Words
 
 
@@ -28,7 +28,7 @@ def title(letter: "FeedbackLetter") -> str:
 def occasion(letter: "FeedbackLetter") -> str:
     """Which meeting, how the subject reported there, and who voted."""
     shared, words = letter.round, hall_words(letter.round)
-    day, voters = f"{day_words(letter.met_on)}，" if letter.met_on else "", shared.all_voters.called
+    day, voters = f"{day_words(letter.met_on)}，" if letter.met_on else "", shared.counted_voters.called
     held, passed_on = (
         f"{day}{met(shared)}",
         f"现将测评结果和评议意见交{words.you}研究处理：",
@@ -86,9 +86,10 @@ def comments_listed(summary: "CommentSummary") -> str:
     ballot, others = summary.round.words.ballot, _not_given(summary.withheld, summary.unread)
     problems = f"，其中反映问题{summary.problem_count}条" if summary.problem_count else ""
     raised = f"{day_words(summary.on)}会上提出和{ballot}上写明的意见建议"
+    reworded = f"表中{summary.reworded}条意见的文字经过整理。" if summary.reworded else ""
     if others:
-        return f"{raised}，列入本表的共{summary.comment_count}条{problems}。{ballot}上另有{others}。"
-    return f"{raised}共{summary.comment_count}条{problems}。"
+        return f"{raised}，列入本表的共{summary.comment_count}条{problems}。{reworded}{ballot}上另有{others}。"
+    return f"{raised}共{summary.comment_count}条{problems}。{reworded}"
 
 
 def other_comments(letter: "FeedbackLetter") -> str:
@@ -98,9 +99,7 @@ def other_comments(letter: "FeedbackLetter") -> str:
         return f"{'另有' if letter.remarks else f'{words.ballot}上有'}{others}。"
     if letter.heard:
         return ""
-    if letter.round.decides:
-        return "没有对该项目的意见记录。"
-    return f"没有对{words.you}{'个人' * letter.round.about_deputies}的评议意见记录。"
+    return f"除{words.vote}结果外，没有其他意见向{words.you}反馈。"
 
 
 def request(letter: "FeedbackLetter") -> str:
@@ -108,14 +107,24 @@ def request(letter: "FeedbackLetter") -> str:
     shared, you = letter.round, letter.round.words.you
     if shared.decides:
         return f"请{you}认真研究上述意见。" if letter.heard else ""
+    lead = "对照上述意见，" if letter.heard else ""
     if letter.plan_due:
-        lead = "对照上述意见，" if letter.heard else ""
         return f"请{you}{lead}认真查找不足，制定整改方案，于{day_words(letter.plan_due)}前送{shared.received_by}。"
+    if letter.finish_by:
+        return f"请{you}{lead}认真查找不足，{_plan_asked(letter)}于{day_words(letter.finish_by)}前完成整改。"
+    if letter.is_poor:
+        return f"请{you}{lead}认真查找不足，切实整改。"
     return f"请{you}认真研究上述意见，在今后的{shared.words.duty}中加以改进。" if letter.heard else ""
 
 
+def _plan_asked(letter: "FeedbackLetter | CoverLetter") -> str:
+    """Where the plan has no day of its own, rather than one that has passed."""
+    is_open = letter.measures_due and letter.finish_by and letter.finish_by <= letter.measures_due
+    return f"制定整改方案送{letter.round.received_by}，" if is_open else ""
+
+
 def right_to_object(letter: "FeedbackLetter") -> str:
-    """The plan counts from the telling. A later entry or a correction gives more time, and the letter says why."""
+    """The plan counts from the telling. A later entry or a correction gives more time."""
     lead, answer = f"对{letter.round.words.vote}结果有异议的，可以", "我们将在核查后答复。"
     by_rule = f"{lead}在得知结果之日起{letter.objection_days}日内书面提出"
     due, since = letter.objection_due, letter.objection_from
@@ -123,12 +132,30 @@ def right_to_object(letter: "FeedbackLetter") -> str:
         return f"{by_rule}，{answer}" if letter.objection_days else ""
     if since is None or not letter.objection_later:
         return f"{lead}于{day_words(due)}前书面提出，{answer}"
-    why = {"entered": "结果告知情况于{}补录", "corrected": "计票记录于{}更正"}[letter.objection_later]
-    longer = f"受理期限从该日起算，于{day_words(due)}前书面提出的均予受理"
-    return f"{by_rule}。因{why.format(day_words(since))}，{longer}，{answer}"
+    why = f"因计票记录于{day_words(since)}更正，受理期限从该日起算，" * (letter.objection_later == "corrected")
+    return f"{by_rule}。{why}于{day_words(due)}前书面提出的均予受理，{answer}"
 
 
-def closing(shared: "Round") -> str:
+def closing(shared: "Round", *, is_poor: bool = False) -> str:
+    if is_poor and not shared.decides:
+        return "特此反馈。"
     if shared.about_deputies:
         return "感谢您为履行代表职务付出的努力，感谢您对述职评议工作的支持。"
     return f"感谢{shared.words.you}对人大工作的支持。"
+
+
+def handed_over(letter: "CoverLetter") -> str:
+    """Who adopted the opinion is said only if the office has typed it."""
+    shared, body = letter.round, letter.text_of("adopted").removeprefix("经").rstrip("。").removesuffix("通过")
+    day, adopted = f"{day_words(letter.met_on)}，" if letter.met_on else "", f"经{body}通过的" if body else ""
+    rated = letter.titled if are_things(shared) else shared.words.you
+    held = f"{day}{met(shared)}，{shared.counted_voters.called}对{rated}进行了{shared.words.vote}。"
+    return f"{held}现将{adopted}《{letter.enclosure}》交{shared.words.you}研究处理。"
+
+
+def reply_asked(letter: "CoverLetter") -> str:
+    shared = letter.round
+    if letter.plan_due:
+        return f"请对照评议意见制定整改方案，于{day_words(letter.plan_due)}前送{shared.received_by}。"
+    finish = f"{_plan_asked(letter)}于{day_words(letter.finish_by)}前完成整改，并" if letter.finish_by else ""
+    return f"请{finish}将研究处理情况书面告知{shared.received_by}。"

@@ -4,7 +4,10 @@ from collections.abc import Iterable
 from dataclasses import astuple, dataclass
 from typing import TYPE_CHECKING
 
+from documents.statements.count import day_words
+
 if TYPE_CHECKING:
+    from documents.facts import RectifyReport
     from documents.facts.upward import OpenRow
 
 ITEM_RETURNED = "申请销号后被退回"
@@ -45,7 +48,7 @@ def problems_accounted(
     if not counts.raised:
         return ""
     if counts.undecided == counts.raised:
-        return f"评议中共提出问题{counts.raised}项{'，处理意见未记录' if has_list else ''}。"
+        return f"评议中共提出问题{counts.raised}项{'，尚未明确处理意见' if has_list else ''}。"
     upheld = f"（其中经核实维持销号{counts.upheld}项）" if counts.upheld else ""
     names = "、".join(map(_open_with, still_open))
     others = (
@@ -54,7 +57,7 @@ def problems_accounted(
         ("未列入整改", counts.not_taken_up, ""),
         ("转入以后年度", counts.carried, ""),
         ("终止整改", counts.ended, ""),
-        ("处理意见未记录", counts.undecided, ""),
+        ("尚未明确处理意见", counts.undecided, ""),
         ("尚未办结", counts.still_open, names and f"：{names}"),
     )
     whole = f"上述问题归为{kinds}类，共{counts.raised}项" if kinds else f"共梳理问题{counts.raised}项"
@@ -64,7 +67,7 @@ def problems_accounted(
 
 def _open_with(row: "OpenRow") -> str:
     day = row.due_on
-    return f"{row.name}{row.items}项" + (f"（完成时限{day.year}年{day.month}月{day.day}日）" if day else "")
+    return f"{row.name}{row.items}项" + (f"（完成时限{day_words(day)}）" if day else "")
 
 
 def problems_not_taken_up(reasons: Iterable[tuple[str, str]]) -> str:
@@ -73,18 +76,39 @@ def problems_not_taken_up(reasons: Iterable[tuple[str, str]]) -> str:
     return f"未列入整改的问题及理由：{'；'.join(named)}。" if named else ""
 
 
-def problems_without_sign_off(rows: Iterable[tuple[str, ProblemCounts]]) -> str:
-    """The note under a table of problems raised and solved, where the difference is not all outstanding."""
+def problems_without_sign_off(
+    rows: Iterable[tuple[str, ProblemCounts]], without_row: Iterable[tuple[str, ProblemCounts]] = ()
+) -> str:
+    """The note under a table of problems raised and solved: what is not outstanding, and what the table lacks."""
     named = []
     for name, counts in rows:
         ends = {"并入其他事项": counts.merged, "未列入整改": counts.not_taken_up}
         if parts := [f"{words}{count}项" for words, count in ends.items() if count]:
             named.append(name + "、".join(parts))
-    return f"注：问题数中，以下问题不单独销号，未计入办结数：{'；'.join(named)}。" if named else ""
+    note = f"问题数中，以下问题不单独销号，未计入办结数：{'；'.join(named)}。" if named else ""
+    if others := [(name, counts.raised) for name, counts in without_row if counts.raised]:
+        whose = "、".join(f"{name}{count}项" for name, count in others)
+        note += f"问题总数中另有{sum(count for _name, count in others)}项未列入本表：{whose}。"
+    return note and f"注：{note}"
 
 
 def item_reopened(*, disputed: bool) -> str:
     return "销号后群众提出异议，已恢复整改" if disputed else "销号后已恢复整改"
+
+
+def what_follows(report: "RectifyReport") -> str:
+    """Nothing once the mandate has ended."""
+    shared, we = report.round, report.round.words.we
+    if report.discontinued_count:
+        return ""
+    if report.open_count:
+        return f"对尚未办结的事项，{we}将继续跟踪，办结后再作报告。"
+    return f"整改事项虽已办结，{we}将{'坚持经常联系群众' if shared.about_deputies else '巩固整改成效'}，防止问题反复。"
+
+
+def evidence_given(photos: int, other_files: int) -> str:
+    parts = [f"照片{photos}张"] * bool(photos) + [f"书面材料{other_files}份"] * bool(other_files)
+    return f"以上整改情况，已提交{'、'.join(parts)}作为佐证。" if parts else ""
 
 
 def _bare(text: str) -> str:

@@ -1,6 +1,7 @@
 """The course of a meeting: its agenda, who came, who reported, who did not take part, and what was said."""
 
-from collections.abc import Iterable
+import re
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Literal, assert_never, cast
 
@@ -14,6 +15,7 @@ if TYPE_CHECKING:
     from documents.facts.words import Words
 
 Subjects = Literal["deputy", "department", "official", "matter", "decision"]
+NAMED_UNITS = 3
 
 
 def subjects_of(shared: "Round") -> Subjects:
@@ -83,9 +85,11 @@ def voting_on(shared: "Round", count: int) -> str:
     return f"对{_so_many(shared, count)}进行{shared.words.secret_vote}"
 
 
-def hearing_of(shared: "Round", count: int) -> str:
-    """As a clause: 听取3名市人大代表述职."""
+def hearing_of(shared: "Round", count: int, names: Sequence[str] = ()) -> str:
+    """As a clause: 听取3名市人大代表述职. A few units are named, if `names` are all of them."""
     words = hall_words(shared)
+    if subjects_of(shared) == "department" and 0 < len(names) == count <= NAMED_UNITS:
+        return f"听取{'、'.join(names)}的{words.report}"
     if are_things(shared):
         return f"听取{_so_many(shared, count)}的{words.report.removeprefix(words.noun)}"
     return f"听取{count}{words.measure}{shared.deputies}{words.speak}"
@@ -101,19 +105,21 @@ def did_not_report(shared: "Round", names: str) -> str:
 
 
 def met(shared: "Round", title: str = "", place: str = "") -> str:
-    """As a clause: who held the meeting, by its own name if that is known. A session holds itself."""
+    """As a clause: who held the meeting, by its own name if that is known. A numbered meeting holds itself."""
     title, there = title or shared.meeting_title or shared.meeting_name, f"在{place}" if place else ""
     if shared.at_session:
         return f"{shared.occasion(title)}{there}举行"
+    if re.search("届.*(?:常委会|常务委员会|主席团).*会议$", title):
+        return f"{shared.occasion(title)}{there}召开"
     return f"{shared.organiser}{there}召开{title.removeprefix(shared.organiser)}"
 
 
 def business(minutes: "OfMinutes") -> str:
     """The first paragraph of the 纪要."""
-    shared = minutes.round
+    shared, heard = minutes.round, [row.name for row in minutes.reporting]
     done = (
         met(shared, minutes.title, minutes.place),
-        hearing_of(shared, len(minutes.reporting)) if minutes.reporting else "",
+        hearing_of(shared, len(heard), heard) if heard else "",
         f"进行{discussing(shared)}" if minutes.spoken else "",
         f"开展{shared.words.secret_vote}" if minutes.issued else "",
     )
@@ -153,14 +159,19 @@ def what_was_said(shared: "Round", spoken: Iterable["SpokenRow"]) -> str:
 
 
 def the_vote(minutes: "OfMinutes") -> str:
+    """With the results in words, for a template that has no table of them."""
+    outcomes = results(minutes.round.words, minutes.outcomes) if minutes.count else ""
+    return "\n".join(filter(None, (vote_held(minutes), outcomes)))
+
+
+def vote_held(minutes: "OfMinutes") -> str:
     """The ballots behind the results that follow. A signed sheet does not show that the vote was secret."""
     shared, words, count = minutes.round, minutes.round.words, minutes.count
     if count is None:
         return f"会上没有形成{words.vote}结果。"
     secret = "" if minutes.recorded else f"会议以无记名方式进行{words.vote}。"
     told = minutes.announcement if minutes.recorded else was_told(shared, read_out=bool(minutes.outcomes))
-    held = f"{secret}{ballots(words, count)}{minutes.way}{minutes.recorded}{told}"
-    return "\n".join(filter(None, (held, results(words, minutes.outcomes))))
+    return f"{secret}{ballots(words, count)}{minutes.way}{minutes.recorded}{told}"
 
 
 def opening(record: "MeetingRecord") -> str:
@@ -188,7 +199,8 @@ def meetings_held(bulletin: "ResultBulletin") -> str:
             f"{held}，{done}。",
             f"书面{words.oral}的有：{written}{unrated}。" if written else "",
             f"未在会上{words.oral}、参加了{words.vote}的有：{silent}。" if silent else "",
-            f"{shared.all_voters.called}到会{bulletin.present}{'人次' if several else '人'}，",
+            shared.counted_halls,
+            f"{shared.counted_voters.called}到会{bulletin.present}{'人次' if several else '人'}，",
             ballots(words, bulletin.count),
         )
     )

@@ -1,5 +1,6 @@
 """The result, the rule behind it, and how it is told."""
 
+import re
 from collections.abc import Iterable, Mapping
 from datetime import date
 from typing import TYPE_CHECKING
@@ -46,7 +47,8 @@ def blank_results(shared: "Round", names: Iterable[str], *, graded: bool) -> str
 
 
 def the_rule(shared: "Round", rule: str) -> str:
-    return f"{'计算办法' if shared.other_ballot else '等次认定办法'}：{rule}" if rule else ""
+    name = "票决办法" if shared.decides else "计算办法" if shared.other_ballot else "等次认定办法"
+    return f"{name}：{rule}" if rule else ""
 
 
 def recipient(subjects: str, words: "Words", *, in_letter: bool = False) -> str:
@@ -57,14 +59,17 @@ def recipient(subjects: str, words: "Words", *, in_letter: bool = False) -> str:
 
 
 def _told_later(shared: "Round") -> str:
-    return (
-        "另行合并计票"
-        if shared.is_part
-        else f"会后由{shared.notified_by}向{recipient(shared.subjects, shared.words)}反馈"
-    )
+    return f"会后由{shared.notified_by}向{recipient(shared.subjects, shared.words)}反馈"
+
+
+def counted_together(words: "Words") -> str:
+    """A further hall or group has no result of its own, so its papers do not say whether one was told."""
+    return f"本会场的票数不单独作为{words.vote}结果，{words.vote}结果以合并计票为准。"
 
 
 def will_be_told(shared: "Round") -> str:
+    if shared.is_part:
+        return counted_together(shared.words)
     vote = shared.words.vote
     return f"计票结束后当场宣布{vote}结果。" if shared.announced else f"{vote}结果不在会上公布，{_told_later(shared)}。"
 
@@ -76,6 +81,8 @@ def announced(words: "Words", *, corrected: bool) -> str:
 
 def was_told(shared: "Round", *, read_out: bool) -> str:
     """Of a poll. A result that was to be announced, and was not read out, gives no sentence."""
+    if shared.is_part:
+        return counted_together(shared.words)
     if shared.announced:
         return announced(shared.words, corrected=shared.is_corrected) if read_out else ""
     return f"{shared.words.vote}结果未在会上公布，{_told_later(shared)}。"
@@ -98,8 +105,31 @@ def was_told_on(words: "Words", day: date | None, *, at_meeting: bool, to: str, 
     return f"{words.vote}结果未在会上宣布{later}。"
 
 
+def as_told_by(day: date, told: str) -> str:
+    """What `was_told_on` said, without a telling after that day."""
+    later = re.search(r"，[已曾]于(\d+)年(\d+)月(\d+)日[^，。]*", told)
+    return told.replace(later[0], "") if later and date(*map(int, later.groups())) > day else told
+
+
 def after_signing(shared: "Round", *, read_out: bool = False) -> str:
     """What becomes of the result sheet."""
+    if shared.is_part:
+        return f"本报告单经签字后封存。{counted_together(shared.words)}"
     if not shared.announced:
         return f"本报告单经签字后封存，不在现场公布，{_told_later(shared)}。"
     return was_told(shared, read_out=read_out) or "本报告单经签字后，由主持人当场宣布。"
+
+
+def votes_required(needed: Iterable[tuple[str, int]]) -> str:
+    """`needed`: by subject. They are named only where the numbers differ."""
+    names: dict[int, list[str]] = {}
+    for name, votes in needed:
+        names.setdefault(votes, []).append(name)
+    clauses = (f"{'、'.join(named) * (len(names) > 1)}至少须得赞成票{votes}张" for votes, named in names.items())
+    return f"按此办法，{'；'.join(clauses)}。" if names else ""
+
+
+def vetoed(name: str, criterion: str, grade: str, votes: tuple[str, int] | None) -> str:
+    """Why a grade does not follow from the other votes. `votes`: the worst grade, and how many gave it."""
+    got = f"得“{votes[0]}”{votes[1]}票，" if votes else ""
+    return f"{name}的“{criterion}”一项{got}达到一票否决的标准，不论其他各项得票多少，等次均定为“{grade}”。"

@@ -74,5 +74,8 @@ def _vote(script: "HostScript") -> Iterator[Passage]:
     if script.round.announced:
         handed = "（监票人将签字的结果报告单交主持人，照单逐一宣读）"
         yield Passage(f"宣布{words.vote}结果", direction=handed, words=script.at_result)
+        if script.may_tie and not (script.issued or script.waits_for_others):
+            again = "现在对并列者进行再次投票，以得票多者在前，监票人不变。请大家不要离场。"
+            yield Passage(direction=f"（如因并列不能确定结果，加读以下内容，再重复发票、投票、计票、宣布结果）{again}")
     else:
         yield Passage("说明结果反馈办法", words=script.at_result)

@@ -12,9 +12,14 @@ from functools import cache
 from documents import zipping
 from documents.facts import KINDS, PAPERS, Paper
 from documents.facts.base import ByDeputy
-from documents.layout.letter_frame import add_frame
+from documents.layout.house_style import STANDARD, HouseStyle
+from documents.layout.letter_frame import add_frame, margins_of
+from documents.layout.markup import parse
+from documents.layout.name_cards import in_font
+from documents.layout.page import CARDS, PAGES, Page
+from documents.layout.pagination import fit_pages
 from documents.layout.properties import CORE, core_properties, title_in
-from documents.layout.word_file import build_word_file
+from documents.layout.word_file import build_word_file, styled_parts
 from documents.templates.compiler import Compiler
 from documents.templates.errors import ErrorKind, InvalidTemplate, Location, NotATemplate, TemplateError
 from documents.templates.nodes import Frame, NodeList, render_nodes
@@ -55,29 +60,42 @@ class Template:
     parts: tuple[zipping.Part | tuple[str, NodeList], ...]
     used: frozenset[str] = frozenset()
     is_standard: bool = False
+    page: Page | None = None  # of a standard template
 
-    def fill(self, paper: Paper) -> bytes:
-        """The Word file of one paper. The same facts give the same bytes."""
+    def fill(self, paper: Paper, style: HouseStyle = STANDARD) -> bytes:
+        """The Word file of one paper. The same facts give the same bytes.
+
+        An office's template keeps its own fonts, spacing and columns: `style` is that of its frame only.
+        """
         if not isinstance(paper, PAPERS[self.kind]):
             message = f"template of {self.kind} filled with {type(paper).__name__}"
             raise TypeError(message)
         written = {part[0]: _render(part[1], paper) for part in self.parts if not isinstance(part, zipping.Part)}
         if not self.is_standard:
             written = {name: xml and repaired(xml, number) for number, (name, xml) in enumerate(written.items())}
-        if paper.letter.number and NUMBER not in self.used:
-            written[MAIN] = add_frame(written[MAIN], paper.letter)
+        is_framed = paper.letter.number and NUMBER not in self.used
+        if self.page:
+            above, below = margins_of(paper.letter, style) if is_framed else (0, 0)
+            written[MAIN] = fit_pages(written[MAIN], self.page, style.pitch, above=above, below=below)
+        if is_framed:
+            written[MAIN] = add_frame(written[MAIN], paper.letter, style)
+        styled = styled_parts(style) if self.page and style != STANDARD else {}
+        if styled and self.page == CARDS:
+            written[MAIN] = in_font(written[MAIN], style.title_font)
         if CORE in written:
             issuer = "" if isinstance(paper, ByDeputy) else paper.round.issuer
             written[CORE] = core_properties(title_in(written[MAIN]) or KINDS[self.kind].name, issuer)
         return zipping.join(
-            part if isinstance(part, zipping.Part) else zipping.pack(part[0], written[part[0]].encode(), _FAST)
+            styled.get(part.name, part)
+            if isinstance(part, zipping.Part)
+            else zipping.pack(part[0], written[part[0]].encode(), _FAST)
             for part in self.parts
         )
 
 
 # what conditions leave behind: a nuisance when two versions are compared in Word
 _EMPTY_RUN = re.compile(
-    r"<w:r>(?:<w:rPr>(?:(?!</w:rPr>).)*</w:rPr>)?(?:<w:t[^>]*></w:t>|<w:t[^>]*/>)*</w:r>", re.DOTALL
+    r"<w:r>(?:<w:rPr>(?:<(?!/w:rPr>)[^<]*+)*+</w:rPr>)?(?:<w:t[^>]*></w:t>|<w:t[^>]*/>)*</w:r>", re.DOTALL
 )
 
 
@@ -95,9 +113,9 @@ def default_file(kind: str) -> bytes:
 
 @cache
 def default_template(kind: str, subjects: str = DEPUTY) -> Template:
-    if subjects == DEPUTY:
-        return replace(compile_template(kind, default_file(kind)), is_standard=True)
-    return replace(compile_template(kind, build_word_file(wording(kind, subjects))), is_standard=True)
+    text = wording(kind, subjects)
+    data = default_file(kind) if subjects == DEPUTY else build_word_file(text)
+    return replace(compile_template(kind, data), is_standard=True, page=PAGES[parse(text).page])
 
 
 def find_errors(kind: str, data: bytes) -> list[TemplateError]:
@@ -144,8 +162,3 @@ def _compile(kind: str, data: bytes) -> tuple[Template, list[TemplateError]]:
         errors += compiler.errors
         used |= {placeholder.name for placeholder in compiler.placeholders}
     return Template(kind, tuple(parts), frozenset(used)), errors
-
-
-# the names of the first release
-default, standard, check, compiled = default_file, default_template, find_errors, compile_template
-FaultyTemplate, Fault, Place, Wrong = InvalidTemplate, TemplateError, Location, ErrorKind

@@ -15,6 +15,7 @@ from documents.layout.name_cards import fit_word_art
 from documents.layout.signature import signature_indents
 from documents.layout.titles import shape_title
 from documents.names import listed_name
+from documents.statements.count import day_words
 
 _SPECIAL = re.compile(r"[&<>\n\r\t]")
 _SOFT_BREAK = re.compile(r"(?<![\x00-\x1f])\v(?![\x00-\x1f])")  # as pasted from Word; among other controls it is none
@@ -71,7 +72,7 @@ def format_value(value: object) -> str:
     if isinstance(value, str):
         return UNPRINTABLE.sub("\ufffd", _SOFT_BREAK.sub("\n", value) if "\v" in value else value)
     if isinstance(value, date):
-        return f"{value.year}年{value.month}月{value.day}日"
+        return day_words(value)
     return "" if value is None else str(value)
 
 
@@ -91,7 +92,11 @@ class Value:
     newline: str = LINE_BREAK
 
     def render(self, out: list[str], context: Context) -> None:
-        text = escape(format_value(self.get(context)))
+        value = self.get(context)
+        if type(value) is str and value.isprintable() and not _SPECIAL.search(value):  # nearly all of them
+            out.append(value)
+            return
+        text = escape(format_value(value))
         out.append(text.replace(LINE_BREAK, self.newline) if self.newline is not LINE_BREAK else text)
 
 

@@ -1,10 +1,12 @@
-"""A duty file can be given a final version. Its reference is the key of the mandate."""
+"""Papers that can be given a final version: a duty file, by its mandate, and those of a final appraisal."""
 
 import re
+from functools import partial
 
 from documents.facts import Paper
 from evaluation.appraisal.papers import duty_file
 from evaluation.appraisal.presenters.duty_file import DutyFile
+from evaluation.appraisal.result_papers import MAKERS
 from evaluation.core.papers import office_papers
 from evaluation.roster.models import Congress, Mandate
 from evaluation.roster.queries import system_membership
@@ -16,4 +18,10 @@ def _duty_file(congress: Congress, reference: str) -> Paper | None:
     return duty_file(DutyFile(mandate, system_membership(congress))) if mandate else None
 
 
+def _of_appraisal(kind: str, congress: Congress, code: str) -> Paper | None:
+    appraisal = congress.appraisals.filter(code=code, finalised_at__isnull=False).first()
+    return MAKERS[kind](appraisal) if appraisal else None
+
+
 office_papers["duty_file"] = _duty_file
+office_papers.update({kind: partial(_of_appraisal, kind) for kind in MAKERS})

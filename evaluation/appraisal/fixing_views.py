@@ -29,6 +29,7 @@ from evaluation.appraisal.transitions import (
     REOPEN,
     REPLY,
 )
+from evaluation.appraisal.working_out import follow_records
 from evaluation.core.recording_forms import offer_recording
 from evaluation.core.transitions import Transition, allowed, may_record
 from evaluation.core.views import answer, check_form, only_for, only_who_may
@@ -98,6 +99,7 @@ def reopen_appraisal(request: MemberRequest, code: str) -> HttpResponse:
 def confirm_appraisal(request: MemberRequest, code: str) -> HttpResponse:
     """The figures as they would be fixed, with whatever speaks against it."""
     appraisal, obstacle = _appraisal(request, code, FINALISE), None
+    follow_records(appraisal)
     try:
         actions.check_finalising(appraisal)
         actions.check_complete(appraisal)
@@ -144,7 +146,10 @@ def _context(request: MemberRequest, row: DeputyAppraisal) -> dict[str, object]:
 
 @require_safe
 def deputy_appraisal(request: MemberRequest, code: str, number: int) -> HttpResponse:
-    return render(request, "appraisal/deputy_appraisal.html", _context(request, _row(request, code, number)))
+    row = _row(request, code, number)
+    counted = follow_records(row.appraisal)
+    row = row if row.appraisal.finalised_at else _row(request, code, number)
+    return render(request, "appraisal/deputy_appraisal.html", _context(request, row) | {"counted": counted})
 
 
 def _on_row(

@@ -81,7 +81,7 @@ class EarlierResultsImporter(Importer):
         return reverse("appraisals")
 
     def check(self, reading: Reading) -> None:
-        actions.outcomes_in(reading, self.by.congress)
+        actions.outcomes_in(reading, self.by.congress, ask=True)
 
     def save(self, reading: Reading) -> Saved:
         TAKE_EARLIER.lock(self.by, self.by.congress)

@@ -80,6 +80,9 @@ class DeputyAppraisal(models.Model):
     exempt = models.CharField(max_length=200, blank=True, default="", db_default="")  # why there is no band
     averaged = models.BooleanField(default=False, db_default=False)  # no turn to report: the others' average is used
     rank = models.PositiveIntegerField(null=True, blank=True)  # only if the scheme has ranks
+    # as deputies were last asked to check them; the band is null for a row that came later
+    checked_total = models.DecimalField(max_digits=6, decimal_places=2, null=True, blank=True)
+    checked_band = models.CharField(max_length=20, null=True, blank=True)  # noqa: DJ001 - empty is a band that is missing
 
     class Meta:
         ordering = ["pk"]

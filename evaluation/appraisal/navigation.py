@@ -1,12 +1,22 @@
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.appraisal.models import Appraisal
 from evaluation.core.site_map import (
     DUTIES,
     Chapter,
+    OptionalArea,
     add_guide,
     add_menu_entry,
 )
 from evaluation.roster.states import Role
 
-add_menu_entry(DUTIES, "appraisals", _("Annual appraisal"), {Role.ORGANISER, Role.PRESIDIUM}, order=40)
+OPTIONAL = OptionalArea(
+    "appraisal",
+    _("Annual appraisal"),
+    _("A yearly grade for every deputy, and their duty files."),
+    lambda congress: [Appraisal.objects.filter(congress=congress)],
+)
+add_menu_entry(
+    DUTIES, "appraisals", _("Annual appraisal"), {Role.ORGANISER, Role.PRESIDIUM}, order=40, optional=OPTIONAL
+)
 add_guide(Chapter.ALL_YEAR, "appraise-the-year", order=21, paths=["appraisals", "duty-file"])

@@ -12,6 +12,8 @@ from documents.speaking import in_chinese
 from evaluation.appraisal.presenters.duty_file import DutyFile as Page
 from evaluation.appraisal.presenters.duty_file import FileYear, Summary
 from evaluation.core import papers
+from evaluation.core.name_order import name_key
+from evaluation.roster.levels import one_each
 from evaluation.roster.models import Membership
 from evaluation.roster.office import facts_of_office
 from evaluation.roster.queries import mandates_visible_to
@@ -23,6 +25,8 @@ def duty_file(page: Page) -> DutyFile:
     """Build the 履职档案 from the data that this user sees on the page."""
     deputy, mandate, today = page.deputy, page.mandate, timezone.localdate()
     with in_chinese():
+        service = f"（{page.service}）" if page.service else ""
+        term = f"第{mandate.term_number}届" if mandate.term_number else ""
         return DutyFile(
             round=facts_of_office(deputy.congress, today.year),
             made_on=today,
@@ -31,13 +35,14 @@ def duty_file(page: Page) -> DutyFile:
             born=deputy.birth_month.replace("-", "年") + "月" if deputy.birth_month else "",
             party=deputy.party,
             post=deputy.employer_title,
-            mandate=f"第{mandate.term.number}届{mandate.get_level_display()}人大代表",
+            mandate=f"{term}{mandate.get_level_display()}人大代表{service}",
             constituency=mandate.constituency.name if mandate.constituency else "",
             group=mandate.group.name if mandate.group else "",
             years=tuple(map(_row, page.years)),
             proposals=tuple(f"{one.year}年：{title}" for one in page.years for title in one.proposals),
             work=tuple(f"{each.year}年：{'；'.join(each.work)}。" for each in page.years if each.work),
             honours=tuple(f"{one.year}年：{title}" for one in page.years for title in one.honours),
+            done=tuple(page.done),
         )
 
 
@@ -59,9 +64,9 @@ def all_files(
     """A zip with the duty file of every deputy of a term, by default the running one, in the order of the roster."""
     of_term = mandates_visible_to(by).filter(Q(term__number=term_number) if term_number else Q(term__ended_on=None))
     people = list(
-        of_term.select_related("deputy__congress", "term", "group", "constituency").order_by(
-            "group__order", "deputy__pinyin", "pk"
-        )
+        one_each(of_term)
+        .select_related("deputy__congress", "term", "group", "constituency")
+        .order_by("group__order", name_key("deputy__"), "pk")
     )
     parts = []
     for number, mandate in enumerate(people, 1):

@@ -1,13 +1,16 @@
 """Queries about appraisals."""
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models.functions import Coalesce
 
-from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, YearOutcome
+from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, FileKit, YearOutcome
 from evaluation.appraisal.states import AppraisalState
 from evaluation.core.models import Job
+from evaluation.core.name_order import name_key
 from evaluation.points import queries as points
 from evaluation.points.appraised import APPRAISALS, Appraised
 from evaluation.points.ledger import counts_quickly
+from evaluation.points.models import Entry
 from evaluation.roster.audiences import READ_APPRAISALS
 from evaluation.roster.lapsing import lapsed
 from evaluation.roster.models import Congress, Mandate, Membership, Term
@@ -19,6 +22,17 @@ from evaluation.roster.terms import terms_in
 def last_job(congress: Congress) -> Job | None:
     """The most recent duty file export job."""
     return Job.objects.filter(congress=congress, kind="appraisal.files").order_by("pk").last()
+
+
+def file_kits(congress_id: int) -> QuerySet[FileKit]:
+    """The zip of duty files. `is_outdated`: its term has since had an appraisal finalised, or points changed."""
+    of_term = Q(
+        mandate__term__congress=congress_id,
+        mandate__term__number=Coalesce(OuterRef("term_number"), F("mandate__term__number")),
+    )
+    appraised = YearOutcome.objects.filter(of_term, appraisal__finalised_at__gt=OuterRef("made_at"))
+    scored = Entry.objects.filter(of_term, posted_at__gt=OuterRef("made_at"))
+    return FileKit.objects.filter(congress=congress_id).annotate(is_outdated=Exists(appraised) | Exists(scored))
 
 
 def awaited_count(appraisal: Appraisal) -> Job | None:
@@ -71,7 +85,7 @@ def deputy_appraisals(appraisal: Appraisal, show: str = "") -> QuerySet[DeputyAp
         found = found.filter(talk=True)
     if show == "exempt":
         found = found.exclude(exempt="")
-    return found.order_by("mandate__group__order", "mandate__deputy__pinyin", "pk")
+    return found.order_by("mandate__group__order", name_key("mandate__deputy__"), "pk")
 
 
 def outcomes_of(mandate: Mandate) -> QuerySet[YearOutcome]:

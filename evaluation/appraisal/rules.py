@@ -10,6 +10,8 @@ from evaluation.points.rules import LEAST_MONTHS, Band, Completeness, Table, hig
 HUNDRED = Decimal(100)
 RESULT, RECORDS = "result", "records"  # computed by the system; other sources are imported
 VETOED, NOT_APPRAISED = "一票否决", "不参加考核"  # in place of a band
+CONVERTED = "_converted"  # among a row's scores: how its points were converted to a whole year
+USUAL_POOR_YEARS = 2
 HIGHEST_TOTAL = Decimal("9999.9")  # that can be stored
 
 
@@ -39,7 +41,7 @@ class Scheme:
     completeness: Completeness
     sources: tuple[Source, ...]
     bands: tuple[Band, ...]
-    poor_years: int = 2
+    poor_years: int = USUAL_POOR_YEARS
     note: str = ""
     full_points: Decimal | None = None
     without_turn: Literal["average", "others"] = "others"
@@ -74,6 +76,12 @@ class Scheme:
         weight = sum(source.weight for source in there)
         summed = sum(self.out_of_hundred(source.key, scores[source.key]) * source.weight for source in there)
         return (Decimal(summed) / (weight or 1)).quantize(Decimal("0.1"), ROUND_HALF_UP)
+
+
+def shares_of(sources: Sequence[Source]) -> list[tuple[str, str]]:
+    """Each source's title with its weight as a percentage."""
+    whole = sum(source.weight for source in sources)
+    return [(source.title, f"{round(source.weight * 100 / whole)}%") for source in sources]
 
 
 def with_bands_of(scheme: Scheme, table: Table) -> Scheme:

@@ -8,6 +8,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.appraisal.rules import HUNDRED, NOT_APPRAISED, RECORDS, RESULT, VETOED, Scheme, Source
+from evaluation.appraisal.schemes import true_note
 from evaluation.points.rule_fields import BandRows, points_field, starting, tick
 
 MORE_SOURCES = 2  # empty rows
@@ -39,7 +40,7 @@ class SchemeForm(forms.Form):
     note = forms.CharField(label=_("Note printed below the table"), max_length=300, required=False)
 
     def __init__(self, data: Any = None, *, scheme: Scheme) -> None:
-        super().__init__(data, initial={name: getattr(scheme, name) for name in SETTINGS})
+        super().__init__(data, initial={name: getattr(scheme, name) for name in SETTINGS} | {"note": true_note(scheme)})
         self.scheme = scheme
         unused = [source for source in BUILT_IN if not scheme.weighs(source.key)]
         self.sources = [*scheme.sources, *unused, *[Source("", "", 0)] * MORE_SOURCES]

@@ -27,6 +27,18 @@ def presets() -> dict[str, Scheme]:
     return {key: scheme_from(preset) for key, preset in raw_presets().items()}
 
 
+def own_note(scheme: Scheme) -> str:
+    """The note, unless it is still a preset's."""
+    return "" if any(scheme.note == preset.note for preset in presets().values()) else scheme.note
+
+
+def true_note(scheme: Scheme) -> str:
+    """A preset's note describes the preset: it goes once the office has other sources, bands or years."""
+    preset = presets().get(scheme.key, scheme)
+    is_preset = (scheme.sources, scheme.bands, scheme.poor_years) == (preset.sources, preset.bands, preset.poor_years)
+    return scheme.note if is_preset else own_note(scheme)
+
+
 def scheme_from(data: Mapping[str, Any]) -> Scheme:
     sources = tuple(Source(**source) for source in data["sources"])
     full_points = Decimal(str(data["full_points"])) if data.get("full_points") else None

@@ -10,11 +10,12 @@ from typing import cast
 from evaluation.appraisal.rules import HUNDRED, Source
 from evaluation.appraisal.year_columns import years_side_by_side
 from evaluation.roster.parsing.cells import squeezed
-from evaluation.roster.parsing.findings import Finding
 from evaluation.roster.parsing.layouts import Column, Layout, read_number
-from evaluation.roster.parsing.records import ListReader, Reading, read_records
+from evaluation.roster.parsing.namesakes import WHEREABOUTS
+from evaluation.roster.parsing.records import ListReader, Reading
 
 MOST_POINTS = 10_000
+PER_CENT_OR_POINTS = ("百分比", "分数")
 FAR_ABOVE = 3  # times the middle of a list
 POOR = frozenset({"不合格", "不称职", "不满意", "待改进", "较差", "差"})  # band names that offices use for a poor year
 BANDS = ("优秀", "良好", "称职", "基本称职", "合格", "基本合格", "满意", "基本满意", "一般", *sorted(POOR))
@@ -51,7 +52,8 @@ def _band(value: object) -> str | None:
 
 
 def _rating(value: object) -> Decimal | None:
-    points = _points(value)
+    """90% is 90 of 100."""
+    points = _points(squeezed(value).removesuffix("%") if squeezed(value).endswith("%") else value)
     return points if points is not None and 0 <= points <= HUNDRED else None
 
 
@@ -125,16 +127,35 @@ EARLIER_RESULTS = Layout(
 )
 
 
+def _settle_fractions(reader: ListReader, field: str) -> None:
+    """An old workbook does not say that 0.9 was typed as 90%."""
+    small = [
+        record for record in reader.records if isinstance(points := record.values[field], Decimal) and 0 < points <= 1
+    ]
+    small = [record for record in small if "%" not in squeezed(reader.line_of(record).cells[field])]
+    if not any(record.values[field] != 1 for record in small):
+        return
+    word = reader.header.word(field)
+    answer = reader.answer("per_cent", f"{word}:")
+    if answer not in PER_CENT_OR_POINTS:
+        about = {"question": f"value:per_cent:{word}:", "choices": "\n".join(PER_CENT_OR_POINTS)}
+        reader.findings.error("fraction_unclear", small[0].row, word, value=str(small[0].values[field]), **about)
+    for record in small if answer == PER_CENT_OR_POINTS[0] else ():
+        record.values[field] = cast("Decimal", record.values[field]) * HUNDRED
+
+
 def ratings_layout(sources: Iterable[Source], others: Collection[str] = ()) -> Layout:
     """A column for each source, under its title or the like: 主席团打分 is 主席团评分, and 互评 is 代表互评.
 
+    评分 alone is that of the only source.
     `others` are the titles of sources that are known, but not imported under these rules.
     """
+    sources = list(sources)
     columns = [
         Column(
             source.key,
             (source.title,),
-            like=_like(source.title),
+            like=_like(source.title) + ("|^[评打]分$" if len(sources) == 1 else ""),
             read=_rating,
             wrong="rating_unreadable",
             suspect=_rating,
@@ -144,6 +165,8 @@ def ratings_layout(sources: Iterable[Source], others: Collection[str] = ()) -> L
     fields = tuple(column.field for column in columns)
 
     def explain_others(reader: ListReader) -> None:
+        for field in fields:
+            _settle_fractions(reader, field)
         titles = "、".join(column.words[0] for column in columns)
         for word in [word for word in reader.unknown if any(re.search(_like(title), word) for title in others)]:
             reader.findings.warn("source_unused", reader.header.row, word, word=word, sources=titles)
@@ -155,8 +178,9 @@ def ratings_layout(sources: Iterable[Source], others: Collection[str] = ()) -> L
 
 
 def _like(title: str) -> str:
+    """代表小组 says where a deputy belongs, also beside a source that is called 小组评分."""
     who = re.sub(r"^代表(?=..)|评[分价议]$|测评$", "", title)
-    return rf"^(?:代表)?{re.escape(who)}(?:[评打得]分|评[价议]|测评|分数?)*$"
+    return rf"^(?!{WHEREABOUTS})(?:代表)?{re.escape(who)}(?:[评打得]分|评[价议]|测评|分数?)*$"
 
 
 def earlier_in(reading: Reading) -> list[Earlier]:
@@ -177,15 +201,3 @@ def ratings_in(reading: Reading) -> list[Rated]:
         for source, points in record.values.items()
         if isinstance(points, Decimal)
     ]
-
-
-def read_earlier(data: bytes) -> tuple[list[Earlier], list[Finding]]:
-    """Earlier years' outcomes, and the errors. Raises UnreadableFile."""
-    reading = read_records(data, EARLIER_RESULTS)
-    return earlier_in(reading), reading.errors
-
-
-def read_ratings(data: bytes, sources: Iterable[Source]) -> tuple[list[Rated], list[Finding]]:
-    """Each source's scores, and the errors. Raises UnreadableFile."""
-    reading = read_records(data, ratings_layout(sources))
-    return ratings_in(reading), reading.errors

@@ -11,8 +11,9 @@ from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
 from evaluation.appraisal.rules import RESULT
+from evaluation.appraisal.wording import conversion_in_words
 from evaluation.core.tables import Column, NumberColumn, Table, by_name
-from evaluation.core.wording import join_words
+from evaluation.core.wording import join_clauses, join_words
 from evaluation.points.wording import number
 
 if TYPE_CHECKING:
@@ -41,6 +42,7 @@ class SourceColumn(NumberColumn):
 
 
 class DeputyAppraisalsTable(Table):
+    has_title_row = True
     search = by_name("mandate__deputy__")
     looks = "cards brief named"
     name = Column(
@@ -71,8 +73,17 @@ class DeputyAppraisalsTable(Table):
 
     def render_talk(self, record: DeputyAppraisal) -> SafeString | str:
         if record.talk:
-            why = record.veto or self._without_result(record)
-            return format_html('<span class="state late">{}</span> {}', gettext("Formal talk needed"), why)
+            return format_html(
+                '<span class="state late">{}</span> {}', gettext("Formal talk needed"), self._why(record)
+            )
+        return self._why(record)
+
+    def _why(self, record: DeputyAppraisal) -> str:
+        return join_clauses([words for words in (self._reason(record), conversion_in_words(record.scores)) if words])
+
+    def _reason(self, record: DeputyAppraisal) -> str:
+        if record.talk:
+            return record.veto or self._without_result(record)
         if record.exempt:
             return record.exempt
         missing = join_words(source.title for source in self.scheme.missing(record.scores))
@@ -88,12 +99,13 @@ class DeputyAppraisalsTable(Table):
         return words % {"source": source.title, "share": f"{share}%"}
 
     def value_talk(self, record: DeputyAppraisal) -> str:
-        return "√" if record.talk else ""
+        return f"{gettext('Formal talk needed') * record.talk} {self._why(record)}".strip()
 
 
 class AllowancesTable(Table):
     """The allowance list for signing, based on each deputy's half-days of attendance in a year."""
 
+    has_title_row = True
     search = by_name("mandate__deputy__")
     looks = "cards brief named"
     name = Column(_("Deputy"), accessor="mandate__deputy__distinct_name", order_by="mandate__deputy__pinyin")

@@ -21,16 +21,26 @@ REPLIED = gettext_noop("The office has replied to your objection to the appraisa
 
 
 def tell_deputies(
-    appraisal: Appraisal, text: str, key: str, *, deputies: Iterable[int] | None = None, until: date | None = None
+    appraisal: Appraisal,
+    text: str,
+    key: str,
+    *,
+    deputies: Iterable[int] | None = None,
+    until: date | None = None,
+    reason: str = "",
 ) -> None:
-    """All who are in the appraisal, unless `deputies` are given. Only a request to check is worth a telephone call."""
+    """All who are in the appraisal, unless `deputies` are given. Only a request to check is worth a telephone call.
+
+    `reason`: why something was taken back. Such a notification has no link, as the page may be gone.
+    """
     whom = deputies or appraisal.deputy_appraisals.values("mandate__deputy")
     accounts = Membership.objects.filter(
         congress=appraisal.congress_id, role=Role.DEPUTY, deputy__in=whom, ended_at=None
     )
     announce(
         congress_id=appraisal.congress_id, to=accounts.values_list("user", flat=True),
-        key=f"appraisal:{appraisal.pk}:{key}", text=text, link=reverse("own_appraisal", args=[appraisal.code]),
-        facts={"year": appraisal.year, **({"date": until} if until else {})}, due_on=until,
+        key=f"appraisal:{appraisal.pk}:{key}", text=text, due_on=until,
+        link="" if reason else reverse("own_appraisal", args=[appraisal.code]),
+        facts={"year": appraisal.year, **({"date": until} if until else {}), **({"reason": reason} if reason else {})},
         outward=text in {CHECK, REPLIED},
     )  # fmt: skip

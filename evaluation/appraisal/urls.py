@@ -14,6 +14,7 @@ urlpatterns = [
     path("appraisals/term/end-accounts/", views.end_old_accounts, name="end_old_accounts"),
     path("appraisals/earlier/", views.take_earlier_years, name="take_earlier_years"),
     path("appraisals/<slug:code>/", views.appraisal, name="appraisal"),
+    path("appraisals/<slug:code>/papers/<slug:kind>/", views.appraisal_paper, name="appraisal_paper"),
     path("appraisals/<slug:code>/ratings/", views.take_ratings, name="take_ratings"),
     path("appraisals/<slug:code>/work-out/", views.work_out_anew, name="work_out_appraisal"),
     path("appraisals/<slug:code>/finalise/", views.finalise_appraisal, name="finalise_appraisal"),

@@ -4,21 +4,22 @@ from functools import partial
 
 from django.contrib import messages
 from django.db.models import Sum
-from django.http import FileResponse, HttpResponse
+from django.http import FileResponse, Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.facts import KINDS
 from documents.forms import posted
-from evaluation.appraisal import actions, papers
+from evaluation.appraisal import actions, papers, result_papers
 from evaluation.appraisal.forms import AllowanceForm, BeginForm, TableFileForm
 from evaluation.appraisal.importers import EarlierResultsImporter, RatingsImporter
 from evaluation.appraisal.models import Appraisal, FileKit
 from evaluation.appraisal.presenters.appraisal import AppraisalPage, title_of
 from evaluation.appraisal.presenters.duty_file import DutyFile
-from evaluation.appraisal.queries import appraisals_of, awaited_count, deputy_appraisals, last_job
+from evaluation.appraisal.queries import appraisals_of, awaited_count, deputy_appraisals, file_kits, last_job
 from evaluation.appraisal.tables import AllowancesTable, DeputyAppraisalsTable
 from evaluation.appraisal.transitions import (
     BEGIN,
@@ -30,6 +31,7 @@ from evaluation.appraisal.transitions import (
     TAKE_RATINGS,
     WORK_OUT,
 )
+from evaluation.appraisal.working_out import follow_records
 from evaluation.core.papers import send_office_paper, send_paper
 from evaluation.core.tables import render_list
 from evaluation.core.transitions import allowed
@@ -88,7 +90,7 @@ def appraisals(request: MemberRequest) -> HttpResponse:
     listed = [(each, title_of(each, with_term=several)) for each in appraisals_of(by)]
     facts = {"appraisals": listed, "begins": BEGIN.role_may(by), "earlier": TableFileForm(prefix="earlier")}
     job = last_job(by.congress)
-    facts |= {"job": job if is_running(job) else None, "kit": FileKit.objects.filter(congress=by.congress_id).first()}
+    facts |= {"job": job if is_running(job) else None, "kit": file_kits(by.congress_id).first()}
     year = year_asked(request)
     facts |= {"terms": by.congress.terms.all() if several else (), "term": term_of_year(by.congress_id, year)}
     initial = {"year": year, "scheme": "halves", "term": request.GET.get("term")}
@@ -106,13 +108,26 @@ def appraisals(request: MemberRequest) -> HttpResponse:
 @only_for(*READERS)
 def appraisal(request: MemberRequest, code: str) -> HttpResponse:
     found = _appraisal(request, code)
+    counted = follow_records(found)
     page = AppraisalPage(found, request.GET.get("show", ""))
     may_finalise = allowed(request.membership, FINALISE, found)
     form = TableFileForm() if may_finalise and page.scheme.handed_in else None
     facts = {"page": page, "may_finalise": may_finalise, "form": form, "job": may_finalise and awaited_count(found)}
-    facts["may_reopen"] = allowed(request.membership, REOPEN, found)
+    facts |= {"may_reopen": allowed(request.membership, REOPEN, found), "counted": counted}
+    facts["papers"] = [(kind, KINDS[kind].name) for kind in result_papers.kinds_of(found)]
     table = DeputyAppraisalsTable(deputy_appraisals(found, page.show), found)
     return render_list(request, table, "appraisal/appraisal.html", facts)
+
+
+@require_safe
+@only_for(*READERS)
+def appraisal_paper(request: MemberRequest, code: str, kind: str) -> HttpResponse:
+    """While the appraisal is open again, a final version of its former result is not handed out."""
+    asked = _appraisal(request, code)
+    if kind not in result_papers.kinds_of(asked):
+        raise Http404
+    paper = result_papers.MAKERS[kind](asked)
+    return send_office_paper(request, asked.congress, paper, code if asked.finalised_at else "draft")
 
 
 @require_safe

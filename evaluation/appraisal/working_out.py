@@ -12,18 +12,31 @@ from django.utils import timezone
 
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Exemption, YearOutcome
 from evaluation.appraisal.queries import free_term
-from evaluation.appraisal.rules import NOT_APPRAISED, RECORDS, RESULT, VETOED, Scheme, is_reason_to_talk, worth_of
+from evaluation.appraisal.rules import (
+    CONVERTED,
+    NOT_APPRAISED,
+    RECORDS,
+    RESULT,
+    VETOED,
+    Scheme,
+    is_reason_to_talk,
+    worth_of,
+)
 from evaluation.appraisal.states import AppraisalState
 from evaluation.core import todos
+from evaluation.core.models import AuditEvent
 from evaluation.duty.mandates import days_served
 from evaluation.meeting.standings import NO_FIGURE
-from evaluation.points.ledger import counts_quickly
+from evaluation.points.ledger import Counted, bring_up_to_date, counts_quickly
 from evaluation.points.models import YearScore
 from evaluation.points.queries import counted_mandates, table_of
 from evaluation.points.rules import band_of, ranks_of
 from evaluation.points.terms import months_served
 from evaluation.result.models import Result
+from evaluation.roster.levels import precedence
 from evaluation.roster.models import Congress, Mandate, Membership
+from evaluation.roster.seat_changes import SeatChange
+from evaluation.roster.seats import end_of
 
 Scores = dict[str, Decimal]
 NOT_IN_IT = "该代表已不在本次考核范围内。"
@@ -33,9 +46,12 @@ CALCULATED = ("scores", "total", "band", "is_poor", "talk", "veto", "exempt", "a
 def work_out_open(congress: Congress) -> None:
     """Recalculate open appraisals after points have been counted."""
     with transaction.atomic():
-        waiting = Appraisal.objects.select_for_update(no_key=True).filter(congress=congress, state=AppraisalState.OPEN)
-        for appraisal in waiting:
+        for appraisal in _open_ones(congress):
             work_out(appraisal)
+
+
+def _open_ones(congress: Congress) -> QuerySet[Appraisal]:
+    return Appraisal.objects.select_for_update(no_key=True).filter(congress=congress, state=AppraisalState.OPEN)
 
 
 def follow_corrected_days(by: Membership, action: str, _targets: object) -> None:
@@ -50,9 +66,38 @@ def follow_corrected_days(by: Membership, action: str, _targets: object) -> None
         work_out_open(by.congress)
 
 
+def release_rows(change: SeatChange) -> None:
+    """The rows of an open appraisal are only calculated, and do not hold a mandate that is about to be deleted."""
+    DeputyAppraisal.objects.filter(mandate__in=change.leaving, appraisal__state=AppraisalState.OPEN).delete()
+
+
+def follow_records(appraisal: Appraisal) -> Counted:
+    """Before an open appraisal is shown or printed: count and calculate again if anything happened since.
+
+    A city's points are left to a job, and the result says so.
+    """
+    if appraisal.state != AppraisalState.OPEN:
+        return Counted(None)
+    counted = bring_up_to_date(appraisal.congress, appraisal.year)
+    if _is_behind(appraisal, counted):
+        with transaction.atomic():
+            if locked := _open_ones(appraisal.congress).filter(pk=appraisal.pk).first():
+                work_out(locked)
+        appraisal.refresh_from_db(fields=["worked_out_at", "term"])
+    return counted
+
+
+def _is_behind(appraisal: Appraisal, counted: Counted) -> bool:
+    since = appraisal.worked_out_at
+    if since is None or (counted.at and counted.at > since):
+        return True
+    last = AuditEvent.objects.filter(congress=appraisal.congress_id).values_list("at", flat=True).last()
+    return last is not None and last >= since and counts_quickly(appraisal.congress, appraisal.year)
+
+
 def work_out(appraisal: Appraisal) -> None:
     """Calculate all rows from the current scores."""
-    scheme, year = appraisal.scheme, appraisal.year
+    scheme, year, level = appraisal.scheme, appraisal.year, appraisal.congress.level
     appraisal.term = appraisal.term or free_term(appraisal.congress, year)
     mandates = counted_mandates(appraisal.congress, year, appraisal.term).select_related("term").order_by("pk")
     points = {score.mandate_id: score for score in YearScore.objects.filter(year=year, mandate__in=mandates)}
@@ -66,13 +111,12 @@ def work_out(appraisal: Appraisal) -> None:
     decided = {exemption.mandate_id: exemption for exemption in appraisal.exemptions.all()}
     rows, given = [], _given_points(appraisal)
     for own in seats.values():
-        mandate = max(own, key=lambda mandate: months_served(mandate, year))
+        mandate = max(own, key=lambda each: (months_served(each, year), precedence(each.level, each.pk, level)))
         counted = [points[each.pk] for each in own if each.pk in points]
         of = {source: score for each in own for source, score in scores[each.pk].items()}
+        earned = max((score.points for score in counted), default=Decimal(0))
         if counted and scheme.weighs(RECORDS):
-            of[RECORDS] = max(score.points for score in counted)
-            if scheme.by_service:
-                of[RECORDS] = _for_whole_year(of[RECORDS], given, mandate, year)
+            of[RECORDS] = _for_whole_year(earned, given, mandate, year) if scheme.by_service else earned
         row = DeputyAppraisal(
             appraisal=appraisal, mandate_id=mandate.pk, veto=max((score.veto for score in counted), default=""),
             exempt=_why_exempt(scheme, months_served(mandate, year), decided.get(mandate.pk)),
@@ -80,6 +124,8 @@ def work_out(appraisal: Appraisal) -> None:
         if average is not None and RESULT not in of and not row.exempt:
             of[RESULT], row.averaged = average, True
         rows.append(_appraised(row, scheme, of, earlier.get(mandate.pk, [])))
+        if of.get(RECORDS, earned) != earned:
+            row.scores[CONVERTED] = _conversion(earned, mandate, year)
         row.talk |= not row.exempt and any(score.talk for score in counted)  # the points table asks for one
     _save(appraisal, scheme, rows)
 
@@ -133,6 +179,13 @@ def _for_whole_year(points: Decimal, given: Decimal, mandate: Mandate, year: int
     first, last = date(year, 1, 1), date(year, 12, 31)
     days, whole = max(days_served(mandate, first, last), 1), (last - first).days + 1
     return max(points, round(given + (points - given) * whole / days, 2))
+
+
+def _conversion(earned: Decimal, mandate: Mandate, year: int) -> dict[str, object]:
+    """Kept with the row, because the ledger and the term may change after the appraisal is final."""
+    first, last, end = date(year, 1, 1), date(year, 12, 31), end_of(mandate)
+    term_ended = end is not None and end == mandate.term.ended_on and end < last
+    return {"earned": str(earned), "days": max(days_served(mandate, first, last), 1), "term_ended": term_ended}
 
 
 def _average(scores: Collection[Decimal]) -> Decimal | None:

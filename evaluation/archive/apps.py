@@ -1,7 +1,7 @@
 from importlib import import_module
 
 from django.apps import AppConfig
-from django.db.models.signals import post_migrate
+from django.db.models.signals import post_migrate, pre_delete
 from django.utils.module_loading import autodiscover_modules
 
 
@@ -11,23 +11,31 @@ class ArchiveConfig(AppConfig):
 
     def ready(self) -> None:
         """Each app registers its papers in its `catalogue.py`. Settled rectification asks for its supplement."""
+        from evaluation.archive.actions.copies import compare_before_meeting  # noqa: PLC0415
         from evaluation.archive.actions.supplements import ask_for_supplement  # noqa: PLC0415 - needs the models
+        from evaluation.archive.changes import keep_place, note_change, note_deleted_item  # noqa: PLC0415
         from evaluation.archive.outdated import to_print_again  # noqa: PLC0415
-        from evaluation.archive.outgoing import final_file  # noqa: PLC0415
+        from evaluation.archive.outgoing import final_file, issued_file  # noqa: PLC0415
         from evaluation.archive.paper_ballot import final_ballot, paper_ballot  # noqa: PLC0415
         from evaluation.archive.stale_drafts import ask_for_comparison  # noqa: PLC0415
         from evaluation.archive.templating import render_own  # noqa: PLC0415
         from evaluation.archive.upgrading import after_upgrade  # noqa: PLC0415
         from evaluation.core import papers  # noqa: PLC0415
         from evaluation.core.audit import on_event  # noqa: PLC0415
+        from evaluation.meeting.beginning import about_to_begin  # noqa: PLC0415
         from evaluation.meeting.presenters import changes  # noqa: PLC0415
         from voting.access import hooks  # noqa: PLC0415
 
         hooks.paper_ballot, hooks.final_ballot = paper_ballot, final_ballot
-        papers.final_file, papers.render_for = final_file, render_own
+        papers.final_file, papers.issued_file, papers.render_for = final_file, issued_file, render_own
         changes.to_print_again = to_print_again
         autodiscover_modules("catalogue")
         import_module("evaluation.archive.todos")
+        import_module("evaluation.archive.reversals")
+        pre_delete.connect(keep_place, sender="plan.Plan")
+        pre_delete.connect(note_deleted_item, sender="rectification.Item")
+        about_to_begin.connect(compare_before_meeting)
+        on_event(note_change)
         post_migrate.connect(after_upgrade, sender=self)
         on_event(ask_for_supplement)
         on_event(ask_for_comparison)

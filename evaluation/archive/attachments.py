@@ -19,7 +19,9 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers import vocabulary_of
 from evaluation.rectification.evidence import as_handed_out
 from evaluation.rectification.models import Evidence, Item, ListClosing
-from evaluation.report.models import DutyReport
+from evaluation.report.models import DutyReport, ReportVersion
+from evaluation.report.papers import version_of_record
+from evaluation.report.states import ReportState
 from evaluation.report.transitions import SUBMIT
 from evaluation.result.models import Objection, Result, Talk
 
@@ -51,6 +53,10 @@ SCANNED = {
 }
 PRIVATE = frozenset({"result.record_talk"})  # fewer people may read these scans than may download a bundle
 WITHHELD = "另存，不入档案包"
+NOT_ACCEPTED: dict[str, str] = {
+    ReportState.SUBMITTED: "已提交，无审阅记录",
+    ReportState.RETURNED: "已退回修改，未再提交",
+}
 TALLY = ("tally_sheet", "签字计票单扫描件")
 OF_MEETING = ("meeting_record", "会议材料扫描件")
 
@@ -87,16 +93,18 @@ def attachments(plan: Plan, assessment: Assessment | None = None) -> list[Attach
     """Those of the whole year, or of one deputy."""
     deputies = plan.assessments.filter(pk=assessment.pk) if assessment else plan.assessments.all()
     names = {about.pk: about.subject.name for about in deputies.select_related("mandate__deputy")}
-    on_paper = DutyReport.objects.filter(assessment__in=deputies, accepted__on_paper=True)
+    on_paper = DutyReport.objects.filter(
+        assessment__in=deputies, pk__in=ReportVersion.objects.filter(on_paper=True).values("report")
+    )
     vocabulary = vocabulary_of(plan)
-    attached = [_paper_report(report, names[report.assessment_id], vocabulary) for report in on_paper]
-    for model, path in TARGETS.items():
-        rows = model._default_manager.filter(**{f"{path}__in": deputies.values("pk")})  # noqa: SLF001 - documented
-        scanned = list(_with_scans(recordings_of(rows)))
-        whose = dict(rows.values_list("pk", path)) if scanned else {}
-        for recording in scanned:
-            kind, title = _filed_as(recording.action)
-            attached += _scans(recording, kind, f"{reword(title, vocabulary)}（{names[whose[recording.target_id]]}）")
+    attached = [
+        _paper_report(report, names[report.assessment_id], vocabulary)
+        for report in on_paper.select_related("accepted")
+        if (version := version_of_record(report)) and version.on_paper
+    ]
+    for recording, about in _scanned_about(deputies):
+        kind, title = _filed_as(recording.action)
+        attached += _scans(recording, kind, f"{reword(title, vocabulary)}（{names[about]}）")
     for talk in Talk.objects.filter(result__assessment__in=deputies, held=True).select_related("result"):
         attached.append(_talk_record(talk, names[talk.result.assessment_id]))
     if assessment is None:
@@ -106,6 +114,19 @@ def attachments(plan: Plan, assessment: Assessment | None = None) -> list[Attach
         title = f"整改佐证材料（{name}）{PurePath(evidence.name).stem}"
         attached.append(Attachment("rectify_report", title, name, localdate(evidence.sent_at), evidence))
     return attached
+
+
+def _scanned_about(deputies: QuerySet[Assessment]) -> Iterator[tuple[Recording, int]]:
+    """The recordings that have scans, in the order of `TARGETS`, each with the key of its assessment."""
+    targets = [
+        model._default_manager.filter(**{f"{path}__in": deputies.values("pk")})  # noqa: SLF001 - documented
+        for model, path in TARGETS.items()
+    ]
+    scanned = list(_with_scans(recordings_of(*targets)))
+    for rows in targets:
+        if own := [each for each in scanned if each.target_type == rows.model._meta.label_lower]:  # noqa: SLF001
+            whose = dict(rows.values_list("pk", TARGETS[rows.model]))
+            yield from ((recording, whose[recording.target_id]) for recording in own)
 
 
 def count_files(plans: Sequence[Plan]) -> Counter[tuple[int, str]]:
@@ -182,4 +203,11 @@ def _paper_report(report: DutyReport, name: str, vocabulary: str) -> Attachment:
     handed_in = recordings_of(report).filter(action=SUBMIT.name).last()
     day = handed_in.happened_on if handed_in else None
     title = f"{word_for('report', vocabulary)}（{name}）"
-    return Attachment("duty_report", title, name, day, None, "纸质已交，无电子文本")
+    remark = "；".join(filter(None, ("纸质已交，无电子文本", NOT_ACCEPTED.get(report.state))))
+    return Attachment("duty_report", title, name, day, None, remark)
+
+
+def review_remarks(plan: Plan) -> dict[int | None, str]:
+    """By assessment: what the index says of a report that was submitted and not accepted."""
+    reports = DutyReport.objects.filter(assessment__plan=plan, state__in=list(NOT_ACCEPTED))
+    return {about: NOT_ACCEPTED[state] for about, state in reports.values_list("assessment", "state")}

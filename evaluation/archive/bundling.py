@@ -1,6 +1,9 @@
 """Writes the zip of a bundle or a supplement into its row."""
 
+import hashlib
+import json
 import tempfile
+import zipfile
 from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any, BinaryIO, cast
@@ -8,9 +11,10 @@ from typing import Any, BinaryIO, cast
 from django.core.files.base import File
 from django.utils import timezone
 
-from documents.bundle import BundleEntry, BundleMeta, IndexRow, read_index, write_bundle
+from documents.bundle import BundleEntry, BundleMeta, Folder, IndexRow, read_index, write_bundle
+from documents.bundle.verify import MANIFEST
 from documents.libreoffice import why_no_archival_pdf
-from evaluation.archive.contents import fonds_of
+from evaluation.archive.index import fonds_of
 from evaluation.archive.models import Bundle, Supplement
 from evaluation.archive.queries import current_bundle
 from evaluation.plan.models import Plan
@@ -43,10 +47,41 @@ def write_to(
         row.save()
 
 
+def digests_in(row: Bundle | Supplement) -> dict[str, str]:
+    """By path, as its manifest lists them; empty if the file is gone."""
+    try:
+        with row.file.open("rb") as file, zipfile.ZipFile(cast("BinaryIO", file)) as sealed:
+            return {each["path"]: each["sha256"] for each in json.loads(sealed.read(MANIFEST))["files"]}
+    except (FileNotFoundError, ValueError, zipfile.BadZipFile):
+        return {}
+
+
+def is_same(bundle: Bundle, entries: Iterable[BundleEntry], index: Iterable[IndexRow]) -> bool:
+    """Whether a bundle of these would hold the same files, with the same remarks. The index's own date aside."""
+    before = {path: digest for path, digest in digests_in(bundle).items() if not path.startswith(Folder.INDEX.value)}
+    now = {entry.path: entry for entry in entries if not entry.path.startswith(Folder.INDEX.value)}
+    if before.keys() != now.keys() or any(before[path] != _digest(entry) for path, entry in now.items()):
+        return False
+    with bundle.file.open("rb") as file:
+        listed = read_index(cast("BinaryIO", file)) or ()
+    return [(row.document_number, row.remark) for row in listed] == [(row.document_number, row.remark) for row in index]
+
+
+def _digest(entry: BundleEntry) -> str:
+    digest = hashlib.sha256()
+    for piece in entry.content():
+        digest.update(piece)
+    return digest.hexdigest()
+
+
 def sealed_index(plan: Plan) -> list[IndexRow]:
     """The index of the bundle that stands and of its supplements, so that no 档号 moves after sealing; else empty."""
     bundle = current_bundle(plan)
-    files = [bundle.file, *(each.file for each in bundle.supplements.exclude(file=""))] if bundle else []
+    files = (
+        [bundle.file, *(each.file for each in bundle.supplements.filter(withdrawn_because="").exclude(file=""))]
+        if bundle
+        else []
+    )
     rows: list[IndexRow] = []
     for sealed in files:
         try:

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
+from itertools import chain
 
 from django.db.models import QuerySet
 
@@ -10,12 +11,19 @@ from documents.facts import IssuingNotice, Paper
 from documents.speaking import speaking_of
 from evaluation.archive.dating import as_delivered
 from evaluation.archive.papers import presidium_report, published_results, result_bulletin
+from evaluation.archive.sections import with_typed_sections
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.recorded import AS_RECORDED
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.paper_registry import Entry as Entry  # noqa: PLC0414 - released under this path
-from evaluation.plan.paper_registry import deferred_papers, deputy_papers, meeting_papers, plan_papers
+from evaluation.plan.paper_registry import (
+    Entry,
+    deferred_papers,
+    departed_papers,
+    deputy_papers,
+    meeting_papers,
+    plan_papers,
+)
 from evaluation.plan.papers import vocabulary_of
 from evaluation.plan.states import Participation, Stage
 
@@ -58,7 +66,8 @@ def of_plan(plan: Plan) -> Iterator[Entry]:
 
 
 def _worded(plan: Plan, entry: Entry) -> Entry:
-    """In the words for the plan's subjects, also where no page asks for it."""
+    """With what the office typed, and in the words for the plan's subjects, also where no page asks for it."""
+    entry = with_typed_sections(plan, entry)
     if plan.is_about_deputies:
         return entry
     vocabulary = vocabulary_of(plan)
@@ -74,15 +83,15 @@ def _covering(plan: Plan, notice: Entry) -> Paper:
 
 def of_deputy(assessment: Assessment) -> Iterator[Entry]:
     """The papers about one deputy that can be made now."""
-    if assessment.participation == Participation.ACTIVE:
+    if assessment.participation in {Participation.ACTIVE, Participation.ELSEWHERE}:
         offers = deputy_papers.papers(assessment)
     elif assessment.participation == Participation.DEFERRED and not _stayed_away(assessment):
-        offers = deferred_papers.papers(assessment)
+        offers = chain(deferred_papers.papers(assessment), departed_papers.papers(assessment))
     else:
-        return
+        offers = departed_papers.papers(assessment)
     name = assessment.subject.name
     for kind, make, suffix in offers:
-        dated = partial(as_delivered, assessment, make) if kind == "feedback_letter" else make
+        dated = partial(as_delivered, assessment, make) if kind in {"feedback_letter", "cover_letter"} else make
         yield _worded(
             assessment.plan, Entry(f"{kind}-{assessment.code}{suffix}", kind, name, dated, assessment=assessment)
         )
@@ -127,8 +136,8 @@ def _entries_about(plan: Plan, code: str) -> Iterator[Entry]:
 
 def entries_at(plan: Plan, assessment: int | None, meeting_code: str) -> Iterator[Entry]:
     """The papers about one deputy, else one meeting, else the plan; the plan lists those of its further ratings."""
-    if assessment:
-        yield from of_deputy(deputies_of(plan).get(pk=assessment))
+    if about := deputies_of(plan).filter(pk=assessment or 0).first():
+        yield from of_deputy(about)
     elif meeting := meetings_of(plan).filter(code=meeting_code).first():
         yield from of_meeting(meeting)
     else:

@@ -91,7 +91,7 @@ def _lacks_number(final: FinalVersion, letter: Letter | None) -> bool:
     if not (letter and letter.number and final.comparison):
         return False
     head = final.comparison["head"].translate(str.maketrans("[(【])】", "〔〔〔〕〕〕"))
-    return plain(str(letter.number)) not in head
+    return plain(letter.number.printed) not in head
 
 
 def _people(congress: Congress, plan: Plan | None) -> set[str]:

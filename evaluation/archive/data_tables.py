@@ -1,9 +1,10 @@
 """The CSV files of a bundle."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from django.db.models import Q
+from django.utils.timezone import localdate
 
 from documents.bundle import table
 from documents.speaking import in_chinese, speaking_of
@@ -19,7 +20,7 @@ from evaluation.plan.states import PlanState
 from evaluation.rectification.models import Item
 from evaluation.rectification.papers import state_words
 from evaluation.rectification.queries import with_disputes
-from evaluation.result.models import Objection, Result
+from evaluation.result.models import Objection, Result, Withdrawal, Withdrawn
 
 NOT_RECORDED = "未记录"
 PRESENCE_WORDS = {
@@ -119,3 +120,13 @@ def items_table(plan: Plan) -> Iterator[bytes]:
             for item in with_disputes(items)
         ]
     return table((word_for("noun", vocabulary), "问题", "整改措施", "责任人", "完成时限", "办理结果"), rows)
+
+
+def withdrawals_table(withdrawals: Iterable[Withdrawal]) -> Iterator[bytes]:
+    """That they happened, and why; not what was withdrawn."""
+    with in_chinese():
+        rows = [
+            (row.meeting.title, str(Withdrawn(row.what).label), row.reason, str(localdate(row.at)), row.by.user.name)
+            for row in withdrawals
+        ]
+    return table(("会议", "事项", "原因", "日期", "经办人"), rows)

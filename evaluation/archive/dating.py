@@ -2,28 +2,59 @@
 
 from collections.abc import Callable
 from dataclasses import replace
+from datetime import date
 
-from documents.facts import FeedbackLetter, Paper
+from django.db.models import Max
+
+from documents.facts import CoverLetter, FeedbackLetter, Paper
+from evaluation.archive.use import tells_results
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState
-from evaluation.plan.models import Assessment
+from evaluation.plan.days import day_of
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
+from evaluation.plan.paper_registry import Entry
 from evaluation.plan.states import Stage
 from evaluation.result.making import corrections_for
+from evaluation.result.models import Result
+from evaluation.result.papers import feedback_letter
 
 
 def as_delivered(assessment: Assessment, make: Callable[[], Paper]) -> Paper:
-    """Figures that were corrected since are not those that were delivered, so that day is not theirs."""
-    letter, plan = make(), assessment.plan
-    if not isinstance(letter, FeedbackLetter) or letter.made_on is None:
+    """A cover letter names the deadline of its enclosure."""
+    letter = make()
+    if isinstance(letter, CoverLetter):
+        enclosed = _dated(assessment, feedback_letter(Result.objects.get(assessment=assessment)))
+        return replace(letter, **letter.deadlines_on(enclosed.made_on))
+    return _dated(assessment, letter) if isinstance(letter, FeedbackLetter) else letter
+
+
+def _dated(assessment: Assessment, letter: FeedbackLetter) -> FeedbackLetter:
+    """Figures that were corrected since are not those that were delivered: they keep the day of the correction."""
+    if letter.made_on is None or letter.round.is_corrected or corrections_for(assessment.result):
         return letter
+    plan = assessment.plan
     delivered = stages_on_paper(plan).get(Stage.FEEDBACK)
     if plan.is_review:
         delivered = assessment.review_steps.filter(step="letter").values_list("day", flat=True).first() or delivered
     is_earlier = delivered and (letter.met_on or delivered) <= delivered < letter.made_on
-    if delivered and is_earlier and not corrections_for(assessment.result):
+    if delivered and is_earlier:
         return replace(letter.as_signed_on(delivered), made_on=delivered)
     rated_again = Meeting.objects.filter(
         deputies__assessment__repeats=assessment, state=MeetingState.CLOSED, starts_at__date__lte=letter.made_on
     )
-    return replace(letter, made_on=None) if plan.is_review and rated_again.exists() else letter
+    if plan.is_review and rated_again.exists():
+        return replace(letter, made_on=None, **letter.deadlines_on(None))
+    return letter
+
+
+def meeting_told_of(plan: Plan | None, entry: Entry) -> date | None:
+    """The day of the last meeting whose results this paper gives; None for any other paper."""
+    if plan is None or not tells_results(entry.kind):
+        return None
+    held = Meeting.objects.filter(state=MeetingState.CLOSED)
+    if entry.meeting_code:
+        held = held.filter(code=entry.meeting_code)
+    else:
+        held = held.filter(deputies__assessment=entry.assessment) if entry.assessment else held.filter(plan=plan)
+    return day_of(held.aggregate(last=Max("starts_at"))["last"])

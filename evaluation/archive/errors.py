@@ -6,6 +6,7 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.errors import Refusal
 from documents.templates import InvalidTemplate
+from evaluation.core.errors import NotYourself
 from evaluation.plan.errors import NotItsTurn
 
 
@@ -49,6 +50,20 @@ class JobRunning(Refusal):
     what = _("No new task was started.")
     why = _("A task is still running on this year's archive: %(work)s. Running both at once would leave documents out.")
     now = _("Check progress on the year's archive page. Try again once it has finished.")
+
+
+class NoSuchSection(Refusal):
+    code = "archive.no_such_section"
+    what = _("Nothing was saved.")
+    why = _("This document no longer has such a section.")
+    now = _("Copy your text, and open the document again from the list.")
+
+
+class NamesBarred(Refusal):
+    code = "archive.names_barred"
+    what = _("Nothing was saved.")
+    why = _("“%(section)s” names %(names)s. A news brief names no one with a poor result, and no private result.")
+    now = _("Take out the name and save again.")
 
 
 class NotALetter(Refusal):
@@ -170,3 +185,19 @@ class CopyStays(Refusal):
     what = _("This copy cannot be removed.")
     why = _("It was sent or sealed.")
     now = _("Send a correction, or seal a supplement.")
+
+
+class NothingToCorrect(Refusal):
+    code = "archive.nothing_to_correct"
+    what = _("No correction was sealed.")
+    why = _("It would hold the same files as the bundle that it corrects.")
+    now = _(
+        "First correct the tally on the meeting's page, or upload the right final version. Then seal the correction."
+    )
+
+
+class OwnCase(NotYourself):
+    code = "archive.own_case"
+    what = _("This document concerns your own evaluation, so a colleague must handle it.")
+    why = _("Nobody reads their own result before they are told it, or replaces a document about themselves.")
+    now = _("These people can do it: %(others)s.")

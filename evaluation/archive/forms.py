@@ -1,14 +1,21 @@
 """What the pages of the archive take in."""
 
+from collections.abc import Iterator
+from datetime import date
+from typing import Any
+
 from django import forms
+from django.utils.formats import date_format
 from django.utils.functional import lazy
 from django.utils.translation import gettext_lazy as _
 
+from documents.facts.forms import WITH_A_CODE, Form
 from documents.finals.reading import limits
 from documents.limits import UploadField
 from documents.templates.upload import MAX_TEMPLATE
-from evaluation.archive.models import Letter, UpwardReport
+from evaluation.archive.models import Letter, LetterNumber, UpwardReport
 from evaluation.archive.retention import classes_of
+from evaluation.core.doubts import question
 from evaluation.core.forms import FilesField, SeveralFiles
 from evaluation.plan.models import Plan
 from evaluation.roster.models import Membership
@@ -47,6 +54,25 @@ class LetterForm(forms.ModelForm):  # type: ignore[type-arg]  # as above
         widgets = {f"{step}_on": DAY for step in (*STEPS, "printed")}
         help_texts = {"countersigned_by": _("Only if another body needs to countersign.")}
 
+    met_on: date | None = None  # the day of the meeting whose results the letter tells
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        question(self, self._doubts())
+        return self.cleaned_data
+
+    def _doubts(self) -> Iterator[str]:
+        signed = self.cleaned_data.get("signed_on")
+        if signed is None:
+            return
+        if self.met_on and signed < self.met_on:
+            words = _("It was signed on %(signed)s, although it tells of a meeting on %(day)s.")
+            yield words % {"signed": date_format(signed), "day": date_format(self.met_on)}
+        for name in (f"{step}_on" for step in STEPS):
+            if (day := self.cleaned_data.get(name)) and day > signed:
+                words = _("“%(step)s” is %(day)s, although it was signed earlier, on %(signed)s.")
+                yield words % {"step": self.fields[name].label, "day": date_format(day), "signed": date_format(signed)}
+
     def steps(self) -> list[tuple[forms.BoundField, forms.BoundField]]:
         """Each with its person and its day, as they stand side by side on the dispatch sheet."""
         return [(self[f"{step}_by"], self[f"{step}_on"]) for step in STEPS]
@@ -69,9 +95,13 @@ class IssueForm(LetterForm):
         help_text=_("Only needed if earlier numbers were used outside this site."),
     )
 
-    def __init__(self, *args: object, asks: bool = False, **kwargs: object) -> None:
-        """`asks`: for the addressee, which nobody has given yet."""
+    def __init__(self, *args: object, asks: bool = False, form: Form = Form.DOCUMENT, **kwargs: object) -> None:
+        """`asks`: for the addressee, which nobody has given yet. `form`: that of the paper."""
         super().__init__(*args, **kwargs)  # type: ignore[arg-type]  # Django's own signature
+        if form not in WITH_A_CODE:
+            example = LetterNumber(series=form, year=2026, number=3).printed
+            self.fields["code"].required = False
+            self.fields["code"].help_text = _("Without one, the number is printed like “%s”.") % example
         if asks:
             hint = _("For example “云岭县人大常委会”. It is kept in the office's settings for later reports.")
             self.fields["addressee"] = forms.CharField(label=_("Addressee"), max_length=80, help_text=hint)
@@ -82,8 +112,8 @@ class IssueForm(LetterForm):
 class UnsignedForm(IssueForm):
     """The same fields, none of them required yet."""
 
-    def __init__(self, *args: object, asks: bool = False, **kwargs: object) -> None:
-        super().__init__(*args, asks=asks, **kwargs)
+    def __init__(self, *args: object, asks: bool = False, form: Form = Form.DOCUMENT, **kwargs: object) -> None:
+        super().__init__(*args, asks=asks, form=form, **kwargs)
         for field in self.fields.values():
             field.required = False
 

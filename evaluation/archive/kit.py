@@ -5,13 +5,23 @@ from collections.abc import Callable, Iterator
 from documents import zipping
 from documents.bundle import safe_name
 from documents.libreoffice import can_make_pdf, to_pdf
-from evaluation.archive.catalogue import Entry, deputies_of, of_deputy, of_meeting
+from evaluation.archive.catalogue import deputies_of, of_deputy, of_meeting
 from evaluation.archive.letters import Draft, hand_out
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import agenda_of
+from evaluation.plan.paper_registry import Entry
 
 # the drawn slips are not among them: they belong to the vote and are never stored
-FOR_THE_HALL = ("meeting_notice", "agenda", "host_script", "sign_in_sheet", "name_cards", "ballot", "tally_sheet")
+FOR_THE_HALL = (
+    "meeting_notice",
+    "agenda",
+    "host_script",
+    "decision_rules",
+    "sign_in_sheet",
+    "name_cards",
+    "ballot",
+    "tally_sheet",
+)
 AS_THEY_ARE = 0  # zlib level: Word files and PDFs are compressed already
 
 Progress = Callable[[int, int], object]  # (done, of)

@@ -7,11 +7,23 @@ from typing import NamedTuple
 
 from django.db.models import Max
 
-from documents.facts import KINDS, DispatchSheet, FeedbackLetter, Paper, PresidiumReport, StepRow, kind_of
+from documents.facts import (
+    KINDS,
+    CoverLetter,
+    DispatchSheet,
+    FeedbackLetter,
+    Form,
+    Paper,
+    PresidiumReport,
+    StepRow,
+    kind_of,
+)
 from documents.facts import Letter as Frame
+from documents.facts.minutes import OfMinutes
 from documents.papers import render, title_of
-from evaluation.archive.catalogue import Entry
+from documents.statements.result import as_told_by
 from evaluation.archive.finals import current_final, file_of
+from evaluation.archive.house_style import masthead_of, own_code, usual_code
 from evaluation.archive.models import Letter, LetterNumber, UpwardReport
 from evaluation.archive.models import Paper as FiledPaper
 from evaluation.archive.register import handed_out
@@ -19,9 +31,10 @@ from evaluation.archive.templating import render_own
 from evaluation.archive.use import BEFORE_A_MEETING, holder_of, state_of_meeting
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Plan
+from evaluation.plan.paper_registry import Entry
 from evaluation.plan.scheme_of_record import scheme_of_record
 from evaluation.roster.models import Congress
-from evaluation.roster.office import staff_office_of
+from evaluation.roster.office import signature_of, staff_office_of
 
 UPWARD = {"presidium_report"}  # 上行文: names who signed it beside the number
 
@@ -137,33 +150,47 @@ def draft_of(congress: Congress, plan: Plan | None, entry: Entry) -> tuple[str, 
     return name.replace("/", "_"), render_own(congress, paper)
 
 
-def proposed_number(congress: Congress, year: int) -> tuple[str, int]:
-    """The code that was used last, or that of the settings, and the next number of the year."""
-    last = LetterNumber.objects.filter(congress=congress, letter__isnull=False).order_by("letter__pk").last()
-    code = last.code if last else congress.letter_code
-    return code, last_number(congress, code, year) + 1
+def other_issuer(congress: Congress, facts: Paper) -> str:
+    """Whose numbers the paper takes, unless they are those of the body that signs the office's letters."""
+    body = facts.letterhead.removesuffix("文件")
+    return "" if body == signature_of(congress) or KINDS[kind_of(facts)].form == Form.BRIEFING else body[:120]
 
 
-def last_number(congress: Congress, code: str, year: int) -> int:
-    taken = LetterNumber.objects.filter(congress=congress, code=code, year=year)
+def proposed_number(congress: Congress, year: int, form: Form = Form.DOCUMENT, issuer: str = "") -> tuple[str, int]:
+    """The code that the issuer used last for this form, or the house style's if it is newer, and the next number."""
+    kinds = [key for key, kind in KINDS.items() if kind.form == form]
+    after = 0 if issuer else congress.house_style.get("codes_after", {}).get(form, 0)
+    used = LetterNumber.objects.filter(congress=congress, issuer=issuer, letter__paper__kind__in=kinds, pk__gt=after)
+    last = used.order_by("pk").last()
+    usual = "" if issuer else own_code(congress, form) or usual_code(congress, form)
+    code = last.code if last else usual
+    return code, last_number(congress, code, year, LetterNumber.series_of(form, code), issuer) + 1
+
+
+def last_number(congress: Congress, code: str, year: int, series: str = "", issuer: str = "") -> int:
+    taken = LetterNumber(congress=congress, series=series, issuer=issuer, code=code, year=year).of_its_series()
     return int(taken.aggregate(last=Max("number"))["last"] or 0)
 
 
 def framed(congress: Congress, facts: Paper, letter: Letter) -> Paper:
     """The facts of a paper as a letter, dated by the day on which it was signed (GB/T 9704-2012, 7.3.5.4)."""
     replaced = replaced_by(letter) if letter.key else None
+    form = KINDS[kind_of(facts)].form
     frame = Frame(
+        form=form,
         mark=f"本件替代{replaced.number}" if replaced else "",
-        number=str(letter.number or ""),
-        masthead=facts.letterhead,
+        number=letter.number.printed if letter.number else "",
+        masthead=masthead_of(congress, form, facts.letterhead.removesuffix("文件")),
         signer=letter.signed_by,
         copied_to=letter.copied_to,
         printed_by=staff_office_of(congress),
         printed_on=letter.printed_on,
         upward=kind_of(facts) in UPWARD,
     )
-    if isinstance(facts, FeedbackLetter) and letter.signed_on:
+    if letter.signed_on:
         facts = facts.as_signed_on(letter.signed_on)
+    if isinstance(facts, FeedbackLetter | OfMinutes) and letter.signed_on:
+        facts = replace(facts, announcement=as_told_by(letter.signed_on, facts.announcement))
     return replace(facts, letter=frame, made_on=letter.signed_on or facts.made_on)
 
 
@@ -171,12 +198,18 @@ def sheet_name(number: LetterNumber) -> str:
     return f"发文稿纸（{number}）.docx"
 
 
+def _sender(congress: Congress, facts: Paper) -> str:
+    if isinstance(facts, PresidiumReport):
+        return facts.reporter
+    is_of_office = isinstance(facts, CoverLetter) and other_issuer(congress, facts) and not facts.round.at_session
+    return facts.round.issuer if is_of_office else facts.round.organiser
+
+
 def dispatch_sheet(congress: Congress, facts: Paper, letter: Letter) -> DispatchSheet:
     """发文稿纸: what is signed by hand on the way, with the steps that were recorded."""
     paper = framed(congress, facts, letter)
-    signing = replace(facts.round, organiser=facts.reporter) if isinstance(facts, PresidiumReport) else facts.round
     return DispatchSheet(
-        round=signing,
+        round=replace(facts.round, organiser=_sender(congress, facts)),
         made_on=letter.signed_on,
         letter=paper.letter,
         subject=title_of(render(facts)),

@@ -1,6 +1,7 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+from documents.facts.forms import NAMES, WITH_A_CODE, Form
 from evaluation.archive.digest import DigestField
 from evaluation.core.codes import CodeField
 from evaluation.meeting.models import Meeting
@@ -54,6 +55,8 @@ class Paper(models.Model):
     # filed after the year was sealed, and in no supplement or correction yet
     pending = models.BooleanField(default=False, db_default=False)
     edition = models.CharField(max_length=12, blank=True, default="", db_default="")  # see `editions.py`
+    # made for a bundle from a result that was withdrawn since: it is in no later one
+    is_obsolete = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         ordering = ["pk"]
@@ -116,6 +119,24 @@ class KeptCopy(models.Model):
         return bool(self.outdated_digest) and self.accepted_digest == self.outdated_digest
 
 
+class TypedSection(models.Model):
+    """What the office typed in one section of a paper. Without a row the section has its draft."""
+
+    plan = models.ForeignKey(Plan, models.CASCADE, related_name="typed_sections", db_index=False)
+    key = models.CharField(max_length=80)  # of the paper in the catalogue
+    kind = models.CharField(max_length=40)
+    section = models.CharField(max_length=20)
+    text = models.TextField(blank=True)
+    draft = models.TextField(blank=True)  # as it was when the text was saved
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [models.UniqueConstraint(fields=["plan", "key", "section"], name="section_once")]
+
+    def __str__(self) -> str:
+        return f"{self.key} {self.section}"
+
+
 class PrunedPapers(models.Model):
     """Rows of `Paper` that have moved into a file. A migration that renames or drops a field must rewrite these."""
 
@@ -157,6 +178,7 @@ class Bundle(models.Model):
     size = models.PositiveBigIntegerField()
     sealed_at = models.DateTimeField(auto_now_add=True)
     sealed_by = models.ForeignKey(Membership, models.PROTECT, related_name="+")
+    changed_by = models.JSONField(default=list, db_default=[])  # names of the actions on its results since sealing
 
     class Meta:
         ordering = ["pk"]
@@ -172,6 +194,7 @@ class Supplement(models.Model):
     number = models.PositiveSmallIntegerField()  # counted through the year
     reason = models.CharField(max_length=200)
     retention_classes = models.JSONField()  # of what is in it
+    withdrawn_because = models.CharField(max_length=200, blank=True, default="", db_default="")
     file = models.FileField(upload_to="bundles/%Y", blank=True)  # empty once all those classes are destroyed
     sha256 = models.CharField(max_length=64)
     size = models.PositiveBigIntegerField()
@@ -184,6 +207,18 @@ class Supplement(models.Model):
 
     def __str__(self) -> str:
         return f"{self.bundle} +{self.number}"
+
+
+class DeletedPlan(models.Model):
+    """A single meeting or a review that was deleted keeps its place in the count, so that no 档号 is given twice."""
+
+    congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
+    year = models.PositiveSmallIntegerField()
+    process = models.CharField(max_length=30)
+    number = models.PositiveBigIntegerField()  # the key that it had
+
+    def __str__(self) -> str:
+        return f"{self.year} {self.process} {self.number}"
 
 
 class Destruction(models.Model):
@@ -243,13 +278,39 @@ class LetterNumber(models.Model):
     year = models.PositiveSmallIntegerField(_("Year"))
     number = models.PositiveSmallIntegerField(_("Number"))
     used_for = models.CharField(_("Used for"), max_length=200, blank=True)
+    series = models.CharField(max_length=20, blank=True, default="", db_default="")  # see `series_of`
+    issuer = models.CharField(max_length=120, blank=True, default="", db_default="")  # see `letters.other_issuer`
 
     class Meta:
         ordering = ["code", "-year", "-number"]
-        constraints = [models.UniqueConstraint(fields=["congress", "code", "year", "number"], name="number_once")]
+        constraints = [
+            models.UniqueConstraint(
+                fields=["congress", "series", "issuer", "code", "year", "number"], name="number_once_of_issuer"
+            ),
+            models.UniqueConstraint(
+                fields=["congress", "code", "year", "number"], condition=models.Q(series=""), name="number_once_of_code"
+            ),
+        ]
 
     def __str__(self) -> str:
-        return f"{self.code}〔{self.year}〕{self.number}号"
+        """With the name of its series, where it has no code: 纪要2026年第3期."""
+        return f"{self.issuer}{NAMES[Form(self.series)]}{self.printed}" if self.series else self.printed
+
+    def of_its_series(self) -> "models.QuerySet[LetterNumber]":
+        """Those of its year that are counted with it. Without a code, each issuer counts for itself."""
+        same = LetterNumber.objects.filter(congress=self.congress, series=self.series, code=self.code, year=self.year)
+        return same.filter(issuer=self.issuer) if self.series else same
+
+    @staticmethod
+    def series_of(form: Form, code: str) -> str:
+        """A code is one series, whatever bears it. Without one, each form is counted by itself."""
+        return "" if code or form in WITH_A_CODE else form.value
+
+    @property
+    def printed(self) -> str:
+        if not self.series:
+            return f"{self.code}〔{self.year}〕{self.number}号"
+        return f"{self.year}年第{self.number}{'号' if self.series == Form.ANNOUNCEMENT else '期'}"
 
 
 class Letter(models.Model):

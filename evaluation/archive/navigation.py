@@ -18,6 +18,8 @@ add_menu_entry(
     stage=Stage.ARCHIVE,
 )
 add_guide(Chapter.EVALUATION, "archive-and-report", order=70, paths=["archive"])
+add_guide(Chapter.DOCUMENTS, "write-a-paper", order=3)
 add_guide(Chapter.DOCUMENTS, "upload-a-final-version", order=5, paths=["papers"])
 add_guide(Chapter.DOCUMENTS, "send-an-official-letter", order=10)
+add_guide(Chapter.DOCUMENTS, "set-the-house-style", order=15, paths=["house-style"])
 add_guide(Chapter.DOCUMENTS, "change-the-wording-of-a-paper", order=20)

@@ -4,7 +4,7 @@ import hashlib
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet, Value
 
 from documents.finals import Segment, changed_lines
 from documents.finals.changes import plain
@@ -12,10 +12,10 @@ from evaluation.archive.catalogue import find, of_meeting
 from evaluation.archive.editions import edition
 from evaluation.archive.finals import lines_of_facts
 from evaluation.archive.models import OF_A_FINAL, FinalVersion, KeptCopy
-from evaluation.archive.use import BEFORE_A_MEETING, holder_of
+from evaluation.archive.use import BEFORE_A_MEETING, OF_RECTIFICATION, holder_of
 from evaluation.core.models import Job
 from evaluation.meeting.models import Meeting
-from evaluation.meeting.states import BEFORE
+from evaluation.meeting.states import BEFORE, MeetingState, Presence
 from evaluation.plan.models import Plan
 from evaluation.plan.paper_registry import Entry
 from evaluation.plan.states import PlanState
@@ -50,19 +50,43 @@ def digest_of(lines: Iterable[str]) -> str:
     return hashlib.sha256("\n".join(map(plain, lines)).encode()).hexdigest()[:16]
 
 
-def watched() -> QuerySet[KeptCopy]:
+def watched(*, with_finished: bool = False) -> QuerySet[KeptCopy]:
     """The copies that can be outdated. The others are history, or were printed before a final version.
 
-    A finished year is history too, but for what was outdated when it ended.
+    A finished year is history too, but for what was outdated when it ended, and for prints about its rectification.
     """
     to_come = Meeting.objects.filter(code=OuterRef("meeting_code"), state__in=BEFORE)
     finals = FinalVersion.objects.filter(plan=OuterRef("plan"), key=OuterRef("key"), withdrawn_because="")
+    goes_on = Q(outdated_digest__gt="") | Q(kind__in=OF_RECTIFICATION, is_sent=False)
     return KeptCopy.objects.filter(
-        Q(plan__state__in=OPEN) | Q(plan__state=PlanState.FINISHED, outdated_digest__gt=""),
+        Q(plan__state__in=OPEN) | Q(plan__state=PlanState.FINISHED) & (Q() if with_finished else goes_on),
         Q(Exists(to_come)) | ~(Q(kind__in=BEFORE_A_MEETING) | Q(is_form=True, meeting_code__gt="")),
         Q(is_sent=True) | OF_A_FINAL | (~Q(Exists(finals)) & (Q(is_form=False) | Q(meeting_code__gt=""))),
         is_replaced=False,
     )
+
+
+def outdated_prints(plan: Plan) -> QuerySet[KeptCopy]:
+    """With final versions, and without what is for a hall. The archive holds the present text beside each."""
+    printed = watched().filter(plan=plan, is_sent=False, is_form=False).exclude(kind__in=BEFORE_A_MEETING)
+    return printed.exclude(outdated_digest="")
+
+
+def perhaps_unused() -> QuerySet[KeptCopy]:
+    """Prints that were already outdated when their meeting began. Only the office knows whether the hall saw them."""
+    begun = Meeting.objects.filter(
+        code=OuterRef("meeting_code"), state__in=(MeetingState.UNDER_WAY, MeetingState.CLOSED)
+    )
+    printed = KeptCopy.objects.filter(kind__in=BEFORE_A_MEETING, is_form=False, is_sent=False, is_replaced=False)
+    doubted = printed.filter(Exists(begun), plan__state=PlanState.RUNNING, paper__final=None, outdated_digest__gt="")
+    # the script takes up the figures of the door and the vote, so there its own difference says nothing
+    has_figures = begun.filter(Q(poll_code__gt="") | Q(attendees__presence=Presence.PRESENT))
+    others = KeptCopy.objects.filter(
+        plan=OuterRef("plan"), meeting_code=OuterRef("meeting_code"), kind__in=("agenda", "ballot"),
+        outdated_digest__gt="",
+    )  # fmt: skip
+    doubted = doubted.filter(~Q(kind="host_script") | ~Q(Exists(has_figures)) | Q(Exists(others)))
+    return doubted.annotate(is_perhaps_unused=Value(True))  # noqa: FBT003 - a constant column
 
 
 def entry_of(copy: KeptCopy) -> Entry | None:
@@ -88,6 +112,11 @@ def compare_copy(copy: KeptCopy) -> Outdated | None:
 
 def outdated_among(plan: Plan, *, afresh: bool = False, **about: object) -> list[KeptCopy]:
     """For a page: what the job has found. While it is still to run, or `afresh`, a few copies are compared here."""
+    doubted = perhaps_unused().filter(plan=plan, **about).select_related("plan__congress", "paper").defer("lines")
+    return [*_outdated_now(plan, afresh=afresh, **about), *doubted]
+
+
+def _outdated_now(plan: Plan, *, afresh: bool, **about: object) -> list[KeptCopy]:
     copies = watched().filter(plan=plan, **about)
     copies = copies.select_related("plan__congress", "assessment__mandate__deputy", "paper")
     few = list(copies.defer("lines")[: COMPARED_BY_A_PAGE + 1])
@@ -106,5 +135,5 @@ def comparisons(plan: int) -> QuerySet[Job]:
 
 def to_print_again(meeting: Meeting) -> list[str]:
     """The kinds of the meeting's papers that were handed over and are outdated."""
-    copies = outdated_among(holder_of(meeting.plan), afresh=True, meeting_code=meeting.code)
+    copies = _outdated_now(holder_of(meeting.plan), afresh=True, meeting_code=meeting.code)
     return list(dict.fromkeys(copy.kind for copy in copies))

@@ -1,4 +1,4 @@
-"""Papers that go out as letters: those of a yearly plan, and those about suggestions, which belong to no plan."""
+"""Papers that go out as letters: those of a yearly plan, and those of the office, which belong to no plan."""
 
 from datetime import date
 from functools import partial
@@ -7,15 +7,16 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from documents.facts import KINDS, Paper
-from evaluation.archive.catalogue import Entry, find
-from evaluation.archive.contents import archive_index
+from evaluation.archive.catalogue import find
 from evaluation.archive.errors import NotALetter
 from evaluation.archive.finals import current_final, file_of
+from evaluation.archive.index import archive_index
 from evaluation.archive.letters import dispatch_sheet, letter_of
 from evaluation.archive.models import Letter
+from evaluation.archive.register import handed_out
 from evaluation.core.papers import office_papers
 from evaluation.plan.models import Plan
-from evaluation.plan.paper_registry import ready_made
+from evaluation.plan.paper_registry import Entry, ready_made
 from evaluation.roster.models import Congress
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.papers import hand_over_notice, suggestion_reminder
@@ -40,6 +41,12 @@ def final_file(congress: Congress, key: str) -> tuple[str, bytes] | None:
     return file_of(final) if final else None
 
 
+def issued_file(congress: Congress, key: str) -> tuple[str, bytes] | None:
+    """Such a paper as it was issued with its number."""
+    letter = letter_of(congress, None, key)
+    return handed_out(letter.paper) if letter and letter.paper else None
+
+
 def _of_office(congress: Congress, key: str) -> Entry | None:
     kind, _dash, reference = key.partition("-")
     paper = office_papers[kind](congress, reference) if kind in office_papers else None
@@ -60,7 +67,7 @@ def _sheet_of(congress: Congress, plan: Plan | None, key: str) -> Entry | None:
 
 
 def find_letter(congress: Congress, plan: Plan | None, key: str) -> Entry | None:
-    entry = find(plan, key) if plan else _about_suggestions(congress, key)
+    entry = find(plan, key) if plan else _of_office(congress, key) or _about_suggestions(congress, key)
     return entry if entry and KINDS[entry.kind].letter else None
 
 

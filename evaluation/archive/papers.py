@@ -11,7 +11,10 @@ from documents.facts import PresidiumReport, ResultBulletin
 from documents.facts.base import BLANK_NAME
 from documents.facts.upward import DeferredRow, ObjectionRow, ReplacedRow
 from documents.speaking import in_chinese
+from documents.statements.count import day_words
+from documents.statements.upward import PoorResult
 from documents.vocabulary import word_for
+from evaluation.archive.joined import joined_meetings, joined_plans
 from evaluation.archive.models import Bundle, UpwardReport
 from evaluation.archive.queries import without_result
 from evaluation.archive.year_results import year_results
@@ -20,14 +23,15 @@ from evaluation.meeting.recorded import AS_RECORDED
 from evaluation.meeting.states import RemarkKind
 from evaluation.opinion.queries import released
 from evaluation.opinion.states import Channel
-from evaluation.plan.days import chinese_day, day_of
+from evaluation.plan.days import day_of
 from evaluation.plan.models import Plan
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.papers import CHANNEL_WORDS, vocabulary_of
-from evaluation.plan.parties import upward_addressee, upward_parties
+from evaluation.plan.parties import is_within_the_office, upward_addressee, upward_parties
+from evaluation.plan.poor_results import poor_grades
 from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.states import Participation, PlanState, Stage
-from evaluation.rectification.upward import MAIN_PROBLEMS, problems_of_year  # noqa: F401 - a released name
+from evaluation.rectification.upward import problems_of_year
 from evaluation.report.states import ReportState
 from evaluation.result.follow_up.queries import publications_of
 from evaluation.result.models import Objection, Result, Talk
@@ -55,14 +59,24 @@ def result_bulletin(plan: Plan) -> ResultBulletin:
         unpublished=Result.objects.filter(assessment__plan=plan).exclude(pk__in=results).count(),
         rule=last.rule_text if last else "",
         use_of_result=rules_of(plan).use_of_result,
+        joined=joined_meetings(plan, for_everybody=True),
     )
-    return with_occasion(bulletin, results)
+    return with_occasion(_with_further_ratings(bulletin, plan, results) if plan.is_review else bulletin, results)
+
+
+def _with_further_ratings(bulletin: ResultBulletin, plan: Plan, first: QuerySet[Result]) -> ResultBulletin:
+    """Those that are public, as the first rating is: to be rated again gives that one away."""
+    further = _further_results(plan).filter(public_results(), assessment__repeats__result__in=first)
+    days = [published or day_of(told) for published, told in further.values_list("publication__day", "notified_at")]
+    made_on = bulletin.made_on and max([bulletin.made_on, *filter(None, days)])
+    return replace(bulletin, rated_again=_rated_again(plan, further), made_on=made_on)
 
 
 def presidium_report(plan: Plan) -> PresidiumReport:
     """The year as it is reported upward, dated by the day on which it was."""
     sent, results = UpwardReport.objects.filter(plan=plan).first(), Result.objects.filter(assessment__plan=plan)
-    sealed, parties = plan.bundles.first(), upward_parties(plan, sent.addressee if sent else "")
+    bundles = [archived.bundles.first() for archived in (plan, *joined_plans(plan))]
+    parties = upward_parties(plan, sent.addressee if sent else "")
     questions = Remark.objects.filter(
         agenda_item__assessment__plan=plan, agenda_item__meeting__practice_of=None, kind=RemarkKind.QUESTION
     )
@@ -78,6 +92,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         reporter=parties.sender or BLANK_NAME,
         has_letterhead=parties.has_letterhead,
         waiting=without_result().filter(plan=plan).count(),
+        investigated=taking_part(plan).filter(review_steps__step="investigation").count() if plan.is_review else 0,
         reviewed=taking_part(plan).filter(report__state=ReportState.ACCEPTED).count(),
         answered=questions.exclude(answer="").exists(),
         told=results.exclude(notified_at=None).count(),
@@ -85,11 +100,65 @@ def presidium_report(plan: Plan) -> PresidiumReport:
         objections=_objections(results),
         talks=Talk.objects.filter(result__in=results, held=True).values("result").distinct().count(),
         on_paper=on_paper,
-        rated_again=_rated_again(plan) if plan.is_review else "",
+        rated_again=_rated_again(plan, _further_results(plan)) if plan.is_review else "",
+        joined=joined_meetings(plan),
         next_steps=_reporting_again(plan, results),
-        archived=sealed is not None and not (sent and _was_sent_before(sent, sealed)),
+        archived=all(sealed and not (sent and _was_sent_before(sent, sealed)) for sealed in bundles),
     )
-    return with_occasion(report if report.round.decides else replace(report, rule=""), results)
+    report = report if report.round.decides else replace(report, rule="")
+    if is_within_the_office(parties.addressee, plan.congress):
+        return with_occasion(replace(report, poor=() if report.round.decides else _poor(plan, results)), results)
+    report = replace(_without_reasons(report), joined=joined_meetings(plan, with_private=False))
+    if report.round.announced or not results.filter(publication=None).exists():
+        return with_occasion(report, results)
+    return _without_private_results(with_occasion(report, results, with_votes=False), plan)
+
+
+def _poor(plan: Plan, results: QuerySet[Result]) -> tuple[PoorResult, ...]:
+    rules = rules_of(plan)
+    rated = results.select_related("assessment__mandate__deputy").prefetch_related("grades")
+    return tuple(
+        PoorResult(result.assessment.subject.name, result.grade * (result.grade in poor_grades(rules)), result.is_last)
+        for result in rated.order_by("assessment__order", "pk")
+        if is_poor_result(result, rules)
+    )
+
+
+def _without_reasons(report: PresidiumReport) -> PresidiumReport:
+    """For a body outside the office: why somebody did not speak or left the list is often an illness."""
+    return replace(
+        report,
+        written=tuple(replace(row, reason="") for row in report.written),
+        silent=tuple(replace(row, reason="") for row in report.silent),
+        deferred=tuple(replace(row, reason="") for row in report.deferred),
+        withdrawn=tuple(replace(row, reason="") for row in report.withdrawn),
+        replaced=tuple(replace(row, reason="") for row in report.replaced),
+    )
+
+
+def _without_private_results(report: PresidiumReport, plan: Plan) -> PresidiumReport:
+    """For a body outside the office: they are counted, and nothing ties one to a name."""
+    published = published_results(plan)
+    public = year_results(plan, published)
+    names = {row.name for row in public["results"]}
+    private = [row.grade for row in report.results if row.name not in names]
+    # the number in each grade would give away that of a lone subject, or of one named for an open item
+    is_telling = len(private) == 1 or (len(set(private)) == 1 and bool(report.still_open))
+    return replace(
+        report,
+        round=replace(report.round, scores=tuple(row for row in report.round.scores if row.name in names)),
+        results=public["results"],
+        grid=public["grid"],
+        unnamed=len(report.results) - len(public["results"]),
+        grade_summary="" if is_telling else report.grade_summary,
+        oral_names="",
+        objections=tuple(
+            row if row.name in names else replace(row, name="", text="", answer="") for row in report.objections
+        ),
+        next_steps=("按照实施方案，安排有关代表于次年再次述职",) if report.next_steps else (),
+        rated_again="",
+        table_note="",
+    )
 
 
 def _of_the_votes(results: QuerySet[Result]) -> dict[str, Any]:
@@ -103,13 +172,16 @@ def _of_the_votes(results: QuerySet[Result]) -> dict[str, Any]:
     }
 
 
-def _rated_again(plan: Plan) -> str:
-    """The further ratings of a review, in their order."""
-    further = Result.objects.filter(assessment__repeats__plan=plan).exclude(assessment__plan__state=PlanState.CANCELLED)
+def _further_results(plan: Plan) -> QuerySet[Result]:
+    return Result.objects.filter(assessment__repeats__plan=plan).exclude(assessment__plan__state=PlanState.CANCELLED)
+
+
+def _rated_again(plan: Plan, further: QuerySet[Result]) -> str:
+    """These further ratings of a review, in their order."""
     sentences, vote = [], word_for("vote", vocabulary_of(plan))
     for result in further.select_related("assessment__plan").prefetch_related("grades").order_by("pk"):
         meeting, name = meeting_of(result.assessment), result.assessment.subject.name
-        day = f"{chinese_day(timezone.localdate(meeting.starts_at))}，" if meeting else ""
+        day = f"{day_words(timezone.localdate(meeting.starts_at))}，" if meeting else ""
         grade = f"{vote}结果为“{result.grade}”，" if result.grade else ""
         standing = "未通过" if is_poor_result(result, rules_of(result.assessment.plan)) else "已通过"
         sentences.append(f"{day}对{name}再次进行{vote}，{grade}{standing}。")
@@ -138,6 +210,7 @@ def _was_sent_before(sent: UpwardReport, sealed: Bundle) -> bool:
 def _missing(plan: Plan) -> dict[str, Any]:
     """Who was on the list and is no longer, each under the reason why."""
     gone = plan.assessments.exclude(participation=Participation.ACTIVE).order_by("order", "pk")
+    gone = gone.exclude(replaced_by__plan__part_of=plan)  # they have reported after all
     rows: dict[str, list[DeferredRow]] = defaultdict(list)
     for about in gone.select_related("mandate__deputy", "replaced_by__mandate__deputy"):
         name, reason = about.subject.name, _bare(about.participation_reason.removeprefix(AS_RECORDED))

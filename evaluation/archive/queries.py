@@ -9,6 +9,7 @@ from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import plans
 from evaluation.plan.states import Delivery, Participation, PlanState
+from evaluation.result.queries import own_untold
 from evaluation.roster.models import Membership
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
@@ -16,6 +17,17 @@ from evaluation.roster.states import Role
 READERS = (Role.ORGANISER, Role.PRESIDIUM)
 reader = staff(*READERS)
 SEALED = frozenset({PlanState.SEALED, PlanState.FINISHED})
+# what can happen to results after sealing. Other figures need a correction; other words may have one
+OF_FIGURES = frozenset({"result.correct_tally", "result.withdraw_void_count", "meeting.withdraw_meeting"})
+# its name, place, details or people, which papers of results print
+OF_A_MEETING = frozenset({"meeting.change_meeting", "meeting.correct_name"})
+OF_WORDS = OF_A_MEETING | frozenset(
+    f"result.{name}"
+    for name in (
+        "announce_results", "withdraw_announcement", "feed_back", "take_back_feedback", "withdraw_feedback",
+        "raise_objection", "take_back_objection", "withdraw_objection", "answer_objection", "withdraw_answer",
+    )
+)  # fmt: skip
 
 
 def plans_visible_to(by: Membership) -> QuerySet[Plan]:
@@ -28,12 +40,19 @@ def bundles() -> QuerySet[Bundle]:
 
 
 def bundles_visible_to(by: Membership) -> QuerySet[Bundle]:
-    return bundles().filter(plan__in=plans_visible_to(by))
+    """Not those that hold one's own result while it is untold, as it may be after a correction."""
+    return bundles().filter(plan__in=plans_visible_to(by)).exclude(plan__in=own_untold(by).values("assessment__plan"))
 
 
 def current_bundle(plan: Plan) -> Bundle | None:
     """The bundle that stands: the last correction, or the first."""
     return plan.bundles.filter(corrected_by=None).last()
+
+
+def has_changed(plan: Plan) -> bool:
+    """Whether something happened to its results since its last bundle was sealed."""
+    bundle = current_bundle(plan) if is_sealed(plan) else None
+    return bool(bundle and bundle.changed_by)
 
 
 def off_the_ballot() -> QuerySet[Assessment]:
@@ -74,7 +93,7 @@ def is_running(job: Job | None) -> bool:
     return job is not None and job.state in {Job.State.WAITING, Job.State.CLAIMED}
 
 
-def job_label(job: Job, plan: Plan) -> str:
+def job_label(job: Job, plan: Plan | None = None) -> str:
     """The job in the words of its button."""
-    sealing = _("Seal archive") if plan.is_single_meeting else _("Seal year")
+    sealing = _("Seal archive") if plan and plan.is_single_meeting else _("Seal year")
     return sealing if job.kind == "archive.seal_bundle" else _("Create and file all documents")

@@ -14,6 +14,7 @@ from evaluation.archive.editions import edition
 from evaluation.archive.models import KeptCopy, Paper
 from evaluation.archive.outdated import COMPARE_JOB, OPEN, comparisons, watched
 from evaluation.archive.queries import is_sealed
+from evaluation.archive.transitions import TYPE_SECTIONS
 from evaluation.core import jobs, todos
 from evaluation.core.models import Job
 from evaluation.plan.models import Assessment, Plan
@@ -27,7 +28,7 @@ OF_EVERY_PLAN = (Congress, Mandate, NameCorrection, RosterImport)  # names and s
 
 def ask_for_comparison(by: Membership, event: str, targets: Sequence[Model]) -> None:
     """Listens to the log. An action waits for no paper, and costs one query where nothing is kept."""
-    if event.startswith("archive."):
+    if event.startswith("archive.") and event != TYPE_SECTIONS.name:
         return
     deputies = {about.pk: about for about in map(_assessment_of, targets) if about}
     numbers = {about.plan_id for about in deputies.values()}
@@ -86,13 +87,3 @@ def _supplement(about: Assessment) -> None:
         jobs.enqueue(
             kind=RECTIFICATION_JOB, key=key, congress_id=about.plan.congress_id, facts={"assessment": about.pk}
         )
-
-
-def discard_stale_drafts(_by: Membership, event: str, targets: Sequence[Model]) -> None:
-    """The released name of `ask_for_comparison`."""
-    ask_for_comparison(_by, event, targets)
-
-
-# released names of the lists that the comparison has replaced
-OF_ITEMS: tuple[str, ...] = ()
-OUTDATES: dict[str, tuple[str, ...]] = {}

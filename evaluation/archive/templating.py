@@ -14,6 +14,7 @@ from documents.templates.required import find_missing
 from documents.templates.sandboxed import open_template
 from documents.vocabulary import DEPUTY
 from evaluation.archive.errors import NAMES_DEPUTIES, FinishedPaper, TakesNoTemplate
+from evaluation.archive.house_style import style_of
 from evaluation.archive.models import OwnTemplate
 from evaluation.core.wording import join_words
 from evaluation.plan.models import Assessment
@@ -23,7 +24,10 @@ from evaluation.roster.models import Congress
 NAMED = 6
 OTHER_BALLOT = "其他票种"
 DAYS_TO_OBJECT = "异议天数"
-OF_REVIEWS_ONLY = frozenset({"investigation_report", "rating_rounds"})  # never about deputies, so they take no template
+# never about deputies, so they take no template
+OF_REVIEWS_ONLY = frozenset(
+    {"investigation_report", "rating_rounds", "cover_letter", "decision_rules", "decision_notice"}
+)
 
 
 def own_template(congress: Congress, kind: str) -> OwnTemplate | None:
@@ -42,20 +46,20 @@ def render_own(congress: Congress, paper: Paper) -> bytes:
 
     A stored template that is a finished paper is passed over; the pages say so.
     """
-    kind = kind_of(paper)
+    kind, style = kind_of(paper), style_of(congress)
     own = OwnTemplate.objects.filter(congress=congress, kind=kind, given_up_at=None)
     last = own.order_by("pk").values_list("pk", "uploaded_at").last()
     if last is None or paper.subjects != DEPUTY:  # an office words its templates for deputies
-        return render(paper)
+        return render(paper, style=style)
     template, text = _compiled(*last)
     if _is_for_one_grade(paper, template):
-        return render(paper)
+        return render(paper, style=style)
     doubt = _doubt(congress, template, text) if has_few_placeholders(template) else None
     if doubt and doubt.is_finished:
-        return render(paper)
+        return render(paper, style=style)
     if isinstance(paper, FeedbackLetter) and DAYS_TO_OBJECT not in template.used:
         paper = paper.with_rule_as_last_day()
-    return render(paper, template)
+    return render(paper, template, style=style)
 
 
 def _is_for_one_grade(paper: Paper, template: Template) -> bool:

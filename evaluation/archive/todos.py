@@ -5,9 +5,10 @@ from collections.abc import Iterator, Sequence
 from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.archive.models import KeptCopy
+from evaluation.archive.models import Bundle, KeptCopy
 from evaluation.archive.outdated import watched
-from evaluation.archive.transitions import ACCEPT_OUTDATED, CORRECT_REPORT, ISSUE
+from evaluation.archive.queries import OF_FIGURES, SEALED
+from evaluation.archive.transitions import ACCEPT_OUTDATED, CORRECT, CORRECT_REPORT, ISSUE
 from evaluation.core import todos
 from evaluation.core.models import Todo
 from evaluation.core.todos import Kind, Subject, Who
@@ -18,6 +19,9 @@ CORRECT_SENT = Kind(
     _("Correct a document that was sent, or keep it"),
     "kept_copy",
     (ISSUE.name, CORRECT_REPORT.name, ACCEPT_OUTDATED.name),
+)
+SEAL_CORRECTION = Kind(
+    "archive.seal_correction", _("Seal a correction: results have changed"), "archive", (CORRECT.name,)
 )
 
 
@@ -32,3 +36,16 @@ def _rule(copies: Sequence[KeptCopy]) -> Iterator[Todo]:
 
 
 todos.derive(KeptCopy, Subject(KeptCopy.objects.all, _rule, _read))
+
+
+def _of_bundles(bundles: Sequence[Bundle]) -> Iterator[Todo]:
+    for bundle in bundles:
+        if OF_FIGURES.intersection(bundle.changed_by):
+            yield SEAL_CORRECTION.ask(Who(Role.ORGANISER), bundle, congress_id=bundle.plan.congress_id)
+
+
+def _standing(rows: QuerySet[Bundle]) -> QuerySet[Bundle]:
+    return rows.filter(corrected_by=None, plan__state__in=SEALED).select_related("plan")
+
+
+todos.derive(Bundle, Subject(Bundle.objects.all, _of_bundles, _standing, shown=("plan__code", "plan__title")))

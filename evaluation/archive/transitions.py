@@ -14,7 +14,7 @@ from evaluation.archive.errors import (
     NotReportedYet,
     Sealed,
 )
-from evaluation.archive.models import KeptCopy
+from evaluation.archive.models import KeptCopy, Supplement
 from evaluation.archive.queries import SEALED, bundles, without_result
 from evaluation.core.transitions import Condition, Transition
 from evaluation.core.way_back import NO_CHANGE, REPEAT, Correction, Ground, Irreversible
@@ -26,21 +26,53 @@ from evaluation.plan.queries import plans
 from evaluation.plan.relations import office
 from evaluation.plan.states import PlanState, Stage
 from evaluation.plan.steps import in_plan, in_turn
-from evaluation.roster.models import Congress
+from evaluation.result.queries import own_untold
+from evaluation.roster.models import Congress, Membership
 from evaluation.roster.relations import staff
 from evaluation.roster.states import Role
 
 of_year = partial(Transition, rows=plans, who=staff(Role.ORGANISER))
 of_congress = partial(Transition, rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
 
+
+def with_own_untold(by: Membership) -> Q:
+    """Sealing would end a colleague's chance to tell them, and a report would name what they may not read."""
+    return Q(pk__in=own_untold(by).values("assessment__plan"))
+
+
+closing = partial(of_year, never=with_own_untold)
 ARCHIVED = [in_plan(Stage.ARCHIVE, "pk"), in_turn(Stage.ARCHIVE, "pk", None)]
 
+BY_CORRECTION = Correction("archive.correct_bundle")
+
 FILE_PAPER = of_year("archive.file_paper", back=REPEAT)
-ASK_TO_SEAL = of_year("archive.ask_for_sealing", within={PlanState.RUNNING}, not_now=Sealed, needs=ARCHIVED)
-SEAL = of_year("archive.seal_bundle", within={PlanState.RUNNING}, not_now=Sealed, needs=ARCHIVED, to=PlanState.SEALED)
-SUPPLEMENT = of_year("archive.file_supplement", within=SEALED, not_now=NothingToSupplement)
+ASK_TO_SEAL = closing(
+    "archive.ask_for_sealing", within={PlanState.RUNNING}, not_now=Sealed, needs=ARCHIVED, back=BY_CORRECTION
+)
+SEAL = closing(
+    "archive.seal_bundle",
+    within={PlanState.RUNNING},
+    not_now=Sealed,
+    needs=ARCHIVED,
+    to=PlanState.SEALED,
+    back=BY_CORRECTION,
+)
+SUPPLEMENT = of_year(
+    "archive.file_supplement",
+    within=SEALED,
+    not_now=NothingToSupplement,
+    back=Correction("archive.withdraw_supplement"),
+)
+WITHDRAW_SUPPLEMENT = Transition(
+    "archive.withdraw_supplement",
+    rows=lambda: Supplement.objects.select_related("bundle__plan"),
+    who=staff(Role.ORGANISER, congress="bundle__plan__congress"),
+    needs=[Condition(Q(withdrawn_because="", bundle__corrected_by=None), Sealed)],
+    locks=["bundle__plan"],
+    back=Correction("archive.file_supplement"),
+)
 # before or after sealing, and whatever rectification is still open
-REPORT = of_year(
+REPORT = closing(
     "archive.report_upward",
     within={PlanState.RUNNING, PlanState.SEALED},
     not_now=NotUnderWay,
@@ -58,6 +90,13 @@ CORRECT_REPORT = of_year(
     not_now=NotUnderWay,
     needs=[Condition(Q(upward_report__isnull=False), NotReportedYet)],
     back=REPEAT,
+)
+TAKE_BACK_REPORT = of_year(
+    "archive.take_back_upward",
+    within={PlanState.RUNNING, *SEALED},
+    not_now=NotUnderWay,
+    needs=[Condition(Q(upward_report__isnull=False), NotReportedYet)],
+    back=Correction("archive.report_upward"),
 )
 DESTROY = of_year(
     "archive.destroy_material",
@@ -86,6 +125,7 @@ OUT = {PlanState.RUNNING, *SEALED}
 PREPARE = of_congress("archive.prepare_letter", back=REPEAT)
 ISSUE = of_congress("archive.issue_letter", back=Correction("archive.withdraw_letter"))
 WITHDRAW = of_congress("archive.withdraw_letter", back=Correction("archive.issue_letter"))
+TYPE_SECTIONS = of_year("archive.type_sections", within=OUT, not_now=NotUnderWay, back=REPEAT)
 TAKE_TEMPLATE = of_congress("archive.take_template", back=Correction("archive.give_up_template"))
 GIVE_UP_TEMPLATE = of_congress("archive.give_up_template", back=Correction("archive.take_template"))
 UPLOAD_FINAL = of_congress("archive.upload_final", back=Correction("archive.withdraw_final"))

@@ -10,6 +10,7 @@ from typing import NamedTuple
 from django.db.models import BooleanField, ExpressionWrapper, F, Q
 from django.urls import reverse
 from django.utils.formats import date_format
+from django.utils.timezone import localdate
 from django.utils.translation import gettext as _
 
 from evaluation.archive.queries import open_further_ratings, without_result
@@ -19,6 +20,8 @@ from evaluation.meeting.states import MeetingState
 from evaluation.opinion.outstanding import still_collecting, still_waiting
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of, taking_part
+from evaluation.plan.states import Participation, Stage
+from evaluation.plan.steps import has_step
 from evaluation.plan.subjects import subject_name
 from evaluation.plan.todos import period_of
 from evaluation.rectification import todos as rectification
@@ -27,11 +30,14 @@ from evaluation.rectification.queries import open_items
 from evaluation.report import todos as report
 from evaluation.result import todos as result
 from evaluation.result.models import Result
+from evaluation.result.queries import last_day_to_object
+from evaluation.result.states import ResultState
 
 # without these the papers of the year would lack something
 FIRST = (report.DRAFT, report.REVISE, report.REVIEW, result.GIVE_RESULT, result.ANSWER)
-# to-dos whose names begin so outlive the year. Every other one is cut off, and only if whoever seals says so
+# prefixes of the to-dos that stay open after sealing. Sealing ends all others, once the clerk has confirmed it
 GOES_ON = ("rectification.", "outcome.talk", "outcome.decide")
+REPLIES = {result.ACKNOWLEDGE.name, result.ACKNOWLEDGE_REPLY.name, result.TELL_AGAIN.name}  # see `still_heard`
 OF_PROBLEMS = {kind.name for kind in (rectification.DECIDE, rectification.APPROVE, rectification.RULE)}
 NAMED = 6
 
@@ -79,6 +85,7 @@ def unfinished(plan: Plan, *, stored: bool = False) -> Unfinished:
             left.first.extend(labelled(further.title, line) for line in own.first)
             left.pages.update({labelled(further.title, line): links for line, links in own.pages.items()})
             left.running.extend(labelled(further.title, line) for line in own.running)
+            left.going_on.extend(labelled(further.title, line) for line in own.going_on)
         elif not stored:
             left.running.append(labelled(_("Meetings that were not closed, and so have no minutes"), further.title))
     return left
@@ -113,7 +120,7 @@ def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
     first = list(pages)
     if stored:
         return Unfinished(first, [], pages=pages)
-    before = {kind.name for kind in FIRST}
+    before = {kind.name for kind in FIRST} | REPLIES
     running = [
         _line(title_of(name), people)
         for name, people in names.items()
@@ -132,8 +139,8 @@ def _of_plan(plan: Plan, *, stored: bool) -> Unfinished:
         if name in OF_PROBLEMS or (name.startswith(GOES_ON) and not name.startswith("rectification."))
     ]
     too_late = _("%(waiting)s. Read them first: after sealing they can only be referred or set aside.")
-    unread = [too_late % {"waiting": line} for line in still_waiting(taking_part(plan))]
-    return Unfinished(first, running, [*unread, *going_on(plan), *planning, *others], pages)
+    unread = [too_late % {"waiting": line} for line in still_waiting(plan.assessments.all())]
+    return Unfinished(first, running, [*still_heard(plan), *unread, *going_on(plan), *planning, *others], pages)
 
 
 def _tied(plan: Plan) -> list[str]:
@@ -143,6 +150,44 @@ def _tied(plan: Plan) -> list[str]:
     results = Result.objects.filter(assessment__plan=plan).select_related("assessment__mandate__deputy")
     placed = ((each.assessment, each.standing) for each in results.order_by("assessment__order", "pk"))
     return [about.subject.name for about, standing in placed if standing and None in (standing.chosen, standing.last)]
+
+
+def still_heard(plan: Plan) -> list[str]:
+    """Who has not been told their result, who may still object, and whose objection has no answer."""
+    untold, may_object, disputed = (dict[str, date | None]() for _list in range(3))
+    is_heard = has_step(plan, Stage.FEEDBACK)
+    results = Result.objects.filter(assessment__plan=plan, assessment__participation=Participation.ACTIVE)
+    for each in results.select_related("assessment__mandate__deputy").order_by("assessment__order", "pk"):
+        each.assessment.plan = plan
+        name, last = each.assessment.subject.name, last_day_to_object(each)
+        if each.state == ResultState.GRADED and Stage.FEEDBACK not in plan.on_paper:
+            untold[name] = None
+        elif each.state == ResultState.DISPUTED:
+            disputed[name] = None
+        elif (
+            is_heard
+            and each.state in {ResultState.ANNOUNCED, ResultState.FED_BACK}
+            and (not last or last >= localdate())
+        ):
+            may_object[name] = last
+    lists = (
+        (_("Not yet told their result"), untold),
+        (_("Can still object to their result"), may_object),
+        (result.ANSWER.title, disputed),
+    )
+    return [_line(what, people) for what, people in lists if people]
+
+
+def without_letter(plan: Plan) -> list[Assessment]:
+    """Who only heard their result in the hall, where the plan gives feedback: the archive makes no letter for them."""
+    if Stage.FEEDBACK in plan.on_paper or not has_step(plan, Stage.FEEDBACK):
+        return []
+    heard = taking_part(plan).filter(
+        result__state=ResultState.ANNOUNCED, result__notified_at__isnull=False, result__feedback_text=""
+    )
+    kept = plan.papers.filter(kind="feedback_letter", assessment__isnull=False, is_obsolete=False)
+    lacking = heard.exclude(pk__in=kept.values("assessment")).exclude(review_steps__step="letter")
+    return list(lacking.select_related("mandate__deputy").order_by("order", "pk"))
 
 
 def going_on(plan: Plan) -> list[str]:

@@ -13,7 +13,10 @@ from django.utils.translation import gettext as _
 from evaluation.archive.comparing import checks_of
 from evaluation.archive.finals import current_final
 from evaluation.archive.forms import UpwardForm
+from evaluation.archive.letters import letter_of
 from evaluation.archive.models import UpwardReport
+from evaluation.archive.outdated import compare_copy, watched
+from evaluation.archive.papers import addressee_of
 from evaluation.cases.models import Step
 from evaluation.core.doubts import question
 from evaluation.core.recording import event_day_error
@@ -21,6 +24,7 @@ from evaluation.core.wording import join_words
 from evaluation.plan.days import day_of
 from evaluation.plan.models import Plan
 from evaluation.plan.queries import taking_part
+from evaluation.plan.states import PlanState
 from evaluation.plan.subjects import subject_name
 from evaluation.rectification.transitions import SETTLING
 from evaluation.report.states import ReportState
@@ -31,6 +35,22 @@ def may_be_another_paper(plan: Plan) -> bool:
     """Whether the report's final version was flagged as probably the wrong file."""
     final = current_final(plan.congress, plan, "upward")
     return final is not None and bool(checks_of(final).other_paper or checks_of(final).other_year)
+
+
+def _unlike_the_download(plan: Plan, addressee: str) -> Iterator[str]:
+    """The report is made anew when it is recorded, unless a final version or an issued letter stands for it."""
+    letter = letter_of(plan.congress, plan, "upward")
+    if (letter and letter.number) or current_final(plan.congress, plan, "upward"):
+        return
+    printed = watched().filter(plan=plan, key="upward", is_sent=False).last()
+    if addressee and addressee != addressee_of(plan):
+        if printed or plan.state != PlanState.RUNNING:  # a sealed year keeps no trace of a download
+            words = _(
+                "The text will be made anew for %s and differ from any earlier download. I will send the new one."
+            )
+            yield words % addressee
+    elif printed and compare_copy(printed):
+        yield _("The records have changed, so the filed text will differ from the download. I will send the new one.")
 
 
 def _events(plan: Plan) -> Iterator[tuple[date | None, str]]:
@@ -75,6 +95,8 @@ class UpwardEntryForm(UpwardForm):
                 yield words % {"day": date_format(day), "event": event, "last": date_format(last)}
         if self.sent is None and may_be_another_paper(self.plan):
             yield _("The uploaded final version is the report, although it looks like another document.")
+        if self.sent is None:
+            yield from _unlike_the_download(self.plan, self.cleaned_data.get("addressee", ""))
         if self.sent is None and self.plan.is_review:
             waiting = taking_part(self.plan).filter(report__state=ReportState.SUBMITTED)
             if names := join_words(waiting.values_list(subject_name(), flat=True)):

@@ -1,6 +1,6 @@
 from django.urls import path
 
-from evaluation.archive.views import copies, finals, letters, papers, reading, sealing, wording
+from evaluation.archive.views import copies, finals, house_style, letters, papers, reading, sealing, sections, wording
 
 urlpatterns = [
     path("templates/", wording.list_templates, name="list_templates"),
@@ -11,6 +11,7 @@ urlpatterns = [
     path("templates/<slug:kind>/standard/", wording.give_up_template, name="give_up_template"),
     path("papers/<slug:code>/", papers.list_papers, name="list_papers"),
     path("papers/<slug:code>/<slug:key>/", papers.paper, name="paper"),
+    path("papers/<slug:code>/<slug:key>/write/", sections.write_paper, name="write_paper"),
     path("papers/<slug:code>/<slug:key>/final/", finals.final_version, name="final_version"),
     path("papers/<slug:code>/<slug:key>/final/<int:number>/", finals.final_file, name="final_file"),
     path("papers/<slug:code>/<slug:key>/final/withdraw/", finals.withdraw_final, name="withdraw_final"),
@@ -18,6 +19,7 @@ urlpatterns = [
     path("copies/<slug:code>/file/", copies.kept_file, name="kept_file"),
     path("copies/<slug:code>/take-back/", copies.take_back_acceptance, name="take_back_acceptance"),
     path("copies/<slug:code>/discard/", copies.discard_copy, name="discard_copy"),
+    path("house-style/", house_style.house_style, name="house_style"),
     path("letters/", letters.letters, name="letters"),
     path("letters/<slug:code>/<slug:key>/", letters.letter, name="letter"),
     path("letters/<slug:code>/<slug:key>/sheet/", letters.letter_sheet, name="letter_sheet"),

@@ -1,19 +1,33 @@
 """What a paper is used for decides whether the archive holds it: a record, a paper for the hall, or a form."""
 
+from documents.bundle import Folder
 from documents.facts import KINDS, Invitation, Paper, TallySheet, kind_of
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.meeting.queries import poll_of
 from evaluation.meeting.states import MeetingState, SignInMethod
-from evaluation.plan.models import Plan
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.paper_registry import Entry
+from evaluation.plan.states import PlanState, Stage
+from evaluation.result.states import ResultState
 
+ABOUT_A_RESULT = ("feedback_letter", "objection_answer", "cover_letter")
+DELIVERED = ("feedback_letter", "cover_letter")  # a review records the day on which these were
 SENT_AHEAD = frozenset({"meeting_notice", "invitation"})
-BEFORE_A_MEETING = SENT_AHEAD | {"agenda", "host_script", "sign_in_sheet", "ballot"}
+BEFORE_A_MEETING = SENT_AHEAD | {"agenda", "host_script", "decision_rules", "sign_in_sheet", "ballot"}
+OF_RECTIFICATION = frozenset(key for key, kind in KINDS.items() if kind.folder == Folder.RECTIFICATION)
 
 
 def holder_of(plan: Plan) -> Plan:
     """Whose archive holds the papers of a meeting: those of a further rating are filed with the review."""
     return plan.copied_from if plan.rates_again and plan.copied_from else plan
+
+
+def holder_of_paper(plan: Plan, key: str) -> Plan:
+    """So are the letters about its results, unless one was begun or uploaded under the further rating itself."""
+    if not (plan.rates_again and key.startswith(ABOUT_A_RESULT)) or plan.state == PlanState.CANCELLED:
+        return plan
+    is_begun = plan.letters.filter(key=key).exists() or plan.final_versions.filter(key=key).exists()
+    return plan if is_begun else holder_of(plan)
 
 
 def is_form(facts: Paper) -> bool:
@@ -23,19 +37,35 @@ def is_form(facts: Paper) -> bool:
 
 
 def may_have_been_used(entry: Entry) -> bool:
-    """Whether the archive makes this paper if no copy was kept. A form or notice needs a trace of its use.
+    """Whether the archive makes this paper if no copy was kept. It makes only what copies out the records.
 
-    The meeting that was held is the trace of its notice, which is left undated.
+    What is addressed to somebody or used in the hall is there only as it was printed, issued or signed, unless its
+    use left a trace.
     """
     match entry.kind:
-        case "deferral" | "invitation" | "issuing_notice" | "mobilisation_notice" | "rectify_notice":
+        case "deferral" | "invitation" | "agenda" | "host_script" | "decision_rules" | "news_brief":
             return False
+        case "feedback_letter":
+            return bool(entry.assessment and _had_feedback(entry.assessment))
+        case "objection_answer":  # it is offered once the answer was given
+            return True
         case "sign_in_sheet":
             return Attendee.objects.filter(meeting__code=entry.meeting_code, sign_in_method=SignInMethod.PAPER).exists()
         case "ballot":
             poll = poll_of(Meeting.objects.get(code=entry.meeting_code))
             return bool(poll and poll.printed_paper)
-    return KINDS[entry.kind].filed
+    return KINDS[entry.kind].filed and not KINDS[entry.kind].letter
+
+
+def _had_feedback(about: Assessment) -> bool:
+    """More than hearing the result in the hall."""
+    is_on_paper = Stage.FEEDBACK in about.plan.on_paper or about.review_steps.filter(step="letter").exists()
+    return is_on_paper or about.result.state != ResultState.ANNOUNCED or bool(about.result.feedback_text)
+
+
+def tells_results(kind: str) -> bool:
+    """Whether a paper of this kind can change when a result does."""
+    return KINDS[kind].retention in {"result", "feedback", "upward"} and kind not in BEFORE_A_MEETING
 
 
 def state_of_meeting(code: str) -> MeetingState:

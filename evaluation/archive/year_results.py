@@ -24,6 +24,7 @@ from evaluation.plan.states import Delivery
 from evaluation.rectification.account import accounts_of
 from evaluation.result.models import Result
 from evaluation.result.presenters.standings import named_standings
+from evaluation.result.queries import paper_moved
 
 NAMED = 20  # more speakers than these are counted and not named
 
@@ -83,10 +84,11 @@ def _ways(plan: Plan, meetings: list[Meeting], rated: list[Result]) -> str:
     if len(meetings) == 1 and (joint := joint_boxes(meetings[0])):
         return how_counted(words, joint)
     votes = {(result.poll_code, result.tally_id): result for result in rated}.values()
+    moved = paper_moved(votes)
     countings = (
         BY_TIMES_TYPED[vote.tally.times_typed]
         if vote.tally
-        else counting_of(by_phone=vote.by_phone, by_paper=vote.by_paper)
+        else counting_of(by_phone=vote.by_phone, by_paper=vote.by_paper + moved[vote.assessment_id])
         for vote in votes
     )
     return how_meetings_counted(words, countings)

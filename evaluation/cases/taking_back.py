@@ -12,7 +12,7 @@ from evaluation.cases.models import Case, Photo, Step
 from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.models import Recording
 from evaluation.core.recording import withdraw_recordings
-from evaluation.core.taking_back import delete_images
+from evaluation.core.taking_back import delete_files
 from evaluation.core.transitions import Condition
 
 UNDONE = "cases.undone"  # the action of a step that was taken back
@@ -57,7 +57,7 @@ def changes_of(step: Step) -> list[Change]:
 def take_back(step: Step, changes: list[Change]) -> None:
     """Revert the changes and mark the step. Raises StepBuiltOn."""
     photos = [change.pk for change in changes if change.model == "cases.photo" and change.before is None]
-    delete_images(Photo.objects.filter(pk__in=photos))
+    delete_files(Photo.objects.filter(pk__in=photos), "image")
     revert(changes)
     withdraw_recordings(Recording.objects.filter(pk=step.recording_id or 0))
     step.action, step.undone_action, step.changes = UNDONE, step.action, None

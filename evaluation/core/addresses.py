@@ -11,6 +11,8 @@ from documents.portable import interface_address
 
 OPEN_TO_PHONES = settings.DATA_DIR / "open-to-phones"
 """While this file exists, `manage.py serve` listens on all interfaces. The server polls for it."""
+PHONES_REFUSED = settings.DATA_DIR / "phones-refused"
+"""Holds the address that `manage.py serve` could not listen on, after it went back to this computer alone."""
 ASK_FOR_ADDRESS = 0x8915  # SIOCGIFADDR of Linux (Debian, Kylin, UOS)
 
 
@@ -49,3 +51,11 @@ def answers_phones() -> bool:
 def can_be_switched() -> bool:
     """Whether phone access can be toggled. False if the site was started for the network or as a service."""
     return not answers_phones() or OPEN_TO_PHONES.exists()
+
+
+def refused_address() -> str:
+    """Host and port on which the site could not be opened to phones at the last try; empty if it could."""
+    try:
+        return PHONES_REFUSED.read_text(encoding="utf-8")
+    except FileNotFoundError:
+        return ""

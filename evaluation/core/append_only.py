@@ -30,7 +30,9 @@ def statements(table: str, vendor: str) -> list[str]:
 
 @contextmanager
 def unprotected(table: str) -> Iterator[None]:
-    """Drop the triggers for the duration of the block. Only for commands that move old rows elsewhere."""
+    """Drop the triggers for the duration of the block. Only to move old rows elsewhere, or to delete
+    unsealed rows about something that never was.
+    """
     made = statements(table, connection.vendor)
     with transaction.atomic(), connection.cursor() as cursor:
         if connection.vendor == "postgresql":

@@ -18,6 +18,12 @@ LANDLINE = re.compile(r"(?<![\d.])(?:\(0\d{2,3}\)|0\d{2,3})[\s-]?[2-9]\d{2,3}[\s
 _CALL = "电话|座机|热线|传真|致电|拨打|回电|联系"
 LOCAL_NUMBER = re.compile(rf"(?:{_CALL})[^\d，。；\n]{{0,6}}(?P<it>[2-9]\d{{2,3}}[\s-]?\d{{4}})(?![\d元])")
 EMAIL = re.compile(r"[A-Za-z0-9._+-]{1,64}@[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+")
+_MESSENGER = r"(?:[微威薇vV]信|扣扣|抖音|(?<![A-Za-z])(?i:wechat|weixin|vx|wx|qq))"
+_ACCOUNT_IS = r"(?:[账帐]?号码?|(?i:id))?[\s:：是为(]{0,3}"
+ACCOUNTS = (
+    re.compile(rf"{_MESSENGER}{_ACCOUNT_IS}(?P<it>[A-Za-z][A-Za-z0-9_-]{{4,27}}|[1-9]\d{{5,11}}(?![\d元块万]|\.\d))"),
+    re.compile(r"wxid_[A-Za-z0-9_-]+"),
+)
 _NUMERAL = "[〇零○一幺二三四五六七八九壹贰叁肆伍陆柒捌玖]"
 _DIGIT = rf"(?:[\s-]?(?:\d|{_NUMERAL}))"
 _SPELLED = rf"(?<!\d)(?=[\d\s-]{{0,10}}{_NUMERAL})"
@@ -28,7 +34,7 @@ SPELLED_NUMBERS = (
     re.compile(rf"(?<!二)[〇零○]{_DIGIT}{{10,11}}"),
     re.compile(rf"(?:{_CALL})[^\d，。；\n]{{0,6}}?(?P<it>{_NUMERAL}{_DIGIT}{{6,7}})"),
 )
-NUMBERS = (IDENTITY, MOBILE, LANDLINE, LOCAL_NUMBER, EMAIL, *SPELLED_NUMBERS)
+NUMBERS = (IDENTITY, MOBILE, LANDLINE, LOCAL_NUMBER, EMAIL, *ACCOUNTS, *SPELLED_NUMBERS)
 
 _SURNAME = (
     "(?:欧阳|司马|上官|诸葛|[王李张刘陈杨黄赵吴周徐孙马朱胡郭何林罗高郑梁谢宋唐许韩邓冯曹彭曾肖萧田董潘袁蔡蒋余于杜叶程魏苏"
@@ -70,6 +76,7 @@ _INTRODUCES = (
     r"本人|我是[\u4e00-\u9fff\d]{1,12}?的|[一二三四五六七八九十\d][组队社室楼栋]的?|隔壁的?|名?叫|[低五]保户|贫困户|党员|"
     rf"(?:反映|投诉|举报|建议)人|举报|{_TITLE}|{_KIN}|—"
 )
+_NEXT_DOOR = "楼[上下]|对[门面]|旁边|[前后]院|[东西]头|同[村楼院]|房东|租户"
 SPOKEN_NAMES = (
     re.compile(r"(?:我叫|姓名[:：]|联系人[:：])\s?(?P<it>[\u4e00-\u9fff]{2,3})(?![\u4e00-\u9fff])"),
     re.compile(rf"(?=(?:{_INTRODUCES})[:： ]?{_SPOKEN}(?={_ENDS_NAME}))"),
@@ -77,6 +84,7 @@ SPOKEN_NAMES = (
         rf"(?<![\u4e00-\u9fff]){_SPOKEN}(?=[（(]|说|讲|提出|认为|建议|家(?![长庭属电具乡])|[\s，,:：]*(?:电话|手机|1[3-9]\d))"
     ),
     re.compile(rf"(?={_LONG_NAME}(?:家(?![长庭属电具乡])|的?(?:{_KIN})|[（(]))"),
+    re.compile(rf"(?:{_NEXT_DOOR})的?{_SPOKEN}(?=家(?![长庭属电具乡])|一家|两口子|夫妇|的?(?:{_KIN})|说)"),
     re.compile(rf"[。！，\s]{_LONG_NAME}\s*$"),  # a signature
     re.compile(rf"{_SURNAME}(?:{_TITLE})|[老小]{_SURNAME}(?=家|说|头)"),
 )
@@ -174,7 +182,7 @@ def masked(text: str, passages: Iterable[str] = ()) -> str:
 
 
 def without_numbers(text: str) -> str:
-    """Replace each telephone number, identity card number and email address with ×××."""
+    """Replace each telephone number, identity card number, email address and messenger account with ×××."""
     return masked(text)
 
 

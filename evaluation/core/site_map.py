@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import datetime
 from enum import Enum
-from operator import attrgetter
+from operator import attrgetter, itemgetter
 from typing import TYPE_CHECKING, Any
 
 from django.db.models import QuerySet
@@ -36,6 +36,16 @@ DEPUTIES = MenuArea(_("Deputies"), order=60)
 BESIDE_NAME = None  # instead of an area: the menu under the reader's name
 
 
+@dataclass(frozen=True, eq=False)
+class OptionalArea:
+    """Work beyond the evaluation. Its menu entries appear once an office switches it on, or it holds data."""
+
+    name: str  # stored in `Congress.areas`
+    label: Promise
+    about: Promise
+    data: Callable[[int], Iterable[QuerySet[Any]]]  # of the congress with this ID: any row is enough
+
+
 @dataclass(frozen=True)
 class MenuEntry:
     area: MenuArea | None
@@ -44,6 +54,7 @@ class MenuEntry:
     roles: frozenset[str]
     order: int
     stage: str  # hidden in offices whose plans never have this stage
+    optional: OptionalArea | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,10 +111,23 @@ _ORDER = attrgetter("order")
 
 
 def add_menu_entry(
-    area: MenuArea | None, url_name: str, label: Promise, roles: Iterable[str], *, order: int = 0, stage: str = ""
+    area: MenuArea | None,
+    url_name: str,
+    label: Promise,
+    roles: Iterable[str],
+    *,
+    order: int = 0,
+    stage: str = "",
+    optional: OptionalArea | None = None,
 ) -> None:
     """Show a page to these roles. The view still checks access itself."""
-    insort(menu_entries, MenuEntry(area, url_name, label, frozenset(roles), order, stage), key=_ORDER)
+    insort(menu_entries, MenuEntry(area, url_name, label, frozenset(roles), order, stage, optional), key=_ORDER)
+
+
+def optional_areas() -> list[OptionalArea]:
+    """In the order of the main menu."""
+    places = [(entry.area.order, entry.optional) for entry in menu_entries if entry.area and entry.optional]
+    return list(dict.fromkeys(optional for _order, optional in sorted(places, key=itemgetter(0))))
 
 
 def add_search(

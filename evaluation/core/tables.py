@@ -24,6 +24,7 @@ Rows may be a queryset or a list; fetch what the cells show (`select_related`), 
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime
 from functools import reduce
 from operator import or_
@@ -31,7 +32,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, TypeGuard, cast
 
 import django_tables2
 from django.core.paginator import Paginator
-from django.db.models import Count, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Count, OrderBy, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 from django.shortcuts import render
 from django.template import Context
@@ -48,6 +49,7 @@ from documents.tables import MEDIA_TYPE, Sheet, Value, to_xlsx
 from evaluation.core.cells import exportable, percent_of, values_of
 from evaluation.core.list_columns import Offer, choice_page, columns_asked
 from evaluation.core.long_lists import leave_to_worker
+from evaluation.core.name_order import name_key
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
@@ -77,8 +79,15 @@ class Column(django_tables2.Column):
 
     def order(self, queryset: QuerySet[Any], is_descending: bool) -> tuple[QuerySet[Any], bool]:  # noqa: FBT001
         """Rows of equal value keep the usual order of the list, so that no page misses one."""
-        keys = self.order_by.opposite if is_descending else self.order_by
+        keys = map(_sort_key, self.order_by.opposite if is_descending else self.order_by)
         return queryset.order_by(*keys, *queryset.query.order_by, "pk"), True
+
+
+def _sort_key(key: str) -> str | OrderBy:
+    """A column that sorts by pinyin follows the office's order of names."""
+    if not key.endswith("pinyin"):
+        return key
+    return OrderBy(name_key(key.removeprefix("-").removesuffix("pinyin")), descending=key.startswith("-"))
 
 
 class NumberColumn(Column):
@@ -124,6 +133,7 @@ class Table(django_tables2.Table):
     reads: Sequence[str] = ()  # where the rows are wide: the only columns that cells and links need
     excel_language: str | None = None  # of the headings, if it is not the reader's
     has_excel = False  # whether export links stand below it: only where a view answers them
+    has_title_row = False  # in the Excel file: for a list that is printed and signed
     excel_address = ""  # of that view, if it is not the page's own
     optional: Sequence[str] = ()  # columns that only a file has, and only if the office chooses them
     exported: Sequence[str] = ()  # the columns of the file that is being made, for `complete`
@@ -239,7 +249,10 @@ def table_as_excel(request: HttpRequest, table: Table) -> HttpResponse:
             lines.append(line)
             if on_progress:
                 on_progress(number, len(table.data.data))
-        return as_excel(str(table.title), [column.heading for column in columns], lines[1:])
+        name = str(table.title)
+        return send_excel(
+            name, [Sheet(name, [each.heading for each in columns], lines[1:], name * table.has_title_row)]
+        )
 
 
 def _offer(table: Table) -> Offer:
@@ -302,10 +315,7 @@ def statistics_as_excel(name: str, sections: Iterable[Any]) -> HttpResponse:
 
 def send_excel(name: str, sheets: Iterable[Sheet]) -> HttpResponse:
     """Several sheets in one download. Times are those on the wall."""
-    local = [
-        Sheet(sheet.name, sheet.heading, [[_on_the_wall(value) for value in row] for row in sheet.rows])
-        for sheet in sheets
-    ]
+    local = [replace(sheet, rows=[[_on_the_wall(value) for value in row] for row in sheet.rows]) for sheet in sheets]
     return download(to_xlsx(local), f"{name}.xlsx", MEDIA_TYPE)
 
 

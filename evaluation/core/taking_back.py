@@ -11,18 +11,11 @@ from django.utils import timezone
 from evaluation.core.models import Notice
 
 
-def delete_files(rows: Iterable[Any]) -> None:
-    """Delete rows that have a `file`, and the files once it is certain that the rows are gone."""
+def delete_files(rows: Iterable[Any], field: str = "file") -> None:
+    """Delete rows that have a file in `field`, and the files once it is certain that the rows are gone."""
     for row in rows:
         row.delete()
-        transaction.on_commit(partial(row.file.delete, save=False))
-
-
-def delete_images(rows: Iterable[Any]) -> None:
-    """The same for rows that have an `image`."""
-    for row in rows:
-        row.delete()
-        transaction.on_commit(partial(row.image.delete, save=False))
+        transaction.on_commit(partial(getattr(row, field).delete, save=False))
 
 
 def delete_notices(congress_id: int, code: str) -> None:

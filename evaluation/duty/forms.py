@@ -23,6 +23,7 @@ from evaluation.duty.attendance_text import ABSENT, PARTLY, PRESENT, Mark
 from evaluation.duty.kinds import ACTIVITIES, CLAIMS, WITH_OPINIONS, Kind
 from evaluation.duty.mandates import MandatesByName
 from evaluation.duty.models import Activity, DutyRules
+from evaluation.duty.own_lines import claimable_lines
 from evaluation.duty.states import Presence, Reason
 from evaluation.roster.models import DeputyGroup, Mandate, Membership
 from evaluation.roster.parsing.sheets import LARGEST_FILE
@@ -97,6 +98,10 @@ class RecordForm(forms.Form):
         initial=1,
         help_text=_("Leave as 1 unless you collected opinions."),
     )
+    own_points = forms.DecimalField(
+        label=_("Own score"), min_value=0, max_value=999, decimal_places=2, required=False,
+        help_text=_("The checkers see it. What counts is the points table's score for the checked entry."),
+    )  # fmt: skip
     photos = PhotosField(most=9)
 
     def __init__(self, *args: Any, member: Membership, **options: Any) -> None:
@@ -111,10 +116,30 @@ class RecordForm(forms.Form):
             add_recording_fields(self, owners, day=gettext("Day on which it was reported"), required=False)
             self.fields[OWNER].label = _("Reported by")
             self.fields[OWNER].help_text = _("An entry that the deputy reports is checked before it counts.")
+        self._offer_lines()
+
+    def _offer_lines(self) -> None:
+        """With a points table, each kind says what it is worth, and the office's own lines can be chosen."""
+        lines = claimable_lines(self.member.congress, timezone.localdate().year)
+        if not lines:
+            del self.fields["own_points"]
+        field: Any = self.fields["kind"]
+        labels = dict(field.choices) | {choice: line.title for choice, line in lines.items() if line.item}
+        field.choices = [
+            (key, f"{label}（{lines[key].worth}）" if key in lines else label) for key, label in labels.items()
+        ]
+
+    def _part_kind(self, data: dict[str, Any]) -> None:
+        choice = data.get("kind", "")
+        if ":" in choice:
+            data["kind"], data["item"] = choice.split(":", 1)
+            if data.get("day") and choice not in claimable_lines(self.member.congress, data["day"].year):
+                self.add_error("kind", _("The points table of that year has no such item."))
 
     def clean(self) -> dict[str, Any]:
         """Add `mandate`: the deputy's own, or the one that the named deputy held on the day."""
         data = super().clean() or {}
+        self._part_kind(data)
         running = Mandate.objects.filter(not_ended(), deputy__congress=self.member.congress_id).order_by("pk")
         if self.member.role == Role.DEPUTY:
             own = running.filter(deputy=self.member.deputy_id).first()
@@ -211,6 +236,12 @@ class TableForm(forms.Form):
         largest=LARGEST_FILE,
         label=_("Attendance spreadsheet"),
         help_text=_("Your usual Excel file, with a name column (姓名)."),
+    )
+
+
+class GridForm(TableForm):
+    year = forms.IntegerField(
+        label=_("Year"), min_value=2000, max_value=2099, help_text=_("For days that the spreadsheet gives without one.")
     )
 
 

@@ -181,6 +181,10 @@ class Record(models.Model):
     item = models.CharField(max_length=40, blank=True, default="", db_default="")
     role = models.CharField(max_length=20, blank=True, default="", db_default="")
     amount = models.DecimalField(max_digits=8, decimal_places=2, null=True, blank=True)
+    # The score that the office checked in its own ledger, where it chose that this counts in place of the table's.
+    checked_points = models.DecimalField(max_digits=8, decimal_places=2, null=True, blank=True)
+    # What the deputy thinks that it is worth (自评分). The checkers see it; it never counts.
+    own_points = models.DecimalField(_("Own score"), max_digits=8, decimal_places=2, null=True, blank=True)
 
     class Meta:
         ordering = ["day", "pk"]

@@ -6,11 +6,12 @@ from evaluation.core.site_map import (
     DUTIES,
     Chapter,
     Hit,
+    OptionalArea,
     add_guide,
     add_menu_entry,
     add_search,
 )
-from evaluation.duty.models import Activity
+from evaluation.duty.models import Activity, Record, WorkPlan
 from evaluation.duty.queries import activities_visible_to
 from evaluation.roster.audiences import LEADERS
 from evaluation.roster.models import Membership
@@ -25,8 +26,18 @@ def hit(activity: Activity) -> Hit:
     return Hit(activity.title, reverse("activity", args=[activity.code]), activity.begins_at)
 
 
-add_menu_entry(DUTIES, "activities", _("Activities"), LEADERS, order=10)
-add_menu_entry(DUTIES, "my_duty", _("My duties"), {Role.DEPUTY}, order=20)
+OPTIONAL = OptionalArea(
+    "duty",
+    _("Activities"),
+    _("Inspections, forums and training, attendance, and each deputy's duty record."),
+    lambda congress: [
+        Activity.objects.filter(congress=congress),
+        Record.objects.filter(congress=congress),
+        WorkPlan.objects.filter(congress=congress),
+    ],
+)
+add_menu_entry(DUTIES, "activities", _("Activities"), LEADERS, order=10, optional=OPTIONAL)
+add_menu_entry(DUTIES, "my_duty", _("My duties"), {Role.DEPUTY}, order=20, optional=OPTIONAL)
 add_search(_("Activities"), "activities", search, hit, order=60)
 add_guide(
     Chapter.ALL_YEAR,

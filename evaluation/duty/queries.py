@@ -11,6 +11,7 @@ from typing import Any
 from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Sum
 from django.utils import timezone
 
+from evaluation.core.name_order import name_key
 from evaluation.core.tables import by_name
 from evaluation.duty.kinds import OPENING_ITEM, REVIEWS, WITH_OPINIONS, Kind
 from evaluation.duty.models import Activity, Attendance, DutyYear, Record
@@ -24,6 +25,10 @@ from evaluation.roster.states import Role
 ABSENT_WITHOUT_SEAT = Q(kind__in=(Kind.ABSENT, Kind.LEAVE, Kind.SESSION_LEAVE)) & (
     Q(mandate__started_on__isnull=False, day__lt=F("mandate__started_on"))
     | Q(mandate__ended_on__isnull=False, day__gt=F("mandate__ended_on"))
+)
+# Nor does what somebody entered for a day after the mandate, whichever of the two was recorded first.
+WITHOUT_SEAT = ABSENT_WITHOUT_SEAT | (
+    ~Q(origin=Origin.SYSTEM) & Q(mandate__ended_on__isnull=False, day__gt=F("mandate__ended_on"))
 )
 
 
@@ -44,9 +49,10 @@ class Fact:
     part: str = ""
     opinions: int = 0  # collected on this one occasion
     origin: str = ""  # of a record
-    item: str = ""  # these three as in `Record`
+    item: str = ""  # these four as in `Record`
     role: str = ""
     amount: Decimal | None = None
+    checked_points: Decimal | None = None
 
 
 def verified(congress: Congress, first: date, last: date, mandates: Collection[int] | None = None) -> Iterator[Fact]:
@@ -59,20 +65,21 @@ def verified(congress: Congress, first: date, last: date, mandates: Collection[i
     records = Record.objects.filter(
         month__congress=congress, day__range=(first, last), state=RecordState.VERIFIED, **of
     )
-    yield from facts_of(records.exclude(item=OPENING_ITEM).exclude(ABSENT_WITHOUT_SEAT))
+    yield from facts_of(records.exclude(item=OPENING_ITEM).exclude(WITHOUT_SEAT))
 
 
 def facts_of(records: QuerySet[Record]) -> Iterator[Fact]:
     """One visit with five opinions is one visit: the form asks for the number of opinions, not of occasions."""
     rows = records.values_list(
-        "pk", "mandate_id", "kind", "day", "title", "quantity", "part", "origin", "item", "role", "amount"
-    )
-    for pk, mandate, kind, day, title, quantity, part, origin, item, role, amount in rows.iterator():
+        "pk", "mandate_id", "kind", "day", "title", "quantity", "part", "origin", "item", "role", "amount",
+        "checked_points",
+    )  # fmt: skip
+    for pk, mandate, kind, day, title, quantity, part, origin, item, role, amount, checked in rows.iterator():
         asked_for_opinions = origin == Origin.SELF or (origin == Origin.OFFICE and kind in WITH_OPINIONS)
         opinions = quantity if asked_for_opinions and kind != Kind.OPINION_COLLECTED else 0
         yield Fact(
             f"record:{pk}", mandate, kind, day, title, quantity=1 if opinions else quantity, part=part,
-            opinions=opinions, origin=origin, item=item, role=role, amount=amount,
+            opinions=opinions, origin=origin, item=item, role=role, amount=amount, checked_points=checked,
         )  # fmt: skip
 
 
@@ -156,7 +163,7 @@ def sums_of(activity: Activity) -> dict[str, int]:
 def people_of(activity: Activity) -> QuerySet[Attendance]:
     """Everybody on the list, by group and name."""
     found = activity.attendances.select_related("mandate__deputy", "mandate__group")
-    return found.order_by("mandate__group__order", "mandate__deputy__pinyin", "pk")
+    return found.order_by("mandate__group__order", name_key("mandate__deputy__"), "pk")
 
 
 def deputies_here(by: Membership, typed: str = "", activity: Activity | None = None) -> QuerySet[Mandate]:
@@ -167,7 +174,7 @@ def deputies_here(by: Membership, typed: str = "", activity: Activity | None = N
         return here if activity is None else here.none()
     found = here.filter(reduce(or_, (Q(**{lookup: typed}) for lookup in by_name("deputy__"))))
     invited = Exists(Attendance.objects.filter(activity=activity, mandate=OuterRef("pk"), invited=True))
-    return found.annotate(invited=invited).order_by("-invited", "deputy__pinyin", "pk")
+    return found.annotate(invited=invited).order_by("-invited", name_key("deputy__"), "pk")
 
 
 def invitations_of(by: Membership) -> QuerySet[Attendance]:
@@ -218,7 +225,7 @@ def people_in(by: Membership, year: int) -> QuerySet[DutyYear]:
     here = DutyYear.objects.filter(congress=by.congress_id, year=year)
     seen = here if by.role in SEES_WHOLE_CONGRESS else here.filter(of_visible_mandates(by))
     people = seen.select_related("mandate__deputy", "mandate__group")
-    return people.order_by("mandate__group__order", "mandate__deputy__pinyin", "pk")
+    return people.order_by("mandate__group__order", name_key("mandate__deputy__"), "pk")
 
 
 def yet_to_reply(activity: Activity) -> QuerySet[Membership]:

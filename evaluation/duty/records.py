@@ -7,6 +7,7 @@ from typing import NamedTuple
 from evaluation.duty.mandates import mandate_on
 from evaluation.duty.models import Month, Record
 from evaluation.duty.states import Origin, RecordState
+from evaluation.roster.levels import held_with
 from evaluation.roster.models import Congress, Mandate
 
 
@@ -68,5 +69,5 @@ def retitle(sources: Iterable[str], title: str) -> None:
 
 def automatic_titles(mandate: Mandate) -> dict[str, str]:
     """Fact key → today's title of each automatic record. Show it in place of a copy that can no longer change."""
-    rows = Record.objects.filter(mandate=mandate, origin=Origin.SYSTEM).values_list("pk", "title")
+    rows = Record.objects.filter(held_with(mandate), origin=Origin.SYSTEM).values_list("pk", "title")
     return {f"record:{pk}": title for pk, title in rows}

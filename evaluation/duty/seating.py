@@ -12,6 +12,7 @@ from evaluation.duty.kinds import OPENING_ITEM
 from evaluation.duty.models import Activity, Attendance, DutyYear, Record
 from evaluation.duty.states import THERE, ActivityState, Answer, Presence
 from evaluation.duty.sums import sum_up_years
+from evaluation.roster.levels import precedence
 from evaluation.roster.seat_changes import SeatChange
 from evaluation.roster.seats import NO_TENURE, Seat
 
@@ -27,7 +28,7 @@ def is_listed(row: Attendance, seats: Seats, day: date) -> bool:
 def in_office(seats: Seats, day: date, level: str, groups: Collection[int] = ()) -> dict[int, int]:
     """Deputy ID → the mandate held on the day, in these groups if any. Of two, the one at the congress's `level`."""
     held = [pk for pk, seat in seats.items() if seat.tenure.covers(day) and (not groups or seat.group_id in groups)]
-    return {seats[pk].deputy_id: pk for pk in sorted(held, key=lambda pk: (seats[pk].level == level, -pk))}
+    return {seats[pk].deputy_id: pk for pk in sorted(held, key=lambda pk: precedence(seats[pk].level, pk, level))}
 
 
 def relist(activity: Activity, seats: Seats, deputies: Collection[int] | None = None) -> set[int]:

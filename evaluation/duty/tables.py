@@ -123,7 +123,7 @@ def _named(record: Attendance, what: str) -> dict[str, str]:
 class RecordsTable(Table):
     """Duty records entered by or for deputies."""
 
-    title = _("Deputies' entries")
+    title = _("Duty entries")
     search = (*by_name("mandate__deputy__"), "title__contains")
     looks = "cards brief"
     name = Column(_("Short description"), accessor="title", linkify=("record", [A("code")]))

@@ -17,6 +17,7 @@ from evaluation.core.models import Todo
 from evaluation.core.todos import Kind, Reminders, Subject, Who
 from evaluation.duty.models import Decision, Month, Record
 from evaluation.duty.states import UNDECIDED, RecordState
+from evaluation.roster.lapsing import in_force
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
@@ -65,7 +66,7 @@ def month_to_check(by: Membership) -> Month | None:
 def _leaders(congresses: set[int]) -> dict[int | None, set[int | None]]:
     """Group → the deputies who lead it."""
     found: dict[int | None, set[int | None]] = {}
-    running = Membership.objects.filter(congress__in=congresses, role=Role.GROUP_LEADER, ended_at=None)
+    running = in_force().filter(congress__in=congresses, role=Role.GROUP_LEADER)
     for group, deputy in running.values_list("group", "deputy"):
         found.setdefault(group, set()).add(deputy)
     return found

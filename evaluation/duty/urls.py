@@ -5,6 +5,7 @@ from evaluation.duty.views import activities, attendance, calendar, recorded, re
 urlpatterns = [
     path("activities/", activities.activities, name="activities"),
     path("activities/plan/", activities.plan_activity, name="plan_activity"),
+    path("activities/grid/", attendance.import_attendance_grid, name="import_attendance_grid"),
     path("activities/month/", activities.activities_month, name="activities_month"),
     path("activities/<slug:code>/", activities.activity, name="activity"),
     path("activities/<slug:code>/edit/", activities.edit_activity, name="edit_activity"),

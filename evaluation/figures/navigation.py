@@ -3,10 +3,25 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.core.site_map import (
     Chapter,
     MenuArea,
+    OptionalArea,
     add_guide,
     add_menu_entry,
 )
+from evaluation.duty.models import Activity, Record
+from evaluation.roster.models import Congress
 from evaluation.roster.states import Role
 
-add_menu_entry(MenuArea(_("Statistics"), order=65), "figures", _("Statistics"), {Role.ORGANISER, Role.PRESIDIUM})
+OPTIONAL = OptionalArea(
+    "figures",
+    _("Statistics"),
+    _("Figures and charts on deputies and their work, also of lower-level congresses."),
+    lambda congress: [
+        Activity.objects.filter(congress=congress),
+        Record.objects.filter(congress=congress),
+        Congress.objects.filter(parent=congress, withdrawn_at=None),
+    ],
+)
+add_menu_entry(
+    MenuArea(_("Statistics"), order=65), "figures", _("Statistics"), {Role.ORGANISER, Role.PRESIDIUM}, optional=OPTIONAL
+)
 add_guide(Chapter.ALL_YEAR, "read-the-statistics", order=65, paths=["figures"])

@@ -16,6 +16,10 @@ WEEKDAYS = "一二三四五六日"
 _DAY = r"(?:(\d{4})年)?(?:(\d{1,2})月)?(\d{1,2})[日号](?:\(([^()]*)\))?"
 DAY = re.compile(_DAY)
 TOKEN = re.compile(rf"(?P<period>(?<!\d){_DAY}(?:[至到~—–-]+{_DAY})?)|(?P<verb>放假|上班|补班)|\([^()]*\)")
+NEGATED = re.compile(r"(?:不|无[需须]|毋须|没有|取消)(?:再|用|必|需要?|安排|统一|另行?|调休)*$")
+CALLED_OFF = re.compile(r"取消")
+# less than a day, or not for everybody
+PARTLY = re.compile(r"半[天日]|0\.5天|[上下中]午|小时|\d[时点]|妇女|女职工|青年|儿童|军人|少数民族|师生|学生")
 WRAPPED = re.compile(r"(?<=[至、,(年月\d])\n|\n(?=[至、,()年月日]|放假|上班)|\n(?=[^()。]*\))")
 
 
@@ -35,14 +39,17 @@ def read_notice(text: str, year: int) -> Reading:
     days_off: set[date] = set()
     worked: set[date] = set()
     unused = []
+    not_off: set[date] = set()
+    not_worked: set[date] = set()
     for sentence in re.split(r"[。;\n]", text):
-        off, work, is_whole = _read_sentence(sentence, year)
-        if off and (stated := re.search(r"共(\d{1,3})天", sentence)) and int(stated[1]) != len(off):
+        off, work, is_whole = _read_sentence(sentence, year, not_off, not_worked)
+        if off and (stated := re.search(r"共(\d{1,3})天", sentence)) and int(stated[1]) != len(off - not_off):
             raise OtherLength(words=sentence)
         days_off |= off
         worked |= work
         if not is_whole:
             unused.append(sentence)
+    days_off, worked = days_off - not_off, worked - not_worked
     if not days_off:
         raise NoDaysOff
     for day in sorted(worked):
@@ -83,20 +90,35 @@ def _normalised(text: str) -> str:
     return re.sub(r"(月\d\d?)(?=[至到~—–-])", r"\1日", WRAPPED.sub("", text))
 
 
-def _read_sentence(sentence: str, year: int) -> tuple[set[date], set[date], bool]:
-    """The days off, the worked days, and whether no number was left over."""
+def _read_sentence(
+    sentence: str, year: int, not_off: set[date], not_worked: set[date]
+) -> tuple[set[date], set[date], bool]:
+    """The days off, the worked days, and whether no number was left over. Adds the days of a negation to its set.
+
+    A half day is no day off and no day worked: its sentence is handed back.
+    """
     off: set[date] = set()
     work: set[date] = set()
     waiting: list[str] = []
+    is_whole, start = True, 0
     for token in TOKEN.finditer(sentence):
         if token["period"]:
+            start = start if waiting else sentence.rfind(",", 0, token.start()) + 1
             waiting.append(token["period"])
         elif token["verb"]:
             is_worked = token["verb"] != "放假"
-            (work if is_worked else off).update(_days(waiting, year, is_worked=is_worked))
+            days = set(_days(waiting, year, is_worked=is_worked))
+            before, after = sentence[start : token.start()], re.split(r",|\d+[月日号]", sentence[token.end() :])[0]
+            if NEGATED.search(before) or CALLED_OFF.search(before + after):
+                (not_worked if is_worked else not_off).update(days)
+                is_whole &= not is_worked or all(day.weekday() >= SATURDAY for day in days)
+            elif days and PARTLY.search(re.sub("(?:妇女|青年|儿童)节", "", before + after)):
+                is_whole = False
+            else:
+                (work if is_worked else off).update(days)
             waiting = []
     rest = re.sub(r"\d+天|^\d[.、]", "", TOKEN.sub("", sentence))
-    return off, work, not waiting and not re.search(r"\d", rest)
+    return off, work, is_whole and not waiting and not re.search(r"\d", rest)
 
 
 def _days(written: list[str], year: int, *, is_worked: bool) -> Iterator[date]:

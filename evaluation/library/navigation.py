@@ -7,12 +7,13 @@ from evaluation.core.site_map import (
     DUTIES,
     Chapter,
     Hit,
+    OptionalArea,
     add_guide,
     add_menu_entry,
     add_search,
 )
 from evaluation.library.models import Text, TextWords
-from evaluation.library.queries import texts_visible_to
+from evaluation.library.queries import texts_of, texts_visible_to
 from evaluation.roster.audiences import EVERYBODY
 from evaluation.roster.models import Membership
 
@@ -29,6 +30,9 @@ def hit(text: Text) -> Hit:
     return Hit(text.title, reverse("text", args=[text.code]))
 
 
-add_menu_entry(DUTIES, "library", _("Library"), EVERYBODY, order=90)
+OPTIONAL = OptionalArea(
+    "library", _("Library"), _("Laws and other texts for deputies to read."), lambda congress: [texts_of(congress)]
+)
+add_menu_entry(DUTIES, "library", _("Library"), EVERYBODY, order=90, optional=OPTIONAL)
 add_search(_("Library"), "library", search, hit, order=70, texts=texts)
 add_guide(Chapter.ALL_YEAR, "use-the-library", order=55, paths=["library"])

@@ -1,4 +1,4 @@
-"""What a paper with results must tell besides them: tallies that were corrected, and run-offs that were held."""
+"""What a paper with results must tell besides them: corrections, run-offs, and what was decided about a shortfall."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
@@ -11,11 +11,23 @@ from django.utils import timezone
 from documents.facts.base import OfRound
 from documents.statements.count import correction
 from documents.statements.run_offs import RunOff, run_off
-from evaluation.meeting.joint_count import added_to, joint_count, moot_run_offs, signed_count
+from documents.statements.shortfalls import Shortfall, decided, with_roles
+from evaluation.meeting.joint_count import (
+    added_to,
+    group_counts,
+    joint_count,
+    moot_run_offs,
+    shortfalls_of,
+    signed_count,
+)
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.own_rules import rules_at
-from evaluation.meeting.recorded import graded, tally_of
+from evaluation.meeting.queries import poll_of
+from evaluation.meeting.recorded import OFFICES, graded, signers_of, tally_of
+from evaluation.meeting.scores_behind import scores_behind, shares_of
+from evaluation.meeting.shortfalls import decided_at, decisions_of
 from evaluation.meeting.tally_models import RecordedTally
+from voting.states import Role
 
 WithResults = TypeVar("WithResults", bound=OfRound)
 Codes = Collection[str] | None  # of the assessments whose results a paper gives; None for all
@@ -82,6 +94,44 @@ def _run_offs(meeting: Meeting, codes: Codes, *, with_votes: bool) -> Iterator[R
             yield RunOff(votes, is_moot=added in moot, is_this=added == meeting)
 
 
+def decision_notes(meeting: Meeting, codes: Codes = None) -> Iterator[str]:
+    """With today's figures. A shortfall that a correction has done away with is not told; a repeated vote is."""
+    decisions = decisions_of(meeting)
+    standing = {each.key: each for each in shortfalls_of(meeting)} if decisions else {}
+    going_on = [Shortfall(**each.shortfall) for each in decisions.values() if not each.repeats]
+    unread = [each for each in going_on if each.kind == "group" or (each.kind == "marks" and each.key in standing)]
+    for key, decision in decisions.items():
+        then = Shortfall(**decision.shortfall)
+        shortfall = then if decision.repeats or then.kind == "group" else standing.get(key)
+        if shortfall and (codes is None or not shortfall.code or shortfall.code in codes):
+            said = {"officers": with_roles(decision.officers, _roles(meeting)), "reason": decision.reason}
+            yield decided(shortfall, repeats=decision.repeats, weights=_weights(meeting, shortfall, unread), **said)
+
+
+def _roles(meeting: Meeting) -> dict[str, str]:
+    """Of the vote's officers, by name."""
+    first = decided_at(meeting)
+    if tally := tally_of(first):
+        return {name: office for office, name in signers_of(tally)}
+    poll = poll_of(first)
+    return {officer.name: OFFICES.get(Role(officer.role), "") for officer in poll.officers.all()} if poll else {}
+
+
+def _weights(meeting: Meeting, shortfall: Shortfall, unread: list[Shortfall]) -> str:
+    """Of the groups that remain for the subjects of this shortfall."""
+    if not shortfall.is_weighted or shortfall.kind == "turnout":
+        return ""
+    without = {each.group for each in unread if each.code in {"", shortfall.code}}
+    groups = [group for group in rules_at(meeting.adds_to or meeting).voter_groups if group.name not in without]
+    return "、".join(name + share for name, share in shares_of(groups).items())
+
+
+def groups_left_out(meeting: Meeting) -> tuple[str, ...]:
+    if meeting.adds_to_id or not rules_at(meeting).voter_groups:
+        return ()
+    return tuple(part.group.name for part in group_counts(meeting) if part.is_left_out)
+
+
 def with_aftermath(
     paper: WithResults,
     meeting: Meeting,
@@ -91,7 +141,7 @@ def with_aftermath(
     with_votes: bool = True,
     whose: str = "",
 ) -> WithResults:
-    """The paper with these notes in its `correction`, and not dated before them.
+    """The paper with these notes in its `correction`, and not dated before them. Its round explains the scores.
 
     `named`: corrections of which it tells already. `whose`: the meeting's name, in a paper about several.
     """
@@ -101,10 +151,16 @@ def with_aftermath(
         for each in corrections
         if each.entry not in named
     ]
+    notes += (f"{whose}{'：' * bool(whose)}{note}" for note in decision_notes(meeting, codes))
     notes += map(run_off, _run_offs(meeting, codes, with_votes=with_votes))
     told: dict[str, Any] = {
         "correction": getattr(paper, "correction", "") + "".join(notes),
-        "round": replace(paper.round, is_corrected=True) if corrections else paper.round,
+        "round": replace(
+            paper.round,
+            is_corrected=paper.round.is_corrected or bool(corrections),
+            groups_left_out=groups_left_out(meeting),
+            scores=(*paper.round.scores, *scores_behind(meeting, codes)),
+        ),
         "made_on": paper.made_on and max([paper.made_on, *(each.day for each in corrections)]),
     }
     return replace(paper, **told)

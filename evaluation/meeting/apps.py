@@ -9,12 +9,14 @@ class MeetingConfig(AppConfig):
     def ready(self) -> None:
         from evaluation.core import audit  # noqa: PLC0415
         from evaluation.meeting import earlier_stages, events  # noqa: PLC0415
-        from evaluation.meeting.staff_access import is_rated, staff_access  # noqa: PLC0415 - models are there only now
+        from evaluation.meeting.staff_access import awaits_run_off, is_rated, staff_access  # noqa: PLC0415
         from evaluation.roster.seat_changes import on_seat_change  # noqa: PLC0415
         from voting.access import hooks  # noqa: PLC0415
 
         earlier_stages.add_conditions()
         hooks.staff_access, hooks.is_rated = staff_access, is_rated
+        hooks.awaits_run_off = awaits_run_off
         audit.on_event(events.on_event)
+        audit.on_event(events.on_amendment)
         on_seat_change(events.on_seat_change)
         post_migrate.connect(events.after_upgrade, sender=self)

@@ -3,10 +3,12 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from documents.facts.grid import Grid, GridRow
+from documents.facts.grid import NO_CRITERIA, CriteriaVotes, Grid, GridRow
 from documents.speaking import in_chinese
+from documents.statements.result import vetoed
 from documents.vocabulary import DEPUTY, reword
 from evaluation.meeting.standing_words import Named, StandingsTable, counts_table, results_table
+from evaluation.meeting.standings import Standing
 from evaluation.plan.parameters import Rules
 
 SIDE_BY_SIDE, IN_A_BOX = 6, 4  # criteria, and characters of a grade, that fit across a page
@@ -67,9 +69,25 @@ def _filled(table: StandingsTable, *, by_criteria: bool = False) -> Grid:
 
 def results_grid(named: Named, *, in_order: bool = False) -> Grid:
     with in_chinese():
-        return _filled(results_table(named, in_order=in_order))
+        grid = _filled(results_table(named, in_order=in_order))
+    return replace(grid, vetoes="".join(_veto_of(name, standing) for name, standing in named if standing.vetoed_by))
+
+
+def _veto_of(name: str, standing: Standing) -> str:
+    """Without a number for weighted groups, whose votes are not added up."""
+    line = next((line for line in standing.lines if line.name == standing.vetoed_by and not standing.groups), None)
+    votes = (standing.scale[-1], line.counts[-1]) if line else None
+    return vetoed(name, standing.vetoed_by, standing.grade, votes)
 
 
 def counts_grid(named: Named) -> Grid:
     with in_chinese():
         return _filled(counts_table(named), by_criteria=any(each.kind == "criteria" for _name, each in named))
+
+
+def criteria_votes(named: Named) -> CriteriaVotes:
+    """Nothing for weighted groups, whose votes are not added up."""
+    if not any(each.kind == "criteria" and not each.groups for _name, each in named):
+        return NO_CRITERIA
+    grid = counts_grid(named)
+    return CriteriaVotes(grid.columns, grid.rows)

@@ -11,13 +11,15 @@ from voting.states import Channel
 
 
 def box_of_tally(tally: RecordedTally, name: str = "") -> BoxCount:
-    return BoxCount(tally.issued, tally.returned, tally.valid, tally.invalid, BY_TIMES_TYPED[tally.times_typed], name)
+    counting = BY_TIMES_TYPED[tally.times_typed]
+    return BoxCount(tally.issued, tally.returned, tally.valid, tally.invalid, counting, name, tally.due, tally.present)
 
 
 def box_of_poll(count: CertifiedTally, name: str = "") -> BoxCount:
     total, returned = count.total, {channel.name: channel.returned for channel in count.channels}
-    counting = counting_of(by_phone=returned.get(Channel.SLIP, 0), by_paper=returned.get(Channel.PAPER, 0))
-    return BoxCount(total.issued, total.returned, total.valid, total.invalid, counting, name)
+    by_phone, by_paper = returned.get(Channel.SLIP, 0), returned.get(Channel.PAPER, 0)
+    counting = counting_of(by_phone=by_phone, by_paper=by_paper + count.paper_moved)
+    return BoxCount(total.issued, total.returned, total.valid, total.invalid, counting, name, count.due, count.present)
 
 
 def joint_boxes(meeting: Meeting) -> Count | None:
@@ -32,6 +34,6 @@ def joint_boxes(meeting: Meeting) -> Count | None:
         for part in groups
         if part.meeting and part.count
     )
-    if all(part.is_whole for part in groups):
+    if all(part.is_whole or part.is_left_out for part in groups):
         return WholeCount.of(boxes)
     return boxes[0] if groups[0].count else None

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from documents.facts import HalfBallot, NamePlates
+from documents.vocabulary import DECISION
 from evaluation.meeting.minutes import (
     invitation,
     leave_request,
@@ -22,24 +23,30 @@ from evaluation.meeting.papers import (
     sign_in_sheet,
     zero_report,
 )
+from evaluation.meeting.papers.script import decision_rules
 from evaluation.meeting.queries import poll_of, rated_on, rules_of
 from evaluation.meeting.recorded import tally_of
+from evaluation.meeting.run_offs import continues_meeting
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.paper_registry import Offer, meeting_papers
+from evaluation.plan.papers import vocabulary_of
 
 ON_HALF_A_SHEET = 4  # deputies whose ballot fits on A5
 
 
 @meeting_papers.register(order=10)
 def preparation(meeting: Meeting) -> Iterator[Offer]:
-    if meeting.adds_to_id:  # nobody reports there; its chair's words are on the run sheet
-        if not tally_of(meeting):
+    if meeting.adds_to_id:  # nobody reports there
+        if meeting.run_off_seats and not tally_of(meeting):
+            yield Offer("host_script", partial(host_script, meeting))
+        if not (tally_of(meeting) or continues_meeting(meeting)):
             yield Offer("sign_in_sheet", partial(sign_in_sheet, meeting))
         return
-    if tally_of(meeting):  # what was sent out and read aloud is not known; a list that was drawn up here is
+    if tally_of(meeting):  # what was sent out is not known; a list that was drawn up here is
         if meeting.attendees.exists():
             yield Offer("meeting_notice", partial(meeting_notice, meeting))
             yield Offer("agenda", partial(agenda, meeting))
+        yield from _for_the_chair(meeting)
         return
     yield Offer("meeting_notice", partial(meeting_notice, meeting))
     if to_be_invited(meeting):
@@ -47,10 +54,16 @@ def preparation(meeting: Meeting) -> Iterator[Offer]:
     yield Offer("reply_slip", partial(reply_slip, meeting))
     yield Offer("leave_request", partial(leave_request, meeting))
     yield Offer("agenda", partial(agenda, meeting))
-    yield Offer("host_script", partial(host_script, meeting))
+    yield from _for_the_chair(meeting)
     yield Offer("sign_in_sheet", partial(sign_in_sheet, meeting))
     yield Offer("name_cards", partial(name_cards, meeting))
     yield Offer("name_plates", partial(name_cards, meeting, NamePlates))
+
+
+def _for_the_chair(meeting: Meeting) -> Iterator[Offer]:
+    yield Offer("host_script", partial(host_script, meeting))
+    if vocabulary_of(meeting.plan) == DECISION:
+        yield Offer("decision_rules", partial(decision_rules, meeting))
 
 
 @meeting_papers.register(order=20)

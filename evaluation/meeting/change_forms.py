@@ -1,29 +1,34 @@
 """Forms with which a meeting is changed after it was set up."""
 
+from collections.abc import Collection
 from copy import deepcopy
 from datetime import datetime
 from typing import Any
 
 from django import forms
+from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.meeting.forms import MeetingForm, electorate_field
-from evaluation.meeting.models import AgendaItem, Meeting
+from evaluation.meeting.forms import DetailFields, MeetingForm, electorate_field
+from evaluation.meeting.models import DETAIL_NAMES, AgendaItem, Meeting, details_of
 from evaluation.meeting.queries import rules_of
+from evaluation.meeting.recorded import hour_is_known
 from evaluation.plan.states import Delivery
 from evaluation.roster.forms.deputies import clean_name
 
-DETAILS = ("title", "starts_at", "place", "host_name")
+REQUIRED = ("title", "starts_at", "place")
+DETAILS = (*REQUIRED, *DETAIL_NAMES)
 
 
-class ChangeForm(forms.Form):
+class ChangeForm(DetailFields):
     """The details of an invitation, as they are now."""
 
     def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.initial = {name: getattr(meeting, name) for name in DETAILS}
         self.meeting = meeting
-        self.fields.update({name: deepcopy(MeetingForm.base_fields[name]) for name in DETAILS})
+        self.fields.update({name: deepcopy(MeetingForm.base_fields[name]) for name in REQUIRED})
+        self.order_fields(DETAILS)
         if rules_of(meeting).voters_share:
             self.fields["electorate"] = electorate_field()
             self.initial["electorate"] = meeting.electorate or None
@@ -32,6 +37,26 @@ class ChangeForm(forms.Form):
         """The field shows no seconds, so an untouched one is no change."""
         typed: datetime = self.cleaned_data["starts_at"]
         return self.meeting.starts_at if typed == self.meeting.starts_at.replace(second=0, microsecond=0) else typed
+
+
+class AfterwardsForm(DetailFields):
+    """What the papers of a meeting that has ended say beside its count."""
+
+    hour = forms.TimeField(label=_("Start time"), widget=forms.TimeInput(attrs={"type": "time"}, format="%H:%M"))
+
+    def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.begins, is_known = timezone.localtime(meeting.starts_at), hour_is_known(meeting)
+        self.initial = {"place": meeting.place, "hour": self.begins.time() if is_known else None, **details_of(meeting)}
+        self.fields["place"] = deepcopy(MeetingForm.base_fields["place"])
+        self.fields["hour"].required = is_known
+        self.order_fields([*DETAIL_NAMES, "hour", "place"])
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if (hour := data.pop("hour", None)) is not None:
+            data["starts_at"] = self.begins.replace(hour=hour.hour, minute=hour.minute)
+        return data
 
 
 class DeliveryForm(forms.Form):
@@ -84,9 +109,12 @@ class NameForm(forms.Form):
     was = forms.ChoiceField(label=_("Misspelt name"))
     now = forms.CharField(label=_("Correct spelling"), max_length=60)
 
-    def __init__(self, *args: Any, names: list[str], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, names: list[str], things: Collection[str] = (), **kwargs: Any) -> None:
+        """`things`: those of the names that are no person's."""
         super().__init__(*args, **kwargs)
+        self.things = things
         self.fields["was"].choices = [("", "—"), *((name, name) for name in names)]  # type: ignore[attr-defined]  # a ChoiceField
 
     def clean_now(self) -> str:
-        return clean_name(self.cleaned_data["now"])
+        now = self.cleaned_data["now"]
+        return " ".join(now.split()) if self.cleaned_data.get("was") in self.things else clean_name(now)

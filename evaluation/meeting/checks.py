@@ -12,12 +12,14 @@ from evaluation.meeting.departures import misprint_of
 from evaluation.meeting.minimum import minimum_words
 from evaluation.meeting.models import Meeting, line_of
 from evaluation.meeting.queries import agenda_of, attendance_of, fewest_present, is_absent, is_short, poll_of, rules_of
+from evaluation.meeting.run_offs import run_off_under_way
+from evaluation.meeting.shortfalls import accepted, decided_at, low_turnout_in_hall
 from evaluation.meeting.states import ClockState, Presence
 from evaluation.meeting.steps import Step
 from voting.key_errors import KeyMissing
 from voting.models import Poll
 from voting.paper import TOTALS
-from voting.queries.figures import paper_progress, paper_to_type, surplus, turnout
+from voting.queries.figures import paper_progress, paper_to_type, spares_used, surplus, turnout
 from voting.queries.tellers import unresolved_entries
 from voting.states import Role, State
 
@@ -69,8 +71,9 @@ def _sign_in(meeting: Meeting, step: Step) -> Iterator[Check]:
     people = attendance_of(meeting)
     if is_short(meeting):  # the step's own form says who is here
         yield Check(_("The voters present are counted"), people.present > 0, by_button=True)
-        if fewest_present(meeting, people.due):
-            yield from (replace(check, by_button=True) for check in _quorum(meeting, step))
+        for check in _quorum(meeting, step) if fewest_present(meeting, people.due) else ():
+            # a decision needs the figures, so it is asked for at the next step
+            yield replace(check, by_button=True, blocks=check.blocks and not check.page, page="")
         return
     text = _("%(present)s of %(due)s checked in, %(leave)s excused, %(missing)s not yet here")
     yield Check(text % {**asdict(people), "missing": people.missing}, people.present > 0)
@@ -78,11 +81,22 @@ def _sign_in(meeting: Meeting, step: Step) -> Iterator[Check]:
 
 
 def _quorum(meeting: Meeting, _step: Step) -> Iterator[Check]:
-    quorum, people = rules_of(meeting).quorum, attendance_of(meeting)
-    text = _("Expected %(due)s, present %(present)s; the quorum is %(fewest)s")
-    yield Check(text % {**asdict(people), "fewest": quorum.fewest(people.due)}, people.enough(quorum))
+    """The law refuses. Below the office's own rule the meeting goes on once the officers have decided so."""
+    people, short, first = attendance_of(meeting), low_turnout_in_hall(meeting), decided_at(meeting)
+    figures = {**asdict(people), "fewest": fewest_present(meeting, people.due)}
+    if not figures["fewest"]:
+        yield Check(_("Expected %(due)s, present %(present)s") % figures, met=people.present > 0)
+        return
+    check = Check(_("Expected %(due)s, present %(present)s; the quorum is %(fewest)s") % figures, met=short is None)
+    if short and not short.by_law:
+        if short.key in accepted(first):
+            yield Check(check.text + _("; the officers have decided to go on"), met=True)
+            return
+        page = "" if meeting.practice else reverse("decide_shortfalls", args=[first.code])
+        check = replace(check, blocks=not meeting.practice, page=page, link_text=_("Record the officers' decision"))
+    yield check
     if words := minimum_words(meeting):
-        yield Check(words, people.present >= rules_of(meeting).fewest_voters(meeting.electorate))
+        yield Check(words, people.present >= rules_of(meeting).fewest_voters(meeting.electorate), blocks=False)
 
 
 def _ballots_complete(meeting: Meeting) -> Iterator[Check]:
@@ -105,8 +119,10 @@ def _open_vote(meeting: Meeting, step: Step) -> Iterator[Check]:
     yield from _state_is(lambda: _("Two people have opened the vote"), *AFTER_OPENING, trial=True)(meeting, step)
 
 
-def _scrutineers(meeting: Meeting, _step: Step) -> Iterator[Check]:
+def _scrutineers(meeting: Meeting, step: Step) -> Iterator[Check]:
     poll = poll_of(meeting)
+    if is_short(meeting) and low_turnout_in_hall(meeting):
+        yield from _quorum(meeting, step)
     yield Check(_("The vote is prepared"), poll is not None)
     if meeting.practice:
         yield Check(_("No one is enrolled during practice. Name two people aloud and continue"), met=True)
@@ -252,7 +268,11 @@ def _printed(poll: Poll) -> Check:
     """Slips and paper ballots: what was printed went out or is destroyed, or a reason says why not."""
     paper, left = poll.printed_figures, surplus(poll)
     figures = {**asdict(paper), "issued": turnout(poll).issued, "left": left, "reason": poll.missing_reason}
+    used = spares_used(poll)
+    figures["destroyed"] = paper.destroyed - used
     text = _("Printed %(printed)s: issued %(issued)s, destroyed %(destroyed)s") % figures
+    if used:
+        text += _("; slips used to cast paper ballots: %(used)s") % {"used": used}
     if not left:
         return Check(text, met=True)
     if left == poll.missing:
@@ -284,6 +304,11 @@ def _close(meeting: Meeting, _step: Step) -> Iterator[Check]:
         meeting.practice or poll is None or poll.state in {State.CERTIFIED, State.ANNOUNCED, State.PRIVATE, State.VOID}
     )
     yield Check(_("The vote is certified, or voided with a reason"), met=over)
+    if run_off := run_off_under_way(meeting):
+        page = reverse("run_sheet", args=[run_off.code])
+        yield Check(
+            _("The run-off is finished or cancelled"), met=False, page=page, link_text=_("Go on with the run-off")
+        )
 
 
 _CHECKS: dict[str, Checker] = {

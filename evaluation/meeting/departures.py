@@ -5,13 +5,14 @@ from dataclasses import dataclass
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from evaluation.meeting.models import AgendaItem, Attendee, Meeting
-from evaluation.meeting.queries import poll_of, rated_on, seat_day
+from evaluation.meeting.queries import poll_of, rated_items, seat_day
 from evaluation.meeting.states import NOT_OVER
 from evaluation.plan.models import Assessment
 from evaluation.plan.states import Participation
 from evaluation.roster.models import Deputy, Mandate
 from evaluation.roster.seats import not_ended
 from voting.models import Poll
+from voting.queries.figures import slips_cast
 from voting.states import BEFORE_OPENING, SIGNED, State
 
 
@@ -45,7 +46,16 @@ def place_kept(assessment: Assessment) -> AgendaItem | None:
         return None
     poll = poll_of(item.meeting)
     on_ballot = poll is not None and poll.questions.filter(ref=assessment.code).exists()
+    if poll is not None and poll.state != State.VOID and _may_have_been_skipped(poll, assessment):
+        return None
     return item if on_ballot or takes_newcomers(item.meeting) else None
+
+
+def _may_have_been_skipped(poll: Poll, assessment: Assessment) -> bool:
+    """Lines that phones left blank without asking would count as abstentions."""
+    if not poll.skipped or not (poll.roll.filter(drawn=True).exists() or slips_cast(poll)):
+        return False
+    return any(poll.subjects()[int(number) - 1].ref == assessment.code for number in poll.skipped.split())
 
 
 def unseated_deputies(meeting: Meeting) -> QuerySet[Deputy]:
@@ -76,7 +86,7 @@ def misprint_of(meeting: Meeting, poll: Poll | None) -> Misprint:
     if poll is None or poll.state in {State.PREPARED, State.VOID, *SIGNED} or meeting.practice:
         return Misprint()
     printed = dict(poll.questions.values_list("ref", "title"))
-    rated = {item.assessment.code: item.subject.name for item in rated_on(meeting)}
+    rated = {item.assessment.code: item.subject.name for item in rated_items(meeting)}
     return Misprint(
         extra=tuple(name for ref, name in printed.items() if ref not in rated),
         missing=tuple(name for ref, name in rated.items() if ref not in printed),

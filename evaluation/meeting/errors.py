@@ -55,6 +55,12 @@ class OthersNotCounted(Refusal):
     now = _("Finish or record it from this meeting's page, then try again.")
 
 
+class NotTakenBack(Refusal):
+    code = "meeting.not_taken_back"
+    what = _("Nothing was changed.")
+    why = "%(reason)s"
+
+
 class InTheMinutes(Refusal):
     code = "meeting.in_the_minutes"
     what = _("The agenda was not saved.")
@@ -178,7 +184,17 @@ class SlipsPrinted(Refusal):
     code = "meeting.slips_printed"
     what = _("The voter list was not changed.")
     why = _("Slips have been printed, so the voter list is locked.")
-    now = _("Void this round and change the list, then prepare a new round and print again.")
+    now = _(
+        "Add a further voter on the run sheet, who takes a spare slip. For other changes, void this round and change "
+        "the list, then prepare a new round and print again."
+    )
+
+
+class VotesAlready(Refusal):
+    code = "meeting.votes_already"
+    what = _("The voter was not added.")
+    why = _("%(name)s is on the voter list already.")
+    now = _("Check them in at the desk. For another person of that name, add a village or unit in brackets.")
 
 
 class NamesakesOpen(Refusal):
@@ -270,6 +286,13 @@ class AlreadyBegun(Refusal):
     what = _("The meeting was not moved.")
     why = _("It is under way, and its papers carry the day on which it is held.")
     now = _("Undo the steps on the run sheet, check-in last. Then move the meeting.")
+
+
+class PartOfTheCount(Refusal):
+    code = "meeting.part_of_the_count"
+    what = _("The meeting was not changed.")
+    why = _("It has ended, and its signed count rests on its day, name and number of voters.")
+    now = _("Leave these as they are. If the vote was counted by hand, you can correct the tally.")
 
 
 class ReportsInWriting(Refusal):

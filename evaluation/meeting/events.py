@@ -12,11 +12,13 @@ from evaluation.core.models import AuditEvent
 from evaluation.core.schema import lacks_migrations
 from evaluation.meeting.actions.follow import follow_list, follow_plan, follow_seats, seat_restored
 from evaluation.meeting.actions.names import follow_correction
+from evaluation.meeting.actions.vote import renew_vote
 from evaluation.meeting.departures import meetings_to_come
 from evaluation.meeting.models import Meeting, MeetingChange
 from evaluation.meeting.queries import agenda_of
 from evaluation.meeting.states import Changed, MeetingState
-from evaluation.plan.models import Assessment
+from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.parameters import OF_THE_BALLOT
 from evaluation.plan.states import Participation
 from evaluation.roster.models import Mandate, Membership, NameCorrection, RosterImport
 from evaluation.roster.queries import system_membership
@@ -26,9 +28,17 @@ from evaluation.roster.seats import TERM_ENDED
 logger = logging.getLogger(__name__)
 SEATS = frozenset({
     "roster.end_mandate", "roster.resume_mandate", "roster.close_term", "roster.import_roster", "roster.undo_import",
-    "roster.correct_term", "plan.publish_plan",
+    "roster.correct_term", "plan.publish_plan", "plan.restore_plan",
 })  # fmt: skip
-ROUND = frozenset({"plan.defer_assessment", "plan.withdraw_assessment", "plan.replace_assessment", "plan.rejoin_round"})
+ROUND = frozenset(
+    {
+        "plan.add_assessment",
+        "plan.defer_assessment",
+        "plan.withdraw_assessment",
+        "plan.replace_assessment",
+        "plan.rejoin_round",
+    }
+)
 
 
 def on_event(by: Membership, action: str, targets: Sequence[Model]) -> None:
@@ -60,6 +70,15 @@ def on_seat_change(change: SeatChange) -> None:
     member = Q(deputy__as_standingmember__isnull=False) & ~Q(pk__in=left.values("mandate"))
     for mandate in Mandate.objects.filter(with_term | member, pk__in=regained).select_related("deputy"):
         seat_restored(mandate)
+
+
+def on_amendment(_by: Membership, action: str, targets: Sequence[Model]) -> None:
+    """A vote that is prepared and not printed gets the new ballot."""
+    if action != "plan.amend_plan" or not isinstance(plan := targets[0], Plan):
+        return
+    if OF_THE_BALLOT.intersection(plan.amendments.latest("pk").after.get("parameters", ())):
+        for meeting in meetings_to_come().filter(plan=plan).exclude(poll_code=""):
+            renew_vote(meeting, by=system_membership(plan.congress), voters_change=False)
 
 
 def _delivery_changed(assessment: Assessment, by: Membership) -> None:

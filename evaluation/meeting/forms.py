@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
 from evaluation.meeting.invitees import Invitee
-from evaluation.meeting.models import Attendee, Meeting, on_agenda
+from evaluation.meeting.models import DETAIL_NAMES, Attendee, Meeting, on_agenda
 from evaluation.meeting.recorded import proposed_title
 from evaluation.meeting.states import Capacity, Presence, RemarkKind
 from evaluation.plan.models import Assessment, Plan
@@ -47,7 +47,23 @@ def electorate_field() -> forms.IntegerField:
     )
 
 
-class MeetingForm(forms.Form):
+class DetailFields(forms.Form):
+    """Gives a form one field for each of a meeting's `Details`, after its own."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields.update(forms.fields_for_model(Meeting, DETAIL_NAMES))
+
+    @property
+    def details(self) -> list[forms.BoundField]:
+        return [self[name] for name in DETAIL_NAMES]
+
+    @property
+    def cleaned_details(self) -> dict[str, Any]:
+        return {name: self.cleaned_data[name] for name in DETAIL_NAMES}
+
+
+class MeetingForm(DetailFields):
     """What an invitation says."""
 
     plan = forms.ModelChoiceField(Plan.objects.none(), label=_("Plan"))
@@ -62,13 +78,11 @@ class MeetingForm(forms.Form):
     starts_at = forms.DateTimeField(
         label=_("Start time"), widget=forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M")
     )
-    host_name = forms.CharField(label=_("Chair"), max_length=60, required=False)
-    electorate = electorate_field()
 
     def __init__(self, *args: Any, plans: Any, member: Membership, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if not any(Rules.of(plan.parameters).voters_share for plan in plans):
-            del self.fields["electorate"]
+        if any(Rules.of(plan.parameters).voters_share for plan in plans):
+            self.fields["electorate"] = electorate_field()
         groups = DeputyGroup.objects.filter(congress_id=member.congress_id)
         if member.role == Role.GROUP_LEADER:
             groups = groups.filter(pk=member.group_id or 0)

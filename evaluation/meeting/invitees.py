@@ -6,12 +6,13 @@ from dataclasses import dataclass
 from django.db.models import Q
 from django.utils import timezone
 
+from evaluation.core.name_order import as_listed
 from evaluation.meeting.departures import unseated_deputies
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.meeting.queries import agenda_of, rated_on, rules_of
 from evaluation.plan.models import Assessment
 from evaluation.plan.parties import seated_deputies
-from evaluation.roster.models import Deputy, StandingMember, VoterRep
+from evaluation.roster.models import Deputy, Mandate, StandingMember, VoterRep
 
 LISTS = ("member", "voter", "deputy")  # on which lists of the roster a person may stand
 LINKS = (*LISTS, "assessment")  # and, for a name that is on none of them, its place in the plan
@@ -40,6 +41,8 @@ def named_by_plan(meeting: Meeting) -> list[Invitee]:
     """Those who vote and their guests, then the deputies on the agenda."""
     on_roster = {"committee": _committee, "voters": _voters, "deputies": _deputies}.get(rules_of(meeting).evaluators)
     electorate = list(on_roster(meeting)) if on_roster else []
+    if on_roster is not _committee:  # its members stand by rank
+        electorate = as_listed(meeting.plan.congress, electorate, lambda invitee: invitee.name)
     return [*electorate, *reporting(meeting)]
 
 
@@ -75,9 +78,11 @@ def _deputies(meeting: Meeting) -> Iterator[Invitee]:
 
 
 def _voters(meeting: Meeting) -> Iterator[Invitee]:
+    """Who is in no group goes with the deputies of their constituency."""
     voters = VoterRep.objects.filter(congress_id=meeting.plan.congress_id, is_active=True)
     if meeting.group_id is not None:
-        voters = voters.filter(group_id=meeting.group_id)
+        areas = Mandate.objects.filter(group=meeting.group_id).values("constituency")
+        voters = voters.filter(Q(group=meeting.group_id) | Q(group=None, constituency__in=areas))
     if rules_of(meeting).own_constituency_only:
         own = set(rated_on(meeting).values_list("assessment__mandate__constituency", flat=True)) - {None}
         voters = voters.filter(Q(constituency__in=own) | Q(constituency=None)) if own else voters

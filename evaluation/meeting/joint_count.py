@@ -6,30 +6,22 @@ The first meeting is that of the plan's first group. It alone has results; the o
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from documents.statements.shortfalls import Shortfall
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.own_rules import rules_at
 from evaluation.meeting.queries import poll_of
 from evaluation.meeting.recorded import graded, tally_of
+from evaluation.meeting.shortfalls import GroupCount, accepted, group_key, shortfalls_in
 from evaluation.meeting.standings import Standing, standing_of
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.kinds import VoterGroup
-from voting.outcomes import SubjectCount, decide, together, weigh
+from voting.outcomes import SubjectCount, decide, is_thin, together, valid_marks, weigh, without
 from voting.queries.results import certified_tally
 from voting.specs import CertifiedTally
 from voting.states import SIGNED
 
 Standings = dict[str, Standing]  # by the code of the assessment, in the order of the ballot
 Instead = Mapping[int, CertifiedTally] | None  # by meeting: a count to take in place of its own, as a correction would
-
-
-@dataclass(frozen=True, slots=True)
-class GroupCount:
-    """`meeting`: None until it is added. `count`: None until it is signed. `is_whole`: it has every subject."""
-
-    group: VoterGroup
-    meeting: Meeting | None
-    count: CertifiedTally | None
-    is_whole: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,46 +66,91 @@ def group_counts(first: Meeting, instead: Instead = None) -> list[GroupCount]:
     counts = [GroupCount(own, first, count, is_whole=count is not None)]
     meetings = {meeting.voter_group: meeting for meeting in added_to(first)} if others else {}
     codes = _codes(first, count, instead) if count else []
+    going_on = accepted(first) if others else set()
     for group in others:
-        meeting = meetings.get(group.name)
-        signed = signed_count(meeting, instead) if meeting else None
+        meeting, is_left_out = meetings.get(group.name), group_key(group.name) in going_on
+        signed = signed_count(meeting, instead) if meeting and not is_left_out else None
         is_whole = signed is not None and {subject.ref for subject in signed.subjects} >= set(codes)
-        counts.append(GroupCount(group, meeting, signed, is_whole))
+        counts.append(GroupCount(group, meeting, signed, is_whole, is_left_out))
     return counts
 
 
+def shortfalls_of(first: Meeting, instead: Instead = None, groups: list[GroupCount] | None = None) -> list[Shortfall]:
+    """Decided or not, of the first meeting or of a run-off."""
+    groups = groups or group_counts(first, instead)
+    own = groups[0].count
+    needs_codes = own and rules_at(first).ballot.has_score
+    return shortfalls_in(first, groups, _codes(first, own, instead) if own and needs_codes else [])
+
+
+def undecided(first: Meeting, instead: Instead = None, groups: list[GroupCount] | None = None) -> list[Shortfall]:
+    """Those that keep the result from being shown. A result that an earlier release made of this count stands."""
+    groups = groups or group_counts(first, instead)
+    shortfalls = shortfalls_of(first, instead, groups)
+    going_on = accepted(first) if shortfalls else set()
+    waiting = [each for each in shortfalls if each.by_law or each.key not in going_on]
+    if waiting and _has_results(first, groups):
+        return [each for each in waiting if each.kind == "group"]
+    return waiting
+
+
+def _has_results(first: Meeting, groups: list[GroupCount]) -> bool:
+    """Whether results were made of these very polls, or of these tallies before a correction."""
+    if first.adds_to_id or groups[0].count is None:
+        return False
+    made = first.deputies.filter(assessment__result__poll_code=first.poll_code)
+    sources = made.values_list("assessment__result__counts_used", flat=True).first()
+    polls = [part.count.code for part in groups[1:] if part.count and part.count.code]
+    return sources is not None and all(f"poll:{code}" in sources.split() for code in polls)
+
+
 def joint_count(first: Meeting, instead: Instead = None) -> JointCount | None:
-    """None until every group is counted."""
-    rules, groups = rules_at(first), group_counts(first, instead)
+    """None until every group is counted, and every shortfall decided."""
+    rules, every = rules_at(first), group_counts(first, instead)
+    groups = [group for group in every if not group.is_left_out]
     counts = [group.count for group in groups if group.count and group.is_whole]
-    if len(counts) < len(groups):
+    if len(counts) < len(groups) or undecided(first, instead, every):
         return None
     codes = _codes(first, counts[0], instead)
     by_group = {group.group.name: _of(count, codes) for group, count in zip(groups, counts, strict=True)}
+    unread = unread_marks(first, instead, every, codes)
     if rules.is_plain_vote:  # nothing depends on other subjects or boxes, so the signed grades stand
         outcomes = [subject.outcome for subject in counts[0].subjects if subject.ref in codes]
     elif groups[0].group.weight:
-        weights = {group.name: group.weight for group in rules.voter_groups}
-        outcomes = weigh(rules.ballot, by_group, weights, k=rules.smallest_group)
+        weights = {group.group.name: group.group.weight for group in groups}
+        outcomes = weigh(rules.ballot, by_group, weights, k=rules.smallest_group, unread=unread)
     else:
-        joined = together(rules.ballot, list(by_group.values()))
+        joined = together(rules.ballot, list(without(by_group, unread).values()))
         outcomes = decide(rules.ballot, joined, scale=rules.marks, grading=rules.grading)
     standings = {code: standing_of(outcome, rules) for code, outcome in zip(codes, outcomes, strict=True)}
+    for index in {index for _group, index in unread if not any(valid_marks(outcomes[index].count))}:
+        standings[codes[index]] = standings[codes[index]].withheld()
     used = [group.meeting for group in groups if group.meeting]
     for meeting in added_to(first) if any(ties_in(standings)) else ():
         tie = tie_of(meeting, standings)
-        if tie and (chosen := own_standings(meeting, instead)) and chosen.keys() == set(tie.codes):
+        chosen = own_standings(meeting, instead) if tie and not undecided(meeting, instead) else {}
+        if tie and chosen.keys() == set(tie.codes):
             standings |= {code: _after(standings[code], chosen[code], tie) for code in tie.codes}
             used.append(meeting)
     counted = {code: outcome.count for code, outcome in zip(codes, outcomes, strict=True)}
     return JointCount(standings, counts, " ".join(map(_source, used)), counted)
 
 
+def unread_marks(first: Meeting, instead: Instead, groups: list[GroupCount], codes: list[str]) -> set[tuple[str, int]]:
+    """Group and place of each subject whose marks the officers left out."""
+    if not rules_at(first).ballot.has_score:
+        return set()
+    thin = [each for each in shortfalls_of(first, instead, groups) if each.kind == "marks"]
+    going_on = accepted(first) if thin else set()
+    return {(each.group, codes.index(each.code)) for each in thin if each.key in going_on}
+
+
 def moot_run_offs(first: Meeting, instead: Instead = None) -> list[Meeting]:
     """Those that were counted, and whose tie a correction has done away with."""
     held = [meeting for meeting in added_to(first) if meeting.run_off_seats and signed_count(meeting)]
     joint = joint_count(first, instead) if held else None
-    return [meeting for meeting in held if joint and _source(meeting) not in joint.sources.split()]
+    unused = [meeting for meeting in held if joint and _source(meeting) not in joint.sources.split()]
+    return [meeting for meeting in unused if not undecided(meeting, instead)]
 
 
 def own_standings(meeting: Meeting, instead: Instead = None) -> Standings:
@@ -124,13 +161,16 @@ def own_standings(meeting: Meeting, instead: Instead = None) -> Standings:
     codes = _codes(meeting, count, instead)
     outcomes = decide(rules.ballot, _of(count, codes), scale=rules.marks, grading=rules.grading)
     standings = [standing_of(outcome, rules) for outcome in outcomes]
+    for index, outcome in enumerate(outcomes):
+        if is_thin(rules.ballot, outcome.count, rules.smallest_group):
+            standings[index] = standings[index].withheld()
     return {code: each.unplaced() if rules.voter_groups else each for code, each in zip(codes, standings, strict=True)}
 
 
 def standings_at(meeting: Meeting) -> Standings:
     """What this meeting has to show: the joint result at the first one, elsewhere its own."""
     if meeting.adds_to_id:
-        return own_standings(meeting)
+        return {} if meeting.run_off_seats and undecided(meeting) else own_standings(meeting)
     joint = joint_count(meeting)
     return joint.standings if joint else {}
 

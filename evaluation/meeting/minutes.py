@@ -1,25 +1,43 @@
 """What is sent before a meeting, and its minutes: 邀请函, 参会回执, 请假条, 会议记录, 会议纪要."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 
 from documents.facts import Invitation, LeaveRequest, MeetingRecord, MeetingSummary, ReplySlip, SpokenRow
+from documents.facts.grid import NO_GRID, Grid, GridRow
+from documents.finals import lines_of_draft
+from documents.papers import render
+from documents.speaking import in_chinese
 from documents.statements.speeches import comment_on, paragraphs_of
 from evaluation.meeting import steps
 from evaluation.meeting.aftermath import with_meetings_aftermath
+from evaluation.meeting.ballot_papers import OTHERS, criteria_votes, results_grid
 from evaluation.meeting.boxes import joint_boxes
 from evaluation.meeting.models import Meeting, Remark, on_agenda
 from evaluation.meeting.papers import clock_words, guests_words, outcome_rows, read_out, where
-from evaluation.meeting.presenters.officers import OFFICES, officers_of
+from evaluation.meeting.presenters.officers import officers_of
+from evaluation.meeting.presenters.outcome import Outcome, outcomes_of
 from evaluation.meeting.proceedings import proceedings
-from evaluation.meeting.queries import agenda_of, done_steps, poll_of, remarks_at, rules_of, voters_by_presence
-from evaluation.meeting.recorded import tally_of
+from evaluation.meeting.queries import (
+    agenda_of,
+    done_steps,
+    poll_of,
+    remarks_at,
+    rules_of,
+    typists_of,
+    voters_by_presence,
+)
+from evaluation.meeting.recorded import OFFICES, tally_of
 from evaluation.meeting.recorded_minutes import as_recorded
 from evaluation.meeting.recorded_words import last_day_told, signers_words, way_words
-from evaluation.meeting.spelling import correction_note, respelling
+from evaluation.meeting.scores_behind import votes_needed
+from evaluation.meeting.spelling import correction_note, corrections_of, respelling
+from evaluation.meeting.standings import NO_FIGURE
 from evaluation.meeting.states import RemarkKind
 from evaluation.plan.papers import vocabulary_of
 from evaluation.plan.parties import voters_of
+from evaluation.plan.wording import how_decided
 
 
 def _invitation(meeting: Meeting) -> dict[str, Any]:
@@ -91,11 +109,42 @@ def _minutes(meeting: Meeting) -> dict[str, Any]:
             "invalid": invalid,
             "outcomes": outcome_rows(meeting),
         }
+        | _results(meeting, is_counted=bool(issued or tally_of(meeting)))
     )
     if any(person.is_numbered for person in meeting.attendees.all()):
         minutes |= {"present_on_sheet": len(present), "present": (), "on_leave": (), "absent": ()}
     tally = tally_of(meeting)
     return as_recorded(minutes, tally) if tally else minutes
+
+
+def _results(meeting: Meeting, *, is_counted: bool) -> dict[str, Any]:
+    """The announced results as tables, and what decided a vote for or against."""
+    rules, outcomes = rules_of(meeting), outcomes_of(meeting)
+    named = [(outcome.name, outcome.standing) for outcome in outcomes if outcome.standing]
+    with in_chinese():
+        rule = how_decided(rules) if is_counted and rules.ballot.is_election else ""
+    return {
+        "grid": results_grid(named, in_order=True) if named else _one_grade_grid(outcomes),
+        "by_criterion": criteria_votes(named),
+        "rule": rule,
+        "needed": votes_needed(meeting) if rule else (),
+    }
+
+
+def _one_grade_grid(outcomes: list[Outcome]) -> Grid:
+    is_graded = any(outcome.grade for outcome in outcomes)
+    rows = tuple(
+        GridRow(
+            number=str(number),
+            name=outcome.name,
+            cells=(
+                *map(str, (*outcome.counts.values(), outcome.abstained, outcome.invalid)),
+                *[outcome.grade or NO_FIGURE] * is_graded,
+            ),
+        )
+        for number, outcome in enumerate(outcomes, 1)
+    )
+    return Grid(columns=(*outcomes[0].counts, *OTHERS, *["测评结果"] * is_graded), rows=rows) if rows else NO_GRID
 
 
 def _spoken(remark: Remark, meeting: Meeting, respell: Callable[[str], str]) -> SpokenRow:
@@ -110,13 +159,13 @@ def _spoken(remark: Remark, meeting: Meeting, respell: Callable[[str], str]) -> 
 
 
 def meeting_record(meeting: Meeting) -> MeetingRecord:
-    """会议记录: whoever typed the remarks took the minutes."""
+    """会议记录. Unless a minute-taker is named, it is whoever typed the remarks."""
     named, tally = officers_of(poll_of(meeting)), tally_of(meeting)
     officers = "，".join(f"{office}{'、'.join(named[role])}" for role, office in OFFICES.items() if role in named)
     record = MeetingRecord(
         **_minutes(meeting),
         officers_agreed=tally is None and steps.SCRUTINEERS in done_steps(meeting),
-        recorder="、".join(dict.fromkeys(remark.by.user.name for remark in remarks_at(meeting))),
+        recorder=respelling(meeting)(meeting.minute_taker) or typists_of(meeting),
         officers=respelling(meeting)(signers_words(tally)) if tally else officers,
     )
     return with_meetings_aftermath(record, meeting, with_votes=bool(record.outcomes))
@@ -127,4 +176,10 @@ def meeting_summary(meeting: Meeting) -> MeetingSummary:
     minutes = _minutes(meeting)
     if tally := tally_of(meeting):
         minutes["made_on"] = last_day_told(tally)
-    return with_meetings_aftermath(MeetingSummary(**minutes), meeting, with_votes=bool(minutes["outcomes"]))
+    summary = with_meetings_aftermath(MeetingSummary(**minutes), meeting, with_votes=bool(minutes["outcomes"]))
+    if not minutes["correction"]:
+        return summary
+    text = "".join("".join(lines_of_draft(render(replace(summary, correction="")))).split())  # it names only some
+    named = [each.now for each in corrections_of(meeting) if "".join(each.now.partition("（")[0].split()) in text]
+    note = summary.correction.replace(minutes["correction"], correction_note(meeting, named))
+    return replace(summary, correction=note)

@@ -1,9 +1,12 @@
 from collections.abc import Iterable
+from dataclasses import dataclass, fields
 from functools import cache
+from typing import Any
 
 from django.db import models
 from django.db.models import Exists, OuterRef, Q
 from django.utils.functional import cached_property
+from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
 
 from documents.speaking import in_chinese
@@ -32,6 +35,24 @@ NUMBERED = "号"
 LONGEST_MARK = 20  # of the unit that tells namesakes apart
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Details:
+    """Optional texts about a meeting that no ballot carries. Each is also a column of `Meeting`, which gives its label.
+
+    Forms, actions, pages and copies of a meeting all follow this list: see docs/develop/add-a-detail.md.
+    """
+
+    host_name: str = ""
+    minute_taker: str = ""
+
+
+DETAIL_NAMES = tuple(field.name for field in fields(Details))
+
+
+def details_of(source: "Meeting | Details") -> dict[str, Any]:
+    return {name: getattr(source, name) for name in DETAIL_NAMES}
+
+
 class RealMeetings(models.Manager["Meeting"]):
     """Lists, papers and processes know nothing of the copies on which meetings are practised."""
 
@@ -49,6 +70,7 @@ class Meeting(models.Model):
     place = models.CharField(_("place"), max_length=120, blank=True)
     starts_at = models.DateTimeField(_("start time"))
     host_name = models.CharField(_("chair"), max_length=60, blank=True)
+    minute_taker = models.CharField(_("minute-taker"), max_length=60, blank=True, default="", db_default="")
     state = models.CharField(max_length=10, choices=MeetingState, default=MeetingState.PREPARING)
     hall_address = models.CharField(_("this computer's address in the hall"), max_length=200, blank=True)
     # code of the voting poll of the present round; earlier rounds stay on the voting layer's record
@@ -80,6 +102,17 @@ class Meeting(models.Model):
     @property
     def practice(self) -> bool:
         return self.practice_of_id is not None
+
+    @property
+    def labelled_details(self) -> list[tuple[str, str]]:
+        columns: list[Any] = [self._meta.get_field(name) for name in DETAIL_NAMES]
+        return [(str(capfirst(column.verbose_name)), getattr(self, column.name)) for column in columns]
+
+    @property
+    def has_one_page(self) -> bool:
+        """Whether the office leads it from the short page: a single meeting, or a year's that was set up there."""
+        is_set_up_there = bool(self.voting_by) and self.adds_to_id is None and self.state != MeetingState.PREPARING
+        return not self.practice and (self.plan.is_single_meeting or (is_set_up_there and self.plan.is_year))
 
     @property
     def voting_capacity(self) -> Capacity:

@@ -88,9 +88,9 @@ def guests_words(meeting: Meeting, *, present: bool = False) -> str:
     guests = meeting.attendees.filter(votes=False, staff=False).exclude(on_agenda()).exclude(stayed_away())
     if present:
         guests = guests.filter(presence=Presence.PRESENT)
-    posts = Counter(guests.values_list("title", flat=True))
+    posts = Counter("选民代表" if voter else post for post, voter in guests.values_list("title", "voter"))
     if not posts:
         return ""
     if "" in posts or len(posts) > MOST_POSTS:
-        return f"有关方面负责人{posts.total()}人"
+        return f"有关人员{posts.total()}人"
     return "、".join(f"{post}{count}人" for post, count in posts.items())

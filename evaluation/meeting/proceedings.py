@@ -24,7 +24,8 @@ def proceedings(meeting: Meeting) -> dict[str, Any]:
     excused = list(meeting.attendees.filter(presence=Presence.LEAVE))
     never_came = [person for person in excused if person.signed_in_at is None]
     spoke, written, silent, listed, skipped = [], [], [], [], []
-    for item in AgendaItem.with_left.filter(meeting=meeting).select_related("assessment__mandate__deputy"):
+    agenda = AgendaItem.with_left.filter(meeting=meeting)
+    for item in agenda.select_related("assessment__mandate__deputy", "assessment__group"):
         name, turn = item.subject.name, done.get(Step(steps.REPORT, item.order).key)
         if item.left_at and not (turn and turn.at <= item.left_at):
             continue

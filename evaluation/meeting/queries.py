@@ -1,6 +1,7 @@
 """Queries about meetings; every list goes through `visible_to`."""
 
 from collections.abc import Collection, Iterable, Mapping
+from copy import copy
 from dataclasses import replace
 from datetime import date
 from itertools import chain, combinations
@@ -13,17 +14,18 @@ from evaluation.meeting.attendance import Attendance, Person, count_people
 from evaluation.meeting.errors import NamesakesOpen
 from evaluation.meeting.models import AgendaItem, Attendee, HostWords, Meeting, Remark, StepDone, line_of
 from evaluation.meeting.own_rules import rules_at
+from evaluation.meeting.quorum import fewest_by_law, fewest_by_rule, has_halls
 from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.states import ClockState, MeetingState, Presence, VotingBy
 from evaluation.meeting.steps import Step, shortened, steps_of
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.meeting.tellers import open_to_teller
-from evaluation.plan.models import Assessment
+from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
-from evaluation.plan.states import Delivery, Participation
+from evaluation.plan.states import Delivery, Participation, Stage
 from evaluation.report.models import DutyReport
 from evaluation.report.states import ReportState
-from evaluation.roster.models import Membership
+from evaluation.roster.models import DeputyGroup, Membership
 from evaluation.roster.seats import not_ended
 from evaluation.roster.states import Role
 from voting.counting import UNACCOUNTED
@@ -59,6 +61,17 @@ def agenda_of(meeting: Meeting) -> QuerySet[AgendaItem]:
 
 
 @once_per_page
+def agenda_items(meeting: Meeting) -> list[AgendaItem]:
+    return list(agenda_of(meeting))
+
+
+@once_per_page
+def rated_items(meeting: Meeting) -> list[AgendaItem]:
+    """`rated_on`, without a query of its own where everybody on the agenda is rated."""
+    return list(rated_on(meeting)) if rated_in(rules_of(meeting)) else agenda_items(meeting)
+
+
+@once_per_page
 def agenda_size(meeting: Meeting) -> int:
     return meeting.deputies.count()
 
@@ -79,8 +92,10 @@ def seat_day(meeting: Meeting) -> date:
 
 
 def without_accepted_report(meeting: Meeting) -> QuerySet[AgendaItem]:
-    """Whoever on the agenda has no accepted report yet."""
+    """Whoever on the agenda has no accepted report yet; nobody if reports were reviewed on paper."""
     accepted = DutyReport.objects.filter(state=ReportState.ACCEPTED).values("assessment_id")
+    if Stage.REVIEW in meeting.plan.on_paper:
+        return agenda_of(meeting).none()
     return agenda_of(meeting).exclude(assessment__in=accepted).select_related("assessment__report")
 
 
@@ -100,6 +115,12 @@ def deputies_without_meeting(meeting: Meeting, day: date | None = None) -> Query
     elsewhere = AgendaItem.objects.filter(meeting__plan=meeting.plan_id, meeting__practice_of=None)
     elsewhere = elsewhere.filter(meeting__adds_to=None).exclude(meeting=meeting).exclude(in_vain)
     return fitting.exclude(pk__in=elsewhere.values("assessment_id")).select_related("mandate__deputy")
+
+
+def group_holding(plan: Plan, assessments: Iterable[Assessment]) -> DeputyGroup | None:
+    """Whose meeting it is that hears these. Where voters evaluate, each group holds its own."""
+    groups = {about.group for about in assessments}
+    return groups.pop() if len(groups) == 1 and Rules.of(plan.parameters).evaluators == "voters" else None
 
 
 def rules_of(meeting: Meeting) -> Rules:
@@ -130,14 +151,16 @@ def _as_on_sheet(figures: Attendance, meeting: Meeting, tally: RecordedTally | N
 
 
 def fewest_present(meeting: Meeting, due: int) -> int:
-    """How many voters must be there: the quorum, and the plan's minimum or share of the constituency."""
-    rules = rules_of(meeting)
-    return max(rules.quorum.fewest(due), rules.fewest_voters(meeting.electorate))
+    """How many voters must be there, by law and by the office's own rules; 0 in one hall of several."""
+    plan, rules = meeting.plan, rules_of(meeting)
+    if has_halls(rules):
+        return 0
+    by_law = fewest_by_law(plan, rules, (meeting.adds_to or meeting).title, due)
+    return max(by_law, fewest_by_rule(plan, rules, due, meeting.electorate))
 
 
 def enough_present(meeting: Meeting, figures: Attendance) -> bool:
-    rules = rules_of(meeting)
-    return figures.enough(rules.quorum) and figures.present >= rules.fewest_voters(meeting.electorate)
+    return figures.present >= max(fewest_present(meeting, figures.due), 1)
 
 
 def attendances_of(meetings: Collection[Meeting]) -> dict[Meeting, Attendance]:
@@ -277,6 +300,20 @@ def remarks_at(meeting: Meeting) -> QuerySet[Remark]:
     return remarks.select_related("agenda_item__assessment__mandate__deputy", "by__user")
 
 
+def typists_of(meeting: Meeting) -> str:
+    """Who typed the remarks. They count as its minute-takers until one is named."""
+    return "、".join(dict.fromkeys(remarks_at(meeting).values_list("by__user__name", flat=True)))
+
+
+def details_as_in_minutes(meeting: Meeting) -> list[tuple[str, str]]:
+    """`labelled_details`, with the minute-taker whom the minutes of a meeting that has ended name."""
+    if meeting.minute_taker or meeting.state != MeetingState.CLOSED:
+        return meeting.labelled_details
+    shown = copy(meeting)
+    shown.minute_taker = typists_of(meeting)
+    return shown.labelled_details
+
+
 def host_words(congress_id: int) -> dict[str, str]:
     """The sentences that an office words itself, by kind of step."""
     return dict(HostWords.objects.filter(congress_id=congress_id).values_list("step", "text"))
@@ -316,6 +353,3 @@ def early_discrepancies_of(meeting: Meeting) -> list[str]:
         return []
     found = early_discrepancies(poll)
     return describe((item for item in found if item.rule != UNACCOUNTED), early=True)
-
-
-foreseen_for = early_discrepancies_of  # its name in the first release

@@ -18,10 +18,11 @@ from voting.kinds import BallotSpec
 from voting.models import Poll
 from voting.outcomes import ScoreCount
 from voting.specs import CertifiedTally, QuestionTally, SubjectTally
-from voting.states import BEFORE_OPENING, State
+from voting.states import BEFORE_OPENING, Role, State
 from voting.totals import SheetTotals, TotalsRow, TotalsRules, decide_totals, grade_totals
 
 NAMES = "、"
+OFFICES = {Role.CHIEF: "总监票人", Role.SCRUTINEER: "监票人", Role.TELLER: "计票人"}
 AS_RECORDED = "会后补录"  # the reason that is kept where the entry changes how a deputy reported
 HAND_COUNT = "人工计票，据签字计票单录入"  # the reason that is kept where the entry takes the place of a poll
 WAYS = tuple(map(way, BY_TIMES_TYPED))  # by `RecordedTally.times_typed`
@@ -31,7 +32,8 @@ def tally_of(meeting: Meeting) -> RecordedTally | None:
     """The entry that counts, if the vote was counted by hand: the last correction, or the first entry."""
     if meeting.poll_code or meeting.state != MeetingState.CLOSED:
         return None
-    return meeting.tallies.last()
+    last = meeting.tallies.last()
+    return None if last is None or last.withdrawn_because else last
 
 
 def gives_way(poll: Poll | None) -> bool:
@@ -47,7 +49,7 @@ def proposed_title(plan: Plan, group: DeputyGroup | None = None) -> str:
 def hour_is_known(meeting: Meeting) -> bool:
     """A meeting that was entered with its day alone begins at midnight."""
     begins = timezone.localtime(meeting.starts_at)
-    return bool(begins.hour or begins.minute) or tally_of(meeting) is None
+    return bool(begins.hour or begins.minute) or not meeting.tallies.exists()
 
 
 def totals_rules(rules: Rules, electorate: int = 0) -> TotalsRules:
@@ -111,8 +113,8 @@ def row_columns(totals: SheetTotals, spec: BallotSpec) -> Iterator[dict[str, Any
 
 def signers_of(tally: RecordedTally) -> list[tuple[str, str]]:
     """Office and name of each person who signed, in the order of the sheet."""
-    offices = (("计票人", tally.tellers), ("监票人", tally.scrutineers), ("总监票人", tally.chief))
-    return [(office, name) for office, names in offices for name in names.split(NAMES) if name]
+    offices = ((Role.TELLER, tally.tellers), (Role.SCRUTINEER, tally.scrutineers), (Role.CHIEF, tally.chief))
+    return [(OFFICES[role], name) for role, names in offices for name in names.split(NAMES) if name]
 
 
 def graded(tally: RecordedTally) -> CertifiedTally:

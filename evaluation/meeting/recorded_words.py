@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from documents.facts.words import words_of
 from documents.statements import count
-from documents.statements.result import recipient, was_told_on
+from documents.statements.result import counted_together, recipient, was_told_on
 from documents.vocabulary import DEPUTY
 from evaluation.meeting.aftermath import Codes, corrections_behind
 from evaluation.meeting.boxes import box_of_poll, box_of_tally, joint_boxes
@@ -17,11 +17,6 @@ from evaluation.plan.parameters import Rules
 from voting.models import Poll
 from voting.queries.results import certified_tally
 from voting.states import SIGNED
-
-
-def system_way(*, by_phone: int, by_paper: int) -> str:
-    """How a poll went, by its ballots."""
-    return count.way(count.counting_of(by_phone=by_phone, by_paper=by_paper))
 
 
 def way_words(poll: Poll | None, vocabulary: str = DEPUTY, joint: count.Count | None = None) -> str:
@@ -43,11 +38,16 @@ def corrections_of(tally: RecordedTally) -> list[RecordedTally]:
 
 
 def recorded_words(
-    tally: RecordedTally | None, corrections: list[RecordedTally] | None = None, *, alone: bool = False
+    tally: RecordedTally | None,
+    corrections: list[RecordedTally] | None = None,
+    *,
+    alone: bool = False,
+    on_sheet: bool = False,
 ) -> str:
     """How the figures came about; "" for a poll.
 
     `corrections`: those to name, if not all. `alone`: the paper gives the figures of this box only.
+    `on_sheet`: it is a sheet of figures, which the signed one overrules.
     """
     if tally is None:
         return ""
@@ -55,7 +55,7 @@ def recorded_words(
     named = corrections_of(tally) if corrections is None else corrections
     made = ((timezone.localdate(correction.recorded_at), correction.reason) for correction in named)
     corrected = count.corrections(words, made, after_void_round=bool(tally.voided_poll))
-    return count.how_counted(words, joint or box_of_tally(tally)) + corrected
+    return count.how_counted(words, joint or box_of_tally(tally), on_sheet=on_sheet) + corrected
 
 
 def announcement_words(tally: RecordedTally | None, deputy: str = "代表", codes: Codes = None) -> str:
@@ -64,6 +64,8 @@ def announcement_words(tally: RecordedTally | None, deputy: str = "代表", code
         return ""
     plan = tally.meeting.plan
     words, is_public = words_of(vocabulary_of(plan)), Rules.of(plan.parameters).announce == "on_the_spot"
+    if tally.meeting.voter_group:
+        return counted_together(words)
     to = "" if is_public else recipient(plan.subjects, words, in_letter=deputy == "您")
     corrected = bool(corrections_behind(tally.meeting, codes))
     return was_told_on(words, tally.notified_on, at_meeting=tally.announced_at_meeting, to=to, corrected=corrected)

@@ -9,7 +9,7 @@ from evaluation.meeting import steps
 from evaluation.meeting.actions import AgreedOfficer
 from evaluation.meeting.checks import FEWEST_SCRUTINEERS, TWO_ENTRIES, WATCHING, tellers_missing
 from evaluation.meeting.models import Attendee, Meeting
-from evaluation.meeting.queries import attendance_of, is_short
+from evaluation.meeting.queries import attendance_of, is_short, poll_of, slips_printed
 from evaluation.meeting.states import Presence
 from evaluation.roster.queries import plain
 from voting.models import Poll
@@ -29,10 +29,11 @@ class HeadCountForm(forms.Form):
         self.numbered = [person for person in people if person.votes and meeting.voters_expected]
         self.named = [person for person in people if person not in self.numbered and self.is_asked_about(person)]
         if self.numbered:
-            due = len(self.numbered)
+            poll = poll_of(meeting) if slips_printed(meeting) and not meeting.practice else None
+            due = max(len(self.numbered), poll.printed_figures.printed if poll else 0)
             too_many = _(
-                "The vote was prepared for %(limit_value)s voters. If more have come, change the number on the "
-                "meeting page and print new slips."
+                "The vote has room for %(limit_value)s voters. If more have come, change the number on the meeting "
+                "page or print more slips. Those printed stay valid."
             )
             self.fields["count"] = forms.IntegerField(
                 label=self.count_label,
@@ -54,6 +55,11 @@ class HeadCountForm(forms.Form):
         return True
 
     @property
+    def extra(self) -> int:
+        """How many more have come than the list has lines for."""
+        return max(int(self.cleaned_data.get("count", 0)) - len(self.numbered), 0)
+
+    @property
     def people(self) -> list[Attendee]:
         """Numbered lines are taken from the top, those that were checked in at the desk first."""
         lines = sorted(self.numbered, key=lambda person: person.presence != Presence.PRESENT)
@@ -71,6 +77,16 @@ class HandOutForm(HeadCountForm):
 
     def is_asked_about(self, person: Attendee) -> bool:
         return person.votes and person.presence == Presence.PRESENT
+
+
+class ExtraVoterForm(forms.Form):
+    """Where the office named no voters, this one needs no name either."""
+
+    name = forms.CharField(label=_("Name"), max_length=60)
+
+    def __init__(self, data: Any = None, *, meeting: Meeting) -> None:
+        super().__init__(data, auto_id="extra_%s")
+        self.fields["name"].required = not meeting.voters_expected
 
 
 class OfficerNamesForm(forms.Form):

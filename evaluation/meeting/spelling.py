@@ -1,15 +1,15 @@
 """Names that were corrected after they were used at a meeting: one spelling for later papers, and a note (更正)."""
 
 import re
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection
 from datetime import date
 from typing import NamedTuple
 
 from django.utils import timezone
 
+from documents.statements.count import day_words
 from evaluation.meeting.models import Meeting, line_of
 from evaluation.meeting.queries import agenda_of, poll_of
-from evaluation.plan.days import chinese_day
 from evaluation.plan.models import Assessment
 
 
@@ -47,7 +47,8 @@ def correction_note(meeting: Meeting, names: Collection[str] | None = None) -> s
     """
     named = None if names is None else {name.partition("（")[0] for name in names}
     corrections = corrections_of(meeting)
-    return _note(each for each in corrections if named is None or each.now.partition("（")[0] in named)
+    noted = [each for each in corrections if named is None or each.now.partition("（")[0] in named]
+    return _note(noted, things_at(meeting)) if noted else ""
 
 
 def deputy_note(*assessments: Assessment) -> str:
@@ -55,7 +56,8 @@ def deputy_note(*assessments: Assessment) -> str:
     names = {assessment.subject.plain_name.partition("（")[0] for assessment in assessments}
     meetings = Meeting.objects.filter(deputies__assessment__in=assessments).exclude(poll_code="", changes=None)
     corrections = (each for meeting in meetings.distinct() for each in corrections_of(meeting))
-    return _note(dict.fromkeys(each for each in corrections if each.now.partition("（")[0] in names))
+    things = [about.subject.name for about in assessments if not about.subject.is_person]
+    return _note(dict.fromkeys(each for each in corrections if each.now.partition("（")[0] in names), things)
 
 
 def respelling(meeting: Meeting) -> Callable[[str], str]:
@@ -79,14 +81,20 @@ def officer_names(meeting: Meeting) -> list[tuple[str, str]]:
 
 
 def names_at(meeting: Meeting) -> list[str]:
-    """Everybody whom the meeting's papers name: deputies, officers, the chair, then the list."""
+    """Everybody whom the meeting's papers name: deputies, officers, the chair, the minute-taker, then the list."""
     listed = list(meeting.attendees.all())
     deputies = [(line_of(item.assessment, listed) or item.subject).name for item in agenda_of(meeting)]
     officers = [name for _role, name in officer_names(meeting)]
     people = [person.name for person in listed]
-    return list(dict.fromkeys(filter(None, [*deputies, *officers, meeting.host_name, *people])))
+    return list(dict.fromkeys(filter(None, [*deputies, *officers, meeting.host_name, meeting.minute_taker, *people])))
 
 
-def _note(corrections: Iterable[Correction]) -> str:
-    clauses = [f"{now}，原误作“{was}”" + (f"，{chinese_day(on)}更正" if on else "") for was, now, on in corrections]
-    return f"姓名更正：{'；'.join(clauses)}。更正前已签字的材料不作改动。" if clauses else ""
+def things_at(meeting: Meeting) -> list[str]:
+    """Those of `names_at` that are of units or matters."""
+    return [item.subject.name for item in agenda_of(meeting) if not item.subject.is_person]
+
+
+def _note(corrections: Collection[Correction], things: Collection[str]) -> str:
+    what = "名称" if any(each.now in things for each in corrections) else "姓名"
+    clauses = [f"{now}，原误作“{was}”" + (f"，{day_words(on)}更正" if on else "") for was, now, on in corrections]
+    return f"{what}更正：{'；'.join(clauses)}。更正前已签字的材料不作改动。" if clauses else ""

@@ -10,16 +10,18 @@ from django.utils.translation import gettext as _
 from evaluation.meeting.actions.roll import organiser
 from evaluation.meeting.constituencies import other_constituency
 from evaluation.meeting.errors import MeetingOver
-from evaluation.meeting.models import Attendee, on_agenda
+from evaluation.meeting.joint_count import open_ties
+from evaluation.meeting.models import Attendee, Meeting, on_agenda
 from evaluation.meeting.queries import namesakes_open, visible_to
 from evaluation.meeting.states import MeetingState
 from evaluation.meeting.transitions import CALL_VOTE, DO_STEP, being_evaluated, helper, is_evaluated
 from evaluation.plan.models import Assessment
 from evaluation.plan.relations import oneself
-from evaluation.plan.states import PlanState
+from evaluation.plan.states import IN_FORCE, PlanState
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from voting.access import StaffAccess
+from voting.states import SIGNED
 
 if TYPE_CHECKING:
     from django.http import HttpRequest
@@ -45,15 +47,16 @@ def staff_access(request: HttpRequest, poll: Poll) -> StaffAccess | None:
         raise being_evaluated(CALL_VOTE, meeting)
     is_open = meeting.plan.state == PlanState.RUNNING  # afterwards the vote is only read
     leads, helps = CALL_VOTE.may(member, meeting), DO_STEP.may(member, meeting)
+    may_void = meeting.plan.state in IN_FORCE and poll.state in SIGNED  # nothing else can be done to a signed count
     return StaffAccess(
-        organiser=organiser(member) if is_open and leads else None,
-        may_operate=is_open and helps,
+        organiser=organiser(member) if (is_open or may_void) and leads else None,
+        may_operate=(is_open or may_void) and helps,
         may_view=helps,
         may_read_book=leads or receives,
         back=(reverse("run_sheet", args=[meeting.code]), _("Run sheet")),
         hall_address_url=reverse("set_hall_address", args=[meeting.code]) if is_open and leads else "",
         voting_by=meeting.voting_by,
-        void_refusal=MeetingOver() if meeting.state == MeetingState.CLOSED else None,
+        void_refusal=MeetingOver() if meeting.state == MeetingState.CLOSED and not may_void else None,
         print_refusal=(namesakes_open(meeting) or other_constituency(meeting)) if is_open and leads else None,
     )
 
@@ -65,3 +68,9 @@ def is_rated(poll: Poll, ref: str) -> bool:
         by = Membership.objects.select_related("user").get(pk=number)
         return Assessment.objects.filter(oneself(by), code__in=poll.questions.values("ref")).exists()
     return kind == "attendee" and Attendee.objects.filter(on_agenda(), pk=number).exists()
+
+
+def awaits_run_off(poll: Poll) -> bool:
+    ballot = poll.vote_rules.ballot
+    meetings = Meeting.objects.filter(poll_code=poll.code, state=MeetingState.UNDER_WAY)
+    return bool(ballot.seats or ballot.last) and any(map(open_ties, meetings.filter(adds_to=None)))

@@ -1,15 +1,23 @@
 """Standings as sentences and tables: the same on the wall, on pages, on papers and in Excel."""
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from documents.grades import glossed
 from evaluation.core.wording import join_clauses, join_words, labelled
 from evaluation.meeting.standings import NO_FIGURE, CountedLine, Standing
 
 Named = Sequence[tuple[str, Standing]]
+_CHINESE_WORD = re.compile(r"[\u4e00-\u9fff]++(?! \()")
+
+
+def with_glosses(text: str) -> str:
+    """`glossed` for each grade in an English sentence. Papers are made in Chinese, and so have none."""
+    return _CHINESE_WORD.sub(lambda word: glossed(word[0]), text)
 
 
 def _commas(parts: Iterable[str]) -> str:
@@ -29,9 +37,15 @@ def placing(standing: Standing) -> str:
     return _("In the last %s") % standing.last_places if standing.last else ""
 
 
+def _veto(standing: Standing) -> str:
+    return _("vetoed by “%s”") % standing.vetoed_by if standing.vetoed_by else ""
+
+
 def verdict(standing: Standing) -> str:
     placed = placing(standing)
-    return _commas([standing.grade, _("%s after a run-off") % placed if placed and standing.run_offs else placed])
+    return _commas(
+        [standing.grade, _veto(standing), _("%s after a run-off") % placed if placed and standing.run_offs else placed]
+    )
 
 
 def rank_words(standing: Standing) -> str:
@@ -49,18 +63,35 @@ def score_words(standing: Standing) -> str:
 def headline(standing: Standing) -> str:
     """The result in a few words."""
     words = _commas([score_words(standing), rank_words(standing), verdict(standing)])
-    return words or _votes(standing, standing.deciding)
+    return with_glosses(words or _votes(standing, standing.deciding))
 
 
 def spoken(standing: Standing) -> str:
     """All figures but the grade, which every sentence about a result names by itself."""
-    if standing.groups or standing.kind == "score":
-        parts = [join_words(_("%(name)s %(score)s") % {"name": name, "score": mean} for name, mean in _parts(standing))]
-    else:
-        votes = [(line.name, _votes(standing, line)) for line in standing.lines]
-        parts = [join_clauses(labelled(name, words) if name else words for name, words in votes)]
+    join = join_words if _is_told_by_means(standing) else join_clauses
+    return _commas([join(_each_part(standing)), _outcome(standing)])
+
+
+def spoken_lines(standing: Standing) -> list[str]:
+    """The same for a cell: a line for each criterion or group, and one for what follows from them."""
+    return list(filter(None, [*_each_part(standing), _outcome(standing)]))
+
+
+def _is_told_by_means(standing: Standing) -> bool:
+    return bool(standing.groups) or standing.kind == "score" or standing.is_withheld
+
+
+def _each_part(standing: Standing) -> list[str]:
+    if _is_told_by_means(standing):
+        known = [(name, mean) for name, mean in _parts(standing) if mean != NO_FIGURE]
+        return [_("%(name)s %(score)s") % {"name": name, "score": mean} for name, mean in known]
+    votes = [(line.name, _votes(standing, line)) for line in standing.lines]
+    return [labelled(name, words) if name else words for name, words in votes]
+
+
+def _outcome(standing: Standing) -> str:
     run_offs = _("votes in the run-off: %s") % join_words(standing.run_offs) if standing.run_offs else ""
-    return _commas([*parts, score_words(standing), rank_words(standing), run_offs, placing(standing)])
+    return _commas([score_words(standing), rank_words(standing), run_offs, placing(standing), _veto(standing)])
 
 
 def _votes(standing: Standing, line: CountedLine) -> str:
@@ -69,9 +100,10 @@ def _votes(standing: Standing, line: CountedLine) -> str:
     return join_words(_("%(grade)s %(count)s") % {"grade": name, "count": count} for name, count in shown)
 
 
-def _counts(standing: Standing, line: CountedLine) -> list[tuple[str, int]]:
+def _counts(standing: Standing, line: CountedLine) -> list[tuple[str, int | str]]:
     others = [(_("abstained"), line.abstained), (_("Invalid"), line.invalid)]
-    return [*zip(standing.scale, line.counts, strict=True), *others]
+    counts: Sequence[int | str] = [NO_FIGURE] * len(line.counts) if standing.is_withheld else line.counts
+    return [*zip(standing.scale, counts, strict=True), *others]
 
 
 def _parts(standing: Standing) -> list[tuple[str, str]]:
@@ -136,9 +168,9 @@ def results_table(named: Named, *, in_order: bool = False) -> StandingsTable:
         cells += [(pgettext("of a vote", "Rank"), rank_cell(standing))] * (is_ranked and in_order)
         cells += [(_("Run-off votes"), join_words(standing.run_offs) or NO_FIGURE)] * has_run_off
         cells += [(_("Vote result"), verdict(standing) or NO_FIGURE)] * has_verdict
-        columns = [heading for heading, _cell in cells]
+        columns = [glossed(heading) for heading, _cell in cells]
         place = rank_cell(standing) if is_ranked and not in_order else str(number)
-        rows.append(TableRow(place, name, [cell for _heading, cell in cells]))
+        rows.append(TableRow(place, name, [with_glosses(cell) for _heading, cell in cells]))
     return StandingsTable(pgettext("of a vote", "Rank") if is_ranked and not in_order else _("No."), columns, rows)
 
 
@@ -152,6 +184,6 @@ def counts_table(named: Named) -> StandingsTable:
             cells += [] if standing.lines else [(_("Ballots with a score"), str(standing.scored))]
             cells += [(heading, str(count)) for heading, count in _counts(standing, line)]
             cells += [] if standing.lines else figures(standing)
-            columns = [heading for heading, _cell in cells]
-            rows.append(TableRow(str(number), name, [cell for _heading, cell in cells]))
+            columns = [glossed(heading) for heading, _cell in cells]
+            rows.append(TableRow(str(number), name, [with_glosses(cell) for _heading, cell in cells]))
     return StandingsTable(_("No."), columns, rows)

@@ -57,6 +57,8 @@ class Standing:
     last_places: int
     by_majority: bool
     run_offs: list[int]
+    is_withheld: bool = False  # too few marks stand behind its figures
+    vetoed_by: str = ""  # the criterion
 
     @property
     def is_election(self) -> bool:
@@ -80,10 +82,20 @@ class Standing:
         """Of one group among several: its figures decide nothing by themselves."""
         lines = [replace(line, grade="") for line in self.lines]
         bare = replace(self, lines=lines, grade="", rank=None, tied=False, chosen=False, last=False)
-        return replace(bare, seats=0, last_places=0, by_majority=False)
+        return replace(bare, seats=0, last_places=0, by_majority=False, vetoed_by="")
+
+    def withheld(self) -> "Standing":
+        """Only how many gave a mark, and how many did not."""
+        lines = [replace(line, counts=[0] * len(line.counts), grade="") for line in (*self.lines, self.deciding)]
+        means = [[name, NO_FIGURE] for name, _mean in self.means]
+        bare = replace(self, lines=lines[:-1], deciding=lines[-1], means=means, score=NO_FIGURE, per_mille=0, grade="")
+        return replace(bare, rank=None, tied=False, chosen=False, last=False, is_withheld=True, vetoed_by="")
 
     def as_json(self) -> dict[str, Any]:
-        return asdict(self)
+        """Results are compared with what earlier releases stored, which had neither of the last two fields."""
+        return {
+            name: value for name, value in asdict(self).items() if value or name not in ("is_withheld", "vetoed_by")
+        }
 
     @classmethod
     def of(cls, stored: Mapping[str, Any]) -> "Standing":
@@ -121,6 +133,7 @@ def standing_of(outcome: Outcome, rules: Rules) -> Standing:
         last_places=spec.last,
         by_majority=spec.majority is not None,
         run_offs=[],
+        vetoed_by=outcome.vetoed_by,
     )
 
 

@@ -20,6 +20,7 @@ from evaluation.meeting.states import MeetingState
 class MeetingsTable(Table):
     looks = "cards brief"
     title = _("Meetings")
+    search = ("title__icontains",)
     reads = "code", "title", "starts_at", "place", "state", "poll_code", "voters_expected", "voting_by"
     name = Column(_("Meeting"), accessor="title", linkify=("meeting", [A("code")]))
     starts_at = Column(_("Start time"), order_by="starts_at")

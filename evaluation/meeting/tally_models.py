@@ -32,6 +32,8 @@ class RecordedTally(models.Model):
     # 1 or 2: the figures are the sums of the ballots, which were typed so often and not kept; 0: copied from the sheet
     times_typed = models.PositiveSmallIntegerField(default=0, db_default=0)
     voided_poll = models.CharField(max_length=40, blank=True)  # code of a vote that had been opened in the product
+    # it then counts nowhere, and the next entry corrects it for this reason
+    withdrawn_because = models.CharField(max_length=200, blank=True, default="", db_default="")
     recorded_at = models.DateTimeField(auto_now_add=True)
     recorded_by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
 
@@ -85,3 +87,23 @@ class RecordedRow(models.Model):
 
     def __str__(self) -> str:
         return f"{self.order}. {self.assessment}"
+
+
+class Decision(models.Model):
+    """What the officers decided about one shortfall of a vote. The latest about it counts."""
+
+    meeting = models.ForeignKey("meeting.Meeting", models.CASCADE, related_name="decisions")
+    key = models.CharField(max_length=80)
+    shortfall = models.JSONField()  # `documents.statements.shortfalls.Shortfall`, as it was then
+    repeats = models.BooleanField()  # else the count goes on as it is
+    officers = models.CharField(max_length=80)
+    reason = models.CharField(max_length=200)
+    recorded_at = models.DateTimeField(auto_now_add=True)
+    recorded_by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [models.CheckConstraint(condition=~Q(reason="") & ~Q(officers=""), name="decision_has_reason")]
+
+    def __str__(self) -> str:
+        return self.reason

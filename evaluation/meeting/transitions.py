@@ -19,7 +19,7 @@ from evaluation.meeting.tellers import open_to_teller
 from evaluation.plan.errors import NotItsTurn, NotUnderWay
 from evaluation.plan.models import Plan
 from evaluation.plan.relations import of, office, oneself
-from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.states import IN_FORCE, PlanState, Stage
 from evaluation.plan.steps import in_turn
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Role
@@ -103,6 +103,8 @@ def accounts_for(transition: AtMeeting, meeting: Meeting) -> list[Membership]:
 
 
 OPEN_YEAR = Condition(Q(plan__state=PlanState.RUNNING), NotUnderWay)
+NOT_CANCELLED = Condition(Q(plan__state__in=IN_FORCE), NotUnderWay)  # also after sealing
+OPEN_OR_HELD = Condition(OPEN_YEAR.holds | (Q(state=CLOSED) & NOT_CANCELLED.holds), NotUnderWay)
 REAL = Condition(Q(practice_of=None), PracticeOnly)
 COPY = Condition(Q(practice_of__isnull=False), NotInPractice)
 IN_TURN = Condition(COPY.holds | in_turn(Stage.MEETING).holds, NotItsTurn)
@@ -114,22 +116,29 @@ helping = partial(leading, who=helper)
 # before the meeting
 SET_AGENDA = leading("meeting.set_agenda", within=BEFORE, back=REPEAT)
 FILL_ATTENDEES = leading("meeting.fill_attendees", within=BEFORE, back=Correction("meeting.drop_attendee"))
-INVITE_ATTENDEES = leading("meeting.invite_attendees", within=NOT_OVER)
-DROP_ATTENDEE = leading("meeting.drop_attendee", within=BEFORE, back=Correction("meeting.invite_attendees"))
+INVITE_ATTENDEES = leading("meeting.invite_attendees", within=NOT_OVER, back=Correction("meeting.drop_attendee"))
+DROP_ATTENDEE = leading("meeting.drop_attendee", within=NOT_OVER, back=Correction("meeting.invite_attendees"))
+ADMIT_VOTER = leading_for_real("meeting.admit_voter", within=NOT_OVER, back=Correction("meeting.set_entitled"))
 SET_ENTITLED = leading("meeting.set_entitled", within=NOT_OVER, back=REPEAT)
-RESOLVE_NAMESAKES = leading("meeting.resolve_namesakes", within=NOT_OVER)
+RESOLVE_NAMESAKES = leading("meeting.resolve_namesakes", within=NOT_OVER, back=Correction("meeting.change_namesakes"))
+CHANGE_NAMESAKES = leading("meeting.change_namesakes", within=NOT_OVER, back=REPEAT)
 SET_HALL_ADDRESS = leading("meeting.set_hall_address", within=NOT_OVER, back=REPEAT)
-CHANGE = leading_for_real("meeting.change_meeting", within=NOT_OVER, back=REPEAT)
+CHANGE = leading_for_real("meeting.change_meeting", within={*NOT_OVER, CLOSED}, needs=[OPEN_OR_HELD, REAL], back=REPEAT)
 SETTLE_CHANGES = leading_for_real("meeting.settle_changes", within=NOT_OVER, back=NO_CHANGE)
-SPLIT = leading_for_real("meeting.split_meeting", within=BEFORE)
-ADD_VOTE = leading_for_real("meeting.add_vote", within={*NOT_OVER, CLOSED})
+SPLIT = leading_for_real("meeting.split_meeting", within=BEFORE, back=Correction("meeting.join_sittings"))
+JOIN_SITTINGS = leading_for_real("meeting.join_sittings", within=BEFORE, back=Correction("meeting.split_meeting"))
+ADD_VOTE = leading_for_real("meeting.add_vote", within={*NOT_OVER, CLOSED}, back=Undo("meeting.delete_meeting"))
 SET_DELIVERY = leading_for_real("meeting.set_delivery", within=NOT_OVER, back=REPEAT)
-CORRECT_NAME = leading_for_real("meeting.correct_name", within={*NOT_OVER, CLOSED}, back=REPEAT)
+CORRECT_NAME = leading_for_real(
+    "meeting.correct_name", within={*NOT_OVER, CLOSED}, needs=[OPEN_OR_HELD, REAL], back=REPEAT
+)
 MAKE_READY = leading(
     "meeting.make_ready", within={PREPARING}, to=READY, needs=[OPEN_YEAR, IN_TURN], back=Undo("meeting.reopen_meeting")
 )
 REOPEN = leading_for_real("meeting.reopen_meeting", within={READY}, to=PREPARING, back=Correction("meeting.make_ready"))
-CANCEL = leading_for_real("meeting.cancel_meeting", within=NOT_OVER, to=CANCELLED)
+CANCEL = leading_for_real(
+    "meeting.cancel_meeting", within=NOT_OVER, to=CANCELLED, back=Correction("meeting.restore_meeting")
+)
 START_PRACTICE = leading_for_real("meeting.start_practice", within=BEFORE, back=Undo("meeting.end_practice"))
 END_PRACTICE = leading(
     "meeting.end_practice", within=NOT_OVER, needs=[OPEN_YEAR, COPY], back=Correction("meeting.start_practice")
@@ -138,7 +147,10 @@ END_PRACTICE = leading(
 # the vote
 CALL_VOTE = leading("meeting.call_vote", within=HELD, back=Correction("meeting.withdraw_vote"))
 WITHDRAW_VOTE = leading_for_real("meeting.withdraw_vote", within=NOT_OVER, back=Correction("meeting.call_vote"))
-AGREE_SCRUTINEERS = leading_for_real("meeting.agree_scrutineers", within=HELD)
+AGREE_SCRUTINEERS = leading_for_real(
+    "meeting.agree_scrutineers", within=HELD, back=Correction("meeting.dismiss_officer")
+)
+DISMISS_OFFICER = leading_for_real("meeting.dismiss_officer", within=HELD, back=Correction("meeting.agree_scrutineers"))
 HAND_OUT_SLIPS = helping("meeting.hand_out_slips", within=HELD, back=Correction("meeting.take_back_slip"))
 TAKE_BACK_SLIP = helping("meeting.take_back_slip", within=HELD, back=Correction("meeting.hand_out_slips"))
 
@@ -149,16 +161,21 @@ RECORD_LEAVE = helping("meeting.record_leave", within=NOT_OVER, back=Correction(
 TYPE_IN_SHEET = helping("meeting.type_in_sheet", within=HELD, back=Correction("meeting.take_back_sign_in"))
 
 # the run sheet, the clock and the minutes
-DO_STEP = helping("meeting.do_step", within=HELD)
+# the steps of the vote follow its own chart, whose way back is a void round; the run sheet says so beforehand
+DO_STEP = helping("meeting.do_step", within=HELD, back=Correction("meeting.undo_step"))
 UNDO_STEP = helping("meeting.undo_step", within=HELD, back=Correction("meeting.do_step"))
 TURN_WALL = helping("meeting.turn_wall", within={UNDER_WAY}, back=REPEAT)
-CLOSE = leading_for_real("meeting.close_meeting", within={UNDER_WAY}, to=CLOSED)
-START_CLOCK = helping("meeting.start_clock", within={UNDER_WAY})
+CLOSE = leading_for_real(
+    "meeting.close_meeting", within={UNDER_WAY}, to=CLOSED, back=Correction("meeting.resume_meeting")
+)
+START_CLOCK = helping("meeting.start_clock", within={UNDER_WAY}, back=Correction("meeting.reset_clock"))
+RESET_CLOCK = helping("meeting.reset_clock", within={UNDER_WAY}, back=Correction("meeting.start_clock"))
 PAUSE_CLOCK = helping("meeting.pause_clock", within={UNDER_WAY}, back=Correction("meeting.start_clock"))
 STOP_CLOCK = helping("meeting.stop_clock", within={UNDER_WAY}, back=Correction("meeting.start_clock"))
-ADD_REMARK = helping("meeting.add_remark", within={UNDER_WAY, CLOSED})  # minutes are completed after the meeting, too
 CHANGE_REMARK = helping("meeting.change_remark", within={UNDER_WAY, CLOSED}, back=REPEAT)
-minuting = partial(helping, within={UNDER_WAY, CLOSED})
+minuting = partial(helping, within={UNDER_WAY, CLOSED})  # minutes are completed after the meeting, too
+ADD_REMARK = minuting("meeting.add_remark", back=Undo("meeting.remove_remark"))
+REMOVE_REMARK = minuting("meeting.remove_remark", back=Correction("meeting.add_remark"))
 ADD_SPEECH = minuting("meeting.add_speech", back=Undo("meeting.remove_speech"))
 CHANGE_SPEECH = minuting("meeting.change_speech", back=REPEAT)
 REMOVE_SPEECH = minuting("meeting.remove_speech", back=Correction("meeting.add_speech"))
@@ -169,6 +186,7 @@ CREATE: Transition[Plan] = Transition(
     rows=Plan.objects.all,
     who=lambda by: Q(congress=by.congress_id) if by.role in LEADERS else NOBODY,
     needs=[Condition(Q(state=PlanState.RUNNING), NotUnderWay)],
+    back=Undo("meeting.delete_meeting"),
 )
 WORD_HOST: Transition[Congress] = Transition(
     "meeting.word_host",

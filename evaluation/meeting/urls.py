@@ -11,6 +11,7 @@ from evaluation.meeting.views import (
     short_sheet,
     speaking,
     wall,
+    ways_back,
 )
 
 urlpatterns = [
@@ -55,6 +56,7 @@ urlpatterns = [
     path("meetings/<slug:code>/run/scrutineers/", running.agree_scrutineers, name="agree_scrutineers"),
     path("meetings/<slug:code>/run/officers/", running.officers_action, name="officers_action"),
     path("meetings/<slug:code>/run/recount-paper/", running.recount_paper, name="recount_paper"),
+    path("meetings/<slug:code>/run/extra-voter/", running.admit_voter, name="admit_voter"),
     path("meetings/<slug:code>/run/hand-out/", running.hand_out_slips, name="hand_out_slips"),
     path("meetings/<slug:code>/run/take-back/", running.take_back_slip, name="take_back_slip"),
     path("meetings/<slug:code>/run/trial/", running.open_trial, name="open_trial"),
@@ -68,6 +70,13 @@ urlpatterns = [
     path("meetings/<slug:code>/speeches/", speaking.add_speech, name="add_speech"),
     path("meetings/<slug:code>/speeches/<int:speech>/", speaking.change_speech, name="change_speech"),
     path("meetings/<slug:code>/speeches/<int:speech>/remove/", speaking.remove_speech, name="remove_speech"),
+    path(
+        "meetings/<slug:code>/minutes/<int:order>/<int:remark>/remove/", ways_back.remove_remark, name="remove_remark"
+    ),
+    path("meetings/<slug:code>/clock/<int:order>/reset/", ways_back.reset_clock, name="reset_clock"),
+    path("meetings/<slug:code>/run/officers/<int:officer>/dismiss/", ways_back.dismiss_officer, name="dismiss_officer"),
+    path("meetings/<slug:code>/people/<slug:person>/namesake/", ways_back.change_namesakes, name="change_namesakes"),
+    path("meetings/<slug:code>/join-sittings/", ways_back.join_sittings, name="join_sittings"),
     path("arrive/<slug:person>/", desk.arrive, name="arrive"),
     path("hall/<slug:code>/", hall.hall_reached, name="hall_reached"),
     path("wall/<slug:code>/", wall.wall, name="wall"),

@@ -5,9 +5,11 @@ from collections.abc import Iterator
 from django.db.models import Count
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from evaluation.core.asks import Ask, asks
 from evaluation.opinion.queries import ARCHIVED, waiting_for
+from evaluation.plan.states import Participation
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
@@ -16,16 +18,20 @@ from evaluation.roster.states import Role
 def about_waiting_opinions(who: Membership) -> Iterator[Ask]:
     if who.role not in {Role.ORGANISER, Role.GROUP_LEADER}:
         return
-    rows = list(
-        waiting_for(who).order_by().values_list("assessment__code", "assessment__plan__state").annotate(Count("pk"))
-    )
-    counts = {code: count for code, state, count in rows if state not in ARCHIVED}
-    late = {code: count for code, state, count in rows if state in ARCHIVED}
-    if late:  # the list of opinions shows running plans, so these come one after another
-        about = _("Opinions waiting: %(count)s") % {"count": sum(late.values())}
-        yield Ask(_("Answer opinions of a sealed year"), reverse("collate_opinions", args=[min(late)]), about)
+    columns = "assessment__code", "assessment__plan__state", "assessment__participation"
+    rows = list(waiting_for(who).order_by().values_list(*columns).annotate(Count("pk")))
+    sealed = {code: count for code, state, _part, count in rows if state in ARCHIVED}
+    running = [(code, part == Participation.ACTIVE, count) for code, _state, part, count in rows if code not in sealed]
+    counts = {code: count for code, takes_part, count in running if takes_part}
+    left = {code: count for code, takes_part, count in running if not takes_part}
+    # the list of opinions shows who takes part in a running plan, so these come one after another
+    for title, late in ((_("Answer opinions of a sealed year"), sealed), (_("Refer or set aside opinions"), left)):
+        if late:
+            yield Ask(title, reverse("collate_opinions", args=[min(late)]), _waiting(sum(late.values())))
     if counts:
         url = reverse("collate_opinions", args=[*counts]) if len(counts) == 1 else reverse("list_opinions")
-        yield Ask(
-            _("Read and release opinions"), url, _("Opinions waiting: %(count)s") % {"count": sum(counts.values())}
-        )
+        yield Ask(_("Read and release opinions"), url, _waiting(sum(counts.values())))
+
+
+def _waiting(count: int) -> str:
+    return ngettext("(%(count)s opinion is waiting)", "(%(count)s opinions are waiting)", count) % {"count": count}

@@ -13,7 +13,7 @@ from evaluation.opinion.collation import Collation, Entry, Group
 from evaluation.opinion.collation_form import fingerprint
 from evaluation.opinion.queries import ARCHIVED
 from evaluation.opinion.states import Nature, OpinionState
-from evaluation.plan.states import Participation
+from evaluation.plan.states import Participation, PlanState
 
 MOST_EDITORS = 20  # open at once; further marked opinions move up as these are checked
 WHY_MARKED = {
@@ -85,8 +85,9 @@ class CollationPage:
         return ",".join(line.number for line in self.singles)
 
     def _late(self, collation: Collation) -> list[OpinionLine]:
-        """What can still be answered in a sealed year."""
-        if self.assessment.plan.state not in ARCHIVED or self.assessment.participation != Participation.ACTIVE:
+        """What can still be answered in a sealed year, or about a deputy who has left the list."""
+        state, has_left = self.assessment.plan.state, self.assessment.participation != Participation.ACTIVE
+        if state not in ARCHIVED and not (has_left and state == PlanState.RUNNING):
             return []
         unread = [entry for entry in collation.entries.values() if entry.opinion.is_waiting]
         return [*(self._line(entry)._replace(editor=self._editor(entry)) for entry in unread), *self.put_away]

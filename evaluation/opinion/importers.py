@@ -1,11 +1,16 @@
 """Importing a list of opinions."""
 
+from dataclasses import replace
+from datetime import date, timedelta
+
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from documents.errors import Refusal
+from documents.vocabulary import PEOPLE
 from evaluation.opinion.actions.import_opinions import errors_in, homes_in, import_opinions
 from evaluation.opinion.checks import check_open
 from evaluation.opinion.models import Opinion
@@ -16,6 +21,8 @@ from evaluation.opinion.transitions import IMPORT
 from evaluation.plan.actions.common import lock_assessments
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import Rules
+from evaluation.plan.queries import schedule_of
+from evaluation.plan.states import Stage
 from evaluation.roster.errors import ImportBuiltOn
 from evaluation.roster.importing import Importer, Saved
 from evaluation.roster.models import Membership, TableImport
@@ -24,6 +31,7 @@ from evaluation.roster.parsing.names import meant_by
 from evaluation.roster.parsing.records import Reading
 
 KEYS = {column.words[0]: key for key, column in OPINIONS.by_key.items()}
+LONG_BEFORE = timedelta(days=183)  # such a day is nearer to the collection if it is read as of the next year
 
 
 class OpinionsImporter(Importer):
@@ -39,7 +47,7 @@ class OpinionsImporter(Importer):
 
     @property
     def layout(self) -> Layout:
-        return OPINIONS
+        return OPINIONS if self.plan.subjects in PEOPLE else replace(OPINIONS, people=False, begun_by=("name",))
 
     @property
     def back(self) -> str:
@@ -64,8 +72,11 @@ class OpinionsImporter(Importer):
                 )
             else:
                 reading.findings.error("refused", row, reading.word(KEYS[word]), reason=reason, field=KEYS[word])
+        span = schedule_of(self.plan).get(Stage.OPINIONS)
+        begins = min(span[0] if span else date(self.plan.year, 12, 31), timezone.localdate())
+        earliest = min(begins - LONG_BEFORE, date(begins.year, 1, 1))
         for opinion in rows:
-            if opinion.heard_on and opinion.heard_on.year < self.plan.year - 1:
+            if opinion.heard_on and opinion.heard_on < earliest:
                 reading.findings.warn(
                     "day_early", opinion.row, reading.word("day"), value=str(opinion.heard_on), field="day"
                 )

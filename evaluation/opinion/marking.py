@@ -3,6 +3,8 @@
 from dataclasses import dataclass
 from functools import lru_cache
 
+from django.db.models import Q
+
 from evaluation.core.personal_details import Mark, marks_in, without_marks
 from evaluation.opinion.models import Opinion
 from evaluation.opinion.rules import doubts_about
@@ -27,7 +29,9 @@ class Marker:
 
     def __init__(self, assessment: Assessment) -> None:
         self.subject = assessment.subject.plain_name
-        near = VoterRep.objects.filter(congress=assessment.plan.congress_id, group=assessment.group_id)
+        near = VoterRep.objects.filter(
+            Q(group=assessment.group_id) | Q(group=None), congress=assessment.plan.congress_id
+        )
         self.names = set(near.values_list("name", flat=True))
 
     def __call__(self, text: str) -> Marking:

@@ -52,6 +52,7 @@ class Opinion(models.Model):
     state_reason = models.CharField(max_length=200, blank=True)  # why it is held or set aside; to whom it is referred
     topic = models.ForeignKey(OpinionTopic, models.SET_NULL, null=True, blank=True, related_name="opinions")
     collector = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
+    is_imported = models.BooleanField(default=False, db_default=False)  # `collector` only brought in the list
     # SHA-256 of the private code with which the raiser looks later; the code itself is shown once and not kept
     code_digest = models.CharField(max_length=64, blank=True, db_index=True)
     resolved = models.BooleanField(null=True, blank=True)  # what the raiser said afterwards

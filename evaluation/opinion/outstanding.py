@@ -25,13 +25,17 @@ def still_waiting(assessments: Iterable[Assessment]) -> list[str]:
 def still_collecting(assessments: Iterable[Assessment]) -> list[str]:
     """Only a poster brings in opinions that the office does not know of."""
     keys = assessments.values("pk") if isinstance(assessments, QuerySet) else [about.pk for about in assessments]
+    collecting = with_open_poster(Assessment.objects.filter(pk__in=keys))
+    names = list(collecting.values_list(subject_name(), flat=True))
+    return _naming(_("The collection was not closed, and its poster still takes opinions"), names)
+
+
+def with_open_poster(assessments: QuerySet[Assessment]) -> QuerySet[Assessment]:
     of_area = Q(constituency=None) | Q(constituency=OuterRef("mandate__constituency"))
     posters = OpinionPoster.objects.filter(
         Q(assessment=OuterRef("pk")) | Q(assessment=None) & of_area, plan=OuterRef("plan"), closed_at=None
     )
-    collecting = not_closed(Assessment.objects.filter(Exists(posters), pk__in=keys, plan__state=PlanState.RUNNING))
-    names = list(collecting.values_list(subject_name(), flat=True))
-    return _naming(_("The collection was not closed, and its poster still takes opinions"), names)
+    return not_closed(assessments.filter(Exists(posters), plan__state=PlanState.RUNNING))
 
 
 def _naming(what: str, names: list[str]) -> list[str]:

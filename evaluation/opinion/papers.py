@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from documents.facts import ChannelRow, ForumRecord, OpinionForm, OpinionSummary, SpeechRow, TopicRow, VisitRecord
 from documents.speaking import in_chinese
-from evaluation.core.personal_details import without_details
+from evaluation.core.personal_details import MASK, marks_in, masked
 from evaluation.opinion.models import CollectionClosing, Opinion
 from evaluation.opinion.queries import counted_opinions, released, topics
 from evaluation.opinion.states import Channel
@@ -15,9 +15,12 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers import about, reviewer_words, round_of
 from evaluation.plan.queries import current_closing, due_on, rules_of, schedule_of
 from evaluation.plan.states import Stage
+from evaluation.roster.states import Role
 
 if TYPE_CHECKING:
     from evaluation.roster.models import Membership
+
+PLACE_NAME = 3  # characters in a row that can name a place
 
 
 def _channel_words(channel: str) -> str:
@@ -66,24 +69,50 @@ def opinion_summary(assessment: Assessment) -> OpinionSummary:
     )
 
 
+def _who_heard(opinions: list[Opinion]) -> str:
+    """Of one collector's opinions. Who imports a list, or types in the office, need not have been there."""
+    by = opinions[0].collector
+    if by is None or by.role == Role.ORGANISER or any(opinion.is_imported for opinion in opinions):
+        return ""
+    return by.user.name
+
+
+def _hides_home(opinion: Opinion) -> bool:
+    """Whether the office took out where the voter lives. The place of a visit would give it back."""
+    said = opinion.original
+    homes = (mark for mark in marks_in(said) if mark.kind in {"address", "description"})
+    return any(said[mark.start : mark.end] not in opinion.text for mark in homes)
+
+
+def _place_words(place: str, opinions: list[Opinion]) -> str:
+    """Without what the office took out of the opinions that were heard there."""
+    runs = {place[start : start + PLACE_NAME] for start in range(len(place) - PLACE_NAME + 1)}
+    hidden = [run for run in runs if any(run in each.original and run not in each.text for each in opinions)]
+    marked = [place[mark.start : mark.end] for mark in marks_in(place)]
+    return masked(place, [*hidden, *marked])
+
+
 def visit_records(assessment: Assessment) -> list[VisitRecord]:
-    """走访记录: one for each day, place and collector. A place that nobody entered is left open for the pen."""
+    """走访记录: one for each day, place and collector. What nobody entered is left open for the pen."""
     visits: dict[tuple[object, str, Membership], list[Opinion]] = {}
     for opinion in counted_opinions(assessment).filter(channel=Channel.VISIT).select_related("collector__user"):
         if opinion.collector is not None:
             visits.setdefault((opinion.heard_on, opinion.place, opinion.collector), []).append(opinion)
+    if not visits:
+        return []
+    shared = round_of(assessment.plan)
     return [
         VisitRecord(
-            round=round_of(assessment.plan),
+            round=shared,
             made_on=statements[0].heard_on,
             **about(assessment),
             on=statements[0].heard_on,
-            place=without_details(place),
-            collector=collector.user.name,
+            place=MASK if place and any(map(_hides_home, statements)) else _place_words(place, statements),
+            collector=_who_heard(statements),
             visited="选民",
             opinions=tuple(opinion.text for opinion in statements),
         )
-        for (_day, place, collector), statements in visits.items()
+        for (_day, place, _collector), statements in visits.items()
     ]
 
 
@@ -98,18 +127,18 @@ def forum_records(plan: Plan) -> list[ForumRecord]:
     for opinion in at_forums.order_by("heard_on", "place", "pk"):
         if opinion.collector is not None:
             forums.setdefault((opinion.heard_on, opinion.place, opinion.collector), []).append(opinion)
-    return [_forum(plan, day, place, by.user.name, statements) for (day, place, by), statements in forums.items()]
+    return [_forum(plan, day, place, statements) for (day, place, _by), statements in forums.items()]
 
 
-def _forum(plan: Plan, day: date, place: str, recorder: str, statements: list[Opinion]) -> ForumRecord:
+def _forum(plan: Plan, day: date, place: str, statements: list[Opinion]) -> ForumRecord:
     names = [opinion.assessment.subject.name for opinion in statements]
     several = len(set(names)) > 1
     return ForumRecord(
         round=round_of(plan),
         made_on=day,
         on=day,
-        place=without_details(place),
-        recorder=recorder,
+        place=_place_words(place, statements),
+        recorder=_who_heard(statements),
         concerning="、".join(dict.fromkeys(names)),
         speeches=tuple(
             SpeechRow(speaker="与会群众", text=f"关于{name}：{opinion.text}" if several else opinion.text)

@@ -16,7 +16,7 @@ from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import current_closing
 from evaluation.plan.relations import interested, is_no_subject, of, office, oneself, reviewer
-from evaluation.plan.states import Participation, PlanState, Stage
+from evaluation.plan.states import PlanState, Stage
 from evaluation.plan.steps import with_step
 from evaluation.plan.transitions import in_open_year
 from evaluation.roster.models import Membership
@@ -73,11 +73,10 @@ def reviewed_by(by: Membership) -> QuerySet[Assessment]:
 
 
 def waiting_for(by: Membership) -> QuerySet[Opinion]:
-    """What this person can read and decide on now, also in a year that was sealed meanwhile."""
+    """What this person can read and decide on now, also if the year was sealed or the deputy has left its list."""
     return waiting().filter(
         through("assessment", _moderator(by)),
         assessment__plan__state__in=(PlanState.RUNNING, *ARCHIVED),
-        assessment__participation=Participation.ACTIVE,
     )
 
 

@@ -13,7 +13,6 @@ from evaluation.roster.parsing.days import read_first_date
 from evaluation.roster.parsing.findings import Severity
 from evaluation.roster.parsing.layouts import Column, Layout, read_text, read_yes
 from evaluation.roster.parsing.records import ListReader, Reading, Record, read_records
-from evaluation.roster.parsing.rows import SHEET
 
 PROBLEMS = r"(?:存在|主要|反映)的?(?:主要)?(?:问题|不足)(?:[和与及]不足)?|不足(?:之处)?|批评意见"
 PRAISE = r"肯定|表扬|(?:主要)?(?:成绩|优点)$"
@@ -130,14 +129,6 @@ def row_of(record: Record) -> OpinionRow:
         place=str(values["place"] or ""),
         is_problem=bool(values["is_problem"]),
     )
-
-
-def read_rows(data: bytes) -> list[OpinionRow] | None:
-    """The rows of all sheets that have the needed columns; None when no sheet has. Raises UnreadableFile."""
-    reading = read_records(data, OPINIONS)
-    if any(error.code.startswith(("columns_", "column_unsaid")) for error in reading.errors):
-        return None
-    return [replace(row, row=row.row % SHEET) for row in rows_of(reading)]
 
 
 def read_with_topics(data: bytes, answers: Mapping[str, str] | None = None) -> Reading:

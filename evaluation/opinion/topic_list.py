@@ -3,7 +3,7 @@
 import re
 import tomllib
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, lru_cache
 from pathlib import Path
@@ -88,18 +88,23 @@ class TopicList:
                 yield Mention(word, start, reached)
 
 
-def _rank(topic: Topic, mentions: Iterable[Mention], text: str) -> tuple[float, int] | None:
-    signs = [(weight, -mention.start, mention.word) for mention in mentions if (weight := _weigh(topic, mention, text))]
+def _rank(topic: Topic, mentions: Sequence[Mention], text: str) -> tuple[float, int] | None:
+    others = {mention.start for mention in mentions if mention.word not in (*topic.words, *topic.things)}
+    weights = ((_weigh(topic, mention, text, qualifies=mention.end in others), mention) for mention in mentions)
+    signs = [(weight, -mention.start, mention.word) for weight, mention in weights if weight]
     if not signs:
         return None
     weight, place, _word = max(signs)
     return weight + FURTHER * (len({word for _weight, _place, word in signs}) - 1), place
 
 
-def _weigh(topic: Topic, mention: Mention, text: str) -> float:
+def _weigh(topic: Topic, mention: Mention, text: str, *, qualifies: bool) -> float:
+    """`qualifies`: another topic's word follows at once. 人行道井盖 is about no pavement."""
     if mention.word in topic.own_words:
         return OWN_WORD
-    in_passing = not topic.is_place and _PLACE.match(text, mention.end)
+    in_passing = not topic.is_place and (
+        _PLACE.match(text, mention.end) or (qualifies and mention.word in topic.things)
+    )
     weight = CLEAR if mention.word in topic.words else 0.0
     if mention.word in topic.things or (topic.is_place and weight):
         before, after = _CLAUSE_END.split(text[: mention.start])[-1], _CLAUSE_END.split(text[mention.end :])[0]

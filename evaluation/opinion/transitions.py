@@ -35,7 +35,7 @@ answering = partial(
     moderating,
     needs=[
         Condition(Q(assessment__plan__state=PlanState.RUNNING) | unreleased_in_archive, NotUnderWay),
-        Condition(Q(assessment__participation=Participation.ACTIVE), NotTakingPart),
+        Condition(Q(assessment__participation=Participation.ACTIVE) | ~Q(state=OpinionState.KEPT), NotTakingPart),
     ],
 )
 about = partial(Transition, rows=assessments, needs=in_open_year(""), locks=["plan"])

@@ -86,7 +86,12 @@ def _what_to_mark(spec: BallotSpec) -> str:
 def how_counted(rules: Rules) -> str:
     """How scores, ranks and seats follow; empty for a plain vote."""
     groups = [groups_words(rules.voter_groups)] if rules.voter_groups else []
-    sentences = [*groups, *_scoring(rules.ballot), *_placing(rules.ballot, graded=rules.grading is not None)]
+    sentences = [
+        *groups,
+        *_scoring(rules.ballot),
+        *_veto(rules.ballot),
+        *_placing(rules.ballot, graded=rules.grading is not None),
+    ]
     return _sentences(sentences)
 
 
@@ -99,7 +104,7 @@ def _criteria(spec: BallotSpec) -> str:
 
 def _rules(spec: BallotSpec) -> list[str]:
     limit = [_("A ballot with more than %s votes in favour is invalid") % spec.choices] if spec.choices else []
-    return [*_void_rules(spec), *limit, *_scoring(spec), *_placing(spec, graded=False)]
+    return [*_void_rules(spec), *limit, *_scoring(spec), *_veto(spec), *_placing(spec, graded=False)]
 
 
 def _void_rules(spec: BallotSpec) -> Iterator[str]:
@@ -122,6 +127,16 @@ def _scoring(spec: BallotSpec) -> Iterator[str]:
         yield _("The score is the mean of the ballots that count")
     if spec.bands:
         yield pgettext("between clauses", ", ").join(map(_band, spec.bands))
+
+
+def _veto(spec: BallotSpec) -> Iterator[str]:
+    if spec.veto:
+        yield _("“%(name)s” has a veto: if its worst grade gets %(threshold)s, the result is the worst grade") % {
+            "name": spec.veto.criterion,
+            "threshold": threshold_words(spec.veto.threshold),
+        }
+    if spec.veto and spec.seats:
+        yield _("Whoever is vetoed is not named among the first")
 
 
 def _band(band: Band) -> str:

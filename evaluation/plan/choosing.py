@@ -10,10 +10,14 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
 from evaluation.core.wording import join_words, labelled
+from evaluation.plan.matching import untied_meetings
 from evaluation.plan.models import Plan
 from evaluation.plan.proposal import LeftOff, eligible, proposal, proposed_mandates
 from evaluation.plan.queries import list_fingerprint
+from evaluation.plan.recognition.people import named_as_reporting
+from evaluation.plan.recognition.text import SchemeText
 from evaluation.plan.reporting_again import reporting_again
+from evaluation.plan.scheme_of_record import own_scheme
 from evaluation.roster.coverage import Caution, GroupProposal
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.reported import reported_years
@@ -44,6 +48,11 @@ class Choosing:
         self.proposal = proposal(plan, self.group_id)
 
     @cached_property
+    def untied(self) -> list[tuple[Plan, str]]:
+        """For the office, which alone can link them."""
+        return [] if self.group_id else untied_meetings(self.plan)
+
+    @cached_property
     def fingerprint(self) -> str:
         """A fingerprint of the displayed list, submitted with the form."""
         return list_fingerprint(self.plan, self.group_id)
@@ -60,13 +69,25 @@ class Choosing:
     def chosen(self) -> set[int]:
         """The mandates on the saved list, or the proposed ones if it is empty."""
         listed = set(self.plan.assessments.values_list("mandate_id", flat=True))
-        return listed or {mandate.pk for mandate in proposed_mandates(self.plan, self.group_id)}
+        return listed or self.named or {mandate.pk for mandate in proposed_mandates(self.plan, self.group_id)}
+
+    @cached_property
+    def named(self) -> set[int]:
+        """The mandates of those whom this year's own scheme names as reporting. Namesakes are left to the office."""
+        scheme = own_scheme(self.plan)
+        if scheme is None:
+            return set()
+        first = {m.deputy.name: m for m in reversed(self.mandates)}
+        names = named_as_reporting(SchemeText(scheme.text), first)
+        return {first[name].pk for name in names if not first[name].deputy.mark}
 
     @property
     def proposed(self) -> str:
         """Why these are ticked."""
         if self.plan.assessments.exists():
             return _("Deputies on the saved list are ticked.")
+        if self.named:
+            return _("Deputies whom your document names as reporting are ticked, except namesakes. Check the list.")
         if self.proposal is None:
             return _("Deputies who have not yet reported this term are ticked.")
         return _("Deputies due to report under the plan's coverage rule are ticked.")

@@ -4,6 +4,8 @@ from datetime import date, datetime
 
 from django.utils import timezone
 
+from documents.statements.count import day_words
+
 THIRD_BEGINS = {1: "上旬", 11: "中旬", 21: "下旬"}
 THIRD_ENDS = {10: "上旬", 20: "中旬"}
 
@@ -13,17 +15,12 @@ def day_of(moment: datetime | None) -> date | None:
     return timezone.localtime(moment).date() if moment else None
 
 
-def chinese_day(day: date) -> str:
-    """2026年11月8日, without leading zeros, as GB/T 9704 writes dates."""
-    return f"{day.year}年{day.month}月{day.day}日"
-
-
 def span_words(first: date, last: date, year: int = 0) -> str:
     """8月, 11月下旬, 9月至10月 where they fit, else 11月5日至22日; with `year`, days of other years name theirs."""
     if year and last.year != year:
         begins = f"{first.year}年" if first.year != year else ""
         if first.year != last.year:
-            return f"{begins}{first.month}月{first.day}日至{chinese_day(last)}"
+            return f"{begins}{first.month}月{first.day}日至{day_words(last)}"
         return begins + span_words(first, last)
     same = first.month == last.month
     if parts := _parts(first, last):

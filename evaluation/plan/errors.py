@@ -156,8 +156,8 @@ class ReportsTwice(ListedErrors):
 class FrozenRule(Refusal):
     code = "plan.frozen_rule"
     what = _("“%(names)s” cannot be amended.")
-    why = _("It was frozen on publication. The voters, grades and rules cannot change once a round has started.")
-    now = _("If it is wrong, cancel this plan and publish a new one.")
+    why = _("It was frozen on publication.")
+    now = _("Take back the publication on the plan's page. If work has begun, cancel the plan and publish a new one.")
 
 
 class NothingAmended(Refusal):
@@ -178,7 +178,7 @@ class RoundVoted(Refusal):
     code = "plan.round_voted"
     what = _("%(name)s can no longer take part in this round.")
     why = _("The vote has already been prepared without this deputy.")
-    now = _("Add the deputy to next year's plan.")
+    now = _("To hear them at a further meeting, select “Add to the list” on the plan's page.")
 
 
 class NotTakingPart(Refusal):
@@ -280,3 +280,37 @@ class VoteFixesRules(Refusal):
     what = _("The rules of this vote can no longer be changed.")
     why = _("The vote has been prepared or counted under them.")
     now = _("If voting has not begun, withdraw the vote, change the rules and print again.")
+
+
+class InUse(Refusal):
+    code = "plan.in_use"
+    what = _("The plan stays published.")
+    why = _("It has been amended, a document has been issued, or a meeting or other work has been entered under it.")
+    now = _("Amend the plan, or add and remove deputies on its page. If it is wrong as a whole, cancel the round.")
+
+
+class StepInUse(Refusal):
+    code = "plan.step_in_use"
+    what = _("The step was not dropped.")
+    why = _("Work has been entered under it, or the sealed archive includes it.")
+    now = _("If those entries are mistakes too, take them back first.")
+
+
+class NotAdded(ListedErrors):
+    code = "plan.not_added"
+    status = 422
+    what = _("Nobody was added to the plan.")
+    now = _("Choose someone else, or correct the roster.")
+
+
+class CannotJoin(Refusal):
+    code = "plan.cannot_join"
+    what = _("The meeting was not joined to the year.")
+    why = _("Only a single meeting about deputies that has its results can be joined, to a running plan of its year.")
+    now = _("Record the tally first, and check the date of the meeting.")
+
+
+class ReportedInBoth(ListedErrors):
+    code = "plan.reported_in_both"
+    what = _("The meeting was not joined to the year.")
+    now = _("Take them off the other meeting, or correct the name, and try again.")

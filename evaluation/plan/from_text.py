@@ -43,7 +43,7 @@ def scheme_in(text: str, level: str) -> Preset:
         usual_for=(),
         items_basis=_heading_of(found.items) if found.items else "",
         schedule=_schedule(found.schedule),
-        parameters=_parameters(found, usual),
+        parameters=_parameters(found, usual) | _open_level(found, level),
     )
 
 
@@ -76,8 +76,18 @@ def _days(days: StageDays) -> Days:
     return Days(first, last, Source.SCHEME, basis_of(days.sentences), years_later=days.first.year - A_YEAR)
 
 
-def _parameters(found: Recognised, usual: Preset) -> Mapping[str, Mapping[str, Any]]:
-    parameters = {}
+def _open_level(scheme: Recognised, level: str) -> dict[str, Mapping[str, Any]]:
+    """Until somebody says whose deputies report: a reading that the text offers, else the congress's own level."""
+    fact = scheme.rules.get("reporting_level")
+    if fact and fact.is_certain:
+        return {}
+    offered = [option.value for option in fact.options] if fact else []
+    value = next((levels for levels in offered if level in levels), offered[0] if offered else [str(level)])
+    return {"reporting_level": {"value": value, "source": Source.DEFAULT, "basis": ""}}
+
+
+def _parameters(found: Recognised, usual: Preset) -> dict[str, Mapping[str, Any]]:
+    parameters: dict[str, Mapping[str, Any]] = {}
     for key, rule in PARAMETERS.items():
         fact = found.rules.get(key)
         if fact and fact.is_certain:

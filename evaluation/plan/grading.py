@@ -28,6 +28,8 @@ from evaluation.plan.wording import (
 from voting.rules import GradingRule
 
 if TYPE_CHECKING:
+    from django.forms import Field
+
     from evaluation.plan.simulation import Trial
 
 MARKS = ["blank_is", "void_scope"]
@@ -83,11 +85,16 @@ class Simulation:
 class GradingPage:
     """The grading page, showing either the saved rule or the user's input."""
 
-    def __init__(self, plan: Plan, typed: Any, *, tries: bool) -> None:
+    def __init__(self, plan: Plan, typed: Any, *, tries: bool, reason: "Field | None" = None) -> None:
+        """`reason`: the field that an amendment has besides."""
         self.form = RulesForm(
             typed, parameters=plan.parameters, keys=KEYS, tries=tries, initial={"lock_version": plan.lock_version}
         )
         self.rules = self.form.rules()
+        if reason:  # only now: the rule is shown and tried out before a reason is typed
+            self.form.fields["reason"] = reason
+            if not tries:
+                self.form.full_clean()
         scale = self.rules.scale if self.rules else listed(str(self.form["scale"].value()))
         self.simulation = Simulation(SimulationForm(typed, scale=scale), self.rules)
 

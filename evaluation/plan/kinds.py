@@ -129,7 +129,7 @@ def rule(
 ) -> Any:
     """Declare a rule as a field of `parameters.Rules`. `optional`: a text that its constructor does not need."""
     declared = {"parameter": Parameter(kind, section, label, help_text, **facts)}
-    return field(metadata=declared, default="", kw_only=True) if optional else field(metadata=declared)
+    return field(metadata=declared, default=facts["default"], kw_only=True) if optional else field(metadata=declared)
 
 
 # parsers for stored values

@@ -67,7 +67,7 @@ KNOWN_BALLOTS = {
     ),
     "each_project": KnownBallot(
         _("For or against each project"),
-        "参照东阳市2017年做法；过半数的要求为本系统所设",
+        "参照东阳市2017年民生实事表决做法；过半数的要求为本系统所设",
         {"ballot_kind": "for_against", "majority": "due"},
     ),
     "eight_projects": KnownBallot(

@@ -1,14 +1,14 @@
 """Predefined grading rules that an office can select and then customise."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from voting.rules import Base, Operator
+from voting.rules import Base, GradingRule, Operator, Threshold
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,3 +99,15 @@ def card_of(rule: dict[str, Any], scale: Sequence[str]) -> str:
     if not rule:
         return VOTES_ONLY
     return next((key for key, known in KNOWN.items() if known.facts(scale) == rule), OWN)
+
+
+def rule_with(threshold: Threshold, scale: Sequence[str]) -> dict[str, Any]:
+    """The rule “More than half” with another threshold."""
+    condition = Condition(alone=False, op=threshold.op, share=str(threshold.share))
+    return replace(KNOWN["majority"], base=threshold.base, conditions=(condition,)).facts(scale)
+
+
+def own_threshold(rule: dict[str, Any], scale: Sequence[str]) -> Threshold | None:
+    """The reverse of `rule_with`; None for a known rule, and for any other."""
+    steps = GradingRule.of(rule).steps if card_of(rule, scale) == OWN else ()
+    return steps[0].threshold if steps and rule_with(steps[0].threshold, scale) == rule else None

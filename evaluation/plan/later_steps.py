@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from django.urls import reverse
 
 from evaluation.core.transitions import allowed
-from evaluation.plan.actions.add_step import offered_steps
+from evaluation.plan.actions.add_step import is_worked_on, offered_steps
 from evaluation.plan.models import Plan
 from evaluation.plan.processes import DEFINITIONS, Offer
 from evaluation.plan.queries import taking_part
@@ -22,6 +22,7 @@ class LaterStep:
     is_taken: bool
     url: str
     links: list[tuple[str, str]]
+    may_drop: bool = False
 
 
 def later_steps(plan: Plan, by: Membership) -> list[LaterStep]:
@@ -41,6 +42,7 @@ def later_steps(plan: Plan, by: Membership) -> list[LaterStep]:
             is_taken=step.is_taken,
             url=reverse(offer.page, args=[plan.code]) if offer.page else "",
             links=list(map(offer.each, rated)) if offer.each and step.is_taken else [],
+            may_drop=is_open and step.is_taken and not is_worked_on(step),
         )
         for step, offer in shown
     ]

@@ -6,9 +6,11 @@ from collections.abc import Sequence
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
+from evaluation.core.name_order import name_key
+from evaluation.core.wording import join_words
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.proposal import heard_on
-from evaluation.plan.states import SubjectKind
+from evaluation.plan.states import IN_FORCE, SubjectKind
 from evaluation.roster.models import Mandate
 from evaluation.roster.seats import seated
 
@@ -22,7 +24,7 @@ def free_mandates(plan: Plan) -> QuerySet[Mandate]:
     """The seats held on the day of the meeting, without the deputies who are in the plan already."""
     listed = plan.assessments.exclude(mandate=None).values("mandate__deputy")
     held = Mandate.objects.filter(seated(heard_on(plan)), deputy__congress=plan.congress_id)
-    return held.exclude(deputy__in=listed).select_related("deputy", "group").order_by("deputy__pinyin", "pk")
+    return held.exclude(deputy__in=listed).select_related("deputy", "group").order_by(name_key("deputy__"), "pk")
 
 
 class Matching:
@@ -50,22 +52,43 @@ def _without_mark(name: str) -> str:
 
 
 def why_untied(plan: Plan) -> list[str]:
-    """A sentence for each bare name that the roster knows, but that cannot simply be taken for that deputy."""
+    """A sentence for each bare name that the roster knows, but that is not linked to a deputy."""
     names = list(bare_names(plan).filter(mandate=None).values_list("name", flat=True))
     if not names:
         return []
     matching = Matching(plan)
     proposed = {name: matching.proposed(name) for name in names if matching.namesakes(name)}
     unclear = _("The roster does not tell which deputy %(name)s is.")
-    reasons = reporting_elsewhere(plan, [mandate for mandate in proposed.values() if mandate])
+    mandates = [mandate for mandate in proposed.values() if mandate]
+    reasons = reporting_elsewhere(plan, mandates)
+    elsewhere = set(_elsewhere(plan, mandates).values_list("mandate", flat=True))
+    if free := join_words(name for name, mandate in proposed.items() if mandate and mandate.pk not in elsewhere):
+        reasons.insert(0, _("On the roster, but not linked yet: %(names)s.") % {"names": free})
     return reasons + [unclear % {"name": name} for name, mandate in proposed.items() if mandate is None]
+
+
+def untied_meetings(year: Plan) -> list[tuple[Plan, str]]:
+    """The single meetings of the same year with bare names that the roster knows, and those names."""
+    held = Plan.objects.single_meetings().filter(congress=year.congress_id, year=year.year, state__in=IN_FORCE)
+    names: dict[Plan, list[str]] = defaultdict(list)
+    for about in Assessment.objects.filter(plan__in=held, kind=SubjectKind.NAME, mandate=None).select_related("plan"):
+        names[about.plan].append(about.name)
+    known = [(plan, _known_among(typed, Matching(plan))) for plan, typed in names.items()]
+    return [(plan, words) for plan, words in known if words]
+
+
+def _known_among(names: Sequence[str], matching: Matching) -> str:
+    return join_words(name for name in names if matching.namesakes(name))
+
+
+def _elsewhere(plan: Plan, mandates: Sequence[Mandate]) -> QuerySet[Assessment]:
+    return Assessment.objects.filter(mandate__in=mandates, reports_in=plan.year).exclude(plan=plan)
 
 
 def reporting_elsewhere(plan: Plan, mandates: Sequence[Mandate]) -> list[str]:
     """A message for each of these mandates that reports under another plan in the same year."""
-    others = Assessment.objects.filter(mandate__in=mandates, reports_in=plan.year).exclude(plan=plan)
     return [
         _("%(name)s is reporting this year under the plan “%(plan)s”.")
         % {"name": about.subject.plain_name, "plan": about.plan.title}
-        for about in others.select_related("mandate__deputy", "plan")
+        for about in _elsewhere(plan, mandates).select_related("mandate__deputy", "plan")
     ]

@@ -9,6 +9,7 @@ from evaluation.core.codes import CodeField
 from evaluation.plan.states import NO_YEAR, Delivery, Participation, PlanState, Process, Stage, SubjectKind
 from evaluation.plan.subjects import KINDS, Subject
 from evaluation.roster.models import Congress, Department, DeputyGroup, Mandate, Membership, Term
+from evaluation.roster.stroke_field import StrokesField
 
 
 class PlanQuerySet(models.QuerySet["Plan"]):
@@ -38,6 +39,8 @@ class Plan(models.Model):
     parameters = models.JSONField(_("parameters"), default=dict)
     state = models.CharField(_("state"), max_length=10, choices=PlanState, default=PlanState.DRAFT)
     copied_from = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="copies")
+    # of a single meeting: the year in which it counts. It keeps its own rules, results and archive
+    part_of = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="joined")
     lock_version = models.PositiveIntegerField(default=0)  # optimistic lock, incremented on every save
     steps_done = models.JSONField(default=list)  # URL names of the drafting pages that were saved
     published_at = models.DateTimeField(null=True, blank=True)
@@ -238,6 +241,7 @@ class Assessment(models.Model):
     name = models.CharField(_("name"), max_length=60, blank=True, default="", db_default="")
     post = models.CharField(_("post"), max_length=120, blank=True, default="", db_default="")
     pinyin = models.CharField(max_length=120, blank=True, editable=False, default="", db_default="")
+    strokes = StrokesField()
     initials = models.CharField(max_length=30, blank=True, editable=False, default="", db_default="")
     # the unit whose accounts write and answer for it
     department = models.ForeignKey(

@@ -32,6 +32,7 @@ class Entry:
     assessment: Assessment | None = None
     meeting_code: str = ""
     subjects: str = DEPUTY
+    occasion: str = ""  # in the file's name, where another plan has a paper about the same subject
 
     @property
     def title(self) -> str:
@@ -42,7 +43,12 @@ class Entry:
         name = file_name(paper)
         number = self.key.rpartition("-")[2]
         tail = f"（{self.about}）" if self.meeting_code else number if number.isdecimal() else ""
-        return name.replace(".docx", f"{tail}.docx")
+        return name.replace(".docx", f"{f'（{self.occasion}）' if self.occasion else ''}{tail}.docx")
+
+    @property
+    def has_sections(self) -> bool:
+        """Whether the office may type parts of it."""
+        return KINDS[self.kind].facts.sections is not Paper.sections
 
     @property
     def folder(self) -> Folder:
@@ -91,6 +97,7 @@ class Sources(Generic[Row, Yielded]):
 plan_papers: Sources[Plan, Entry] = Sources()
 deputy_papers: Sources[Assessment, Offer] = Sources()  # asked only about those who take part
 deferred_papers: Sources[Assessment, Offer] = Sources()
+departed_papers: Sources[Assessment, Offer] = Sources()  # of whoever left the list, for whatever reason
 meeting_papers: "Sources[Meeting, Offer]" = Sources()
 
 

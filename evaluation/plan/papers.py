@@ -26,12 +26,13 @@ from documents.facts.planning import OfPlan
 from documents.facts.words import words_of
 from documents.speaking import in_chinese, speaking_of
 from documents.statements.ballot import BallotForm
+from documents.statements.count import day_words
+from documents.statements.decisions import projects_called
 from documents.statements.plan import concerned
-from documents.statements.result import votes_words as votes_words  # noqa: PLC0414 - its place in earlier releases
 from documents.vocabulary import DECISION, DEPUTY, word_for
 from evaluation.plan import parties, rule_sentences
 from evaluation.plan.ballot_words import how_to_mark, is_decision
-from evaluation.plan.days import chinese_day, day_of, span_words
+from evaluation.plan.days import day_of, span_words
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.parameters import PARAMETERS, Rules, with_defaults
@@ -83,6 +84,9 @@ def round_of(plan: Plan, about: Iterable[Assessment] | None = None, voter_group:
         rates_again=plan.rates_again,
         decides=is_decision(plan.subjects, rules.ballot),
         own_name=rules.evaluation_name,
+        projects=projects_called(
+            plan.title, sources=[str(plan.parameters.get(key, {}).get("basis")) for key in ("ballot_kind", "seats")]
+        ),
         has_plan=not plan.is_single_meeting,
         audience=voters.name,
         by_committee=voters.kind in {Electorate.COMMITTEE, Electorate.PRESIDIUM},
@@ -240,11 +244,11 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         selection=rule_sentences.selection(rules, has_groups=of_plan["by_groups"]),
         voters_about=rules.voters_about if rules.voters_about > rules.voters_minimum else 0,
         invited=rules.invited,
-        quorum=rule_sentences.attendance(rules, shared.words, with_quorum=_is_stated(plan, "quorum")),
+        quorum=rule_sentences.attendance(rules, shared.words, with_quorum=_has_quorum(plan, rules)),
         rule=rule,
         own_line=own_line,
         use_of_result=rules.use_of_result,
-        report_due=chinese_day(drafting[1]) if drafting else "",
+        report_due=day_words(drafting[1]) if drafting else "",
         report_to=reviewer_words(plan, rules),
         open_items=open_items,
         procedure=rule_sentences.procedure(rules, shared.words),
@@ -254,6 +258,12 @@ def implementation_plan(plan: Plan, open_items: tuple[OpenItem, ...] = ()) -> Im
         objection_days=rules.objection_days if _is_stated(plan, "objection_days") else 0,
         says_what_is_void=_is_stated(plan, "blank_is") or _is_stated(plan, "void_scope"),
     )
+
+
+def _has_quorum(plan: Plan, rules: Rules) -> bool:
+    """Our default binds nobody, except where it is the law for a standing committee."""
+    is_committee = parties.voters_of(plan.congress, rules).kind in {Electorate.COMMITTEE, Electorate.PRESIDIUM}
+    return plan.parameters["quorum"]["source"] != Source.DEFAULT or (is_committee and _is_stated(plan, "quorum"))
 
 
 def _is_stated(plan: Plan, rule: str) -> bool:
@@ -302,7 +312,7 @@ def _status(plan: Plan) -> str:
             or plan.amendments.exists()
             or plan.assessments.exclude(participation=Participation.ACTIVE).exists()
         )
-        return f"{chinese_day(approval.decided_on)}{approval.meeting}通过{'，后经调整' if changed else ''}"
+        return f"{day_words(approval.decided_on)}{approval.meeting}通过{'，后经调整' if changed else ''}"
     return "送审稿" if plan.state == PlanState.DRAFT else ""
 
 

@@ -12,6 +12,7 @@ from typing import Any, Literal
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from documents.moved import former_call
 from evaluation.plan.kinds import RETENTION_YEARS, Coverage, Kind, Parameter, ResultWarning, Section, VoterGroup, rule
 from evaluation.plan.states import OPTIONAL, Source, Stage
 from evaluation.roster.states import Level
@@ -19,6 +20,7 @@ from voting.kinds import BallotSpec
 from voting.rules import GradingRule, Threshold
 
 
+@former_call("evaluation.former.calls.rules")
 @dataclass(frozen=True, slots=True)
 class Rules:
     """All plan rules, typed. The only place that declares each rule's name, default and page section."""
@@ -451,6 +453,8 @@ class Rules:
 PARAMETERS: dict[str, Parameter] = {each.name: each.metadata["parameter"] for each in fields(Rules)}
 EDITED = tuple(key for key, parameter in PARAMETERS.items() if parameter.edited)
 FROZEN = frozenset(key for key, parameter in PARAMETERS.items() if parameter.frozen)
+# of those, what an amendment can change until ballots are printed
+OF_THE_BALLOT = frozenset(key for key in FROZEN if PARAMETERS[key].section == Section.GRADES)
 
 
 def with_defaults(parameters: Mapping[str, Mapping[str, Any]]) -> dict[str, Mapping[str, Any]]:

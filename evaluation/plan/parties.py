@@ -8,7 +8,7 @@ from typing import Any
 
 from django.db.models import QuerySet
 
-from documents.facts.parties import Electorate, Voters
+from documents.facts.parties import Electorate, Voters, is_hall
 from evaluation.plan.models import Plan
 from evaluation.plan.parameters import Rules
 from evaluation.roster.models import Congress, Deputy, Mandate, StandingMember, VoterRep
@@ -73,8 +73,12 @@ def deputies_who_vote(plan: Plan) -> QuerySet[Deputy]:
 
 
 def voters_of(congress: Congress, rules: Rules, group: str | None = None) -> Voters:
-    """Everybody who votes. With `group`, a meeting's `voter_group`: those who vote at that meeting."""
-    if weighted := [each.name for each in rules.voter_groups if each.weight]:
+    """Everybody who votes. With `group`, a meeting's `voter_group`: those who vote at that meeting.
+
+    Weighted groups give their voters their names, unless all of them are halls.
+    """
+    weighted = [each.name for each in rules.voter_groups if each.weight]
+    if not all(map(is_hall, weighted)):
         if group is None:
             return Voters(Electorate.GROUPS, "、".join(weighted), own_word=True)
         return Voters(Electorate.OTHERS, group or weighted[0], own_word=True)
@@ -91,16 +95,22 @@ def voters_of(congress: Congress, rules: Rules, group: str | None = None) -> Vot
 def own_word_for_voters(parameters: Mapping[str, Any], group: str) -> str:
     """What the office calls those who vote at a meeting; empty if it has no word of its own. Cheap, for lists."""
     groups = parameters.get("voter_groups", {}).get("value")
-    if groups and groups[0]["weight"] != "0":
+    if groups and groups[0]["weight"] != "0" and not all(is_hall(each["name"]) for each in groups):
         return group or str(groups[0]["name"])
     return str(parameters.get("voters_name", {}).get("value", ""))
+
+
+def is_session(title: str, *, held_by: str, evaluators: str, is_weighted: bool) -> bool:
+    """Whether the meeting of this name is a session of the congress."""
+    all_vote = evaluators == "deputies" and not is_weighted
+    return held_by == "session" or (held_by != "organiser" and all_vote and _SESSION.search(title) is not None)
 
 
 def session_presidium(congress: Congress, rules: Rules, title: str) -> str:
     """Who signs for the meeting of this name if it is a session of the congress; otherwise empty."""
     named = _SESSION.search(title)
-    all_vote = rules.evaluators == "deputies" and not any(group.weight for group in rules.voter_groups)
-    if rules.held_by == "organiser" or not (rules.held_by == "session" or (named and all_vote)):
+    is_weighted = any(group.weight for group in rules.voter_groups)
+    if not is_session(title, held_by=rules.held_by, evaluators=rules.evaluators, is_weighted=is_weighted):
         return ""
     if named is None:
         return presidium_of(congress)
@@ -115,6 +125,12 @@ def announcing_body(congress: Congress) -> str:
     if congress.level == Level.TOWN:
         return congress_itself(congress)
     return committee_of(congress) if congress.signed_by == SigningBody.OFFICE else signature_of(congress)
+
+
+def covering_body(congress: Congress) -> str:
+    """Who signs the 函 that passes an opinion on: a standing committee's office, but a presidium itself."""
+    signature = signature_of(congress)
+    return staff_office_of(congress) if _short(signature).endswith("常委会") else signature
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,6 +163,11 @@ def upward_parties(plan: Plan, addressee: str = "") -> UpwardParties:
     return UpwardParties(
         _short(congress_itself(congress)) + _does_the_work(plan, rules), addressee, has_letterhead=False
     )
+
+
+def is_within_the_office(addressee: str, congress: Congress) -> bool:
+    """Whether a paper to this body stays with the congress's own presidium, committee or staff."""
+    return _is_own_body(addressee, congress) or _short(addressee) == _short(staff_office_of(congress))
 
 
 def _body_reported_to(congress: Congress, rules: Rules) -> str:

@@ -1,5 +1,6 @@
 """From a plan to what its pages say."""
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -13,6 +14,7 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext
 
+from documents.grades import glossed
 from evaluation.core.transitions import allowed_among
 from evaluation.core.wording import join_clauses, join_words, labelled
 from evaluation.plan.ballot_words import how_to_mark
@@ -23,14 +25,34 @@ from evaluation.plan.models import Amendment, Approval, Assessment, Closing, Pla
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.parameters import PARAMETERS, Rules, with_defaults
 from evaluation.plan.proposal import left_off
-from evaluation.plan.queries import approval_of, assessments_opened_by, rules_of, schedule_of, taking_part
+from evaluation.plan.queries import (
+    acting_reviewers,
+    approval_of,
+    assessments,
+    assessments_opened_by,
+    counting_in,
+    has_printed_ballots,
+    rules_of,
+    schedule_of,
+    taking_part,
+)
 from evaluation.plan.reviewing import Reviewing
 from evaluation.plan.scheme_of_record import own_scheme
 from evaluation.plan.share_words import share_words
 from evaluation.plan.sources import Item, StageDays, days_with_source, items_with_source
-from evaluation.plan.states import Delivery, PlanState, Source, Stage
+from evaluation.plan.states import Delivery, Participation, PlanState, Source, Stage
 from evaluation.plan.subjects import applying, subject_columns
-from evaluation.plan.transitions import AMEND, CANCEL, CHOOSE, COPY, EDIT, RECORD_PAPER_STAGES, TIE_NAMES
+from evaluation.plan.transitions import (
+    ADD_ASSESSMENT,
+    AMEND,
+    CANCEL,
+    CHOOSE,
+    COPY,
+    EDIT,
+    RECORD_PAPER_STAGES,
+    TIE_NAMES,
+    UNPUBLISH,
+)
 from evaluation.plan.validation import undated
 from evaluation.plan.wording import how_decided, warnings_words, words_for
 from evaluation.roster.audiences import MAKE_PAPERS
@@ -85,9 +107,25 @@ class PlanPage:
     @cached_property
     def can(self) -> dict[str, bool]:
         """The actions the user may take on the plan now, by URL name."""
-        able = (EDIT, CHOOSE, AMEND, RECORD_PAPER_STAGES, TIE_NAMES, COPY, CANCEL)
+        able = (EDIT, CHOOSE, AMEND, UNPUBLISH, ADD_ASSESSMENT, RECORD_PAPER_STAGES, TIE_NAMES, COPY, CANCEL)
         now = allowed_among(self.reader, able, self.plan)
         return {each.name.removeprefix("plan."): each in now for each in able}
+
+    @cached_property
+    def amends_grading(self) -> bool:
+        return self.can["amend_plan"] and not has_printed_ballots(self.plan)
+
+    @property
+    def joined(self) -> list[Plan]:
+        return list(counting_in(self.plan).exclude(pk=self.plan.pk)) if self.plan.is_year and self.published else []
+
+    @cached_property
+    def still_left_off(self) -> str:
+        """Those who were left off at publication, unless they have been added since."""
+        names = [name for name in re.split("、|, ", self.plan.left_off) if name]
+        heard = assessments().filter(plan__in=counting_in(self.plan), participation=Participation.ACTIVE)
+        listed = {about.subject.name for about in heard} if names else set()
+        return join_words(name for name in names if name not in listed)
 
     @property
     def is_draft(self) -> bool:
@@ -188,7 +226,7 @@ class PlanPage:
 
     @property
     def marking_words(self) -> str:
-        return join_words(self.rules.scale) if self.rules.is_plain_vote else how_to_mark(self.rules)
+        return join_words(map(glossed, self.rules.scale)) if self.rules.is_plain_vote else how_to_mark(self.rules)
 
     @property
     def grading_words(self) -> str:
@@ -242,11 +280,14 @@ class PlanPage:
         listed = self.plan.assessments.select_related("mandate__deputy", "group", "reviewer__user")
         if not self.is_draft:
             shown = "code", "plan", "participation", "delivery", "group__name", "reviewer__user__name"
-            listed = listed.only(*shown, *subject_columns())
+            listed = listed.only(*shown, "reviewer__role", "reviewer__ended_at", *subject_columns())
         page = Paginator(listed.order_by("order", "pk"), ON_A_PAGE).get_page(self.page_number)
         if self.is_draft:
             for about in page:
                 about.reviewer = self.reviewing.of(about)
+        elif self.plan.state == PlanState.RUNNING:
+            for about, acting in zip(page, acting_reviewers(list(page)), strict=True):
+                about.reviewer = acting
         return page
 
     @property
@@ -262,6 +303,16 @@ class PlanPage:
             reviewer = about.reviewer.user.name if about.reviewer else self.office
             lines.setdefault((str(about.group or self.plan.congress), reviewer), []).append(about)
         return lines
+
+    @property
+    def office_stands_in(self) -> bool:
+        """Whether the office reviews somebody on this page although the plan gives that to the leaders of groups."""
+        is_left = any(
+            about.group and not about.reviewer
+            for about in self.reporting
+            if about.participation == Participation.ACTIVE
+        )
+        return is_left and self.rules.reviewed_by == "group_leader"
 
     @cached_property
     def opened(self) -> set[int]:

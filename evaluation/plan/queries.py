@@ -5,21 +5,25 @@ from datetime import date
 from hashlib import sha256
 from typing import Any, TypeVar
 
-from django.db.models import Q, QuerySet
+from django.db.models import F, Q, QuerySet
+from django.db.models.expressions import Combinable
 from django.utils import timezone
 
 from evaluation.core.per_page import once_per_page
+from evaluation.core.transitions import through
 from evaluation.plan.from_text import scheme_in
 from evaluation.plan.models import Approval, Assessment, Closing, Plan, PlanStep, SchemeText
 from evaluation.plan.parameters import Rules
 from evaluation.plan.schemes import Preset, preset_named
 from evaluation.plan.states import Delivery, Participation, PlanState, Process, Stage
 from evaluation.plan.subjects import subject_key
-from evaluation.roster.lapsing import in_force
+from evaluation.roster.lapsing import in_force, lapsed_among
 from evaluation.roster.models import Congress, Membership, Term
 from evaluation.roster.relations import while_in_office
 from evaluation.roster.states import Role
 from evaluation.roster.terms import term_of_year
+from voting.models import Poll
+from voting.states import State
 
 C = TypeVar("C", bound=Closing)
 
@@ -75,14 +79,19 @@ def open_plans(congress_ids: Collection[int]) -> QuerySet[Plan]:
 @once_per_page
 def stages_never_used(congress_id: int) -> set[str]:
     """The stages that no published plan of this congress lists, and perhaps `A_YEAR`; none without such a plan."""
+    return stages_missing_from(list(stages_used(congress_id)))
+
+
+def stages_used(congress_id: int, *more: Combinable) -> QuerySet[PlanStep, Any]:
+    """Each stage and process of its published plans. `more`: further columns, to spare a page a query."""
     steps = PlanStep.objects.filter(plan__congress=congress_id, is_taken=True, is_listed=True)
-    used = set(
-        steps.exclude(plan__state__in=(PlanState.DRAFT, PlanState.CANCELLED))
-        .order_by()
-        .values_list("stage", "plan__process")
-        .distinct()
-    )
-    had = {stage for stage, _process in used} | {A_YEAR for _stage, process in used if process != Process.MEETING}
+    published = steps.exclude(plan__state__in=(PlanState.DRAFT, PlanState.CANCELLED))
+    return published.order_by().values_list("stage", "plan__process", *more).distinct()
+
+
+def stages_missing_from(used: list[tuple[Any, ...]]) -> set[str]:
+    """`used`: the rows of `stages_used`."""
+    had = {stage for stage, *_rest in used} | {A_YEAR for row in used if row[1] != Process.MEETING}
     return {*Stage.values, A_YEAR} - had if used else set()
 
 
@@ -143,6 +152,21 @@ def taking_part(plan: Plan) -> QuerySet[Assessment]:
     return plan.assessments.filter(participation=Participation.ACTIVE).select_related("mandate__deputy", "group")
 
 
+def _with_joined(plan: Plan) -> Q:
+    return Q(pk=plan.pk) | Q(part_of=plan.pk) & ~Q(state=PlanState.CANCELLED)
+
+
+def counting_in(plan: Plan) -> QuerySet[Plan]:
+    """The plan, and the single meetings that were joined to it."""
+    return Plan.objects.filter(_with_joined(plan))
+
+
+def counted_in(plan: Plan) -> Q:
+    """Selects its assessments, with those of joined meetings, who stand for their entry on the year's own list."""
+    # no subquery: in a list with many joins PostgreSQL would apply it last, to the rows of the whole city
+    return through("plan", _with_joined(plan)) & (Q(replaced_by=None) | Q(replaced_by__plan=F("plan")))
+
+
 def rules_of(plan: Plan) -> Rules:
     """The plan's parameters, typed."""
     return Rules.of(plan.parameters)
@@ -197,6 +221,13 @@ def heard_with(case: Assessment) -> Q:
     return together if rules_of(case.plan).evaluators != "voters" else together & Q(group=case.group_id)
 
 
+def acting_reviewers(abouts: Collection[Assessment]) -> list[Membership | None]:
+    """Each one's named reviewer. None where the office acts, as after that role has ended or lapsed."""
+    named = [about.reviewer for about in abouts]
+    lapsed = lapsed_among(named)
+    return [role if role and role.ended_at is None and role.pk not in lapsed else None for role in named]
+
+
 def reviewers(congress: Congress) -> QuerySet[Membership]:
     """Who can review and inform: the leaders of groups and the organisers, leaders first."""
     roles = (Role.GROUP_LEADER, Role.ORGANISER)
@@ -205,4 +236,15 @@ def reviewers(congress: Congress) -> QuerySet[Membership]:
         .filter(congress=congress, role__in=roles)
         .select_related("user")
         .order_by("role", "pk")  # group_leader before organiser
+    )
+
+
+def has_printed_ballots(plan: Plan) -> bool:
+    """Whether a vote of the plan has its slips or ballots, or has been counted. A void one does not count."""
+    polls = Poll.objects.filter(code__in=plan.meetings.values("poll_code"))
+    is_counted = Q(assessments__result__isnull=False)
+    return (
+        polls.exclude(state__in=(State.PREPARED, State.VOID)).exists()
+        or Plan.objects.filter(is_counted, pk=plan.pk).exists()
+        or plan.meetings.filter(tallies__isnull=False).exclude(state="cancelled").exists()
     )

@@ -8,6 +8,7 @@ from django.db.models import Model, Q, QuerySet
 from evaluation.core.recording import THE_OFFICE, Owner, Recordable
 from evaluation.core.transitions import NOBODY
 from evaluation.plan.models import Assessment
+from evaluation.plan.queries import acting_reviewers
 from evaluation.plan.relations import interested, of, office
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
@@ -39,8 +40,8 @@ def _deputy(row: Model) -> list[Owner]:
 
 
 def _reviewer(row: Model) -> list[Owner]:
-    named = _assessment(row).reviewer
-    return [Owner.of_member(named), THE_OFFICE] if named and named.ended_at is None else []
+    [named] = acting_reviewers([_assessment(row)])
+    return [Owner.of_member(named), THE_OFFICE] if named else []
 
 
 def _name(row: Model) -> str:

@@ -5,8 +5,9 @@ from collections.abc import Collection
 from django.db.models import Q
 from django.utils.functional import cached_property
 
+from evaluation.core import todos
 from evaluation.plan.models import Assessment, Plan
-from evaluation.plan.queries import reviewers, rules_of, taking_part
+from evaluation.plan.queries import heard_with, reviewers, rules_of, taking_part
 from evaluation.plan.relations import interested
 from evaluation.plan.subjects import subject_value
 from evaluation.roster.models import Membership
@@ -16,13 +17,15 @@ from evaluation.roster.states import Role
 class Reviewing:
     """The proposal for one plan; a few queries, however many deputies report."""
 
-    def __init__(self, plan: Plan) -> None:
+    def __init__(self, plan: Plan, only: Assessment | None = None) -> None:
+        """`only`: the one deputy who is asked about, which spares a page the conflicts in other groups."""
+        listed = taking_part(plan).filter(heard_with(only)) if only else taking_part(plan)
         self.rule = rules_of(plan).reviewed_by
-        self.deputies = list(taking_part(plan).select_related("reviewer"))
+        self.deputies = [only] if only else list(listed.select_related("reviewer"))
         self.people = {person.pk: person for person in reviewers(plan.congress)}
-        evaluated = taking_part(plan).values("mandate__deputy")
+        evaluated = listed.values("mandate__deputy")
         linked = Membership.objects.filter(Q(deputy__in=evaluated) | Q(voter_rep__deputy__in=evaluated))
-        namesakes = Q(user__name__in=taking_part(plan).values_list(subject_value("name")))
+        namesakes = Q(user__name__in=listed.values_list(subject_value("name")))
         self._closed = {
             person.pk: set(plan.assessments.filter(interested(person)).values_list("pk", flat=True))
             for person in reviewers(plan.congress).filter(Q(user__in=linked.values("user")) | namesakes)
@@ -31,6 +34,14 @@ class Reviewing:
     def fits(self, person: Membership, about: Assessment) -> bool:
         """Whether the person holds a role for it and judges neither themselves nor, unless allowed, a colleague."""
         return person.pk in self.people and about.pk not in self._closed.get(person.pk, ())
+
+    def fit_for(self, abouts: Collection[Assessment]) -> list[int]:
+        """The keys of those who may review all of these."""
+        return [pk for pk, person in self.people.items() if all(self.fits(person, about) for about in abouts)]
+
+    def standing_aside(self, about: Assessment) -> list[str]:
+        """The names of those who hold a role for it, but have a conflict of interest."""
+        return list(dict.fromkeys(person.user.name for person in self.people.values() if not self.fits(person, about)))
 
     def of(self, about: Assessment) -> Membership | None:
         """The named reviewer, else the group leader if the rule says so. None means the office reviews."""
@@ -61,3 +72,10 @@ class Reviewing:
                 about.reviewer = reviewer
                 changed.append(about)
         Assessment.objects.bulk_update(changed, ["reviewer"], batch_size=200)
+        if others := [about.pk for about in changed if about.pk not in new]:
+            todos.refresh(Assessment, others)
+
+    @property
+    def left_to_office(self) -> list[int]:
+        """Those for whom the rule finds nobody, as while their group's leader reports too."""
+        return [about.pk for about in self.deputies if about.group_id and self.of(about) is None]

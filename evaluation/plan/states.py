@@ -15,6 +15,9 @@ class PlanState(TextChoices):
     CANCELLED = "cancelled", pgettext_lazy("a plan", "Cancelled")
 
 
+IN_FORCE = (PlanState.RUNNING, PlanState.SEALED, PlanState.FINISHED)  # published, and not cancelled
+
+
 class Process(StrEnum):
     """The process definitions that this layer names. A preset may name any other that `workflows/flows` has."""
 
@@ -72,6 +75,10 @@ class Participation(TextChoices):
     DEFERRED = "deferred", _("Deferred to a later year")
     REPLACED = "replaced", pgettext_lazy("a deputy", "Replaced")
     WITHDRAWN = "withdrawn", _("Mandate ended")
+    ELSEWHERE = "elsewhere", _("Reported at a meeting joined to the year")
+
+
+MAY_RETURN = (Participation.DEFERRED, Participation.WITHDRAWN, Participation.REPLACED)
 
 
 class Delivery(TextChoices):

@@ -6,7 +6,7 @@ from django.db.models import QuerySet
 from django.utils.functional import Promise
 
 from evaluation.core.tables import Column
-from evaluation.plan.subjects import subject_value
+from evaluation.plan.subjects import subject_order
 
 
 class SubjectColumn(Column):
@@ -17,5 +17,5 @@ class SubjectColumn(Column):
         self.path = path
 
     def order(self, queryset: QuerySet[Any], is_descending: bool) -> tuple[QuerySet[Any], bool]:  # noqa: FBT001
-        pinyin = subject_value("pinyin", self.path)
-        return queryset.order_by(pinyin.desc() if is_descending else pinyin, *queryset.query.order_by, "pk"), True
+        key = subject_order(self.path)
+        return queryset.order_by(key.desc() if is_descending else key, *queryset.query.order_by, "pk"), True

@@ -1,6 +1,7 @@
-"""What an assessment is about: `assessment.subject`. Only this file knows how the kinds differ.
+"""What an assessment is about: `assessment.subject`. It has one class for each kind.
 
 One more kind is a value of `SubjectKind`, a class here and a branch of the constraint `assessment_subject`.
+Forms, stages and papers that differ by kind ask `plan.subjects` or `plan.is_about_deputies`.
 Queries use the functions at the end; their `path` leads to the assessment, as in "result__assessment__".
 """
 
@@ -11,6 +12,7 @@ from typing import TYPE_CHECKING
 from django.db.models import BigIntegerField, Case, CharField, F, Q, QuerySet, Value, When
 from django.db.models.functions import Concat
 
+from evaluation.core.name_order import NameOrder
 from evaluation.core.recording import Owner
 from evaluation.plan.states import SubjectKind
 from evaluation.roster.models import Membership
@@ -32,6 +34,8 @@ RULES_FOR_DEPUTIES = frozenset(
 
 class Subject:
     """A subject that the assessment names itself. If it has a mandate too, that deputy answers for it."""
+
+    is_person = True
 
     def __init__(self, assessment: Assessment) -> None:
         self.assessment = assessment
@@ -175,6 +179,8 @@ class Official(Subject):
 class OfUnit(Subject):
     """A subject for which the accounts of `assessment.department` write and answer; without one, the office records."""
 
+    is_person = False
+
     @property
     def owner(self) -> Owner:
         return Owner(self.unit_name or self.name, department_id=self.assessment.department_id)
@@ -252,9 +258,16 @@ def subject_columns(path: str = "") -> tuple[str, ...]:
 
 
 def subject_value(column: str, path: str = "") -> Case:
-    """The subject's "name" (without a deputy's mark), "pinyin" or "initials"."""
+    """The subject's "name" (without a deputy's mark), "pinyin", "initials" or "strokes"."""
     from_roster = When(named_by_roster(path), then=F(f"{path}mandate__deputy__{column}"))
     return Case(from_roster, default=F(path + column), output_field=CharField())
+
+
+def subject_order(path: str = "") -> Case:
+    """For `order_by`: the subjects' names in the order that the office has chosen. Units and projects by pinyin."""
+    is_person = Q((f"{path}kind__in", (SubjectKind.DEPUTY, SubjectKind.NAME, SubjectKind.OFFICIAL)))
+    by_strokes = is_person & Q((f"{path}plan__congress__name_order", NameOrder.STROKES))
+    return Case(When(by_strokes, then=subject_value("strokes", path)), default=subject_value("pinyin", path))
 
 
 def subject_name(path: str = "") -> Case:

@@ -8,10 +8,12 @@ from functools import partial
 from django.db.models import Q
 
 from evaluation.core.transitions import Condition, Transition
-from evaluation.core.way_back import NO_CHANGE, REPEAT, Correction
+from evaluation.core.way_back import NO_CHANGE, REPEAT, Correction, Undo
 from evaluation.plan.errors import (
     AlreadyRated,
+    CannotJoin,
     CannotRejoin,
+    InUse,
     NotADraft,
     NothingToHandOver,
     NothingToTie,
@@ -25,7 +27,7 @@ from evaluation.plan.errors import (
 )
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import assessments, plans
-from evaluation.plan.relations import interested, leader, of, office, own, reviewer, writer
+from evaluation.plan.relations import interested, leader, of, office, oneself, own, reviewer, writer
 from evaluation.plan.states import Participation, PlanState, Process, SubjectKind
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.relations import ender, staff
@@ -48,13 +50,23 @@ def organiser_or_leader(by: Membership) -> Q:
     return office(by) | leader(by)
 
 
+def own_and_rated(by: Membership) -> Q:
+    return oneself(by) & Q(result__isnull=False)
+
+
 planning = partial(Transition, rows=plans, who=staff(Role.ORGANISER))
-about_deputy = partial(Transition, rows=assessments, who=organiser_or_leader, needs=in_open_year(""), locks=["plan"])
+about_deputy = partial(
+    Transition, rows=assessments, who=organiser_or_leader, never=own_and_rated, needs=in_open_year(""), locks=["plan"]
+)
+NOT_YET_RATED = [*in_open_year(""), Condition(Q(result=None), AlreadyRated)]
 
 OF_A_YEAR = [Condition(~Q(process=Process.MEETING), OnlyForAYear)]
 
-CREATE = Transition("plan.create_plan", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
-READ = Transition("plan.read_plan", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"))
+drawing_up = partial(
+    Transition, rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk"), back=Undo("plan.delete_plan")
+)
+CREATE = drawing_up("plan.create_plan")
+READ = drawing_up("plan.read_plan")
 EDIT = planning("plan.edit_plan", within={DRAFT}, not_now=NotADraft, back=REPEAT)
 CHOOSE_SUBJECTS = planning(
     "plan.choose_subjects",
@@ -68,14 +80,34 @@ CHOOSE = planning(
 )
 CONFIRM = planning("plan.confirm_scheme", within={DRAFT}, not_now=NotADraft, back=REPEAT)
 RECORD_APPROVAL = planning("plan.record_approval", within={DRAFT}, not_now=NotADraft, back=REPEAT)
-PUBLISH = planning("plan.publish_plan", within={DRAFT}, not_now=NotADraft, to=RUNNING)
+PUBLISH = planning(
+    "plan.publish_plan", within={DRAFT}, not_now=NotADraft, to=RUNNING, back=Correction("plan.unpublish_plan")
+)
+UNPUBLISH = planning(
+    "plan.unpublish_plan",
+    within={RUNNING},
+    not_now=NotUnderWay,
+    to=DRAFT,
+    needs=[*OF_A_YEAR, Condition(Q(pk__in=Plan.objects.filter(meetings=None, amendments=None)), InUse)],
+    back=Correction("plan.publish_plan"),
+)
 AMEND = planning("plan.amend_plan", within={RUNNING}, not_now=NotUnderWay, needs=OF_A_YEAR, back=REPEAT)
 RECORD_PAPER_STAGES = planning(
     "plan.record_paper_stages", within={RUNNING}, not_now=NotUnderWay, needs=OF_A_YEAR, back=REPEAT
 )
-COPY = planning("plan.copy_plan", within={RUNNING, SEALED, FINISHED, CANCELLED}, not_now=NotUnderWay, needs=OF_A_YEAR)
-CANCEL = planning("plan.cancel_plan", within={DRAFT, RUNNING}, not_now=NotUnderWay, to=CANCELLED)
-FINISH = planning("plan.finish_plan", within={SEALED}, not_now=NotSealed, to=FINISHED)
+COPY = planning(
+    "plan.copy_plan",
+    within={RUNNING, SEALED, FINISHED, CANCELLED},
+    not_now=NotUnderWay,
+    needs=OF_A_YEAR,
+    back=Undo("plan.delete_plan"),
+)
+CANCEL = planning(
+    "plan.cancel_plan", within={DRAFT, RUNNING}, not_now=NotUnderWay, to=CANCELLED, back=Undo("plan.restore_plan")
+)
+FINISH = planning(
+    "plan.finish_plan", within={SEALED}, not_now=NotSealed, to=FINISHED, back=Correction("archive.take_back_upward")
+)
 REMIND = planning(
     "plan.remind_people",
     within={RUNNING, SEALED, FINISHED},
@@ -84,9 +116,7 @@ REMIND = planning(
     back=NO_CHANGE,
 )
 
-CREATE_FOR_MEETING = Transition(
-    "plan.create_meeting_plan", rows=Congress.objects.all, who=staff(Role.ORGANISER, congress="pk")
-)
+CREATE_FOR_MEETING = drawing_up("plan.create_meeting_plan")
 REVISE_FOR_MEETING = planning(
     "plan.revise_meeting_plan",
     within={DRAFT, RUNNING},
@@ -94,20 +124,40 @@ REVISE_FOR_MEETING = planning(
     needs=[Condition(Q(process=Process.MEETING), OnlyForAMeeting)],
     back=REPEAT,
 )
-ADD_STEP = planning("plan.add_step", within={RUNNING, SEALED}, not_now=NotUnderWay)
+ADD_STEP = planning("plan.add_step", within={RUNNING, SEALED}, not_now=NotUnderWay, back=Undo("plan.drop_step"))
+DROP_STEP = planning("plan.drop_step", within={RUNNING, SEALED}, not_now=NotUnderWay, back=Correction("plan.add_step"))
+ADD_ASSESSMENT = planning(
+    "plan.add_assessment", within={RUNNING}, not_now=NotUnderWay, needs=OF_A_YEAR, back=Undo("plan.remove_assessment")
+)
+JOIN_YEAR = planning(
+    "plan.join_year",
+    within={RUNNING, SEALED, FINISHED},
+    not_now=NotUnderWay,
+    needs=[Condition(Q(process=Process.MEETING, subjects=SubjectKind.DEPUTY, part_of=None), CannotJoin)],
+    back=Undo("plan.leave_year"),
+)
+LEAVE_YEAR = planning(
+    "plan.leave_year",
+    needs=[Condition(Q(part_of__state=RUNNING), NotUnderWay)],
+    back=Correction("plan.join_year"),
+)
 
-DEFER = about_deputy("plan.defer_assessment", back=Correction("plan.rejoin_round"))
+DEFER = about_deputy("plan.defer_assessment", needs=NOT_YET_RATED, back=Correction("plan.rejoin_round"))
 WITHDRAW = about_deputy("plan.withdraw_assessment", back=Correction("plan.rejoin_round"))
 REPLACE = about_deputy(
     "plan.replace_assessment",
-    needs=[*in_open_year(""), Condition(Q(plan__subjects=SubjectKind.DEPUTY), OtherSubjects)],
+    needs=[*NOT_YET_RATED, Condition(Q(plan__subjects=SubjectKind.DEPUTY), OtherSubjects)],
     back=Correction("plan.remove_assessment"),
 )
 REMOVE = about_deputy(
     "plan.remove_assessment",
     who=office,
-    never=own,
-    needs=[Condition(Q(plan__state=RUNNING), NotUnderWay), Condition(Q(result=None), AlreadyRated)],
+    never=lambda by: own(by) | own_and_rated(by),
+    needs=[
+        Condition(Q(plan__state=RUNNING), NotUnderWay),
+        Condition(Q(result=None) & ~Q(participation=Participation.ELSEWHERE), AlreadyRated),
+    ],
+    back=Correction("plan.add_assessment"),
 )
 
 
@@ -122,6 +172,7 @@ REJOIN = WhileSeated(
     "plan.rejoin_round",
     rows=assessments,
     who=organiser_or_leader,
+    never=own_and_rated,
     locks=["plan"],
     needs=[
         Condition(Q(plan__state=RUNNING), NotUnderWay),

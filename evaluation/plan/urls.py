@@ -1,6 +1,7 @@
 from django.urls import path
 
 from evaluation.plan.views import (
+    amending,
     approving,
     ballot,
     delivery,
@@ -37,6 +38,9 @@ urlpatterns = [
     path("plans/<slug:code>/names/", ties.tie_names, name="tie_names"),
     path("reporting/<slug:code>/unlink/", ties.untie_name, name="untie_name"),
     path("plans/<slug:code>/steps/", steps.add_step, name="add_step"),
+    path("plans/<slug:code>/steps/drop/", steps.drop_step, name="drop_step"),
+    path("plans/<slug:code>/amend/grading/", amending.amend_grading, name="amend_grading"),
+    path("plans/<slug:code>/amend/ballot/", amending.amend_ballot, name="amend_ballot"),
     path("plans/<slug:code>/copy/", editing.copy_plan, name="copy_plan"),
     path("plans/<slug:code>/cancel/", editing.cancel_plan, name="cancel_plan"),
     path("reporting/<slug:code>/", deputies.assessment, name="assessment"),

@@ -107,6 +107,7 @@ def _ballot_errors(rules: Rules) -> list[str]:
     spec, errors = rules.ballot, group_errors(rules.ballot, rules.voter_groups)
     try:
         spec.check(len(rules.marks))
+        spec.check_grading(has_rule=rules.grading is not None)
     except BallotRuleError as error:
         errors.append(in_words(error))
     if not rules.has_grades and (rules.grading or rules.warnings):

@@ -11,6 +11,7 @@ from evaluation.points.ledger_file import ledger_layout, ledger_of
 from evaluation.points.queries import counted_mandates
 from evaluation.points.replay import Outcome, replay
 from evaluation.points.rules import ZERO, Table
+from evaluation.roster.levels import one_each
 from evaluation.roster.models import Congress, Mandate
 from evaluation.roster.parsing import Finding
 from evaluation.roster.parsing.records import Reading, read_records
@@ -53,7 +54,7 @@ def compare_year(congress: Congress, year: int, new: Table, old: Table | None) -
 
     Also returns the number of deputies left out.
     """
-    mandates = list(counted_mandates(congress, year).order_by("pk").values_list("pk", flat=True))
+    mandates = list(one_each(counted_mandates(congress, year)).order_by("pk").values_list("pk", flat=True))
     asked = _at_once(year, mandates)
     known = Mandate.objects.select_related("deputy").in_bulk(asked)
 

@@ -24,13 +24,17 @@ WORTHLESS: dict[str, Limit] = {OWN_JOB: "own_job", REFUSED: "refused", TWICE: "t
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """An item of work to score. `key` identifies it in its source."""
+    """An item of work to score. `key` identifies it in its source.
+
+    `checked` is a score that the office has fixed. It uses up caps like any other, but no limit changes it.
+    """
 
     line: str
     day: date
     quantity: Decimal = Decimal(1)
     role: str = ""
     key: str = ""
+    checked: Decimal | None = None
 
 
 @dataclass(slots=True)
@@ -42,6 +46,10 @@ class Award:
     claimed: Decimal
     points: Decimal
     limited_by: Limit | None = None
+
+    @property
+    def is_fixed(self) -> bool:
+        return self.entry is not None and self.entry.checked is not None
 
     def move(self, by: Decimal, limit: Limit) -> None:
         self.points += by
@@ -97,12 +105,19 @@ def _cover(awards: Iterable[Award], until: date) -> None:
 def _under(heading: Heading, by_line: dict[str, list[Entry]]) -> list[Award]:
     awards: list[Award] = []
     for line in heading.lines:
-        found = _of_line(line, by_line[line.code])
+        found = [_as_checked(award) for award in _of_line(line, by_line[line.code])]
         _fit(found, None, line.cap, "cap")
         awards += found
     emptied = any(line.empties and _done(by_line[line.code]) for line in heading.lines)
     _fit(awards, heading.floor, ZERO if emptied else heading.cap, "heading")
     return awards
+
+
+def _as_checked(award: Award) -> Award:
+    if award.entry is None or award.entry.checked is None:
+        return award
+    checked = award.entry.checked
+    return Award(award.line, award.entry, checked, checked, WORTHLESS.get(award.entry.role))
 
 
 def _of_line(line: Line, entries: Sequence[Entry]) -> list[Award]:
@@ -147,7 +162,8 @@ def _first_of_each(line: Line, entries: Sequence[Entry], period: Period) -> list
 def _fit(awards: Sequence[Award], low: Decimal | None, high: Decimal | None, limit: Limit) -> None:
     """Clamp the total by reducing awards or penalties, latest entries first."""
     total = sum((award.points for award in awards), ZERO)
-    latest_first = sorted(awards, key=lambda award: award.entry.day if award.entry else date.min, reverse=True)
+    movable = (award for award in awards if not award.is_fixed)
+    latest_first = sorted(movable, key=lambda award: award.entry.day if award.entry else date.min, reverse=True)
     excess = total - high if high is not None and total > high else ZERO
     for award in latest_first:
         if excess and award.points > 0:

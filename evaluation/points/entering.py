@@ -4,14 +4,14 @@ from collections.abc import Callable
 from datetime import date
 from decimal import Decimal
 from functools import cache, partial
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
 from evaluation.duty.kinds import OPENING_ITEM, Kind, Part
-from evaluation.duty.models import Record
+from evaluation.duty.models import Decision, Record
 from evaluation.duty.records import month_of
 from evaluation.duty.states import Origin, RecordState
 from evaluation.points.ledger import lock_ledger
@@ -34,7 +34,7 @@ class Meaning(NamedTuple):
 
 
 class LedgerRow(NamedTuple):
-    """Plain values, so that it can wait as JSON."""
+    """Plain values, so that it can wait as JSON. `refused` is a `Reason`, and `why` the ledger's words for it."""
 
     mandate: int
     day: str
@@ -43,6 +43,10 @@ class LedgerRow(NamedTuple):
     role: str
     quantity: str
     title: str
+    checked: str = ""
+    own: str = ""
+    refused: str = ""
+    why: str = ""
 
     @property
     def columns(self) -> dict[str, Any]:
@@ -53,6 +57,8 @@ class LedgerRow(NamedTuple):
             "mandate_id": self.mandate, "day": date.fromisoformat(self.day), "kind": self.kind, "item": self.item,
             "role": self.role, "part": PARTS.get(self.role, ""), "title": self.title, "origin": Origin.LEDGER,
             "quantity": int(quantity) if is_whole else 1, "amount": None if is_whole else quantity,
+            "checked_points": Decimal(self.checked) if self.checked else None,
+            "own_points": Decimal(self.own) if self.own else None,
         }  # fmt: skip
 
 
@@ -90,3 +96,20 @@ def enter_rows(imported: LedgerImport, progress: Callable[[int, int], object] = 
         waiting = LedgerImport.objects.filter(pk=imported.pk, counts_since=None, undone_at=None)
         if waiting.update(counts_since=timezone.now(), rows=[]):
             records_of(imported).update(state=RecordState.VERIFIED)
+            _refuse_claims(imported)
+
+
+def _refuse_claims(imported: LedgerImport) -> None:
+    """What the office refused in its ledger is kept with its reason, and counts nowhere."""
+    rows = {f"{imported.source}{number}": LedgerRow(*row) for number, row in enumerate(imported.rows)}
+    refused = [source for source, row in rows.items() if row.refused]
+    for start in range(0, len(refused), AT_ONCE):
+        records = Record.objects.filter(source__in=refused[start : start + AT_ONCE])
+        Decision.objects.bulk_create(
+            Decision(
+                record_id=pk, by_id=cast("int", imported.by_id), state_before=RecordState.VERIFIED,
+                state_after=RecordState.NOT_COUNTED, reason=rows[str(source)].refused, words=rows[str(source)].why,
+            )
+            for pk, source in records.values_list("pk", "source")
+        )  # fmt: skip
+        records.update(state=RecordState.NOT_COUNTED)

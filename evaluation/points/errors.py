@@ -3,6 +3,7 @@
 from django.utils.translation import gettext_lazy as _
 
 from documents.errors import Refusal
+from evaluation.roster.errors import ImportInUse, StillInUse, TermInUse
 
 
 class NotADraft(Refusal):
@@ -80,3 +81,12 @@ class NotInThatState(Refusal):
     what = _("Nothing was changed.")
     why = _("It has not been adopted or published, or that was taken back already.")
     now = _("Go back and reload the page.")
+
+
+class PointsSealed(TermInUse, ImportInUse, StillInUse):
+    """Of every way back that deletes mandates."""
+
+    code = "points.sealed"
+    what = _("Nothing was taken back.")
+    why = _("Points of these deputies are under a checksum of the ledger, and must stay: %(names)s.")
+    now = _("If only the day is wrong, correct it. Otherwise end the mandates, or correct the details.")

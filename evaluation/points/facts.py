@@ -8,13 +8,13 @@ from datetime import date, timedelta
 from decimal import Decimal
 from functools import cache
 
-from django.db.models import Count
+from django.db.models import Count, Q
 
 from evaluation.duty.kinds import OPENING_ITEM, Kind, Part
 from evaluation.duty.models import Decision, Record
 from evaluation.duty.queries import Fact, facts_of, verified
 from evaluation.duty.states import Origin, Reason, RecordState
-from evaluation.points.counting import OWN_JOB, REFUSED, TWICE, WORTHLESS, Entry
+from evaluation.points.counting import CENT, OWN_JOB, REFUSED, TWICE, WORTHLESS, Entry
 from evaluation.points.reports import REPORTED, reports_given
 from evaluation.points.rules import (
     AMONG_OTHERS,
@@ -27,6 +27,7 @@ from evaluation.points.rules import (
     Line,
     Table,
 )
+from evaluation.roster.levels import sharing_work
 from evaluation.roster.models import Congress
 
 ROLES = {Part.LEAD: LEAD, Part.CO_SIGNER: CO_SIGNER}  # the role names used in points tables
@@ -65,7 +66,7 @@ def entry_of(
         role = FIRST_OF_SEVERAL
     elif role == CO_SIGNER and AMONG_OTHERS in line.by_role:
         role, quantity = AMONG_OTHERS, quantity / max(signers - 1, 1)
-    return Entry(line.code, fact.day, quantity, worthless or role, fact.key)
+    return Entry(line.code, fact.day, quantity, worthless or role, fact.key, None if worthless else fact.checked_points)
 
 
 def _quantity(fact: Fact, line: Line) -> Decimal:
@@ -79,25 +80,33 @@ def _quantity(fact: Fact, line: Line) -> Decimal:
     return Decimal(fact.quantity * (fact.half_days if line.unit == "half_day" else 1))
 
 
-def done_in(congress: Congress, year: int, mandates: Collection[int], rules: Table) -> dict[int, YearEntries]:
-    """Everything that these deputies did or claimed in the year."""
+def done_in(
+    congress: Congress, year: int, mandates: Collection[int], rules: Table, unsaved: Iterable[Fact] = ()
+) -> dict[int, YearEntries]:
+    """Everything that these deputies did or claimed in the year, with the `unsaved` facts of a preview.
+
+    A deputy of two levels has the same work under both mandates, so a list takes `one_each`.
+    """
+    shared = sharing_work(mandates)
+    held = list(shared)
     first, last, counting = date(year, 1, 1), date(year, 12, 31), cache(rules.counting)
     lines = {line.code: line for line in (*rules.lines, OPENING)}
-    records = Record.objects.filter(mandate__in=mandates, day__range=(first, last))
-    openings = facts_of(records.filter(item=OPENING_ITEM, state=RecordState.VERIFIED).order_by("pk"))
-    counted = (*verified(congress, first, last, mandates), *reports_given(year, mandates), *openings)
+    apart = _openings_and_refused(first, last, held)
+    openings = (fact for fact, worthless in apart if not worthless)
+    counted = (*verified(congress, first, last, held), *reports_given(year, held), *openings, *unsaved)
     signers = _signers(congress, year) if any(AMONG_OTHERS in line.by_role for line in rules.lines) else {}
     years = {mandate: YearEntries([], {}) for mandate in mandates}
     second_hand: dict[int, dict[str, list[Entry]]] = defaultdict(lambda: {REPORTED: [], Origin.LEDGER: []})
-    for fact, worthless in (*((fact, "") for fact in counted), *_refused(first, last, mandates)):
-        done, signed_by = years[fact.mandate_id], signers.get((fact.kind, fact.day, fact.title), 1)
+    facts = (*((fact, "") for fact in counted), *((fact, why) for fact, why in apart if why))
+    for mandate, fact, worthless in ((pk, one, why) for one, why in facts for pk in shared[one.mandate_id]):
+        done, signed_by = years[mandate], signers.get((fact.kind, fact.day, fact.title), 1)
         entry = entry_of(fact, counting, worthless=worthless, line=lines.get(fact.item), signers=signed_by)
         if entry is None:
             done.uncounted.extend([] if worthless else [fact])
             continue
         done.titles[fact.key] = fact.title
-        may_repeat = fact.origin in {REPORTED, Origin.LEDGER} and not worthless
-        (second_hand[fact.mandate_id][fact.origin] if may_repeat else done.entries).append(entry)
+        may_repeat = fact.origin in {REPORTED, Origin.LEDGER} and not worthless and fact.item != OPENING_ITEM
+        (second_hand[mandate][fact.origin] if may_repeat else done.entries).append(entry)
     for mandate, origins in second_hand.items():
         for entries in origins.values():
             years[mandate].entries.extend(list(_beyond(years[mandate], entries, lines)))
@@ -121,10 +130,13 @@ def _beyond(known: YearEntries, further: Iterable[Entry], lines: Mapping[str, Li
                 taken = max(min(others[other], entry.quantity - repeated), ZERO)
                 others[other] -= taken
                 repeated += taken
+        checked = entry.checked  # what is known scores by the table; the row adds the rest of the office's score
+        if repeated and checked is not None:
+            checked -= (lines[entry.line].worth(entry.role) * repeated).quantize(CENT)
         if repeated and repeated == entry.quantity:
-            yield replace(entry, role=TWICE)
+            yield replace(entry, role=TWICE, checked=checked)
         else:
-            yield replace(entry, quantity=entry.quantity - repeated)
+            yield replace(entry, quantity=entry.quantity - repeated, checked=checked)
 
 
 def _may_repeat(row: Entry, known: Entry, titles: Mapping[str, str]) -> bool:
@@ -142,10 +154,14 @@ def _signers(congress: Congress, year: int) -> Signers:
     return {(kind, day, title): signers for kind, day, title, signers in rows}
 
 
-def _refused(first: date, last: date, mandates: Collection[int]) -> Iterator[tuple[Fact, str]]:
-    """Yield rejected claims. They are listed with zero points so that they do not appear to be missing."""
-    refused = Record.objects.filter(mandate__in=mandates, day__range=(first, last), state=RecordState.NOT_COUNTED)
-    decisions = Decision.objects.filter(record__in=refused).exclude(reason="").order_by("pk")
+def _openings_and_refused(first: date, last: date, mandates: Collection[int]) -> list[tuple[Fact, str]]:
+    """Opening balances, and rejected claims with the reason why they score zero: they must not appear to be missing."""
+    records = Record.objects.filter(mandate__in=mandates, day__range=(first, last))
+    is_opening, is_refused = Q(item=OPENING_ITEM), Q(state=RecordState.NOT_COUNTED)
+    decisions = Decision.objects.filter(record__in=records.filter(is_refused)).exclude(reason="").order_by("pk")
     reasons = {f"record:{record}": reason for record, reason in decisions.values_list("record", "reason")}
-    for fact in facts_of(refused.exclude(item=OPENING_ITEM)):
-        yield fact, OWN_JOB if reasons.get(fact.key) == Reason.OWN_JOB else REFUSED
+    wanted = records.filter((is_opening & Q(state=RecordState.VERIFIED)) | (~is_opening & is_refused))
+    return [
+        (fact, "" if fact.item == OPENING_ITEM else OWN_JOB if reasons.get(fact.key) == Reason.OWN_JOB else REFUSED)
+        for fact in facts_of(wanted.order_by("pk"))
+    ]

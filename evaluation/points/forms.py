@@ -1,7 +1,7 @@
 """Forms for points tables and quarters."""
 
 import hashlib
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
@@ -19,9 +19,6 @@ from evaluation.duty.kinds import Kind
 from evaluation.duty.mandates import MandatesByName
 from evaluation.points.editing import changed, with_line
 from evaluation.points.reach import KINDS, dead_lines
-from evaluation.points.rule_fields import (
-    ONCE_CHOICES as ONCE_CHOICES,  # noqa: PLC0414 - released here
-)
 from evaluation.points.rule_fields import (
     BandRows,
     RolePointsField,
@@ -49,8 +46,8 @@ class LineFields:
 
     line: Line
     fields: list[BoundField]
-    rare: list[BoundField]
-    kinds: BoundField
+    rare: Sequence[BoundField] = ()
+    kinds: BoundField | None = None
 
     @property
     def words(self) -> str:
@@ -62,7 +59,7 @@ class LineFields:
 
     @property
     def open(self) -> bool:
-        return any(field.errors for field in (*self.fields, *self.rare, self.kinds))
+        return any(field.errors for field in (*self.fields, *self.rare, self.kinds) if field is not None)
 
 
 def _copy_of(data: Any) -> MultiValueDict[str, Any]:

@@ -5,21 +5,25 @@ A year's ledger therefore always matches its records and table, and every correc
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator
-from datetime import date
+from datetime import date, datetime
 from decimal import Decimal
 from secrets import token_hex
 from typing import Any, NamedTuple
 
 from django.db import connection, transaction
-from django.db.models import Max, Sum
+from django.db.models import Max, Q, Sum
 from django.utils import timezone
 
 from evaluation.core import jobs
+from evaluation.core.append_only import unprotected
+from evaluation.core.wording import join_words
 from evaluation.points.appraised import appraised
 from evaluation.points.counting import CENT, Score, count
+from evaluation.points.errors import PointsSealed
 from evaluation.points.facts import YearEntries, done_in
-from evaluation.points.models import Entry, PointsTable, Seal, YearScore
-from evaluation.points.queries import counted_mandates, table_of
+from evaluation.points.freshness import sources_of
+from evaluation.points.models import Entry, PointsTable, Seal, YearCount, YearScore
+from evaluation.points.queries import counted_mandates, is_running, last_job, table_of
 from evaluation.points.reports import reports_owed
 from evaluation.points.rules import LEAST_MONTHS, ZERO
 from evaluation.points.terms import months_served
@@ -29,6 +33,7 @@ from evaluation.roster.seats import NO_TENURE
 
 AT_ONCE = 200  # deputies in one transaction
 WHILE_WAITING = 600  # deputies; any county
+MOST_NAMED = 5
 COLUMNS = (
     "mandate_id", "table_id", "year", "key", "line", "turn", "day", "title", "claimed", "points", "limited_by",
 )  # fmt: skip
@@ -53,18 +58,50 @@ def count_year(congress: Congress, year: int, progress: Callable[[int, int], obj
     if table is None:
         return 0
     everybody = list(counted_mandates(congress, year).order_by("pk").values_list("pk", flat=True))
-    added = 0
+    added, began = 0, {"counted_at": timezone.now(), "sources": sources_of(congress.pk, year)}
     for start in range(0, len(everybody), AT_ONCE):
         with transaction.atomic():
             added += _count(congress, year, table, everybody[start : start + AT_ONCE])
         progress(min(start + AT_ONCE, len(everybody)), len(everybody))
+    YearCount.objects.update_or_create(congress=congress, year=year, defaults=began)
     return added
+
+
+class Counted(NamedTuple):
+    """When the points on a page were counted. `is_behind`: there are later entries, and a job has to count them."""
+
+    at: datetime | None
+    is_behind: bool = False
+
+
+def bring_up_to_date(congress: Congress, year: int, mandate: int | None = None) -> Counted:
+    """Before points are shown: count again if their sources have changed, for one `mandate` or for all."""
+    last = YearCount.objects.filter(congress=congress, year=year).first()
+    if last and last.sources == sources_of(congress.pk, year):
+        return Counted(last.counted_at)
+    if last is None and not counts_quickly(congress, year):
+        return Counted(None)  # counted by an earlier release: nothing is known until the night
+    scores = YearScore.objects.filter(Q(mandate=mandate) if mandate else Q(), congress=congress, year=year)
+    if not scores.exists() or (table := table_of(congress, year)) is None:
+        return Counted(None)  # the first count follows the adoption of a table
+    if mandate:
+        with transaction.atomic():
+            _count(congress, year, table, [mandate])
+    elif counts_quickly(congress, year):
+        count_year(congress, year)
+    else:
+        if not is_running(last_job(congress)):
+            key = f"points:behind:{congress.pk}:{year}:{timezone.now():%Y%m%d%H}"  # a long count, at most hourly
+            facts = {"year": year, "congress": congress.pk}
+            jobs.enqueue(kind="points.count", key=key, congress_id=congress.pk, facts=facts)
+        return Counted(last.counted_at if last else None, is_behind=True)
+    return Counted(timezone.now())
 
 
 def follow_seats(change: SeatChange) -> None:
     """Count again at once where a mandate's days moved in a year that was counted for it."""
-    sealed = Seal.objects.filter(congress=change.congress_id).aggregate(last=Max("last_entry", default=0))["last"]
-    Entry.objects.filter(mandate__in=change.leaving, pk__gt=sealed).delete()  # of a mandate that never was
+    if leaving := change.leaving:
+        _forget(Congress.objects.get(pk=change.congress_id), leaving)
     moved = [pk for pk, move in change.moves.items() if pk in change.seats and move.before != NO_TENURE]
     scores = YearScore.objects.filter(mandate__in=moved).order_by().values_list("year", "mandate")
     posted = Entry.objects.filter(mandate__in=moved).order_by().values_list("year", "mandate")
@@ -81,6 +118,20 @@ def follow_seats(change: SeatChange) -> None:
             _count(congress, year, table, mandates)
         counted = counted_mandates(congress, year)
         YearScore.objects.filter(year=year, mandate__in=mandates).exclude(mandate__in=counted).delete()
+
+
+def _forget(congress: Congress, mandates: list[int]) -> None:
+    """A mandate that never was has no points. What a seal covers cannot go. Raises PointsSealed."""
+    lock_ledger(congress)
+    YearScore.objects.filter(mandate__in=mandates).delete()
+    entries = Entry.objects.filter(mandate__in=mandates)
+    sealed = Seal.objects.filter(congress=congress).aggregate(last=Max("last_entry", default=0))["last"]
+    held = Mandate.objects.filter(pk__in=entries.filter(pk__lte=sealed).values("mandate")).select_related("deputy")
+    if names := [mandate.deputy.distinct_name for mandate in held.order_by("pk")[: MOST_NAMED + 1]]:
+        raise PointsSealed(names=join_words(names[:MOST_NAMED]) + "…" * (len(names) > MOST_NAMED))
+    if entries.exists():
+        with unprotected("points_entry"):
+            entries.delete()
 
 
 def counts_quickly(congress: Congress, year: int) -> bool:

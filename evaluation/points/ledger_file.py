@@ -1,5 +1,6 @@
 """The columns of a ledger that an office keeps in Excel: 姓名, 日期, 项目, 数量, 角色. Pure."""
 
+import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from decimal import Decimal
@@ -13,12 +14,13 @@ from evaluation.roster.parsing.cells import NOTHING, squeezed
 from evaluation.roster.parsing.days import read_first_date
 from evaluation.roster.parsing.findings import Finding, Severity
 from evaluation.roster.parsing.layouts import POSTS, Column, Layout, read_number
-from evaluation.roster.parsing.records import ListReader, Reading, read_records
+from evaluation.roster.parsing.records import ListReader, Reading, Record, read_records
 
 if TYPE_CHECKING:
     from datetime import date
 
 MOST = 1_000_000  # of anything in one row
+COUNTED = r"(?<![第\d.一二三四五六七八九十])(\d{1,3}|[一二两三四五六七八九十]{1,3})[条件]"  # 收集群众意见3条
 read_whole_day = read_first_date
 _SAME_ROLE = {"联名": "附议", "联名人": "附议", "附议人": "附议", "领衔人": "领衔"}
 
@@ -40,7 +42,8 @@ def ledger_layout(table: Table | None = None) -> Layout:
 
     @cache
     def item(text: str) -> str | None:
-        return text if table is None or line_for(table, text) else None
+        names = (text, re.sub(rf"\(?{COUNTED}\)?$", "", text))
+        return next((name for name in names if table is None or line_for(table, name)), None)
 
     columns = (
         Column("name", names, like=r"代表姓名$", read=squeezed),
@@ -110,10 +113,23 @@ def _complete(reader: ListReader, table: Table | None) -> None:
             )
             if record.values["role"] is None:
                 reader.ask(record.row, "role", reader.header.word("role"), role)
+    for record in reader.records if table else ():
+        _count_from_words(reader, record, cast("Table", table))
     rows = {str(record.values["name"]): record.row for record in reader.records}
     for name, row in rows.items():
         if (bare := name.partition("（")[0]) != name and bare in rows:
             reader.findings.warn("name_variant", row, reader.header.word("name"), name=name, other=bare, field="name")
+
+
+def _count_from_words(reader: ListReader, record: Record, table: Table) -> None:
+    """An item that is scored by the piece, in a row without a quantity, takes the one number that its words give."""
+    cells = reader.line_of(record).cells
+    if squeezed(cells.get("quantity")) or not record.values["item"]:
+        return
+    counts = set(re.findall(COUNTED, f"{squeezed(cells.get('item'))} {squeezed(cells.get('note'))}"))
+    line = line_for(table, str(record.values["item"])) if len(counts) == 1 else None
+    if line and line.unit == "item":
+        record.values["quantity"] = _quantity(counts.pop()) or record.values["quantity"]
 
 
 def read_ledger(data: bytes, table: Table, answers: Mapping[str, str] | None = None) -> Ledger:

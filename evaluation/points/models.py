@@ -89,12 +89,29 @@ class YearScore(models.Model):
         return f"{self.mandate_id} {self.year}: {self.points}"
 
 
+class YearCount(models.Model):
+    """When a congress's year was last counted, and how its sources stood then (`freshness.sources_of`)."""
+
+    congress = models.ForeignKey(Congress, models.CASCADE, related_name="+")
+    year = models.PositiveSmallIntegerField()
+    counted_at = models.DateTimeField()
+    sources = models.CharField(max_length=100)
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [models.UniqueConstraint(fields=["congress", "year"], name="year_count_once")]
+
+    def __str__(self) -> str:
+        return f"{self.congress_id} {self.year}"
+
+
 class LedgerImport(models.Model):
     """A ledger or a list of opening balances on its way into the duty records, and afterwards, to be undone."""
 
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="ledger_imports")
     rows = models.JSONField(default=list)  # `entering.LedgerRow`s; emptied once they count
     years = models.JSONField(default=list)
+    by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")  # null in older rows
     counts_since = models.DateTimeField(null=True, blank=True)
     undone_at = models.DateTimeField(null=True, blank=True)
 

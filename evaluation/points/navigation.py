@@ -3,11 +3,19 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.core.site_map import (
     DUTIES,
     Chapter,
+    OptionalArea,
     add_guide,
     add_menu_entry,
 )
+from evaluation.points.models import PointsTable
 from evaluation.roster.audiences import LEADERS
 from evaluation.roster.states import Role
 
-add_menu_entry(DUTIES, "points", _("Points"), LEADERS | {Role.DEPUTY}, order=30)
+OPTIONAL = OptionalArea(
+    "points",
+    _("Points"),
+    _("Points for what deputies do, by your own points table."),
+    lambda congress: [PointsTable.objects.filter(congress=congress)],
+)
+add_menu_entry(DUTIES, "points", _("Points"), LEADERS | {Role.DEPUTY}, order=30, optional=OPTIONAL)
 add_guide(Chapter.ALL_YEAR, "count-points", order=20, paths=["points"])

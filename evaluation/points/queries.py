@@ -4,16 +4,19 @@ from collections.abc import Collection
 from datetime import date, timedelta
 from decimal import Decimal
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Count, Q, QuerySet, Sum
+from django.db.models.functions import Round
 from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.core.models import Job
+from evaluation.core.name_order import name_key
 from evaluation.duty.models import Attendance, DutyYear, Record
 from evaluation.duty.queries import start_of
 from evaluation.duty.states import THERE, ActivityState, Answer, Presence, RecordState
-from evaluation.points.models import PointsTable, Quarter, QuarterLine, YearScore
+from evaluation.points.models import Entry, PointsTable, Quarter, QuarterLine, YearScore
 from evaluation.points.states import QuarterState, TableState
+from evaluation.roster.levels import further, held_with
 from evaluation.roster.models import Congress, Mandate, Membership, Term
 from evaluation.roster.queries import SEES_WHOLE_CONGRESS, of_visible_mandates
 from evaluation.roster.relations import while_in_office
@@ -56,8 +59,9 @@ def scores_visible_to(by: Membership, year: int) -> QuerySet[YearScore]:
         seen = here
     else:
         seen = here.filter(of_visible_mandates(by)) if by.role in {Role.GROUP_LEADER, Role.DEPUTY} else here.none()
-    people = seen.select_related("mandate__deputy", "mandate__group")
-    return people.order_by("mandate__group__order", "mandate__deputy__pinyin", "pk")
+    twice = further(counted_mandates(by.congress, year).filter(of_visible_mandates(by, "")))
+    people = seen.exclude(mandate__in=twice).select_related("mandate__deputy", "mandate__group")
+    return people.order_by("mandate__group__order", name_key("mandate__deputy__"), "pk")
 
 
 def last_job(congress: Congress) -> Job | None:
@@ -71,8 +75,8 @@ def is_running(job: Job | None) -> bool:
 
 def addresses_of(mandate: Mandate, year: int) -> dict[str, str]:
     """Map the year's fact keys to the URLs where they can be viewed and disputed."""
-    records = Record.objects.filter(mandate=mandate, day__year=year).values_list("pk", "code")
-    attended = Attendance.objects.filter(mandate=mandate, activity__begins_at__year=year)
+    records = Record.objects.filter(held_with(mandate), day__year=year).values_list("pk", "code")
+    attended = Attendance.objects.filter(held_with(mandate), activity__begins_at__year=year)
     activities = attended.values_list("pk", "activity__code")
     read = {f"record:{pk}": reverse("record", args=[code]) for pk, code in records}
     return read | {f"attendance:{pk}": reverse("activity", args=[code]) for pk, code in activities}
@@ -100,7 +104,16 @@ def next_quarter() -> dict[str, object]:
 def lines_of(quarter: Quarter) -> QuerySet[QuarterLine]:
     """The published sheet: in the order of the roster, or by rank where the office's table has ranks."""
     lines = quarter.lines.select_related("mandate__deputy", "mandate__group")
-    return lines.order_by("rank", "mandate__group__order", "mandate__deputy__pinyin", "pk")
+    return lines.order_by("rank", "mandate__group__order", name_key("mandate__deputy__"), "pk")
+
+
+def changed_since(quarter: Quarter) -> int:
+    """How many deputies on a published sheet would now have other points in it."""
+    sealed = quarter.seal.last_entry if quarter.seal else 0
+    later = Entry.objects.filter(
+        pk__gt=sealed, year=quarter.year, day__lte=quarter.last_day, mandate__in=quarter.lines.values("mandate")
+    )
+    return later.order_by().values("mandate").annotate(change=Round(Sum("points"), 2)).exclude(change=0).count()
 
 
 def open_points(quarter: Quarter) -> int:

@@ -8,6 +8,7 @@ from evaluation.points.actions import taking_back
 from evaluation.points.presenters.quarters import title_of
 
 on_event(taking_back.count_without_deleted)
+on_event(taking_back.count_without_withdrawn)
 register(
     Reversal(
         taking_back.take_back_adoption,

@@ -12,8 +12,6 @@ from evaluation.core.wording import join_clauses, labelled
 from evaluation.points.counting import Limit
 from evaluation.points.replay import Outcome
 from evaluation.points.rules import Completeness, Line, Origin, Period, Table, Unit
-from evaluation.roster.wording import reason_of as reason_of  # noqa: PLC0414 - released here
-from evaluation.roster.wording import reason_with_cell as reason_with_cell  # noqa: PLC0414 - released here
 
 LIMITS: dict[Limit, Promise] = {
     "own_job": _("day job"),

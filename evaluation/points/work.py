@@ -8,7 +8,7 @@ from django.db.models import QuerySet
 
 from evaluation.duty.kinds import OPENING_ITEM, SIGNED, Kind
 from evaluation.duty.models import Record
-from evaluation.duty.queries import ABSENT_WITHOUT_SEAT
+from evaluation.duty.queries import WITHOUT_SEAT
 from evaluation.duty.states import Origin, RecordState
 from evaluation.points.counting import TWICE
 from evaluation.points.facts import done_in
@@ -21,7 +21,7 @@ WorkRow = tuple[int, str, str, str, int]  # year, kind, item, origin, number of 
 
 
 def verified_records(records: QuerySet[Record]) -> QuerySet[Record]:
-    return records.filter(state=RecordState.VERIFIED).exclude(item=OPENING_ITEM).exclude(ABSENT_WITHOUT_SEAT)
+    return records.filter(state=RecordState.VERIFIED).exclude(item=OPENING_ITEM).exclude(WITHOUT_SEAT)
 
 
 def repeated_in_ledger(mandate: Mandate, year: int) -> set[str]:

@@ -11,7 +11,7 @@ from django.utils import timezone
 from documents.errors import Refusal
 from evaluation.core.photos import shrunk, small_photo
 from evaluation.core.reversals import given_reason
-from evaluation.core.taking_back import delete_images
+from evaluation.core.taking_back import delete_files
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action, allowed
 from evaluation.public.errors import NoPhotograph, PreviewOutdated
@@ -82,7 +82,7 @@ def edit_article(
 def delete_article(*, article: Article, by: Membership, reason: str = "") -> Logged[None]:
     """Delete it with its photos. One that is public needs a reason. Raises ReasonMissing."""
     facts = {"title": article.title, "reason": given_reason(reason, is_needed=article.published_at is not None)}
-    delete_images(article.pictures.all())
+    delete_files(article.pictures.all(), "image")
     Article.objects.filter(pk=article.pk).delete()
     return Logged(None, facts)
 

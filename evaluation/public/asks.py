@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from django.db.models import Exists
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from evaluation.core.asks import Ask, asks
 from evaluation.public.models import Site
@@ -20,5 +21,5 @@ def to_approve(who: Membership) -> Iterator[Ask]:
         return
     is_shown = Site.objects.filter(congress=who.congress_id, parts__has_key=Part.SUGGESTIONS.value)
     if count := awaiting_approval(who.congress_id).filter(Exists(is_shown)).count():
-        about = _("Awaiting approval: %(count)s") % {"count": count}
+        about = ngettext("(%(count)s is waiting)", "(%(count)s are waiting)", count) % {"count": count}
         yield Ask(_("Approve suggestions for the public pages"), reverse("list_approvals"), about)

@@ -10,6 +10,7 @@ from django.utils import timezone
 from evaluation.cases.models import Promise
 from evaluation.cases.promises import CURRENT, count_promises, with_standing
 from evaluation.cases.states import Standing
+from evaluation.core.name_order import name_key
 from evaluation.duty.kinds import Kind
 from evaluation.duty.queries import verified
 from evaluation.duty.states import ActivityState
@@ -53,7 +54,7 @@ def deputies_of(congress: Congress) -> QuerySet[Mandate]:
     """The mandates of serving deputies."""
     found = Mandate.objects.filter(seated(), deputy__congress=congress)
     return found.select_related("deputy__profile", "group", "constituency").order_by(
-        "group__order", "group__pk", "deputy__pinyin", "pk"
+        "group__order", "group__pk", name_key("deputy__"), "pk"
     )
 
 

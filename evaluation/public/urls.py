@@ -1,17 +1,19 @@
 from django.urls import path
 
 from evaluation.public import feeds
-from evaluation.public.views import approvals, cards, office, readers, screen
+from evaluation.public.views import approvals, briefs, cards, consents, office, readers, screen
 
 urlpatterns = [
     path("public-site/", office.public_site, name="public_site"),
     path("public-site/write/", office.write_article, name="write_article"),
+    path("public-site/briefs/<slug:code>/<slug:key>/", briefs.brief_as_news, name="brief_as_news"),
     path("public-site/articles/<slug:code>/", office.edit_article, name="edit_article"),
     path("public-site/articles/<slug:code>/html/", office.export_article, name="export_article"),
     path("public-site/articles/<slug:code>/<int:number>/", office.article_picture, name="article_picture"),
     path("public-site/suggestions/", approvals.list_approvals, name="list_approvals"),
     path("public-site/suggestions/<slug:code>/", approvals.approve_suggestion, name="approve_suggestion"),
     path("public-site/deputies/<int:number>/", office.my_public_page, name="public_page_of"),
+    path("public-site/consents/", consents.record_consents, name="record_consents"),
     path("my-public-page/", office.my_public_page, name="my_public_page"),
     path("contact-cards/", cards.contact_cards, name="contact_cards"),
     path("contact-cards/<int:number>/photo/", cards.card_photo, name="card_photo"),

@@ -12,6 +12,7 @@ from evaluation.rectification.models import Decision, Item
 from evaluation.rectification.queries import DONE, with_disputes
 from evaluation.rectification.raised import Candidate, raised_about, unanswered, with_topic
 from evaluation.rectification.states import ItemState, Outcome
+from evaluation.roster.models import Membership
 
 SETTLED: dict[str, str] = {ItemState.CLOSED: "solved", ItemState.CARRIED_OVER: "carried", ItemState.ENDED: "ended"}
 
@@ -70,11 +71,11 @@ class Account:
         )
 
 
-def accounts_of(assessments: Iterable[Assessment]) -> dict[int, Account]:
+def accounts_of(assessments: Iterable[Assessment], reader: Membership | None = None) -> dict[int, Account]:
     """By the assessment's key; an empty account for any other key. Six queries, however many there are."""
     about = assessments.order_by() if isinstance(assessments, QuerySet) else [row.pk for row in assessments]
     accounts: dict[int, Account] = defaultdict(Account)
-    for item in with_disputes(with_topic(Item.objects.filter(assessment__in=about))):
+    for item in with_disputes(with_topic(Item.objects.filter(assessment__in=about)), reader):
         accounts[item.assessment_id].items.append(item)
     for decision in with_topic(Decision.objects.filter(assessment__in=about)):
         accounts[decision.assessment_id].decisions.append(decision)
@@ -84,8 +85,8 @@ def accounts_of(assessments: Iterable[Assessment]) -> dict[int, Account]:
     return accounts
 
 
-def account_of(assessment: Assessment) -> Account:
-    return accounts_of([assessment])[assessment.pk]
+def account_of(assessment: Assessment, reader: Membership | None = None) -> Account:
+    return accounts_of([assessment], reader)[assessment.pk]
 
 
 def counts_of(accounts: Iterable[Account]) -> ProblemCounts:

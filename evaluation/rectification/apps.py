@@ -7,6 +7,6 @@ class RectificationConfig(AppConfig):
 
     def ready(self) -> None:
         from evaluation.core.audit import on_event  # noqa: PLC0415 - they need the loaded models
-        from evaluation.rectification import following, links, office_words, open_points  # noqa: F401, PLC0415
+        from evaluation.rectification import following, links, office_words, open_points, reversals  # noqa: F401, PLC0415
 
         on_event(following.on_source_event)

@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 from functools import partial
 
+from django.db.models import Count, Q
+
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.paper_registry import Entry, Offer, deputy_papers, plan_papers
 from evaluation.plan.papers import implementation_plan, issuing_notice
@@ -35,11 +37,14 @@ def ledger(plan: Plan) -> Iterator[Entry]:
 @deputy_papers.register(order=40, stage=Stage.RECTIFICATION)
 def rectification(assessment: Assessment) -> Iterator[Offer]:
     """The deputy's two papers exist only once the deputy has set a measure, or reported on one."""
-    if not assessment.items.exists():
-        return
-    if assessment.items.filter(is_proposal=False).exists():
+    found = assessment.items.aggregate(
+        listed=Count("pk", filter=Q(is_proposal=False)),
+        planned=Count("pk", filter=~Q(measure="")),
+        reported=Count("pk", filter=Q(steps__action__in=DEEDS)),
+    )
+    if found["listed"]:
         yield Offer("rectify_notice", partial(rectify_notice, assessment))
-    if assessment.items.exclude(measure="").exists():
+    if found["planned"]:
         yield Offer("rectify_plan", partial(rectify_plan, assessment))
-    if assessment.items.filter(steps__action__in=DEEDS).exists():
+    if found["reported"]:
         yield Offer("rectify_report", partial(rectify_report, assessment))

@@ -19,7 +19,7 @@ from evaluation.plan.mistakes import warn_of_what_stays
 from evaluation.rectification import actions
 from evaluation.rectification.actions.mistakes import StepEntry, correctable_steps
 from evaluation.rectification.days import early_deadline
-from evaluation.rectification.forms import day_input
+from evaluation.rectification.forms import READERS, day_input
 from evaluation.rectification.models import Item
 from evaluation.rectification.presenters import history_of
 from evaluation.rectification.queries import visible_to
@@ -28,7 +28,7 @@ from evaluation.roster.requests import MemberRequest
 
 
 def _text(label: str, initial: str) -> forms.CharField:
-    return LongTextField(label=label, initial=initial, widget=forms.Textarea(attrs={"rows": 3}))
+    return LongTextField(label=label, initial=initial, help_text=READERS, widget=forms.Textarea(attrs={"rows": 3}))
 
 
 class CorrectionForm(forms.Form):

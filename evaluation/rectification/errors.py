@@ -165,6 +165,13 @@ class NotSignedOff(Refusal):
     now = _("Tell the voter that rectification goes on.")
 
 
+class VoterUnanswered(Refusal):
+    code = "rectification.voter_unanswered"
+    what = _("The item was not signed off.")
+    why = _("A voter says that it is not resolved, and has had no answer yet.")
+    now = _("Open the item and select “Check what the voter says” first.")
+
+
 class MaskInWording(Refusal):
     code = "rectification.mask_in_wording"
     what = _("Nothing was saved.")

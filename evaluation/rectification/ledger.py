@@ -16,7 +16,7 @@ from evaluation.plan.models import Assessment
 from evaluation.rectification import actions
 from evaluation.rectification.account import account_of
 from evaluation.rectification.days import early_deadline
-from evaluation.rectification.forms import day_input, source_field
+from evaluation.rectification.forms import WITH_VOTER, day_input, source_field
 from evaluation.rectification.item_form import EntryForm
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import closing_of, unresolved
@@ -39,7 +39,7 @@ NEEDS = {
 
 
 def _text(label: Any) -> forms.CharField:
-    return LongTextField(label=label, required=False, widget=forms.Textarea(attrs={"rows": 2}))
+    return LongTextField(label=label, help_text=WITH_VOTER, required=False, widget=forms.Textarea(attrs={"rows": 2}))
 
 
 def _day(label: Any, help_text: Any = "") -> forms.DateField:

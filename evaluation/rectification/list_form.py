@@ -16,7 +16,7 @@ from evaluation.rectification.actions.deciding import LONGEST_PROBLEM
 from evaluation.rectification.days import late_deadline
 from evaluation.rectification.errors import MaskInWording, NotOnTheList
 from evaluation.rectification.following import is_wording
-from evaluation.rectification.forms import ProblemForm, day_input
+from evaluation.rectification.forms import WITH_VOTER, ProblemForm, day_input
 from evaluation.rectification.models import Item
 from evaluation.rectification.presenters import ListPage
 from evaluation.rectification.raised import Candidate
@@ -37,7 +37,10 @@ class ProblemRow(forms.Form):
     use_required_attribute = False
     unremarked = True
     wording = LongTextField(
-        label=_("In the office's words"), longest=LONGEST_PROBLEM, widget=forms.Textarea(attrs={"rows": 2})
+        label=_("In the office's words"),
+        help_text=WITH_VOTER,
+        longest=LONGEST_PROBLEM,
+        widget=forms.Textarea(attrs={"rows": 2}),
     )
     due_on = forms.DateField(label=_("Complete by"), widget=day_input())
     part_of = forms.ChoiceField(label=_("It is part of"), required=False)

@@ -146,7 +146,7 @@ class Dispute(models.Model):
     opinion = models.ForeignKey(Opinion, models.PROTECT, related_name="+")
     note = models.CharField(max_length=300, blank=True)
     state = models.CharField(max_length=12, choices=DisputeState, default=DisputeState.WAITING)
-    reason = models.CharField(max_length=200, blank=True)  # the voter reads it
+    reason = models.CharField(max_length=200, blank=True)  # the voter reads it, and the deputy does not
     passed_on = models.CharField(max_length=300, blank=True)  # what the deputy reads of the note
     ruled_on = models.DateField(null=True, blank=True)
     reopening = models.ForeignKey(Step, models.SET_NULL, null=True, blank=True, related_name="+")

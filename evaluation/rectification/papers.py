@@ -24,8 +24,10 @@ from evaluation.cases.models import Step
 from evaluation.plan.days import day_of
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.papers import about, name_in_papers, round_of
+from evaluation.plan.queries import due_on
+from evaluation.plan.states import Stage
 from evaluation.rectification.account import Account, accounts_of, counts_of
-from evaluation.rectification.models import Item
+from evaluation.rectification.models import Evidence, Item
 from evaluation.rectification.queries import items, measures_due_on, with_disputes
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.transitions import APPROVE, HAND_IN, PLAN, REOPEN, REPORT, SIGN_OFF, SUGGEST
@@ -71,14 +73,15 @@ def reasons_given(accounts: Iterable[Account]) -> str:
 
 
 def _progress(item: Item) -> str:
-    """What was reported. A claim whose sign-off was taken back gives way to that fact."""
+    """What was reported. A returned claim gives way to the next, and one whose sign-off was taken back to that fact."""
     told: dict[Step, str] = {}
     for step in item.steps.all():
+        claims = [earlier for earlier in told if earlier.action == HAND_IN.name]
+        if claims and step.action in {HAND_IN.name, REOPEN.name}:
+            del told[claims[-1]]
         if step.action in DEEDS:
             told[step] = _bare(step.words)
         elif step.action == REOPEN.name:
-            if claims := [earlier for earlier in told if earlier.action == HAND_IN.name]:
-                del told[claims[-1]]
             told[step] = item_reopened(disputed=item.disputes.filter(reopening=step).exists())
     deeds = [told[step] for step in sorted(told, key=lambda step: day_of(step.at) or date.min)]
     return "；".join([*deeds, ITEM_RETURNED] if item.state == ItemState.RETURNED else deeds)
@@ -122,9 +125,11 @@ def rectify_ledger(plan: Plan) -> RectifyLedger:
     counts = counts_of(accounts)
     rows = with_disputes(listed).prefetch_related("steps__by__user", "steps__recording__deputy")
     is_plain = not (counts.disputed or counts.merged or counts.not_taken_up or counts.undecided)
+    written = listed.aggregate(last=LAST_WRITTEN_AT)["last"]
+    only_listed = [item.made_at for item in rows if not any(step.words for step in item.steps.all())]
     return RectifyLedger(
         round=round_of(plan),
-        made_on=day_of(listed.aggregate(last=LAST_WRITTEN_AT)["last"]),
+        made_on=day_of(written and max([written, *only_listed])),
         items=tuple(
             LedgerRow(name=name_in_papers(item.assessment), signer=_signer(item), **_row(item)) for item in rows
         ),
@@ -145,15 +150,18 @@ def rectify_notice(assessment: Assessment) -> RectifyNotice:
         for item in approved
         for step in item.steps.all()
     )
-    return RectifyNotice(
+    notice = RectifyNotice(
         round=round_of(assessment.plan, [assessment]),
         made_on=None if is_late else made_on,
         **about(assessment),
         items=rows,
-        plan_due=None if due and made_on and due < made_on else due,
+        plan_due=None,
+        measures_due=due,
+        stage_ends=due_on(assessment.plan, Stage.RECTIFICATION),
         # the report must be due later than the plan
         report_due=latest if latest and due and latest > due else None,
     )
+    return replace(notice, **notice.deadlines_on(notice.made_on))
 
 
 def _approved_at(item: Item) -> datetime:
@@ -174,11 +182,14 @@ def rectify_plan(assessment: Assessment) -> RectifyPlan:
 def rectify_report(assessment: Assessment) -> RectifyReport:
     """整改情况报告: what was done about each problem. A changed measure or deadline is no report."""
     written = Step.objects.filter(case__item__assessment=assessment).exclude(words="").exclude(action=PLAN.name)
+    photos = [each.is_photo for each in Evidence.objects.filter(item__assessment=assessment)]
     return RectifyReport(
         round=round_of(assessment.plan, [assessment]),
         made_on=day_of(written.aggregate(last=Max("at"))["last"]),
         **about(assessment),
         items=_rows(assessment),
+        photos=photos.count(True),
+        other_files=photos.count(False),
     )
 
 

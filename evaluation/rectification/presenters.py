@@ -55,6 +55,7 @@ from evaluation.rectification.transitions import (
     speaks_for_office,
 )
 from evaluation.result.poor import passed_again, told_result, with_poor_result
+from evaluation.result.queries import own_told
 from evaluation.roster.models import Membership
 from evaluation.roster.states import SUBJECT_ROLES
 
@@ -194,8 +195,9 @@ class ItemPage:
 
     @cached_property
     def rulings(self) -> list[tuple[str, str]]:
+        """What the office found was written for the voter, and may say who that is."""
         ruled = self.item.disputes.filter(state__in=[DisputeState.ACCEPTED, DisputeState.UPHELD])
-        return list(dict.fromkeys((dispute.get_state_display(), dispute.reason) for dispute in ruled))
+        return list(dict.fromkeys((one.get_state_display(), one.reason if self.decides else "") for one in ruled))
 
     @cached_property
     def hidden_from_voters(self) -> list[str]:
@@ -304,7 +306,11 @@ class ListPage:
 
     @cached_property
     def account(self) -> Account:
-        return account_of(self.assessment)
+        return account_of(self.assessment, self.reader)
+
+    @property
+    def has_own_result(self) -> bool:
+        return self.reader.role in SUBJECT_ROLES and own_told(self.reader).filter(assessment=self.assessment).exists()
 
     @cached_property
     def decides(self) -> bool:

@@ -5,23 +5,22 @@ from datetime import date, timedelta
 from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet
 
 from evaluation.cases.deadlines import Period
-from evaluation.meeting.models import Remark
-from evaluation.meeting.queries import remarks_about
+from evaluation.core.transitions import through
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import assessments, current_closing, rules_of
-from evaluation.plan.relations import of, reader
-from evaluation.plan.states import PlanState
+from evaluation.plan.relations import of, own, reader
+from evaluation.plan.states import IN_FORCE, PlanState
 from evaluation.rectification.models import Decision, Dispute, Item, ListClosing
 from evaluation.rectification.states import MAINTAINED, WITH_THE_DEPUTY, DisputeState, ItemState
+from evaluation.result.making import time_to_plan_from
 from evaluation.result.models import Result
-from evaluation.result.queries import measures_due, notified_on
+from evaluation.result.queries import measures_due
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.seats import not_ended
-from evaluation.roster.states import Role
+from evaluation.roster.states import SUBJECT_ROLES, Role
 
 DONE = (ItemState.CLOSED, ItemState.CARRIED_OVER, ItemState.ENDED)
-FOLLOWED = (PlanState.RUNNING, PlanState.SEALED, PlanState.FINISHED)  # the years whose open items are worked on
-DISPUTED = Q(Exists(Dispute.objects.filter(item=OuterRef("pk"), state__in=MAINTAINED)), state=ItemState.CLOSED)
+FOLLOWED = IN_FORCE  # the years whose open items are worked on
 DUE_WITHIN = 7  # days
 ESCALATED = Q(state__in=WITH_THE_DEPUTY, escalated_at__isnull=False, assessment__plan__state__in=FOLLOWED)
 
@@ -39,21 +38,33 @@ def disputes() -> QuerySet[Dispute]:
     return Dispute.objects.select_related("item__assessment__plan")
 
 
-def with_disputes(rows: QuerySet[Item]) -> QuerySet[Item]:
-    """Each with `awaits_ruling` and `is_disputed`."""
-    waiting = Exists(Dispute.objects.filter(item=OuterRef("pk"), state=DisputeState.WAITING))
-    cached = {"awaits_ruling": waiting, "is_disputed": ExpressionWrapper(DISPUTED, BooleanField())}
+def _disputes_known(by: Membership | None) -> QuerySet[Dispute]:
+    """Of the outer item. Its deputy learns of one with the office's answer: the moment could tell who raised it."""
+    known = Dispute.objects.filter(item=OuterRef("pk"))
+    if by is None or not (by.deputy_id or by.role in SUBJECT_ROLES):
+        return known
+    return known.exclude(through("item__assessment", own(by)), state=DisputeState.WAITING)
+
+
+def _disputed(by: Membership | None) -> Q:
+    return Q(Exists(_disputes_known(by).filter(state__in=MAINTAINED)), state=ItemState.CLOSED)
+
+
+def with_disputes(rows: QuerySet[Item], by: Membership | None = None) -> QuerySet[Item]:
+    """Each with `awaits_ruling` and `is_disputed`, as far as the reader `by` knows."""
+    waiting = Exists(_disputes_known(by).filter(state=DisputeState.WAITING))
+    cached = {"awaits_ruling": waiting, "is_disputed": ExpressionWrapper(_disputed(by), BooleanField())}
     return rows.annotate(**cached)
 
 
-def standings(today: date) -> dict[str, Q]:
+def standings(today: date, by: Membership | None = None) -> dict[str, Q]:
     """The items behind each tab of the list and each figure of the overview. Those due and overdue are open too."""
     still_open = ~Q(state__in=DONE)
     return {
         "open": still_open,
         "due": still_open & Q(due_on__range=(today, today + timedelta(days=DUE_WITHIN))),
         "overdue": still_open & Q(due_on__lt=today),
-        "disputed": DISPUTED,
+        "disputed": _disputed(by),
     }
 
 
@@ -120,8 +131,8 @@ def closing_of(assessment: Assessment) -> ListClosing | None:
 
 def measures_due_on(assessment: Assessment) -> date | None:
     """The deadline for planning measures; None if the plan has no such stage."""
-    result = Result.objects.filter(assessment=assessment).first()
-    return measures_due(assessment.plan, notified_on(result) if result else None)
+    result = Result.objects.filter(assessment=assessment).select_related("tally").first()
+    return measures_due(assessment.plan, time_to_plan_from(result) if result else None)
 
 
 def overdue(today: date) -> QuerySet[Item]:
@@ -169,8 +180,3 @@ def answerable_for(item: Item) -> QuerySet[Membership]:
 def left_from_last_year(assessment: Assessment) -> QuerySet[Item]:
     """The deputy's items that were carried over from earlier years."""
     return assessment.items.filter(source="last_year")
-
-
-def remarks_at_meetings(assessment: Assessment) -> QuerySet[Remark]:
-    """Questions and comments about the deputy that may become items, excluding the leadership's remarks."""
-    return remarks_about(assessment).exclude(kind="leadership")

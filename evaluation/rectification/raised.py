@@ -42,7 +42,7 @@ FIELDS: dict[type, tuple[str, ItemSource]] = {
 class Candidate:
     """Entries that say the same. `key` identifies it in the form, and `origin` is the first of them.
 
-    `is_problem`: it needs a decision. A question that names no problem can be listed, but need not be.
+    `is_problem`: it needs a decision. A suggestion, or a question that names no problem, may be listed all the same.
     """
 
     key: str
@@ -119,7 +119,8 @@ def _entries(assessments: Sequence[int] | QuerySet[Assessment]) -> Iterator[tupl
         yield written.assessment_id, _candidate(written, written.text)
     letters = Result.objects.filter(assessment__in=assessments, assessment__plan__process=Process.REVIEW)
     for about, text in letters.values_list("assessment", "feedback_text"):
-        yield from ((about, _candidate(point, point.text, is_problem=point.is_demand)) for point in points_in(text))
+        for point in points_in(text):
+            yield about, _candidate(point, point.text, is_problem=point.is_demand and not point.is_suggestion)
 
 
 def _candidate(origin: Origin, words: str, *keys: str, is_problem: bool = True) -> Candidate:
@@ -157,21 +158,31 @@ def items_of(opinion: Opinion) -> QuerySet[Item]:
     return items().filter(pk__in=numbers).select_related("taken_up_as")
 
 
-def answering_voters(made: QuerySet[Item]) -> QuerySet[Opinion]:
-    """The opinions behind these items whose voters have said whether it is resolved."""
+def opinions_behind(made: QuerySet[Item]) -> QuerySet[Opinion]:
     behind = Q(pk__in=Dispute.objects.filter(item__in=made).values("opinion"))
     for rows in (made, Decision.objects.filter(part_of__in=made)):
         behind |= Q(pk__in=rows.values("opinion")) | Q(topic__in=rows.values("opinion__topic"))
-    return Opinion.objects.filter(behind, resolved__isnull=False)
+    return Opinion.objects.filter(behind)
+
+
+def answering_voters(made: QuerySet[Item]) -> QuerySet[Opinion]:
+    """The opinions behind these items whose voters have said whether it is resolved."""
+    return opinions_behind(made).filter(resolved__isnull=False)
 
 
 @register_feedback
 def voters_behind(case: Case) -> Iterator[VoterFeedback]:
-    """Feedback from the voters behind this item or suggestion. Of a voter's note, only what the office passed on."""
+    """Feedback from the voters behind this item or suggestion. A “no” only once the office has answered it.
+
+    Of a voter's note, only what the office passed on.
+    """
     made = Item.objects.filter(Q(pk=case.pk) | Q(taken_up_as=case.pk))
-    passed_on = dict(Dispute.objects.filter(item__in=made).values_list("opinion", "passed_on"))
+    disputes = list(Dispute.objects.filter(item__in=made))
+    passed_on = {dispute.opinion_id: dispute.passed_on for dispute in disputes if dispute.ruled_on}
+    unanswered = {dispute.opinion_id for dispute in disputes} - passed_on.keys()
     for opinion in answering_voters(made):
-        yield VoterFeedback(bool(opinion.resolved), "" if opinion.resolved else passed_on.get(opinion.pk, ""))
+        if opinion.resolved or opinion.pk not in unanswered:
+            yield VoterFeedback(bool(opinion.resolved), "" if opinion.resolved else passed_on.get(opinion.pk, ""))
 
 
 def is_followed(opinion: Opinion) -> bool:

@@ -12,15 +12,16 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.forms import posted
-from evaluation.core.personal_details import without_details
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer
+from evaluation.core.wording import join_sentences
 from evaluation.rectification import actions
 from evaluation.rectification.actions.disputes import LONGEST_NOTE
 from evaluation.rectification.errors import DecidedAlready
+from evaluation.rectification.forms import READERS
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE, lists_visible_to, visible_to
-from evaluation.rectification.states import DisputeState
+from evaluation.rectification.states import DisputeState, ItemState
 from evaluation.rectification.transitions import DECIDE, REOPEN
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
@@ -31,20 +32,22 @@ class RulingForm(forms.Form):
 
     reason = forms.CharField(
         label=gettext_lazy("What the office found"),
-        help_text=gettext_lazy("The voter reads this with the look-up code."),
+        help_text=gettext_lazy(
+            "Read by the voter, with the look-up code, and by the office. The deputy does not see it."
+        ),
         max_length=200,
         widget=forms.Textarea(attrs={"rows": 3}),
     )
 
     def __init__(self, data: Any, item: Item) -> None:
         super().__init__(data)
+        self.item = item
         waiting = item.disputes.filter(state=DisputeState.WAITING)
         self.disputes = [dispute for dispute in waiting if data is None or f"note{dispute.pk}" in data]
         for dispute in self.disputes:
             self.fields[f"note{dispute.pk}"] = forms.CharField(
                 label=_("What the deputy reads of it"),
-                help_text=_("Leave out whatever could tell who wrote it."),
-                initial=without_details(dispute.note, spare=[item.assessment.subject.plain_name])[:LONGEST_NOTE],
+                help_text=join_sentences(READERS, _("Leave out whatever could tell who wrote it.")),
                 max_length=LONGEST_NOTE,
                 required=False,
                 widget=forms.TextInput if dispute.note else forms.HiddenInput,
@@ -55,9 +58,16 @@ class RulingForm(forms.Form):
     def save(self, *, reason: str, by: Membership, **notes: str) -> None:
         if not self.disputes:
             raise DecidedAlready
-        rule = actions.uphold_item if "uphold" in self.data else actions.accept_dispute
+        upholds = "uphold" in self.data
+        signs = upholds and self.item.state == ItemState.HANDED_IN
         for dispute in self.disputes:
-            rule(dispute=dispute, reason=reason, passed_on=notes[f"note{dispute.pk}"], by=by)
+            note = notes[f"note{dispute.pk}"]
+            if upholds:
+                actions.uphold_item(dispute=dispute, reason=reason, passed_on=note, by=by, signing_off=signs)
+            else:
+                actions.accept_dispute(dispute=dispute, reason=reason, passed_on=note, by=by, send_back=True)
+        if signs:
+            actions.sign_off_item(item=self.item, by=by)
 
 
 def _item(request: MemberRequest, code: str) -> Item:

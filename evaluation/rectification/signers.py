@@ -2,6 +2,7 @@
 
 from evaluation.core.recording import Owner
 from evaluation.plan.models import Assessment
+from evaluation.plan.queries import acting_reviewers
 from evaluation.rectification.models import Item
 from evaluation.roster.models import Mandate
 from evaluation.roster.states import GroupRole
@@ -12,7 +13,7 @@ OFFICE = Owner("")  # nobody else: the office enters its own decision
 def signers_of(row: Item | Assessment) -> list[Owner]:
     """The named reviewer, the office, then the group's leaders, who need no account. Never the deputy."""
     about = row if isinstance(row, Assessment) else row.assessment
-    named = about.reviewer if about.reviewer and about.reviewer.ended_at is None else None
+    [named] = acting_reviewers([about])
     term = about.mandate.term_id if about.mandate else about.plan.term_id
     leaders = Mandate.objects.filter(group=about.group_id or 0, term=term or 0)
     leaders = leaders.exclude(group_role=GroupRole.MEMBER).select_related("deputy")

@@ -139,7 +139,14 @@ RESUME = signing(
     back=Correction("rectification.end_item"),
 )
 # also from a year that was cancelled
-CARRY_OVER = signing("rectification.carry_over_item", within=UNRESOLVED, to=CARRIED_OVER, needs=[], locks=[])
+CARRY_OVER = signing(
+    "rectification.carry_over_item",
+    within=UNRESOLVED,
+    to=CARRIED_OVER,
+    needs=[],
+    locks=[],
+    back=Correction("rectification.take_back_carry_over"),
+)
 SETTLING = frozenset({SIGN_OFF.name, END.name, CARRY_OVER.name})  # the events after which an item is no longer open
 
 # typing mistakes: these add no step to the item's history
@@ -158,6 +165,17 @@ correcting = partial(
 CORRECT = correcting("rectification.correct_item", needs=[*YEAR, still_open], back=REPEAT)
 DELETE = correcting(
     "rectification.delete_item", needs=[*YEAR, still_open, *stands_alone], back=Correction("rectification.add_item")
+)
+
+TAKE_BACK_CARRY_OVER = correcting(
+    "rectification.take_back_carry_over",
+    needs=[
+        Condition(Q(came_from__isnull=False), NotNow),
+        Condition(Q(assessment__plan__state__in=[PlanState.RUNNING, PlanState.CANCELLED]), NotUnderWay),
+    ],
+    within=UNRESOLVED,
+    not_now=NotNow,
+    back=Correction("rectification.add_item"),
 )
 
 ADD = listing(

@@ -36,12 +36,13 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
         if (unresolved := [item for item in by_subject[about.pk].items if item.state not in DONE])
     )
     in_table = [(about.subject.name, by_subject[about.pk].counts) for about in subjects if hasattr(about, "result")]
+    no_row = [(about.subject.name, by_subject[about.pk].counts) for about in subjects if not hasattr(about, "result")]
     left_out = Opinion.objects.filter(assessment__plan=plan).exclude(state=OpinionState.KEPT)
     states = list(left_out.values_list("state", flat=True))
     return {
         "opinions_waiting": sum(state in TO_BE_READ for state in states),
         "opinions_apart": sum(state not in TO_BE_READ for state in states),
-        "table_note": problems_without_sign_off(in_table),
+        "table_note": problems_without_sign_off(in_table, no_row),
         "problems": counts.raised,
         "closed": counts.solved,
         "disputed": counts.disputed,
@@ -51,7 +52,7 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
         "undecided": counts.undecided,
         "carried": counts.carried,
         "ended": counts.ended,
-        "has_list": has_step(plan, Stage.RECTIFICATION),
+        "has_list": has_step(plan, Stage.RECTIFICATION) and Stage.RECTIFICATION not in plan.on_paper,
         "kinds": kinds,
         "main_problems": tuple(problem for problem, _times in worded.most_common(MAIN_PROBLEMS)),
         "still_open": still_open,

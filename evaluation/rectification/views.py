@@ -47,6 +47,7 @@ from evaluation.rectification.transitions import (
     SIGN_OFF,
     SUGGEST,
 )
+from evaluation.result.queries import own_told
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import SUBJECT_ROLES
@@ -56,7 +57,8 @@ LONGEST_NUMBER = 10
 
 def page_of(request: MemberRequest, code: str) -> ItemPage:
     """The item as the current user may see it, or 404."""
-    return ItemPage(get_object_or_404(with_disputes(visible_to(request.membership)), code=code), request.membership)
+    by = request.membership
+    return ItemPage(get_object_or_404(with_disputes(visible_to(by), by), code=code), by)
 
 
 def assessment_of(by: Membership, code: str) -> Assessment:
@@ -71,7 +73,7 @@ def list_items(request: MemberRequest) -> HttpResponse:
     if chosen := request.GET.get("deputy"):
         return redirect("list_of_items", assessment_of(by, chosen).code)
     show = request.GET.get("show", "all" if "q" in request.GET else "open")
-    shown = visible_to(by).filter(standings(timezone.localdate()).get(show, Q())).order_by("due_on", "pk")
+    shown = visible_to(by).filter(standings(timezone.localdate(), by).get(show, Q())).order_by("due_on", "pk")
     year, group = (_number(request.GET.get(name, "")) for name in ("year", "group"))
     if year:
         shown = shown.filter(assessment__plan__year=year)
@@ -83,11 +85,12 @@ def list_items(request: MemberRequest) -> HttpResponse:
         "is_of_group": group is not None,
         "to_close": lists_to_close(by).count(),
         "to_sign_off": SIGN_OFF.open_to(by).count() if SIGN_OFF.role_may(by) and by.role not in SUBJECT_ROLES else 0,
+        "own_result": own_told(by).first() if by.role in SUBJECT_ROLES else None,
         "has_overview": by.role in READERS,
         "lists": partial(lists_to_choose, by, request.GET.get("q", "")),
         "most": MOST_TO_CHOOSE,
     }
-    return render_list(request, ItemsTable(with_disputes(shown)), "rectification/list_items.html", context)
+    return render_list(request, ItemsTable(with_disputes(shown, by)), "rectification/list_items.html", context)
 
 
 def _number(typed: str) -> int | None:

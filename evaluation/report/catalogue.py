@@ -1,4 +1,4 @@
-"""The duty report as a paper, once it is accepted. A report submitted on paper has no text to print."""
+"""The duty report as a paper, once it has a version of record. One submitted on paper has no text to print."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -6,11 +6,14 @@ from functools import partial
 from evaluation.plan.models import Assessment
 from evaluation.plan.paper_registry import Offer, deputy_papers
 from evaluation.report.models import DutyReport
-from evaluation.report.papers import duty_report
+from evaluation.report.papers import duty_report, version_of_record
 
 
 @deputy_papers.register(order=10)
 def accepted_report(assessment: Assessment) -> Iterator[Offer]:
     report = DutyReport.objects.filter(assessment=assessment).select_related("accepted").first()
-    if report and report.accepted and not report.accepted.on_paper:
-        yield Offer("duty_report", partial(duty_report, report))
+    if report is None:
+        return
+    report.assessment = assessment  # with its plan, which is read already
+    if (version := version_of_record(report)) and not version.on_paper:
+        yield Offer("duty_report", partial(duty_report, report, version))

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 
+from documents.statements.count import day_words
 from evaluation.duty.kinds import Kind, Part
 from evaluation.report.outline import with_section
 
@@ -132,7 +133,7 @@ def _sentence(deed: VerifiedRecord) -> str:
     words = said.format(name=deed.name, title=title, jointly="联名" if deed.part == Part.CO_SIGNER else "")
     number = f"，共{deed.quantity}{_unit(deed.kind)}" if deed.quantity > 1 else ""
     opinions = f"，收集意见{deed.opinions}条" if deed.opinions else ""
-    return f"{deed.day.year}年{deed.day.month}月{deed.day.day}日，{words}{number}{opinions}。"
+    return f"{day_words(deed.day)}，{words}{number}{opinions}。"
 
 
 def _unit(kind: str) -> str:

@@ -6,6 +6,7 @@ This module cannot import later ones, so they register their own sources.
 from collections.abc import Callable, Iterable, Iterator
 from datetime import date
 
+from documents.statements.count import day_words
 from evaluation.cases.models import Promise
 from evaluation.cases.states import Outcome
 from evaluation.duty.queries import start_of
@@ -28,7 +29,7 @@ def left_open(assessment: Assessment) -> list[str]:
 
 
 def day_in_words(day: date | None) -> str:
-    return f"，{day.year}年{day.month}月{day.day}日前完成" if day else ""
+    return f"，{day_words(day)}前完成" if day else ""
 
 
 @register_open_points

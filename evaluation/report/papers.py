@@ -5,14 +5,25 @@ from evaluation.plan.days import day_of
 from evaluation.plan.papers import about, period_words, round_of
 from evaluation.plan.parties import voters_of
 from evaluation.plan.queries import rules_of
-from evaluation.report.models import DutyReport
+from evaluation.plan.states import PlanState, Stage
+from evaluation.report.models import DutyReport, ReportVersion
+from evaluation.report.states import ReportState
 
 
-def duty_report(report: DutyReport) -> DutyReportPaper:
-    """述职报告 with its cover; the accepted version, or the working text while it is a draft."""
+def version_of_record(report: DutyReport) -> ReportVersion | None:
+    """The accepted version; else the last that was submitted, once the work has gone on without its review."""
+    if report.accepted or report.state == ReportState.DRAFTING:
+        return report.accepted
+    plan = report.assessment.plan
+    is_over = plan.state in {PlanState.SEALED, PlanState.FINISHED} or Stage.REVIEW in plan.on_paper
+    return report.versions.filter(submitted=True).last() if is_over or hasattr(report.assessment, "result") else None
+
+
+def duty_report(report: DutyReport, version: ReportVersion | None = None) -> DutyReportPaper:
+    """述职报告 with its cover; this version, else the accepted one, or the working text while it is a draft."""
     assessment = report.assessment
     rules = rules_of(assessment.plan)
-    version = report.accepted
+    version = version or report.accepted
     return DutyReportPaper(
         round=round_of(assessment.plan),
         made_on=day_of(version.saved_at) if version else None,

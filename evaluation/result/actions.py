@@ -16,13 +16,15 @@ from evaluation.meeting import steps
 from evaluation.meeting.actions import do_step
 from evaluation.meeting.actions.roll import organiser
 from evaluation.meeting.errors import OthersNotCounted
-from evaluation.meeting.joint_count import added_to, group_counts
+from evaluation.meeting.joint_count import added_to, group_counts, undecided
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import open_step, poll_of, rules_of
 from evaluation.meeting.recorded import tally_of
+from evaluation.meeting.shortfalls import shortfall_words
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment
 from evaluation.result.errors import (
+    DecisionNeeded,
     LateObjection,
     NoResultYet,
     NotCertified,
@@ -134,12 +136,15 @@ def make_results(*, meeting: Meeting, by: Membership) -> Logged[list[Result]]:
 
 
 def _results_to_tell(meeting: Meeting, by: Membership) -> list[Result]:
-    """A meeting that adds to another tells none. Raises NoResultYet, OthersNotCounted."""
+    """A meeting that adds to another tells none. Raises NoResultYet, OthersNotCounted, DecisionNeeded."""
     results = make_results(meeting=meeting, by=by)
+    waiting_for = [] if meeting.voter_group else [each for each in undecided(meeting) if each.kind != "group"]
+    if waiting_for:
+        raise DecisionNeeded(shortfalls=" ".join(map(shortfall_words, waiting_for)))
     if meeting.adds_to_id:
         return []
     if not results and rules_of(meeting).voter_groups:
-        waiting = (count.group.name for count in group_counts(meeting) if not count.is_whole)
+        waiting = (count.group.name for count in group_counts(meeting) if not (count.is_whole or count.is_left_out))
         raise OthersNotCounted(names=join_words(waiting))
     if not results:
         raise NoResultYet

@@ -4,3 +4,9 @@ from django.apps import AppConfig
 class ResultConfig(AppConfig):
     name = "evaluation.result"
     label = "result"
+
+    def ready(self) -> None:
+        from evaluation.report.presenters import report  # noqa: PLC0415
+        from evaluation.result import queries, reversals  # noqa: F401, PLC0415 - they need the loaded models
+
+        report.own_results = queries.own_told

@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 from functools import partial
 
-from evaluation.meeting.joint_count import signed_count
+from documents.vocabulary import DECISION, DEPUTY
+from evaluation.meeting.joint_count import signed_count, undecided
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers import blank_result_sheet, blank_tally_sheet
 from evaluation.meeting.queries import remarks_at, rules_of
@@ -11,8 +12,10 @@ from evaluation.meeting.recorded import tally_of
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment
 from evaluation.plan.paper_registry import Offer, deputy_papers, meeting_papers
+from evaluation.plan.papers import vocabulary_of
 from evaluation.plan.states import Stage
 from evaluation.result.models import Result
+from evaluation.result.outgoing_papers import chosen_projects, cover_letter, decision_notice, news_brief
 from evaluation.result.papers import comment_summary, feedback_letter, objection_answer, result_sheet, tally_sheet
 from evaluation.result.queries import results_of
 
@@ -23,7 +26,7 @@ def sheets(meeting: Meeting) -> Iterator[Offer]:
     is_part = bool(meeting.adds_to_id or rules_of(meeting).voter_groups)
     is_counted = has_results or (is_part and signed_count(meeting) is not None)
     yield Offer("tally_sheet", partial(tally_sheet if is_counted else blank_tally_sheet, meeting))
-    if has_results or (is_counted and meeting.adds_to_id):
+    if has_results or (is_counted and meeting.adds_to_id and (meeting.voter_group or not undecided(meeting))):
         yield Offer("result_sheet", partial(result_sheet, meeting))
     else:
         yield Offer("blank_result_sheet", partial(blank_result_sheet, meeting))
@@ -37,11 +40,23 @@ def comments(meeting: Meeting) -> Iterator[Offer]:
         yield Offer("comment_summary", partial(comment_summary, meeting))
 
 
+@meeting_papers.register(order=60)
+def for_the_public(meeting: Meeting) -> Iterator[Offer]:
+    if meeting.adds_to_id:
+        return
+    if meeting.state == MeetingState.CLOSED:
+        yield Offer("news_brief", partial(news_brief, meeting))
+    if vocabulary_of(meeting.plan) == DECISION and chosen_projects(meeting):
+        yield Offer("decision_notice", partial(decision_notice, meeting))
+
+
 @deputy_papers.register(order=30, stage=Stage.FEEDBACK)
 def feedback(assessment: Assessment) -> Iterator[Offer]:
     result = Result.objects.filter(assessment=assessment, notified_at__isnull=False).first()
     if result is None:
         return
     yield Offer("feedback_letter", partial(feedback_letter, result))
+    if vocabulary_of(assessment.plan) not in {DEPUTY, DECISION}:
+        yield Offer("cover_letter", partial(cover_letter, result))
     for number, objection in enumerate(result.objections.exclude(answered_at=None), 1):
         yield Offer("objection_answer", partial(objection_answer, objection), f"-{number}" if number > 1 else "")

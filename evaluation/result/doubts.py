@@ -9,32 +9,48 @@ from django.utils.formats import date_format
 from django.utils.html import format_html, format_html_join
 from django.utils.translation import gettext as _
 
-from documents.statements.count import is_too_few_for_a_session
+from documents.statements.shortfalls import Shortfall
 from evaluation.core.wording import join_clauses, join_words
-from evaluation.meeting.joint_count import joint_count, moot_run_offs
+from evaluation.meeting.joint_count import group_counts, joint_count, moot_run_offs, shortfalls_of
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import agenda_of
 from evaluation.meeting.recorded import graded_totals
+from evaluation.meeting.shortfalls import accepted, decided_at
 from evaluation.meeting.standing_words import placing
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.on_paper import stages_on_paper
-from evaluation.plan.parties import session_presidium
 from evaluation.plan.queries import rules_of, schedule_of
 from evaluation.plan.relations import reader
 from evaluation.plan.states import Stage
 from evaluation.report.models import ReportVersion
 from evaluation.result.follow_up.queries import talks_visible_to
 from evaluation.result.poor import is_poor_result
+from evaluation.result.queries import results_of
 from evaluation.result.signed_sheet import SignedSheet
 from evaluation.roster.models import Membership
+from voting.specs import CertifiedTally
 
 
 def new_doubts(sheet: SignedSheet, before: SignedSheet | None, plan: Plan, meeting: Meeting | None) -> list[str]:
     """`before`: the sheet that is being corrected. What was unlikely in it is not questioned again."""
     known = set(doubts_in(before, plan)) if before else set()
     undone = doubts_in_correction(sheet, meeting) if before and meeting else ()
-    return [doubt for doubt in (*doubts_in(sheet, plan), *undone) if doubt not in known]
+    copied = same_as_other_halls(sheet, meeting) if meeting and not (before and before.totals == sheet.totals) else ()
+    return [doubt for doubt in (*doubts_in(sheet, plan), *undone, *copied) if doubt not in known]
+
+
+def same_as_other_halls(sheet: SignedSheet, meeting: Meeting) -> Iterator[str]:
+    if meeting.run_off_seats or not rules_of(meeting.plan).voter_groups:
+        return
+    own = graded_totals(meeting, sheet.totals, [deputy.assessment for deputy in sheet.deputies])
+    for part in group_counts(meeting.adds_to or meeting):
+        if part.count and part.meeting != meeting and _votes(part.count) == _votes(own):
+            yield _("Every figure is the same as that of “%s”, although these are other ballots.") % part.group.name
+
+
+def _votes(count: CertifiedTally) -> dict[str, object]:
+    return {each.ref: each.outcome.count.scores or each.outcome.count.lines for each in count.subjects}
 
 
 def doubts_in(sheet: SignedSheet, plan: Plan) -> Iterator[str]:
@@ -44,13 +60,6 @@ def doubts_in(sheet: SignedSheet, plan: Plan) -> Iterator[str]:
     if not is_planned and sheet.held_on != stages_on_paper(plan).get(Stage.MEETING):
         days = {"day": day, "first": date_format(first), "last": date_format(last)}
         yield _("The meeting was on %(day)s, although the plan has it between %(first)s and %(last)s.") % days
-    due, present = sheet.totals.due, sheet.totals.present
-    if is_too_few_for_a_session(due, present) and session_presidium(plan.congress, rules_of(plan), sheet.title):
-        words = _(
-            "Present: %(present)s of %(due)s. By law a session of the congress needs two thirds. "
-            "The result sheet will say that too few attended."
-        )
-        yield words % {"present": present, "due": due}
     versions = ReportVersion.objects.filter(report__assessment__in=rated, submitted=True).order_by()
     handed_in = dict(versions.values_list("report__assessment").annotate(first=Min("saved_at")))
     late = [
@@ -87,6 +96,17 @@ def doubts_in_correction(sheet: SignedSheet, meeting: Meeting) -> Iterator[str]:
         yield _("This correction changes the outcome. %s.") % join_clauses(changes)
     if set(moot_run_offs(first, instead)) - set(moot_run_offs(first)):
         yield _("The run-off that was held will no longer count. The documents will say so.")
+
+
+def new_shortfalls(sheet: SignedSheet, meeting: Meeting) -> list[Shortfall]:
+    """Those that this correction brings to light after the results were made."""
+    first, rated = decided_at(meeting), [deputy.assessment for deputy in sheet.deputies]
+    if not results_of(first.adds_to or first).exists():
+        return []
+    known = {each.key for each in shortfalls_of(first)}
+    going_on, after = accepted(first), shortfalls_of(first, {meeting.pk: graded_totals(meeting, sheet.totals, rated)})
+    fresh = (each for each in after if each.kind != "group")
+    return [each for each in fresh if each.by_law or each.key not in known | going_on]
 
 
 def rated_poorly(tally: RecordedTally) -> set[int]:

@@ -74,3 +74,17 @@ class NoText(Refusal):
     what = _("Nothing was saved.")
     why = _("The text is empty.")
     now = _("Explain in at least one sentence.")
+
+
+class DecisionNeeded(Refusal):
+    code = "result.decision_needed"
+    what = _("There is no result until the officers have decided.")
+    why = "%(shortfalls)s"
+    now = _("Record their decision from this meeting's page, then try again.")
+
+
+class DecisionRefused(Refusal):
+    code = "result.decision_refused"
+    status = 422
+    what = _("The decision was not recorded.")
+    why = "%(reason)s"

@@ -10,8 +10,6 @@ from evaluation.result import making
 from evaluation.result.models import Result
 from evaluation.roster.models import Membership
 
-SUMMED = making.SUMMED  # its place in earlier releases
-
 
 def from_joint_count(meeting: Meeting, by: Membership) -> list[tuple[Result, bool]]:
     """The results of the first meeting, and whether each is new; none until every group is counted.

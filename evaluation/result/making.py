@@ -1,7 +1,6 @@
 """From a signed count to the rows of results: one way for every ballot, by a poll or a recorded tally."""
 
-from dataclasses import replace
-from datetime import datetime, time
+from datetime import date, datetime, time
 from itertools import pairwise
 from typing import Any
 
@@ -11,22 +10,22 @@ from django.utils.translation import gettext_noop
 
 from documents.speaking import in_chinese
 from evaluation.core.notices import announce
-from evaluation.meeting.aftermath import figures_in as figures_in  # noqa: PLC0414 - its place in earlier releases
+from evaluation.meeting.aftermath import figures_in
 from evaluation.meeting.joint_count import JointCount
-from evaluation.meeting.recorded import graded, rows_of
-from evaluation.meeting.standings import Standing, standing_of
+from evaluation.meeting.standings import Standing
 from evaluation.meeting.tally_models import RecordedTally
 from evaluation.plan.models import Assessment
 from evaluation.plan.parameters import Rules
+from evaluation.plan.states import PlanState
 from evaluation.plan.wording import how_decided, warnings_words
 from evaluation.result.errors import AlreadyNotified
 from evaluation.result.models import GradeCount, Result
-from evaluation.result.queries import IN_PUBLIC
+from evaluation.result.queries import IN_PUBLIC, notified_on
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Membership
 from voting.errors import ResultAltered
 from voting.outcomes import SubjectCount
-from voting.specs import CertifiedTally, QuestionTally
+from voting.specs import CertifiedTally
 from voting.states import Channel
 
 CORRECTED = gettext_noop("Your result for %(year)s was corrected. Read it again: your time to object starts anew.")
@@ -64,23 +63,6 @@ def make_result(
     return result, True
 
 
-def from_poll(assessment: Assessment, count: CertifiedTally, asked: QuestionTally, rules: Rules) -> tuple[Result, bool]:
-    """`make_result` for one question of a lone poll."""
-    signed = replace(count, subjects=tuple(subject for subject in count.subjects if subject.ref == asked.ref))
-    return make_result(assessment, _alone(signed, rules, f"poll:{count.code}"), rules, (None, None), None)
-
-
-def from_tally(tally: RecordedTally, rules: Rules, by: Membership) -> list[tuple[Result, bool]]:
-    """`make_result` for each row of a lone recorded tally."""
-    joint = _alone(graded(tally), rules, f"tally:{tally.pk}")
-    return [make_result(row.assessment, joint, rules, (tally, tally), by) for row in rows_of(tally)]
-
-
-def _alone(count: CertifiedTally, rules: Rules, source: str) -> JointCount:
-    standings = {subject.ref: standing_of(subject.outcome, rules) for subject in count.subjects}
-    return JointCount(standings, [count], source, {subject.ref: subject.outcome.count for subject in count.subjects})
-
-
 def _counts_used(result: Result) -> str:
     """Earlier releases kept none for one plain grade."""
     return result.counts_used or (f"tally:{result.tally_id}" if result.tally_id else f"poll:{result.poll_code}")
@@ -98,6 +80,28 @@ def corrections_for(result: Result) -> list[RecordedTally]:
         return []
     code, entries = result.assessment.code, RecordedTally.objects.filter(meeting=result.tally.meeting_id)
     return [entry for former, entry in pairwise(entries) if figures_in(former, code) != figures_in(entry, code)]
+
+
+def told_again_on(result: Result) -> date | None:
+    """The day on which figures were corrected that the deputy knew; None if none were."""
+    moments = _corrected_since_told(result)
+    return timezone.localdate(moments[-1]) if moments else None
+
+
+def _corrected_since_told(result: Result) -> list[datetime]:
+    told, again = result.notified_at, result.notified_entered_at
+    if not (told and again and told < again):
+        return []
+    return [entry.recorded_at for entry in corrections_for(result) if told < entry.recorded_at <= again]
+
+
+def time_to_plan_from(result: Result) -> date | None:
+    """The days for planning measures run from the result that counts. Nobody plans any after sealing."""
+    moments = _corrected_since_told(result)
+    if moments and result.assessment.plan.state != PlanState.RUNNING:
+        first = result.assessment.plan.bundles.first()
+        moments = [moment for moment in moments if first is None or moment <= first.sealed_at]
+    return timezone.localdate(moments[-1]) if moments else notified_on(result)
 
 
 def notify_deputy(assessment: Assessment, key: str, text: str, link: str = "") -> None:
@@ -134,7 +138,7 @@ def _mark_notified(result: Result, tally: RecordedTally, rules: Rules, by: Membe
 def notify_again(result: Result, tally: RecordedTally, rules: Rules, by: Membership) -> None:
     """The correction answers an open objection, so that the deputy can object to the new figures."""
     now = timezone.now()
-    answer = f"测评结果已更正。更正原因：{tally.reason}"
+    answer = f"测评结果已更正。更正原因：{tally.reason.rstrip('。.')}。"
     result.objections.filter(answered_at=None).update(answer=answer, answered_at=now, answered_by=by)
     result.state, result.notified_entered_at, result.acknowledged_at = _notified_state(rules), now, None
     result.publication = None  # the new figures were not published

@@ -1,6 +1,7 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+from documents.grades import glossed
 from evaluation.core.models import Recording
 from evaluation.meeting.standing_words import headline
 from evaluation.meeting.standings import Standing
@@ -21,7 +22,7 @@ TO_BE_READ = (RemarkState.UNREAD, RemarkState.QUARANTINED)
 
 
 class VoterRemark(models.Model):
-    """A sentence that a voter wrote on the ballot (票面意见). Nothing leads to the voter, the order of rows neither."""
+    """A sentence that a voter wrote on the ballot (票面意见). No column, nor the row order, reveals the voter."""
 
     assessment = models.ForeignKey(Assessment, models.CASCADE, related_name="voter_remarks")
     text = models.CharField(max_length=300)  # as it is passed on
@@ -107,7 +108,7 @@ class Result(models.Model):
     @property
     def summary(self) -> str:
         """The result in a few words; empty where only the votes for plain grades are reported."""
-        return headline(standing) if (standing := self.standing) else self.grade
+        return headline(standing) if (standing := self.standing) else glossed(self.grade)
 
     @property
     def is_last(self) -> bool:
@@ -140,6 +141,7 @@ class Objection(models.Model):
     answer = models.TextField(blank=True)
     answered_at = models.DateTimeField(null=True, blank=True)
     answered_by = models.ForeignKey(Membership, models.PROTECT, null=True, blank=True, related_name="+")
+    withdrawn_answers = models.JSONField(default=list, db_default=[])  # each with `answer`, `reason` and `at` (ISO)
 
     class Meta:
         ordering = ["pk"]
@@ -169,3 +171,26 @@ class Talk(models.Model):
     @property
     def assessment(self) -> Assessment:
         return self.result.assessment
+
+
+class Withdrawn(models.TextChoices):
+    MEETING = "meeting", _("The meeting was withdrawn")
+    TALLY = "tally", _("The tally was withdrawn")
+    COUNT = "count", _("The certified count was voided")
+
+
+class Withdrawal(models.Model):
+    """A meeting or its count was withdrawn. Its results have left their tables, so they count nowhere; see `lines`."""
+
+    meeting = models.ForeignKey("meeting.Meeting", models.PROTECT, related_name="withdrawals")
+    what = models.CharField(max_length=10, choices=Withdrawn)
+    reason = models.CharField(max_length=300)
+    lines = models.JSONField(default=list)  # what stood on record: [assessment's key or 0, words in Chinese]
+    at = models.DateTimeField(auto_now_add=True)
+    by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.meeting} {self.what}"

@@ -1,5 +1,6 @@
 """The papers about results: 计票统计表, 测评结果报告单, 评议意见汇总, 反馈意见书, 异议核查答复书."""
 
+from dataclasses import replace
 from datetime import date
 from typing import Any, Literal
 
@@ -22,11 +23,12 @@ from documents.facts.words import words_of
 from documents.speaking import in_chinese
 from documents.statements.count import BoxCount, WholeCount, counting_of, how_counted, returned_by_box
 from documents.statements.feedback import after_poor_words, consequences
+from documents.statements.result import votes_words
 from documents.vocabulary import DEPUTY, reword
 from evaluation.core.recording import recordings_of
 from evaluation.meeting import steps
-from evaluation.meeting.aftermath import corrections_behind, with_aftermath, with_meetings_aftermath
-from evaluation.meeting.ballot_papers import counts_grid, results_grid
+from evaluation.meeting.aftermath import corrections_behind, figures_in, with_aftermath, with_meetings_aftermath
+from evaluation.meeting.ballot_papers import counts_grid, criteria_votes, results_grid
 from evaluation.meeting.boxes import joint_boxes
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers import deputies_note, leftover_words, printing_words, standing_votes, where
@@ -47,11 +49,12 @@ from evaluation.meeting.standings import standing_of
 from evaluation.meeting.states import RemarkKind
 from evaluation.plan.days import day_of
 from evaluation.plan.models import Assessment
-from evaluation.plan.papers import about, at_meeting, round_of, vocabulary_of, votes_words
+from evaluation.plan.papers import about, at_meeting, round_of, vocabulary_of
 from evaluation.plan.parameters import Rules
-from evaluation.plan.states import Delivery
+from evaluation.plan.queries import due_on
+from evaluation.plan.states import Delivery, Stage
 from evaluation.result.joint_results import own_figures
-from evaluation.result.making import corrections_for, figures_in
+from evaluation.result.making import corrections_for, time_to_plan_from
 from evaluation.result.models import TO_BE_READ, Objection, RemarkState, Result, VoterRemark
 from evaluation.result.poor import is_poor_result
 from evaluation.result.presenters.result import base_of
@@ -61,6 +64,7 @@ from evaluation.result.queries import (
     measures_due,
     meeting_of,
     notified_on,
+    paper_moved,
     problems_raised,
     results_of,
     time_to_object_from,
@@ -68,6 +72,7 @@ from evaluation.result.queries import (
 from evaluation.result.states import ResultState
 from evaluation.result.transitions import ANSWER
 from evaluation.result.worded import in_office_words
+from voting.models import Poll
 from voting.queries.results import certified_tally
 from voting.states import Channel
 
@@ -111,14 +116,13 @@ def _totals(result: Result) -> Totals:
     )
 
 
-def _channels(meeting: Meeting) -> tuple[BallotsRow, ...]:
+def _channels(meeting: Meeting, poll: Poll | None) -> tuple[BallotsRow, ...]:
     """Ballots on paper and by phone apart; nobody may know the grades of one kind alone."""
     if tally := tally_of(meeting):
         figures = {name: getattr(tally, name) for name in ("issued", "returned", "valid", "invalid")}
         return (BallotsRow(name=PAPER, **figures),)
-    poll = poll_of(meeting)
     channels = certified_tally(poll).channels if poll else ()
-    names = {Channel.PAPER: PAPER, Channel.SLIP: "手机票"}
+    names = {Channel.PAPER: PAPER, Channel.SLIP: "手机票及代投的纸质票" if poll and poll.paper_moved else "手机票"}
     return tuple(
         BallotsRow(name=names[Channel(c.name)], issued=c.issued, returned=c.returned, valid=c.valid, invalid=c.invalid)
         for c in channels
@@ -135,7 +139,7 @@ def _signed(meeting: Meeting, *, alone: bool = False) -> dict[str, Any]:
     respell, deputies = respelling(meeting), [item.subject.plain_name for item in agenda_of(meeting)]
     return {
         "signers": tuple(office for office, _name in signers_of(tally)),
-        "recorded": recorded_words(tally, alone=alone),
+        "recorded": recorded_words(tally, alone=alone, on_sheet=True),
         "typed": bool(tally.times_typed),
         "signed_names": respell(signers_words(tally)),
         "correction": correction_note(meeting, [*deputies, *map(respell, names)]),
@@ -146,12 +150,14 @@ def _signed(meeting: Meeting, *, alone: bool = False) -> dict[str, Any]:
 def tally_sheet(meeting: Meeting) -> TallySheet:
     """计票统计表 with its figures, once there are results."""
     results = list(results_of(meeting)) if rules_of(meeting).is_plain_vote else own_figures(meeting)
+    poll = None if tally_of(meeting) else poll_of(meeting)
     return TallySheet(
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
         totals=_totals(results[0]),
         rows=_rows(results, rules_of(meeting)),
         grid=counts_grid(named_standings(results)),
-        channels=_channels(meeting),
+        channels=_channels(meeting, poll),
+        moved=poll.paper_moved if poll else 0,
         **_signed(meeting, alone=True),
     )
 
@@ -166,12 +172,14 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
     own_box = "本会场" if joint else ""  # the totals are of all boxes; printing, signers and checksum are of this one
     counted_at = poll.events.latest("pk").at if poll and meeting.adds_to_id else first.made_at
     at = timezone.localtime(first.tally.recorded_at if first.tally else counted_at)
+    moved = 0 if first.tally else paper_moved([first])[first.assessment_id]
     sheet = ResultSheet(
         **(where(meeting) | {"made_on": last_day_told(first.tally) if first.tally else at.date()}),  # type: ignore[arg-type]  # as above
         totals=_totals(first),
         rows=_rows(results, rules),
         time="" if first.tally else f"{at.hour}时{at.minute:02d}分",
         grid=results_grid(named_standings(results)),
+        by_criterion=criteria_votes(named_standings(results)),
         rule=first.rule_text + (returned_by_box(joint) if isinstance(joint, WholeCount) else ""),
         base=base,
         digest=f"无（{WAYS[first.tally.times_typed]}）"
@@ -182,8 +190,9 @@ def result_sheet(meeting: Meeting) -> ResultSheet:
         way=way_words(poll, vocabulary, joint),
         own_box=own_box,
         read_out=steps.ANNOUNCE in done_steps(meeting),
-        by_paper=first.by_paper,
-        by_phone=first.by_phone,
+        by_paper=first.by_paper + moved,
+        by_phone=max(first.by_phone - moved, 0),
+        moved=moved,
         printing=printing_words(poll) if poll else "",
         leftover=own_box + leftover_words(poll, vocabulary) if poll else "",
         **_signed(meeting),
@@ -199,24 +208,21 @@ def comment_summary(meeting: Meeting) -> CommentSummary:
         comments=tuple(row for item in agenda_of(meeting) for row in _comments(item.assessment)),
         withheld=written.filter(state=RemarkState.WITHHELD).count(),
         unread=written.filter(state__in=TO_BE_READ).count(),
+        reworded=written.filter(state=RemarkState.PASSED_ON).exclude(original="").count(),
     )
 
 
 def _comments(assessment: Assessment) -> list[CommentRow]:
-    name, worded = assessment.subject.name, in_office_words(assessment)
+    """In the words that were passed on, never in those of a problem's item."""
+    name = assessment.subject.name
     said = [(row.text, SPOKEN_WORDS[RemarkKind(row.kind)], row.is_problem) for row in remarks_about(assessment)]
     written = assessment.voter_remarks.filter(state=RemarkState.PASSED_ON)
     source = reword("测评票", vocabulary_of(assessment.plan))
     said += [(row.text, source, row.is_problem) for row in written]
-    return [
-        CommentRow(
-            name=name, text=worded(text) if is_problem else text, source=source, problem=is_problem, as_raised=text
-        )
-        for text, source, is_problem in said
-    ]
+    return [CommentRow(name=name, text=text, source=source, problem=is_problem) for text, source, is_problem in said]
 
 
-def _counts(result: Result) -> str:
+def votes_in_words(result: Result) -> str:
     if standing := result.standing:
         return standing_votes(standing)
     return votes_words({cell.grade: cell.count for cell in result.grades.all()}, result.abstained, result.invalid_rows)
@@ -225,8 +231,10 @@ def _counts(result: Result) -> str:
 def objection_answer(objection: Objection) -> ObjectionAnswer:
     """异议核查答复书, once the objection is answered."""
     result = objection.result
+    plan, meeting = result.assessment.plan, meeting_of(result.assessment)
+    shared = round_of(plan, [result.assessment])
     return ObjectionAnswer(
-        round=round_of(result.assessment.plan, [result.assessment]),
+        round=at_meeting(shared, plan, meeting.title) if meeting else shared,
         made_on=day_of(objection.answered_at),
         **about(result.assessment),
         raised_on=day_of(objection.raised_at),
@@ -240,7 +248,7 @@ def _when_answered(objection: Objection) -> dict[str, Any]:
     """The figures that the answer was about: a correction that was entered after it does not rewrite it."""
     result, code = objection.result, objection.result.assessment.code
     if result.tally is None:
-        return {"counts": _counts(result), "grade": result.grade}
+        return {"counts": votes_in_words(result), "grade": result.grade}
     corrections = corrections_for(result)
     answered_on = day_of(objection.answered_at) or date.min
     recording = recordings_of(result).filter(action=ANSWER.name, happened_on=answered_on).last()
@@ -250,7 +258,7 @@ def _when_answered(objection: Objection) -> dict[str, Any]:
     replaced = (entry.corrects for entry in corrections if entry not in earlier)
     tally = next((entry for entry in replaced if entry and figures_in(entry, code)), result.tally)
     if result.standing_json and tally == result.tally:
-        return {"counts": _counts(result), "grade": result.grade, "recorded": recorded_words(tally, named)}
+        return {"counts": votes_in_words(result), "grade": result.grade, "recorded": recorded_words(tally, named)}
     count = graded(tally)
     if result.standing_json:
         rules = rules_of(tally.meeting)
@@ -273,12 +281,12 @@ def feedback_letter(result: Result) -> FeedbackLetter:
     problems = dict.fromkeys(map(worded, raised))
     # a letter is not older than the figures that it gives
     entered = result.notified_entered_at if result.tally else None
-    made_on, plan_due = day_of(entered) or notified, measures_due(assessment.plan, notified)
+    made_on = day_of(entered) or notified
     objection_due = None if _objected_before(result, made_on) else last_day_to_object(result)
     shared, rules = round_of(assessment.plan, [assessment]), Rules.of(assessment.plan.parameters)
-    counting = counting_of(by_phone=result.by_phone, by_paper=result.by_paper)
+    counting = counting_of(by_phone=result.by_phone, by_paper=result.by_paper + paper_moved([result])[assessment.pk])
     own = BoxCount(result.issued, result.returned, result.valid, result.invalid, counting)
-    corrections = corrections_for(result)
+    corrections, is_poor = corrections_for(result), is_poor_result(result, rules)
     letter = FeedbackLetter(
         round=at_meeting(shared, assessment.plan, meeting.title) if meeting else shared,
         made_on=made_on,
@@ -290,23 +298,25 @@ def feedback_letter(result: Result) -> FeedbackLetter:
         correction=deputy_note(assessment),
         **about(assessment),
         met_on=timezone.localtime(meeting.starts_at).date() if meeting else None,
-        counts=_counts(result),
+        counts=votes_in_words(result),
         grade=result.grade,
-        warning=result.warnings + (consequences(shared, rules.after_poor) if is_poor_result(result, rules) else ""),
+        warning=result.warnings + (consequences(shared, rules.after_poor) if is_poor else ""),
+        is_poor=is_poor,
         comments=result.feedback_text,
         withheld=written.filter(state=RemarkState.WITHHELD).count(),
         unread=written.filter(state__in=TO_BE_READ).count(),
         problems=tuple(problem for problem in problems if problem not in remarks),
         remarks=remarks,
         as_raised=(tuple(problem for problem in raised if problem not in said), said),
-        plan_due=None if plan_due and made_on and plan_due < made_on else plan_due,
-        measures_due=plan_due,
+        measures_due=measures_due(assessment.plan, time_to_plan_from(result)),
+        stage_ends=due_on(assessment.plan, Stage.RECTIFICATION),
         objection_due=objection_due,
         objection_days=rules.objection_days if objection_due else 0,
         objection_from=time_to_object_from(result),
         objection_later=_why_later(result, meeting),
     )
-    return with_aftermath(letter, meeting, [assessment.code], named=corrections) if meeting else letter
+    letter = with_aftermath(letter, meeting, [assessment.code], named=corrections) if meeting else letter
+    return replace(letter, **letter.deadlines_on(letter.made_on))
 
 
 def _why_later(result: Result, meeting: Meeting | None) -> Literal["", "entered", "corrected"]:

@@ -1,9 +1,9 @@
 """Queries about results; every list goes through `visible_to`."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable, Sequence
 from datetime import date, timedelta
 
-from django.db.models import Q, QuerySet, TextField
+from django.db.models import Exists, Q, QuerySet, TextField
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 from django.utils.translation import gettext
@@ -24,7 +24,7 @@ from evaluation.result.states import ResultState
 from evaluation.roster.models import Congress, Mandate, Membership
 from evaluation.roster.relations import while_in_office
 from evaluation.roster.states import Role
-from voting.models import Officer
+from voting.models import Officer, Poll
 
 IN_PUBLIC = "on_the_spot"
 RECEIVING = frozenset({Role.ORGANISER, Role.PRESIDIUM, Role.SYSTEM})
@@ -65,9 +65,43 @@ def visible_to(member: Membership) -> QuerySet[Result]:
         readable &= while_in_office(member)
     if member.role == Role.GROUP_LEADER:
         readable |= Q(assessment__group_id=member.group_id) | Q(assessment__reviewer__user_id=member.user_id)
-    own = Q(assessment__mandate__in=Mandate.objects.filter(deputy__memberships__user=member.user_id))
-    own |= of_units_of(member.user_id, "assessment__")
-    return results().filter(near, (readable & ~own) | (own & inside & Q(notified_at__isnull=False)))
+    told = Q(notified_at__isnull=False)
+    if member.role != Role.SYSTEM:
+        readable &= told | ~_about(member)
+    return results().filter(near, readable | (_answered_for(member) & inside & told))
+
+
+def own_told(member: Membership) -> QuerySet[Result]:
+    """The results about this person that they may read, the latest first."""
+    return visible_to(member).filter(_answered_for(member), notified_at__isnull=False).order_by("-notified_at", "-pk")
+
+
+def own_untold(member: Membership) -> QuerySet[Result]:
+    """The results about this person of which they have not been told."""
+    return Result.objects.filter(_about(member), notified_at=None)
+
+
+def noting_own(seen: QuerySet[Result], member: Membership, among: Q) -> QuerySet[Result]:
+    """For `left_out_note`: each row knows whether `among` has one that is kept from this person as their own."""
+    return seen.annotate(lacks_own=Exists(own_untold(member).filter(among)))
+
+
+def left_out_note(seen: Sequence[Result]) -> str:
+    """What a table or picture of these must say. No total includes that result: it could be worked out."""
+    if not (seen and getattr(seen[0], "lacks_own", False)):
+        return ""
+    return gettext("Incomplete: the rows and their totals leave out the reader's own result, which is not yet told.")
+
+
+def _about(member: Membership) -> Q:
+    """What is kept from somebody: a name alone is enough for that."""
+    return Q(assessment__in=Assessment.objects.filter(oneself(member, in_one_query=True)))
+
+
+def _answered_for(member: Membership) -> Q:
+    """What is given to somebody: only an account that is tied to the deputy or unit, never a namesake's."""
+    seats = Mandate.objects.filter(deputy__memberships__user=member.user_id)
+    return Q(assessment__mandate__in=seats) | of_units_of(member.user_id, "assessment__")
 
 
 def _announced(plans: QuerySet[Plan]) -> Q:
@@ -84,7 +118,7 @@ def _public(congresses: QuerySet[Congress]) -> Q:
 def with_readable_words(member: Membership) -> QuerySet[Result]:
     """Figures that were announced are public; what deputy and office write to each other is theirs."""
     inside = visible_to(member).filter(assessment__plan__congress=member.congress_id)
-    return inside if member.role == Role.PRESIDIUM else inside.filter(of(oneself)(member) | of(reviewer)(member))
+    return inside if member.role == Role.PRESIDIUM else inside.filter(_answered_for(member) | of(reviewer)(member))
 
 
 def _counted_at(meeting: Meeting) -> Q:
@@ -112,7 +146,7 @@ def results_of(meeting: Meeting) -> QuerySet[Result]:
 
 def seen_at(member: Membership, meeting: Meeting) -> QuerySet[Result]:
     """Those of them that this membership may see."""
-    seen = visible_to(member).filter(_counted_at(meeting))
+    seen = noting_own(visible_to(member).filter(_counted_at(meeting)), member, _counted_at(meeting))
     return seen.order_by("assessment__agenda_items__order").prefetch_related("grades")
 
 
@@ -184,3 +218,23 @@ def way_of_counting(result: Result) -> str:
         return gettext("Counted in the system")
     from_sheet = gettext("Counted by hand and entered from the signed tally sheet.")
     return result.tally.way if result.tally.times_typed else from_sheet
+
+
+def paper_moved(results: Collection[Result]) -> dict[int, int]:
+    """By assessment: the paper ballots that scrutineers cast with unused slips, which `by_phone` includes."""
+    codes = {
+        result.assessment_id: {result.poll_code, *(each.removeprefix("poll:") for each in result.counts_used.split())}
+        for result in results
+        if result.by_phone
+    }
+    polls = Poll.objects.filter(code__in={code for own in codes.values() for code in own}, paper_moved__gt=0)
+    moved = dict(polls.values_list("code", "paper_moved"))
+    run_offs = set(Meeting.objects.filter(poll_code__in=moved, run_off_seats__gt=0).values_list("poll_code", flat=True))
+    return {
+        result.assessment_id: sum(
+            moved.get(code, 0)
+            for code in codes.get(result.assessment_id, ())
+            if code == result.poll_code or code not in run_offs  # the ballots of a run-off are not added to the vote's
+        )
+        for result in results
+    }

@@ -1,7 +1,7 @@
 """What is typed from a signed tally sheet, and what can be wrong with it. The form and the actions ask the same."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time
 
 from django.utils import timezone
@@ -10,6 +10,8 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.recording import event_day_error
 from evaluation.core.scans import ScannedFile
+from evaluation.meeting.models import Details
+from evaluation.meeting.quorum import has_halls, statutory_quorum
 from evaluation.meeting.rating_order import out_of_order
 from evaluation.meeting.recorded import totals_rules
 from evaluation.plan.models import Assessment, Plan
@@ -17,7 +19,7 @@ from evaluation.plan.parameters import Rules
 from evaluation.plan.queries import rules_of
 from evaluation.result.tally_cells import Cells
 from voting import counting, totals
-from voting.totals import SheetTotals, check_totals
+from voting.totals import SheetTotals, TotalsRules, check_totals
 
 FIRST_CELL = "0"  # of a row; it carries what is wrong with the sum
 
@@ -31,14 +33,13 @@ class RatedDeputy:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SignedSheet:
+class SignedSheet(Details):
     """`deputies` are in the order of `totals`. `notified_on`: None until all deputies have been told."""
 
     title: str
     held_on: date
     held_at: time | None = None
     place: str
-    host_name: str = ""
     deputies: tuple[RatedDeputy, ...]
     totals: SheetTotals
     unrated: tuple[Assessment, ...] = ()  # reported in writing, under a plan that has no vote on such reports
@@ -50,6 +51,8 @@ class SignedSheet:
     notified_on: date | None = None
     scans: tuple[ScannedFile, ...] = ()
     times_typed: int = 0  # as on `RecordedTally`
+    # why the scrutineers let results stand that a correction shows to have fallen short
+    decision: str = field(default="", compare=False)
 
     @property
     def starts_at(self) -> datetime:
@@ -74,7 +77,7 @@ CELL_AND_REASON = {
     totals.NO_QUORUM: (
         "present",
         _(
-            "The plan needs at least %(right)s people present, not %(left)s. If the sheet says so too, the vote "
+            "The law requires at least %(right)s people present, not %(left)s. If the sheet says so too, the vote "
             "does not count and the meeting must be held again."
         ),
     ),
@@ -144,7 +147,13 @@ CELL_AND_REASON = {
 def mistakes_in(sheet: SignedSheet, plan: Plan, rules: Rules | None = None) -> list[Mistake]:
     """All that keeps this sheet from being recorded, whoever enters it. `rules`: the meeting's, if not the plan's."""
     rules = rules or rules_of(plan)
-    return [*_in_days(sheet, plan), *_in_names(sheet, rules), *_in_figures(sheet, rules)]
+    return [*_in_days(sheet, plan), *_in_names(sheet, rules), *_in_figures(sheet, plan, rules)]
+
+
+def refusing_rules(plan: Plan, rules: Rules, title: str) -> TotalsRules:
+    """Arithmetic, secrecy and law. A turnout below the office's own rule is entered as it was."""
+    quorum = None if has_halls(rules) else statutory_quorum(plan, rules, title)
+    return replace(totals_rules(rules), quorum=quorum, fewest_present=0)
 
 
 def _in_days(sheet: SignedSheet, plan: Plan) -> Iterator[Mistake]:
@@ -172,8 +181,8 @@ def _in_names(sheet: SignedSheet, rules: Rules) -> Iterator[Mistake]:
         yield Mistake("", gettext("Enter one row of votes for each deputy who was rated."))
 
 
-def _in_figures(sheet: SignedSheet, of_meeting: Rules) -> Iterator[Mistake]:
-    rules, figures = totals_rules(of_meeting, sheet.electorate), sheet.totals
+def _in_figures(sheet: SignedSheet, plan: Plan, of_meeting: Rules) -> Iterator[Mistake]:
+    rules, figures = refusing_rules(plan, of_meeting, sheet.title), sheet.totals
     if of_meeting.voters_share and not sheet.electorate:
         yield Mistake("electorate", gettext("The plan asks for a share of the registered voters. Enter their number."))
     cells = [number for row in figures.rows for number in (*row.grades, row.blank, row.invalid)]
@@ -184,6 +193,8 @@ def _in_figures(sheet: SignedSheet, of_meeting: Rules) -> Iterator[Mistake]:
     lines = [(deputy.assessment, key) for deputy in sheet.deputies for key in Cells(of_meeting).keys("")]
     for broken in check_totals(figures, rules):
         cell, message = cell_and_message(broken)
+        if broken.rule == counting.TOO_FEW and of_meeting.voter_groups:
+            message += gettext(" For a further hall or group, the main meeting's page can record a decision instead.")
         deputy, key = dict(enumerate(lines, start=1)).get(broken.question, (None, ""))
         yield Mistake(f"{key}-{cell}".removeprefix("-"), message, deputy)
 

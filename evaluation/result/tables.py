@@ -10,6 +10,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 from django_tables2 import A
 
+from documents.grades import glossed
 from evaluation.core.cells import percent_of
 from evaluation.core.tables import Column, NumberColumn, StateColumn, Table
 from evaluation.meeting.standing_words import StandingsTable, by_rank, counts_table, results_table
@@ -17,7 +18,7 @@ from evaluation.plan.subject_column import SubjectColumn
 from evaluation.plan.subjects import subject_columns
 from evaluation.result.presenters.result import Row, rule_of, totals_of
 from evaluation.result.presenters.standings import named_standings
-from evaluation.result.queries import notified_on, way_of_counting
+from evaluation.result.queries import left_out_note, notified_on, way_of_counting
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -52,6 +53,9 @@ class ResultsTable(Table):
     notified_at = Column(_("Date notified"), visible=False)
     counted = Column(_("Way of counting"), accessor="tally_id", visible=False, empty_values=())
 
+    def value_grade(self, record: Result) -> str:
+        return record.summary if record.standing_json else record.grade
+
     def value_counted(self, record: Result) -> str:
         return way_of_counting(record)
 
@@ -80,6 +84,9 @@ class ResultSheetTable(Table):
     name = Column(_("Deputy"), linkify=("result", [A("code")]))
 
     def __init__(self, results: Sequence[Result]) -> None:
+        self.left_out = left_out_note(results)
+        if self.left_out:
+            self.title = _("Evaluation vote results (without the reader's own)")
         if named := named_standings(results):
             self._of_standings(results, results_table(named, in_order=True))
             return
@@ -101,7 +108,7 @@ class ResultSheetTable(Table):
         super().__init__(ranked, extra_columns=columns)
 
     def render_grade(self, value: str) -> str:
-        return format_html("<strong>{}</strong>", value)
+        return format_html("<strong>{}</strong>", glossed(value))
 
     def value_grade(self, value: str) -> str:
         return value
@@ -131,7 +138,7 @@ class VotesColumn(NumberColumn):
 
 def _columns_after_name(first: Result) -> Iterator[tuple[str, Column]]:
     for index, (grade, _count, _share) in enumerate(Row(first).cells):
-        yield f"votes{index}", VotesColumn(grade)
+        yield f"votes{index}", VotesColumn(glossed(grade))
         yield f"share{index}", NumberColumn(f"{grade} (%)", visible=False)
     yield "abstained", NumberColumn(_("abstentions"))
     yield "invalid", NumberColumn(_("invalid rows"))

@@ -14,10 +14,12 @@ from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Facts, Logged, action
 from evaluation.core.wording import labelled
 from evaluation.meeting.actions import create_meeting
+from evaluation.meeting.actions.change import beside_the_count, change_meeting
 from evaluation.meeting.actions.follow import take_back_vote
-from evaluation.meeting.models import AgendaItem, Meeting
+from evaluation.meeting.beginning import about_to_begin
+from evaluation.meeting.models import DETAIL_NAMES, AgendaItem, Meeting, details_of
 from evaluation.meeting.own_rules import rules_at
-from evaluation.meeting.queries import agenda_of, deputies_without_meeting, left_out_of, poll_of
+from evaluation.meeting.queries import agenda_of, deputies_without_meeting, group_holding, left_out_of, poll_of
 from evaluation.meeting.recorded import (
     AS_RECORDED,
     HAND_COUNT,
@@ -37,8 +39,9 @@ from evaluation.plan.actions.choose_deputies import report_in_year
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import rules_of, schedule_of
 from evaluation.plan.relations import oneself
-from evaluation.plan.states import Delivery, Participation, Stage
+from evaluation.plan.states import Delivery, Participation, PlanState, Stage
 from evaluation.result.actions import make_results
+from evaluation.result.decisions import decide_with_correction
 from evaluation.result.making import WITHDRAWN, notify_deputy
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.signed_sheet import RatedDeputy, SignedSheet, mistakes_in
@@ -60,8 +63,7 @@ from voting.states import State
 @atomic_action
 def record_held_meeting(*, plan: Plan, sheet: SignedSheet, by: Membership) -> RecordedTally:
     """Enter a meeting of which the product knew nothing. Raises what `create_meeting` and `record_tally` raise."""
-    groups = {deputy.assessment.group for deputy in sheet.deputies}
-    group = groups.pop() if len(groups) == 1 and rules_of(plan).evaluators == "voters" else None
+    group = group_holding(plan, (deputy.assessment for deputy in sheet.deputies))
     if sheet.title == proposed_title(plan):  # left as it was proposed: each group holds its own meeting
         sheet = replace(sheet, title=proposed_title(plan, group))
     meeting = create_meeting(
@@ -78,10 +80,15 @@ def record_tally(*, meeting: Meeting, sheet: SignedSheet, by: Membership) -> Log
     """
     check_recordable(meeting)
     _check(meeting, sheet, by)
+    about_to_begin.send(Meeting, meeting=meeting)
     poll = poll_of(meeting)
     if poll is not None and poll.state != State.VOID:
         take_back_vote(meeting, poll, reason=HAND_COUNT, by=by)
-    tally = _enter(meeting, sheet, by, voided_poll=_last_opened(poll))
+    former = meeting.tallies.last()  # it was withdrawn
+    again = {"corrects": former, "reason": former.withdrawn_because} if former else {}
+    tally = _enter(
+        meeting, sheet, by, voided_poll=_last_opened(poll) or (former.voided_poll if former else ""), **again
+    )
     # those of a vote that was certified and then voided
     VoterRemark.objects.filter(assessment__in=meeting.deputies.values("assessment")).delete()
     return Logged(
@@ -95,20 +102,26 @@ def correct_tally(
 ) -> Logged[RecordedTally]:
     """Enter the sheet anew; `corrects` is the key of the entry that was shown, which stays on record.
 
-    Scans alone are no correction and need no reason.
+    Scans, and what is no part of the count (`beside_the_count`), are no correction and need no reason.
     Raises ChangedMeanwhile, NothingCorrected, ReasonMissing, and as `record_tally`.
     """
     former = tally_of(meeting)
     if former is None or former.pk != corrects:
         raise ChangedMeanwhile
-    if replace(sheet, scans=()) == sheet_of(former):
-        if not sheet.scans:
+    before = sheet_of(former)
+    columns = beside_the_count(meeting, sheet.title)
+    beside = {name: getattr(sheet, name) for name in columns if getattr(sheet, name) != getattr(before, name)}
+    texts = {name: getattr(before, name) for name in columns - {"starts_at"}}
+    if replace(sheet, scans=(), held_at=before.held_at, **texts) == before:
+        if not sheet.scans and not beside:
             raise NothingCorrected
+        change_meeting(meeting=meeting, by=by, **beside)
         _attach(meeting, sheet, by)
         return Logged(former, facts=None)
     if not reason.strip():
         raise ReasonMissing
     _check(meeting, sheet, by)
+    decide_with_correction(meeting, sheet, by)
     facts: Facts = {
         "corrects": former.pk,
         "day_before": str(timezone.localdate(meeting.starts_at)),
@@ -131,7 +144,9 @@ def may_be_rated(meeting: Meeting, day: date = date.min) -> QuerySet[Assessment]
 
     `day`: of the meeting; until it is known, no mandate counts as ended.
     """
-    recorded = RecordedRow.objects.filter(tally__meeting=meeting.pk, tally__correction=None).values("assessment")
+    recorded = RecordedRow.objects.filter(
+        tally__meeting=meeting.pk, tally__correction=None, tally__withdrawn_because=""
+    ).values("assessment")
     others = Q(pk__in=recorded) | Q(pk__in=_left_afterwards(meeting, day).values("pk"))
     others |= Q(pk__in=left_out_of(meeting).values("pk"))
     return (deputies_without_meeting(meeting, day) | Assessment.objects.filter(others)).filter(plan=meeting.plan_id)
@@ -158,7 +173,7 @@ def sheet_of(tally: RecordedTally) -> SignedSheet:
         held_on=begins.date(),
         held_at=begins.time().replace(second=0, microsecond=0) if hour_is_known(meeting) else None,
         place=meeting.place,
-        host_name=meeting.host_name,
+        **details_of(meeting),
         deputies=tuple(RatedDeputy(row.assessment, row.assessment.delivery) for row in rows),
         totals=sheet_totals(tally, rows),
         unrated=tuple(
@@ -182,10 +197,12 @@ def _last_opened(poll: Poll | None) -> str:
 
 
 def _enter(meeting: Meeting, sheet: SignedSheet, by: Membership, **facts: object) -> RecordedTally:
-    meeting.title, meeting.place, meeting.host_name = sheet.title, sheet.place, sheet.host_name
+    texts = ("title", "place", *DETAIL_NAMES)
+    for name in texts:
+        setattr(meeting, name, getattr(sheet, name))
     meeting.starts_at, meeting.state, meeting.poll_code = sheet.starts_at, MeetingState.CLOSED, ""
     meeting.electorate = sheet.electorate or meeting.electorate
-    meeting.save(update_fields=["title", "place", "host_name", "starts_at", "state", "poll_code", "electorate"])
+    meeting.save(update_fields=[*texts, "starts_at", "state", "poll_code", "electorate"])
     meeting.changes.filter(settled_at=None).update(settled_at=timezone.now())  # nothing is to be printed again
     _set_agenda(meeting, sheet, by)
     tally = RecordedTally.objects.create(
@@ -239,13 +256,29 @@ def _set_agenda(meeting: Meeting, sheet: SignedSheet, by: Membership) -> None:
     if meeting.plan.is_single_meeting and not meeting.adds_to_id:  # no later meeting will rate the others
         active = meeting.plan.assessments.filter(participation=Participation.ACTIVE, result=None)
         for assessment in active.exclude(pk__in=[about.pk for about in on_sheet]):
-            defer_assessment(assessment=assessment, reason=AS_RECORDED, by=by)
+            _defer(assessment, meeting, by)
     places = AgendaItem.with_left.filter(meeting=meeting)
     for order, deputy in enumerate(deputies, start=(places.aggregate(last=Max("order"))["last"] or 0) + 1):
         if not places.filter(assessment=deputy.assessment).update(left_at=None):
             AgendaItem.objects.create(meeting=meeting, assessment=deputy.assessment, order=order)
         if not Assessment.objects.filter(pk=deputy.assessment.pk, delivery=deputy.delivery).exists():
-            set_delivery(assessment=deputy.assessment, delivery=deputy.delivery, reason=AS_RECORDED, by=by)
+            _set_delivery(deputy, meeting, by)
+
+
+def _defer(assessment: Assessment, meeting: Meeting, by: Membership) -> None:
+    """The list of a sealed plan changes only through the correction of its tally."""
+    if meeting.plan.state == PlanState.RUNNING:
+        defer_assessment(assessment=assessment, reason=AS_RECORDED, by=by)
+    else:
+        row = Assessment.objects.filter(pk=assessment.pk)
+        row.update(participation=Participation.DEFERRED, participation_reason=AS_RECORDED, reports_in=None)
+
+
+def _set_delivery(deputy: RatedDeputy, meeting: Meeting, by: Membership) -> None:
+    if meeting.plan.state == PlanState.RUNNING:
+        set_delivery(assessment=deputy.assessment, delivery=deputy.delivery, reason=AS_RECORDED, by=by)
+    else:
+        Assessment.objects.filter(pk=deputy.assessment.pk).update(delivery=deputy.delivery, delivery_reason=AS_RECORDED)
 
 
 def _reinstate(meeting: Meeting, on_sheet: list[Assessment]) -> None:

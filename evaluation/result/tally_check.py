@@ -4,8 +4,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from evaluation.meeting.recorded import totals_rules
-from evaluation.result.signed_sheet import cell_and_message
+from evaluation.result.signed_sheet import cell_and_message, refusing_rules
 from evaluation.result.tally_cells import sheet_of_lines
 from evaluation.result.tally_form import BALLOTS, TOTALS, TallyForm
 from voting import counting, totals
@@ -31,7 +30,7 @@ def check_so_far(form: TallyForm) -> dict[str, Any]:
     known: dict[str, Any] = {name: figure or 0 for name, figure in figures.items()}
     sheet = sheet_of_lines(known, [line for lines in form.rated.values() for line in lines])
     codes = [key for about in form.rated for key in form.cells.keys(about.code)]
-    for broken in check_totals(sheet, totals_rules(form.rules, form.figures.get("electorate") or 0)):
+    for broken in check_totals(sheet, refusing_rules(form.plan, form.rules, form.figures.get("title", ""))):
         if broken.rule == counting.TOO_FEW and form.summed:
             continue  # the first ballots of a pile
         if all(figures[name] is not None for name in _COMPARES.get(broken.rule, ("returned",))):

@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.limits import LongTextField, UploadField
 from evaluation.core.doubts import question
 from evaluation.core.scans import ScansField
+from evaluation.meeting.forms import DetailFields
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.own_rules import rules_at
 from evaluation.plan.models import Assessment, Plan
@@ -67,7 +68,11 @@ class FormRow:
         return [field for field in fields if field is not None and field.errors]
 
 
-class TallyForm(forms.Form):
+class TallyUploadForm(forms.Form):
+    table = UploadField(label=_("Spreadsheet"))
+
+
+class TallyForm(DetailFields):
     """A row left empty is of somebody who was not rated here, unless that deputy is `expected` on the sheet."""
 
     title = forms.CharField(label=_("Meeting name"), max_length=120)
@@ -76,7 +81,6 @@ class TallyForm(forms.Form):
         label=_("Start time"), required=False, widget=forms.TimeInput(attrs={"type": "time"}, format="%H:%M")
     )
     place = forms.CharField(label=_("Place"), max_length=120)
-    host_name = forms.CharField(label=_("Chair"), max_length=60, required=False)
     due = figure_field(_("People expected"))
     present = figure_field(_("People present"))
     issued = figure_field(pgettext_lazy("result sheet", "Ballots issued"))
@@ -100,13 +104,17 @@ class TallyForm(forms.Form):
         voters: Mapping[int, str] | None = None,
         before: SignedSheet | None = None,
         meeting: Meeting | None = None,
+        read: Mapping[str, Any] | None = None,
         **kwargs: Any,
     ) -> None:
         """`voters`: by deputy, CAME or AWAY for those who are known to vote as well.
 
         `before`: the sheet that is being corrected. What was unlikely in it is not questioned again.
+        `read`: the figures of a spreadsheet whose preview was confirmed.
         """
         super().__init__(*args, **kwargs)
+        self.read = read or {}
+        self.initial = {**self.initial, **self.read}
         self.rules = rules = rules_at(meeting) if meeting else rules_of(plan)
         self.before, self.keys, self.cells = before, mark_keys(rules.scale, rules.ballot), Cells(rules)
         self.is_part = bool(meeting and meeting.voter_group)
@@ -125,13 +133,7 @@ class TallyForm(forms.Form):
             )
         if rules.ballot.is_scored:
             self.fields["ballots"].disabled = self.fields["ballots_again"].disabled = True
-            self.fields["score_table"] = UploadField(
-                label=_("Or upload the score sheets as a spreadsheet"),
-                help_text=_(
-                    "A row for each ballot and name: “票号”, “对象”, then the criteria. Leave the cells below empty."
-                ),
-                required=False,
-            )
+            self.fields["score_table"] = UploadField(required=False)  # from a program; the page has its preview
         if self.is_bound and (self.data.get("ballots", "").strip() or self.files.get("score_table")):
             self.fields["returned"].required = False
         self._ask_notified()
@@ -189,7 +191,7 @@ class TallyForm(forms.Form):
     @property
     def is_meeting_known(self) -> bool:
         """Whether its details are filled in and right, so that the page can fold them away."""
-        details = [self[name] for name in ("title", "held_on", "place", "held_at", "host_name")]
+        details = [self[name] for name in ("title", "held_on", "place", "held_at")] + self.details
         return all(field.value() for field in details[:3]) and not any(field.errors for field in details)
 
     def clean(self) -> dict[str, Any]:
@@ -245,6 +247,9 @@ class TallyForm(forms.Form):
         """A correction that leaves the votes alone keeps what was said of them."""
         if self.summed:
             return sum(bool(self.cleaned_data.get(name)) for name in BALLOTS)
+        sums = {cell: figure for cell, figure in self.read.items() if cell != "issued"}
+        if totals.scores and sums and all((self.cleaned_data.get(cell) or 0) == (sums[cell] or 0) for cell in sums):
+            return 1
         before = self.before
         is_same = before and (before.totals.rows, before.totals.scores) == (totals.rows, totals.scores)
         return before.times_typed if before and is_same else 0
@@ -283,7 +288,8 @@ class TallyForm(forms.Form):
         figures: dict[str, Any] = {name: data[name] or 0 for name in TOTALS}
         totals = sheet_of_lines(figures, [line for lines in rated.values() for line in lines])
         return SignedSheet(
-            **{name: data[name] for name in ("title", "held_on", "held_at", "place", "host_name", "chief")},
+            **{name: data[name] for name in ("title", "held_on", "held_at", "place", "chief")},
+            **self.cleaned_details,
             deputies=tuple(
                 RatedDeputy(assessment, data[f"{assessment.code}-row"] or assessment.delivery) for assessment in rated
             ),

@@ -1,4 +1,4 @@
-"""Who may record a tally and correct it: whoever leads the meeting and is not rated at it, until the year is sealed."""
+"""Who may record a tally and correct it: whoever leads the meeting and is not rated at it."""
 
 from django.db.models import Q, QuerySet
 
@@ -6,7 +6,7 @@ from evaluation.core.recording import Recordable
 from evaluation.core.way_back import REPEAT, Correction
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import NOT_OVER, MeetingState
-from evaluation.meeting.transitions import IN_TURN, OPEN_YEAR, REAL, evaluated, leader, leading_for_real
+from evaluation.meeting.transitions import IN_TURN, NOT_CANCELLED, OPEN_YEAR, REAL, evaluated, leader, leading_for_real
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
@@ -21,12 +21,17 @@ def with_readable_sheet(by: Membership) -> QuerySet[Meeting]:
 
 # a meeting that has ended can take a tally if its vote was void
 RECORD_TALLY = leading_for_real(
-    "result.record_tally", within={*NOT_OVER, CLOSED}, to=CLOSED, needs=[OPEN_YEAR, REAL, IN_TURN]
+    "result.record_tally",
+    within={*NOT_OVER, CLOSED},
+    to=CLOSED,
+    needs=[OPEN_YEAR, REAL, IN_TURN],
+    back=Correction("result.withdraw_tally"),
 )
-CORRECT_TALLY = leading_for_real("result.correct_tally", within={CLOSED}, back=REPEAT)
+CORRECT_TALLY = leading_for_real("result.correct_tally", within={CLOSED}, needs=[NOT_CANCELLED, REAL], back=REPEAT)
 FILE_SIGNED_TALLY = leading_for_real(
     "result.file_signed_tally",
     within={CLOSED},
+    needs=[NOT_CANCELLED, REAL],
     recorded=Recordable(leader, owners=lambda _meeting: (), readers=with_readable_sheet, about=str),
     back=Correction("recording.change_scans"),
 )

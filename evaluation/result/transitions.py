@@ -9,11 +9,13 @@ from django.db.models import Exists, OuterRef, Q
 
 from evaluation.core.models import Recording
 from evaluation.core.transitions import Condition, Transition
-from evaluation.core.way_back import REPEAT, Correction
-from evaluation.meeting.transitions import leading
+from evaluation.core.way_back import REPEAT, Correction, Undo
+from evaluation.meeting.states import NOT_OVER, MeetingState
+from evaluation.meeting.transitions import NOT_CANCELLED, OPEN_YEAR, leading, leading_for_real
+from evaluation.plan.errors import NotTakingPart, NotUnderWay
 from evaluation.plan.recording import for_deputy, for_reviewer, recorder
 from evaluation.plan.relations import deputy, of
-from evaluation.plan.states import Stage
+from evaluation.plan.states import IN_FORCE, Participation, Stage
 from evaluation.plan.steps import at_step, in_turn
 from evaluation.plan.transitions import YEAR, by_reviewer, by_writer
 from evaluation.result.errors import OnTheSpot, WrongState
@@ -26,29 +28,48 @@ NOTIFIED = {ANNOUNCED, FED_BACK, ACKNOWLEDGED, DISPUTED, ANSWERED}
 
 given_in_private = Condition(Q(assessment__plan__parameters__announce__value="private"), OnTheSpot)
 FEEDBACK = [*YEAR, *at_step(Stage.FEEDBACK)]
+# sealing takes nobody's word away: a result can still be told, objected to and answered
+STANDS = [
+    Condition(Q(assessment__plan__state__in=IN_FORCE), NotUnderWay),
+    Condition(Q(assessment__participation=Participation.ACTIVE), NotTakingPart),
+]
+HEARD = [*STANDS, *at_step(Stage.FEEDBACK)]
 in_its_turn = in_turn(Stage.FEEDBACK, "assessment__plan", "assessment__group")  # telling needs no step of its own
 
 reviewing = partial(by_reviewer, rows=results, not_now=WrongState)
 hearing = partial(by_writer, rows=results, not_now=WrongState, who=of(deputy), recorded=for_deputy(with_readable_words))
 for_informer = for_reviewer(with_readable_words)
 
-MAKE_RESULTS = leading("result.make_results")
-ANNOUNCE = leading("result.announce_results")
-KEEP_PRIVATE = leading("result.keep_results_private")
+of_count = partial(leading, needs=[NOT_CANCELLED], back=Correction("result.withdraw_void_count"))
+MAKE_RESULTS = of_count("result.make_results")
+ANNOUNCE = of_count("result.announce_results")  # of a recorded tally: `result.withdraw_announcement`
+KEEP_PRIVATE = of_count("result.keep_results_private", needs=[OPEN_YEAR])
 
 FEED_BACK = reviewing(
     "result.feed_back",
     within={GRADED},
     to=FED_BACK,
-    needs=[*YEAR, given_in_private, in_its_turn],
+    needs=[*STANDS, given_in_private, in_its_turn],
     recorded=for_informer,
+    back=Correction("result.withdraw_feedback"),
 )
 WRITE_LETTER = reviewing("result.write_letter", within=NOTIFIED, needs=FEEDBACK, back=REPEAT)
 SORT_REMARKS = reviewing("result.sort_remarks", back=REPEAT)
-ANSWER = reviewing("result.answer_objection", within={DISPUTED}, to=ANSWERED, recorded=for_informer)
+ANSWER = reviewing(
+    "result.answer_objection",
+    within={DISPUTED},
+    to=ANSWERED,
+    needs=STANDS,
+    recorded=for_informer,
+    back=Correction("result.withdraw_answer"),
+)
 
 ACKNOWLEDGE = hearing(
-    "result.acknowledge_result", within={ANNOUNCED, FED_BACK, ANSWERED}, to=ACKNOWLEDGED, needs=FEEDBACK
+    "result.acknowledge_result",
+    within={ANNOUNCED, FED_BACK, ANSWERED},
+    to=ACKNOWLEDGED,
+    needs=HEARD,
+    back=Undo("result.withdraw_acknowledgement", or_by="result.take_back_acknowledgement"),
 )
 
 
@@ -64,20 +85,21 @@ OBJECT = hearing(
     "result.raise_objection",
     within={ANNOUNCED, FED_BACK, ACKNOWLEDGED},
     to=DISPUTED,
-    needs=[*FEEDBACK, Condition(_may_still_object, WrongState)],
+    needs=[*HEARD, Condition(_may_still_object, WrongState)],
+    back=Correction("result.withdraw_objection"),
 )
 TAKE_BACK_ACKNOWLEDGEMENT = reviewing(
     "result.take_back_acknowledgement",
     who=of(recorder),
     within={ACKNOWLEDGED},
-    needs=[*YEAR, Condition(RECORDED, WrongState)],
+    needs=[*STANDS, Condition(RECORDED, WrongState)],
     back=Correction("result.acknowledge_result"),
 )
 TAKE_BACK_OBJECTION = reviewing(
     "result.take_back_objection",
     who=of(recorder),
     within={DISPUTED, ANSWERED},
-    needs=[*YEAR, Condition(_recorded(OBJECT), WrongState)],
+    needs=[*STANDS, Condition(_recorded(OBJECT), WrongState)],
     back=Correction("result.raise_objection"),
 )
 TAKE_BACK_FEEDBACK = reviewing(
@@ -85,6 +107,30 @@ TAKE_BACK_FEEDBACK = reviewing(
     who=of(recorder),
     within={FED_BACK},
     to=GRADED,
-    needs=[*YEAR, Condition(_recorded(FEED_BACK), WrongState)],
+    needs=[*STANDS, Condition(_recorded(FEED_BACK), WrongState)],
     back=Correction("result.feed_back"),
+)
+
+DECIDE_SHORTFALLS = leading_for_real("result.decide_shortfalls", within={*NOT_OVER, MeetingState.CLOSED}, back=REPEAT)
+
+# what was entered in person is withdrawn by whoever entered it
+in_person = partial(hearing, recorded=None)
+WITHDRAW_ACKNOWLEDGEMENT = in_person(
+    "result.withdraw_acknowledgement",
+    within={ACKNOWLEDGED},
+    needs=[*STANDS, Condition(~RECORDED, WrongState)],
+    back=Correction("result.acknowledge_result"),
+)
+WITHDRAW_OBJECTION = in_person(
+    "result.withdraw_objection", within={DISPUTED}, needs=STANDS, back=Correction("result.raise_objection")
+)
+WITHDRAW_FEEDBACK = reviewing(
+    "result.withdraw_feedback",
+    within={FED_BACK},
+    to=GRADED,
+    needs=[*STANDS, Condition(~_recorded(FEED_BACK), WrongState)],
+    back=Correction("result.feed_back"),
+)
+WITHDRAW_ANSWER = reviewing(
+    "result.withdraw_answer", within={ANSWERED}, to=DISPUTED, needs=STANDS, back=Correction("result.answer_objection")
 )

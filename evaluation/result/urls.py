@@ -1,7 +1,7 @@
 from django.urls import path
 
 from evaluation.result.follow_up import views as follow_up
-from evaluation.result.views import one_result, results, tally
+from evaluation.result.views import decisions, joint_file, one_result, results, tally
 
 urlpatterns = [
     path("results/", results.list_results, name="list_results"),
@@ -20,6 +20,7 @@ urlpatterns = [
     path("results/<slug:code>/answer/", one_result.answer_objection, name="answer_objection"),
     path("meetings/held/record/", tally.record_held_meeting, name="record_held_meeting"),
     path("meetings/<slug:code>/tally/", tally.record_tally, name="record_tally"),
+    path("meetings/<slug:code>/tally/upload/", tally.upload_tally, name="upload_tally"),
     path("meetings/<slug:code>/tally/correct/", tally.correct_tally, name="correct_tally"),
     path("results/<slug:code>/talks/", follow_up.talks, name="talks"),
     path("results/<slug:code>/talks/<int:number>/correct/", follow_up.correct_talk, name="correct_talk"),
@@ -31,6 +32,9 @@ urlpatterns = [
     ),
     path("results/publish/<slug:code>/", follow_up.publish_results, name="publish_results"),
     path("meetings/<slug:code>/results/", results.results, name="results"),
+    path("meetings/<slug:code>/results/joint/", joint_file.joint_count_file, name="joint_count_file"),
+    path("plans/<slug:code>/decision/", decisions.awaited_decision, name="awaited_decision"),
+    path("meetings/<slug:code>/decision/", decisions.decide_shortfalls, name="decide_shortfalls"),
     path("meetings/<slug:code>/results/announce/", results.announce_results, name="announce_results"),
     path("meetings/<slug:code>/results/keep-private/", results.keep_results_private, name="keep_results_private"),
 ]

@@ -12,14 +12,16 @@ from documents.templates.nodes import chinese_number
 from documents.vocabulary import reword
 from evaluation.core.actions import atomic_action
 from evaluation.core.recording import check_event_day
+from evaluation.core.reversals import given_reason
 from evaluation.core.texts import clean_text
-from evaluation.core.transitions import Logged, action
+from evaluation.core.transitions import Facts, Logged, action, allowed
 from evaluation.meeting import actions as meeting_actions
 from evaluation.meeting.invitees import Invitee
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import VotingBy
-from evaluation.opinion.actions import close_collection
+from evaluation.opinion.actions import close_collection, reopen_collection
 from evaluation.opinion.queries import not_closed
+from evaluation.opinion.transitions import REOPEN
 from evaluation.plan import actions as plan_actions
 from evaluation.plan.actions.bare_names import TypedName
 from evaluation.plan.actions.choose_subjects import list_subjects
@@ -37,7 +39,7 @@ from evaluation.review.models import RecordedStep
 from evaluation.review.queries import meeting_days
 from evaluation.review.ratings import Ratings, ratings_of
 from evaluation.review.states import WITH_TEXT, Step
-from evaluation.review.transitions import RECORD_STEP
+from evaluation.review.transitions import RECORD_STEP, REMOVE_STEP
 from evaluation.roster.models import Congress, Membership
 
 LONGEST_TEXT, LONGEST_PEOPLE, LONGEST_TITLE = 20_000, 200, 120
@@ -98,6 +100,21 @@ def record_step(
     return Logged(recorded, {"step": step.value, "day": day.isoformat(), "corrects": not is_new})
 
 
+@action(REMOVE_STEP)
+def remove_step(*, recorded: RecordedStep, reason: str, by: Membership) -> Logged[None]:
+    """The step did not happen, and is asked for again. A collection that it closed reopens while it still can.
+
+    Raises ReasonMissing.
+    """
+    assessment, why = recorded.assessment, given_reason(reason)
+    logged: Facts = {"step": recorded.step, "day": recorded.day.isoformat(), "reason": why}
+    recorded.delete()
+    is_closed = not not_closed(assessments().filter(pk=assessment.pk)).exists()
+    if recorded.step == Step.OPINIONS and is_closed and allowed(by, REOPEN, assessment):
+        reopen_collection(assessment=assessment, reason=why, by=by)
+    return Logged(None, logged, assessment)
+
+
 def _first_day(plan: Plan) -> date:
     """The first day of the plan's year, unless the plan was made, or is scheduled to begin, in the year before."""
     scheduled = plan.schedule.values_list("starts_on", flat=True)[:1]
@@ -124,7 +141,7 @@ def record_steps(*, subjects: Sequence[Assessment], step: str, day: date, by: Me
 
 @atomic_action
 def rate_again(
-    *, plan: Plan, subjects: Sequence[Assessment], starts_at: datetime, place: str, by: Membership, host_name: str = ""
+    *, plan: Plan, subjects: Sequence[Assessment], starts_at: datetime, place: str, by: Membership, **details: Any
 ) -> Meeting:
     """A single meeting under the review's rules. Raises NothingToRateAgain, NotAfterLastRating."""
     plan = Plan.objects.select_for_update(no_key=True).get(pk=plan.pk)
@@ -150,7 +167,7 @@ def rate_again(
     Assessment.objects.bulk_update(listed, ["repeats"])
     again = plan_actions.publish_plan(plan=again, by=by)
     meeting = meeting_actions.create_meeting(
-        plan=again, title=title, place=place, starts_at=starts_at, host_name=host_name, by=by
+        plan=again, title=title, place=place, starts_at=starts_at, by=by, **details
     )
     meeting_actions.set_agenda(meeting=meeting, assessments=listed, by=by)
     _invite(meeting, failed[0].last, by)

@@ -1,12 +1,16 @@
 """The papers of a review that can be made now."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from functools import partial
 
 from documents.facts import KINDS
-from evaluation.archive.catalogue import meetings_of, of_meeting
+from documents.statements.count import day_words
+from evaluation.archive.catalogue import deputies_of, meetings_of, of_deputy, of_meeting
+from evaluation.archive.use import ABOUT_A_RESULT
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.paper_registry import Entry, Offer, deputy_papers, plan_papers
+from evaluation.plan.proposal import heard_on
 from evaluation.plan.queries import taking_part
 from evaluation.plan.states import PlanState, Stage
 from evaluation.review.papers import investigation_report, rating_rounds
@@ -25,5 +29,10 @@ def further_ratings(plan: Plan) -> Iterator[Entry]:
     if taking_part(plan).filter(result__notified_at__isnull=False).exists():
         yield Entry("rounds", "rating_rounds", "", partial(rating_rounds, plan))
     for again in plan.copies.single_meetings().exclude(state=PlanState.CANCELLED):
+        for assessment in deputies_of(again):
+            for entry in of_deputy(assessment):
+                if entry.kind in ABOUT_A_RESULT:
+                    day = day_words(heard_on(again))
+                    yield replace(entry, about=f"{entry.about}，{day}", occasion=day)
         for meeting in meetings_of(again):
             yield from (entry for entry in of_meeting(meeting) if KINDS[entry.kind].filed)

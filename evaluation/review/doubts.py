@@ -11,6 +11,7 @@ from evaluation.core.wording import join_words
 from evaluation.plan.models import Assessment
 from evaluation.plan.queries import schedule_of
 from evaluation.plan.states import Stage
+from evaluation.plan.steps import has_step
 from evaluation.rectification.models import Item, ListClosing
 from evaluation.review.models import RecordedStep
 from evaluation.review.states import Step
@@ -23,7 +24,7 @@ def doubts_about_rating_again(subjects: Sequence[Assessment], day: date) -> Iter
         yield _("No delivery of the review's letter is on record for %s. Rate again all the same.") % names
     listed = Item.objects.filter(assessment__in=subjects).values_list("assessment", flat=True)
     closed = ListClosing.objects.filter(assessment__in=subjects, reopened_at=None).values_list("assessment", flat=True)
-    if names := _without(subjects, {*listed, *closed}):
+    if has_step(subjects[0].plan, Stage.RECTIFICATION) and (names := _without(subjects, {*listed, *closed})):
         yield _("The rectification list is still empty for %s. Rate again all the same.") % names
     planned = schedule_of(subjects[0].plan).get(Stage.RATING_AGAIN)
     if planned and day < planned[0]:

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.limits import LongTextField
 from documents.speaking import plain_language
 from evaluation.core.doubts import question
+from evaluation.meeting.forms import DetailFields
 from evaluation.plan.actions.bare_names import TypedName
 from evaluation.plan.forms.subjects import checked_subjects
 from evaluation.plan.models import Assessment
@@ -103,7 +104,7 @@ class StepForm(forms.Form):
         return data
 
 
-class AgainForm(forms.Form):
+class AgainForm(DetailFields):
     """Its cleaned data are the arguments of `rate_again`."""
 
     subjects = forms.TypedMultipleChoiceField(
@@ -114,7 +115,6 @@ class AgainForm(forms.Form):
         label=_("Start time"), initial=time(9), widget=forms.TimeInput(attrs={"type": "time"}, format="%H:%M")
     )
     place = forms.CharField(label=_("Place"), max_length=120)
-    host_name = forms.CharField(label=_("Chair"), max_length=60, required=False)
 
     def __init__(self, *args: Any, failed: list[Assessment], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -132,5 +132,5 @@ class AgainForm(forms.Form):
             "subjects": subjects,
             "starts_at": timezone.make_aware(datetime.combine(data["day"], data["hour"])),
             "place": data["place"],
-            "host_name": data["host_name"],
+            **self.cleaned_details,
         }

@@ -3,15 +3,17 @@
 from datetime import date
 
 from documents.facts import InvestigationReport, RatingRounds, RoundsRow
+from documents.speaking import in_chinese
+from documents.statements.count import day_words
 from documents.templates.nodes import chinese_number
 from documents.vocabulary import reword
-from evaluation.meeting.papers import standing_votes
-from evaluation.plan.days import chinese_day
+from evaluation.meeting.standing_words import spoken_lines
 from evaluation.plan.models import Plan
-from evaluation.plan.papers import about, round_of, vocabulary_of, votes_words
+from evaluation.plan.papers import about, round_of, vocabulary_of
 from evaluation.plan.queries import taking_part
 from evaluation.result.models import Result
 from evaluation.result.occasion import with_occasion
+from evaluation.result.papers import votes_in_words
 from evaluation.result.poor import told_result
 from evaluation.review.models import RecordedStep
 from evaluation.review.queries import meeting_days
@@ -58,12 +60,6 @@ def _row(ratings: Ratings, days: dict[int, date], most: int) -> RoundsRow:
 def _cell(result: Result | None, day: date | None) -> str:
     if result is None:
         return "—"
-    return "\n".join(
-        filter(None, [result.grade, figures_of(result).replace("、", "\n"), chinese_day(day) if day else ""])
-    )
-
-
-def figures_of(result: Result) -> str:
-    if standing := result.standing:
-        return standing_votes(standing)
-    return votes_words({row.grade: row.count for row in result.grades.all()}, result.abstained, result.invalid_rows)
+    with in_chinese():
+        votes = spoken_lines(result.standing) if result.standing else votes_in_words(result).split("、")
+    return "\n".join(filter(None, [result.grade, *votes, day_words(day) if day else ""]))

@@ -18,14 +18,15 @@ from evaluation.opinion.queries import reviewed_by, summary, waiting
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import schedule_of, scheme_of
 from evaluation.plan.states import Participation, Stage
+from evaluation.plan.steps import has_step
 from evaluation.plan.todos import period_of
 from evaluation.report.queries import visible_to as reports_visible_to
 from evaluation.result.models import Result
+from evaluation.result.papers import votes_in_words
 from evaluation.result.poor import told_result
 from evaluation.result.queries import visible_to as results_visible_to
 from evaluation.review.lead_times import LeadTime, lead_times
 from evaluation.review.models import RecordedStep
-from evaluation.review.papers import figures_of
 from evaluation.review.queries import meeting_days, subjects_visible_to, visible_to
 from evaluation.review.ratings import Ratings, ratings_of
 from evaluation.review.states import Step
@@ -50,7 +51,7 @@ class Rating:
 
     @property
     def figures(self) -> str:
-        return figures_of(self.result) if self.result else ""
+        return votes_in_words(self.result) if self.result else ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,6 +150,10 @@ class SubjectPage(ReviewPage):
         closes = ratings.may_repeat or ratings.awaits_another
         later = {Step.LETTER: self.has_results, Step.WAIVER: closes}
         return [step for step in Step if later.get(step, True)]
+
+    @property
+    def rectifies(self) -> bool:
+        return has_step(self.plan, Stage.RECTIFICATION)
 
     @cached_property
     def collects(self) -> bool:

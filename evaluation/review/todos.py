@@ -9,6 +9,7 @@ from evaluation.core.models import Todo
 from evaluation.core.todos import Kind
 from evaluation.plan.models import Assessment
 from evaluation.plan.states import Stage
+from evaluation.plan.steps import has_step
 from evaluation.plan.todos import about_deputies, ask_office, ask_reviewer, last_day
 from evaluation.report.states import ReportState
 from evaluation.result.poor import told_result
@@ -52,4 +53,4 @@ def _due(about: Assessment) -> Iterator[tuple[Step, Kind, Stage]]:
 def has_rectified(ratings: Ratings) -> bool:
     about = ratings.first
     is_closed = any(closing.reopened_at is None for closing in about.listclosings.all())
-    return is_closed or Stage.RECTIFICATION in about.plan.on_paper
+    return is_closed or Stage.RECTIFICATION in about.plan.on_paper or not has_step(about.plan, Stage.RECTIFICATION)

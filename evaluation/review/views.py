@@ -15,6 +15,7 @@ from documents.forms import posted
 from evaluation.core.models import Todo
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer, only_who_may
+from evaluation.meeting.models import details_of
 from evaluation.meeting.transitions import CREATE as CREATE_MEETING
 from evaluation.plan.models import Assessment
 from evaluation.plan.states import PlanState
@@ -79,8 +80,8 @@ def review(request: MemberRequest, code: str) -> HttpResponse:
 def rate_again(request: MemberRequest, code: str) -> HttpResponse:
     page = _page(request, code)
     due = [ratings.first.pk for ratings in page.ratings if ratings.needs_another]
-    last = page.plan.meetings.last()
-    usual = {"place": last.place, "host_name": last.host_name} if last else {}
+    last = page.plan.meetings.filter(adds_to=None).last()
+    usual = {"place": last.place, **details_of(last)} if last else {}
     return answer(
         request,
         partial(actions.rate_again, plan=page.plan),

@@ -1,6 +1,7 @@
 """What a module declares to have its tables previewed, saved and undone. See docs/develop/add-an-importer.md."""
 
 from abc import ABC, abstractmethod
+from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -10,9 +11,11 @@ from django.http import HttpResponse
 from django.utils.functional import Promise
 from django.utils.module_loading import autodiscover_modules
 
+from documents.names import marked
 from evaluation.roster.errors import ImportBuiltOn, UnreadableTable
 from evaluation.roster.models import Deputy, KnownAnswer, Membership, TableImport
 from evaluation.roster.parsing.layouts import Layout
+from evaluation.roster.parsing.namesakes import Namesake, Namesakes
 from evaluation.roster.parsing.records import Reading, read_records
 from evaluation.roster.parsing.sheets import UnreadableFile
 from evaluation.roster.requests import MemberRequest
@@ -77,6 +80,10 @@ class Importer(ABC):
     def check_undo(self, done: TableImport) -> None:  # noqa: B027 - optional
         """Raise ImportBuiltOn, naming what stands in the way of `undo`. Writes nothing."""
 
+    def doubts_about_undoing(self, done: TableImport) -> list[str]:  # noqa: ARG002 - for subclasses
+        """What does not forbid `undo`, but must be confirmed first."""
+        return []
+
     def undo(self, done: TableImport) -> None:
         """Take back what `save` did. Raises ImportBuiltOn."""
         raise NotImplementedError
@@ -84,8 +91,19 @@ class Importer(ABC):
     @cached_property
     def printed(self) -> tuple[str, ...]:
         """Namesakes as pages, papers and findings name them."""
-        namesakes = Deputy.objects.filter(congress=self.by.congress_id).exclude(mark="").only("name", "mark")
-        return tuple(deputy.distinct_name for deputy in namesakes)
+        return tuple(person.printed for people in self.namesakes.values() for person in people)
+
+    @cached_property
+    def namesakes(self) -> Namesakes:
+        """What the roster knows of each, over all terms."""
+        traits = ("mark", "employer_title", "township", "mandates__group__name", "mandates__constituency__name")
+        rows = Deputy.objects.filter(congress=self.by.congress_id).exclude(mark="").values_list("name", *traits)
+        people: dict[str, dict[str, dict[str, list[str]]]] = defaultdict(dict)
+        for name, *values in rows:
+            known = people[name].setdefault(marked(name, values[0]), {trait: [] for trait in traits})
+            for trait, value in zip(traits, values, strict=True):
+                known[trait] += [value] if value else []
+        return {name: [Namesake(*person) for person in same.items()] for name, same in people.items()}
 
     def remembered(self) -> dict[str, str]:
         known = KnownAnswer.objects.filter(congress=self.by.congress_id, memory=self.memory)
@@ -98,7 +116,8 @@ class Importer(ABC):
         """
         answers = self.remembered() | (answers or {})
         try:
-            reading = read_records(data, replace(self.layout, printed=self.printed), answers)
+            shared = {name: people for name, people in self.namesakes.items() if len(people) > 1}
+            reading = read_records(data, replace(self.layout, printed=self.printed, namesakes=shared), answers)
         except UnreadableFile as unreadable:
             raise UnreadableTable.of(unreadable) from unreadable
         reading.findings.answers = answers
@@ -112,14 +131,9 @@ def importer_of(table: TableImport, by: Membership) -> Importer:
     return _IMPORTERS[table.kind](by, table.target)
 
 
-def is_built_on(done: TableImport, year: int) -> bool:
-    """Whether anything issued since the import rests on that year's records."""
-    return any(issued(done, year) for issued in ISSUED_SINCE)
-
-
-def check_not_built_on(done: TableImport, *years: int) -> None:
-    """Raise ImportBuiltOn, naming what was issued since the import."""
+def check_not_built_on(done: TableImport, *years: int, now: str = "") -> None:
+    """Raise ImportBuiltOn, naming what was issued since the import. `now`: what to do, if not the usual."""
     for year in years:
         for issued in ISSUED_SINCE:
             if why := issued(done, year):
-                raise ImportBuiltOn(why=why)
+                raise ImportBuiltOn(why=why, now=now or str(ImportBuiltOn.now))

@@ -3,7 +3,7 @@
 Whoever holds such a role without ever having been a deputy keeps it until it is ended.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from datetime import datetime
 
@@ -33,6 +33,12 @@ def lapsed() -> Q:
 def in_force() -> QuerySet[Membership]:
     """The roles in which somebody may act now."""
     return Membership.objects.filter(~lapsed(), ended_at=None)
+
+
+def lapsed_among(roles: Iterable[Membership | None]) -> set[int]:
+    """The keys of those that have lapsed without being ended; no query unless one of them rests on a seat."""
+    keys = {role.pk for role in roles if role and role.role in WITH_A_SEAT and role.ended_at is None}
+    return set(Membership.objects.filter(lapsed(), pk__in=keys).values_list("pk", flat=True)) if keys else set()
 
 
 READ_WITH_ROLES: dict[str, Exists] = {}  # what later modules need on every page, without a query of their own

@@ -44,6 +44,7 @@ def hit(mandate: Mandate) -> Hit:
 
 add_menu_entry(DEPUTIES, "deputies", _("Deputies"), LEADERS | OFFICE)
 add_menu_entry(MenuArea(_("Settings"), order=90), "settings", _("Settings"), {Role.ADMINISTRATOR})
+add_menu_entry(BESIDE_NAME, "choose_areas", _("More areas of work"), OFFICE, order=85)
 add_menu_entry(BESIDE_NAME, "settings", _("Settings"), {Role.ORGANISER}, order=90)
 add_search(_("Deputies"), "deputies", search, hit, order=10)
 add_guide(Chapter.START, "import-a-roster", order=10, paths=["deputies", "voters", "import"])
@@ -51,3 +52,4 @@ add_guide(Chapter.START, "import-a-table", order=15, paths=["imports"])
 add_guide(Chapter.DOCUMENTS, "export-a-list", order=25, paths=["lists"])
 add_guide(Chapter.START, "set-up-accounts", order=20, paths=["people"])
 add_guide(Chapter.START, "replace-a-lost-card", order=30, paths=["cards"])
+add_guide(Chapter.START, "choose-your-areas", order=5, paths=["areas", "start"])

@@ -19,8 +19,10 @@ def facts_of_office(congress: Congress, year: int) -> Office:
 
 def organiser_of(congress: Congress) -> str:
     """The body that organises, as running text calls it: a town has a presidium, all others a standing committee."""
-    if congress.short_name:
-        return congress.short_name
+    return congress.short_name or _organiser_in_full(congress)
+
+
+def _organiser_in_full(congress: Congress) -> str:
     if congress.name.endswith(_BODIES):
         return congress.name
     by_presidium = congress.signed_by == SigningBody.PRESIDIUM or (
@@ -48,13 +50,13 @@ def signature_of(congress: Congress) -> str:
     if congress.seal_name:
         return congress.seal_name
     if congress.signed_by != SigningBody.OFFICE:
-        return organiser_of(congress)
+        return _organiser_in_full(congress)
     return staff_office_of(congress)
 
 
 def staff_office_of(congress: Congress) -> str:
-    """Who does the work (承办机构). Where none was named: a standing committee has a general office, a town may not."""
+    """Who does the work (承办机构). Where none was named: a committee's general office, or a town's presidium."""
     if congress.staff_office:
         return congress.staff_office
-    organiser = organiser_of(congress)
-    return congress.name if organiser.endswith("主席团") else f"{organiser}办公室"
+    organiser = _organiser_in_full(congress)
+    return organiser if organiser.endswith("主席团") else f"{organiser}办公室"

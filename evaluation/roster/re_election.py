@@ -6,6 +6,7 @@ from django.db.models import BooleanField, Case, Exists, F, OuterRef, QuerySet, 
 from django.db.models.functions import Coalesce
 
 from evaluation.roster.models import Mandate
+from evaluation.roster.seats import KEPT
 
 
 def with_re_election(mandates: QuerySet[Mandate]) -> QuerySet[Any]:
@@ -13,6 +14,12 @@ def with_re_election(mandates: QuerySet[Mandate]) -> QuerySet[Any]:
     previous = Mandate.objects.filter(
         term__congress=OuterRef("term__congress"), term__number=OuterRef("term__number") - 1, level=OuterRef("level")
     )
+    kept = previous.filter(deputy=OuterRef("deputy"), end_reason__in=KEPT)  # no election took place
     own = previous.filter(deputy=OuterRef("deputy")).exclude(ended_on__lt=F("term__ended_on"))
-    derived = Case(When(Exists(own), then=True), When(Exists(previous), then=False), output_field=BooleanField())
+    derived = Case(
+        When(Exists(kept), then=None),
+        When(Exists(own), then=True),
+        When(Exists(previous), then=False),
+        output_field=BooleanField(),
+    )
     return mandates.annotate(is_re_elected=Coalesce("re_elected", derived))

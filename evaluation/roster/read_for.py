@@ -21,14 +21,23 @@ def read_for(
     columns = dict(congress.known_columns.values_list("word", "field"))
     known = KnownAnswer.objects.filter(congress=congress, memory=MEMORY)
     answers = {**dict(known.values_list("question", "answer")), **(answers or {})}
-    city = re.search("[^省市州]+市(?=人大|人民代表大会|$)", congress.name) if congress.level == Level.COUNTY else None
     year = timezone.localdate().year
     try:
         return read_table(
-            data, ReadOptions(kind, congress.level, columns, answers, name, year, city[0] if city else "")
+            data, ReadOptions(kind, congress.level, columns, answers, name, year, _county_level_city(congress))
         )
     except UnreadableFile as unreadable:
         raise UnreadableTable.of(unreadable) from unreadable
+
+
+def _county_level_city(congress: Congress) -> str:
+    """The name of the city that this congress is of, or that a town lies in directly; else empty."""
+    names = [congress.name] if congress.level == Level.COUNTY else []
+    if congress.level == Level.TOWN:
+        above = congress.parent
+        names = [above.name] * (above.level == Level.COUNTY) if above else [congress.higher_body, congress.name]
+    cities = (re.search("[^省市州]*市(?=人大|人民代表大会|$|[^县区旗]+[乡镇])", name) for name in names)
+    return next((city[0] if len(city[0]) > 1 else "本市" for city in cities if city), "")
 
 
 def read_uploaded(table: UploadedTable) -> ParsedTable:

@@ -13,7 +13,9 @@ from django.utils import timezone
 
 from evaluation.roster.models import Mandate, Term
 
-TERM_ENDED = ("The term ended.", "届满。")  # the `end_reason` that closing a term writes, in either language
+# The `end_reason` that closing a term writes, in either language. KEPT: of another level, whose own term goes on.
+KEPT = ("Continued on the next term's roster.", "继续任职，转入下一届名册。")
+TERM_ENDED = ("The term ended.", "届满。", *KEPT)
 
 
 def _followed() -> QuerySet[Term]:
@@ -38,6 +40,27 @@ def not_ended(day: date | None = None, mandate: str = "") -> Q:
     own, term = (Q(**{end: None}) | Q(**{f"{end}__gt": day}) for end in (f"{path}ended_on", f"{path}term__ended_on"))
     last_day = Q(**{f"{path}term__ended_on": day, f"{path}term__in": _followed()})
     return (own & term) | (last_day & (own | Q(**{f"{path}ended_on": day})))
+
+
+def former_deputies(congress_id: int, names: Iterable[str]) -> list[str]:
+    """Those of these names that the roster has, and under which nobody has a seat any more."""
+    asked = list(dict.fromkeys(names))
+    mandates = Mandate.objects.filter(term__congress=congress_id).select_related("deputy")
+    known = {name for mandate in mandates for name in (mandate.deputy.name, mandate.deputy.distinct_name)}
+    for mandate in mandates.filter(not_ended()):
+        known -= {mandate.deputy.name, mandate.deputy.distinct_name}
+    return [name for name in asked if name in known]
+
+
+def meetings_after(last_day: date, congress_id: int, number: int) -> list[tuple[str, date]]:
+    """Title and day of the meetings that heard deputies of term `number` after what would be its last day."""
+    meeting = "assessments__agenda_items__meeting__"
+    held = {"state": "closed", "practice_of": None, "starts_at__date__gt": last_day}
+    heard = Mandate.objects.filter(
+        term__congress=congress_id, term__number=number, **{meeting + name: value for name, value in held.items()}
+    )
+    rows = heard.order_by(f"{meeting}starts_at").values_list(f"{meeting}title", f"{meeting}starts_at").distinct()
+    return [(title, timezone.localdate(starts_at)) for title, starts_at in rows]
 
 
 def holds_seat(mandate: Mandate, day: date | None = None) -> bool:

@@ -56,7 +56,7 @@ def set_up_congress(
     parent = Congress.objects.filter(code=parent_code).first() if parent_code else None
     if parent_code and parent is None:
         raise ParentUnknown(congress=parent_code)
-    congress = Congress.objects.create(code=code, name=name, level=level, parent=parent, **office)
+    congress = Congress.objects.create(code=code, name=name, level=level, parent=parent, areas=[], **office)
     log_event(system_membership(congress), "roster.create_congress", congress, code=code)
     return _staffed(congress, term, since, username, user_name, password)
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
 
 from django.utils.translation import gettext
@@ -10,6 +12,7 @@ from django_tables2 import A
 
 from evaluation.core.tables import Column, NumberColumn, Table, TemplateColumn, by_name
 from evaluation.core.wording import join_words
+from evaluation.roster.seats import TERM_ENDED
 from evaluation.roster.states import GroupRole
 
 if TYPE_CHECKING:
@@ -79,6 +82,7 @@ class DeputiesTable(RosterTable):
     search = by_name("deputy__")
     counted_ahead = 100_000  # the page says how many there are
     years: dict[int, set[int]]  # in which each mandate reported
+    further: Mapping[int, list[str]] = MappingProxyType({})  # by deputy, the levels that have no row of their own
     looks = "cards brief"
     name = Column(
         _("Name"), accessor="deputy__distinct_name", order_by="deputy__pinyin", linkify=("deputy", [A("deputy_id")])
@@ -105,6 +109,10 @@ class DeputiesTable(RosterTable):
 
     def value_name(self, record: Mandate) -> str:
         return record.deputy.name
+
+    def render_level(self, record: Mandate, value: str) -> str:
+        is_lasting = record.ended_on is None or record.end_reason in TERM_ENDED
+        return join_words([value, *self.further.get(record.deputy_id, ())]) if is_lasting else value
 
     def value_level(self, value: str) -> str:
         return f"{value}人大代表"

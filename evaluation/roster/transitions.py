@@ -10,9 +10,10 @@ from evaluation.core.transitions import Condition, Transition
 from evaluation.core.way_back import REDO, REPEAT, Correction, Ground, Irreversible, Undo
 from evaluation.roster.errors import (
     ImportBuiltOn,
-    ImportInUse,
+    ImportUndoneBefore,
     MandateEnded,
     NotEnded,
+    StillInUse,
     StillOpen,
     TermClosed,
     TermNotClosed,
@@ -20,6 +21,7 @@ from evaluation.roster.errors import (
 )
 from evaluation.roster.models import (
     Congress,
+    Department,
     Deputy,
     DeputyGroup,
     Mandate,
@@ -80,7 +82,13 @@ of_term = partial(
 )  # fmt: skip
 of_running = partial(OfRunning, rows=mandates, who=staff(*OFFICE_ROLES, congress="deputy__congress"))
 
-CREATE_CONGRESS = of_accounts("roster.create_congress")
+CREATE_CONGRESS = of_accounts("roster.create_congress", back=Correction("roster.withdraw_congress"))
+WITHDRAW_CONGRESS = of_accounts(
+    "roster.withdraw_congress",
+    who=staff(Role.ADMINISTRATOR, congress="parent"),
+    needs=[Condition(Q(withdrawn_at=None, pk__in=Congress.objects.filter(deputies=None, plans=None)), StillInUse)],
+    back=Correction("roster.create_congress"),
+)
 SET_OFFICE = of_congress("roster.set_office", back=REPEAT)
 OPEN_TO_PHONES = of_congress("roster.open_to_phones", who=staff(*HANDED_OVER, congress="pk"), back=REPEAT)
 OPEN_TERM = of_congress("roster.open_term", back=Correction("roster.take_back_term"))
@@ -106,7 +114,7 @@ UNDO_IMPORT = Transition(
     "roster.undo_import",
     rows=RosterImport.objects.select_related("congress").all,
     who=staff(*OFFICE_ROLES),
-    needs=[Condition(Q(undone_at=None), ImportInUse)],
+    needs=[Condition(Q(undone_at=None), ImportUndoneBefore)],
     locks=["congress"],
     back=Correction("roster.import_roster"),
 )
@@ -117,7 +125,14 @@ UNDO_TABLE_IMPORT = Transition(  # the importer then checks the transition of wh
     needs=[Condition(Q(undone_at=None) & ~Q(undo={}), ImportBuiltOn)],
     back=REDO,
 )
-ADD_DEPUTY = of_congress("roster.add_deputy")
+ADD_DEPUTY = of_congress("roster.add_deputy", back=Undo("roster.delete_deputy"))
+DELETE_DEPUTY = Transition(
+    "roster.delete_deputy",
+    rows=Deputy.objects.select_related("congress").all,
+    who=staff(*OFFICE_ROLES),
+    locks=["congress"],
+    back=Correction("roster.add_deputy"),
+)
 EDIT_DEPUTY = Transition(
     "roster.edit_deputy", rows=Deputy.objects.select_related("congress").all, who=staff(*OFFICE_ROLES), back=REPEAT
 )
@@ -154,7 +169,14 @@ END_ROLE = Transition(
     back=Correction("roster.grant_role"),
 )
 ENROL_DEPUTIES = of_congress("roster.enrol_deputies", back=Correction("roster.end_role"))
-ADD_DEPARTMENTS = of_congress("roster.add_departments")
+ADD_DEPARTMENTS = of_congress("roster.add_departments", back=Correction("roster.delete_department"))
+DELETE_DEPARTMENT = Transition(
+    "roster.delete_department",
+    rows=Department.objects.select_related("congress").all,
+    who=staff(*OFFICE_ROLES),
+    locks=["congress"],
+    back=Correction("roster.add_departments"),
+)
 ENROL_VOTERS = of_group("roster.enrol_voters", back=Correction("roster.end_role"))
 MAKE_LINK = of_congress("roster.make_personal_link", back=Correction("roster.revoke_personal_link"))
 REVOKE_LINK = Transition(

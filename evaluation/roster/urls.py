@@ -57,6 +57,7 @@ urlpatterns = [
     path("tables/<int:number>/discard/", tables.discard_table, name="discard_table"),
     path("settings/", office.settings, name="settings"),
     path("settings/phones/", phones.open_to_phones, name="open_to_phones"),
+    path("areas/", office.choose_areas, name="choose_areas"),
     path("settings/office/", office.set_office, name="set_office"),
     path("people/", office.users, name="users"),
     path("people/add/", office.create_user, name="create_user"),

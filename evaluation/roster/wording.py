@@ -34,12 +34,15 @@ REASONS: dict[str, Promise] = {
     "value_missing": _("This cell must be filled in."),
     "content_missing": _("This cell is empty, so the row was skipped."),
     "day_unreadable": _("“%(value)s” is not a date. Use the format 2026-03-27."),
+    "day_unclear": _("“%(value)s” may have been %(value)s0: Excel drops the nought. Write the day like 6月10日."),
     "year_missing": _("“%(value)s” has no year."),
     "count_unreadable": _("“%(value)s” is not a number of votes. Enter a whole number, 0 or more."),
     "quantity_unreadable": _("“%(value)s” is not a quantity. Enter a number, or leave blank for 1."),
     "item_unknown": _("“%(value)s” is not in the points table. Enter an item name or code from the table."),
     "points_unreadable": _("“%(value)s” is not a score. Enter a number."),
     "rating_unreadable": _("“%(value)s” is not a number between 0 and 100."),
+    "fraction_unclear": _("%(value)s may be a percentage (0.9 for 90 points) or a score. Say which this column holds."),
+    "level_unclear": _("“%(value)s” may mean the county-level city (县级) or the city above it (市级). Say which."),
     "year_unreadable": _("“%(value)s” is not a year. Enter a year like 2025."),
     "person_unknown": _("%(value)s is not on the roster, or several people have that name."),
     "person_absent": _("%(value)s is not on the roster."),
@@ -54,6 +57,9 @@ REASONS: dict[str, Promise] = {
     "identity_rounded": _("Excel rounded this ID number, so the sex cannot be read from it. Enter the sex."),
     "birth_implausible": _("%(value)s is not a likely month of birth. Enter it again, or it will be left blank."),
     "repeat_differing": _("%(name)s is listed twice with different details (first in row %(first)s). Skip one row."),
+    "namesake_told": _("Several people are called %(value)s. Beside “%(words)s” this is read as %(name)s."),
+    "rows_continued": _("Rows without a name were read as belonging to the person above them: %(count)s."),
+    "blanks_unclear": _("Some cells are empty. What does an empty cell mean in this spreadsheet?"),
     "rows_hidden": _("These rows are hidden in the spreadsheet but were still read: %(rows)s."),
     "column_unread": _("The “%(word)s” column will not be imported."),
     "remark_unread": _("This text was not recognised and will not be imported: %(words)s"),
@@ -87,7 +93,7 @@ REASONS: dict[str, Promise] = {
         "In “%(value)s” the mark could be a decimal point or separate thousands. Write it like 1.2 or 1200."
     ),
     "points_implausible": _("%(value)s is not a likely score in this list. Check it, or it will be saved as it is."),
-    "day_early": _("%(value)s is long before the year of the plan. Check it, or it will be saved as it is."),
+    "day_early": _("%(value)s is long before the collection began. Check the year, or it will be saved as it is."),
     "year_ahead": _("The year %(value)s has not begun. Enter the year of the result."),
     "source_unused": _("This appraisal's rules take no “%(word)s” scores from a spreadsheet. They take: %(sources)s."),
     "content_none": _("This cell says “%(value)s”, so the row was skipped."),
@@ -124,6 +130,7 @@ SKIPPED: dict[str, Promise] = {
     "repeat": _("Repeats an earlier row"),
     "guest": _("A guest who is not a deputy"),
     "left_out": _("Skipped by you"),
+    "other_hall": _("Belongs to another hall or group"),
     "hidden": _("Hidden in the file"),
     "no_list": _("No list of this kind"),
 }
@@ -146,6 +153,8 @@ def reason_of(finding: Finding) -> str:
     """The reason in a whole sentence."""
     if finding.code == "refused":  # worded by the action that would save the row
         return str(finding.facts["reason"])
+    if finding.code == "name_missing" and "word" in finding.facts:  # the rows are not about people
+        return gettext("This row has no “%(word)s”.") % finding.facts
     levels = {name: Level(str(value)).label for name, value in finding.facts.items() if name in ("level", "home")}
     reason = str(REASONS[finding.code]) % {**finding.facts, **levels}
     if finding.code == "column_unsaid" and (choices := str(finding.facts.get("choices", "")).splitlines()):
@@ -157,6 +166,11 @@ def row_label(row: int, findings: Findings | None = None) -> int | str:
     """The row as Excel counts it, after the name of its sheet if the file has several."""
     sheet = findings.sheet_of(row) if findings else ""
     return f"{sheet} {row % SHEET}" if sheet else row % SHEET or "—"
+
+
+def row_in_sentence(row: int, findings: Findings) -> int | str:
+    """For 第…行: the number first, then the sheet if the file has several."""
+    return f"{row % SHEET}（{sheet}）" if (sheet := findings.sheet_of(row)) else row_label(row)
 
 
 def reason_on_sheet(finding: Finding, findings: Findings | None = None) -> str:

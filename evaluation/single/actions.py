@@ -9,12 +9,22 @@ from django.utils import timezone
 
 from evaluation.core.actions import atomic_action
 from evaluation.meeting import actions as meeting_actions
+from evaluation.meeting.actions.follow import seat_newcomer
+from evaluation.meeting.actions.prepare import missing_for
 from evaluation.meeting.errors import VotesAdded
 from evaluation.meeting.invitees import Invitee, reporting
 from evaluation.meeting.joint_count import added_to
-from evaluation.meeting.models import NUMBERED, Attendee, Meeting, on_agenda
-from evaluation.meeting.queries import agenda_of, poll_of, vote_prepared
-from evaluation.meeting.states import NOT_OVER, MeetingState, VotingBy
+from evaluation.meeting.models import DETAIL_NAMES, NUMBERED, Attendee, Meeting, on_agenda
+from evaluation.meeting.queries import (
+    agenda_of,
+    attendance_of,
+    group_holding,
+    poll_of,
+    slips_printed,
+    unresolved_namesakes,
+    vote_prepared,
+)
+from evaluation.meeting.states import BEFORE, NOT_OVER, MeetingState, VotingBy
 from evaluation.meeting.transitions import SET_AGENDA
 from evaluation.plan import actions as plan_actions
 from evaluation.plan.actions.bare_names import TypedName, add_name, rename
@@ -22,12 +32,18 @@ from evaluation.plan.actions.choose_deputies import report_in_year
 from evaluation.plan.actions.choose_subjects import list_subjects
 from evaluation.plan.matching import Matching, reporting_elsewhere
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.parameters import FROZEN
+from evaluation.plan.queries import rules_of
 from evaluation.plan.states import PlanState
+from evaluation.plan.transitions import ADD_ASSESSMENT, JOIN_YEAR
 from evaluation.roster.models import Congress, Membership
+from evaluation.single.errors import FixedByReview, NotInThisYear, NotSeated
 from evaluation.single.outline import Outline, outline_of
+from evaluation.single.year_list import speakers_in
 from voting.models import Poll
 
 CHANGED = "会议安排有变动"  # kept as the reason for withdrawing a vote
+MOVED = "已并入年度方案，另行建会"
 
 
 @atomic_action
@@ -56,9 +72,19 @@ def revise_meeting(*, meeting: Meeting, outline: Outline, by: Membership, from_r
     if meeting.adds_to_id or added_to(meeting):
         raise VotesAdded
     before, day = outline_of(meeting), timezone.localdate(outline.starts_at)
+    rules = {key: value for key, value in outline.rules.items() if value != before.rules.get(key)}
+    if meeting.plan.rates_again and (FROZEN.intersection(rules) or outline.reporting != before.reporting):
+        raise FixedByReview
     if vote_prepared(meeting) and not outline.has_vote_of(before):
         meeting = meeting_actions.withdraw_vote(meeting=meeting, reason=CHANGED, by=by)
-    rules = {key: value for key, value in outline.rules.items() if value != before.rules.get(key)}
+    if slips_printed(meeting) and (added := outline.voters_beyond(before)):
+        for name, post in added:
+            meeting_actions.admit_voter(meeting=meeting, name=name, title=post, is_here=False, by=by)
+        _tell_apart(meeting, by)
+        Meeting.objects.filter(pk=meeting.pk).update(voters_expected=outline.voter_count)
+        before = replace(before, voters=outline.voters, voter_count=outline.voter_count)
+    if not meeting.plan.is_single_meeting:
+        return _revise_in_year(meeting, outline, before, by)
     plan = plan_actions.revise_meeting_plan(plan=meeting.plan, title=outline.title, day=day, rules=rules, by=by)
     meeting = meeting_actions.change_meeting(meeting=meeting, **_details(outline), by=by)
     if outline.reporting != before.reporting:
@@ -75,6 +101,92 @@ def revise_meeting(*, meeting: Meeting, outline: Outline, by: Membership, from_r
 
 
 @atomic_action
+def hold_in_year(*, year: Plan, outline: Outline, by: Membership) -> Meeting:
+    """The same for a meeting of a running year, whose rules it takes. Whoever is not on its list is added.
+
+    Without voters in the outline, those of the roster vote. Raises NotInThisYear, NotAdded, NotReady.
+    """
+    year, _same = ADD_ASSESSMENT.lock(by, year)
+    assessments = _in_year(year, outline.reporting, None, by)
+    meeting = meeting_actions.create_meeting(
+        plan=year, **_details(outline), group=group_holding(year, assessments), by=by
+    )
+    meeting_actions.set_agenda(meeting=meeting, assessments=assessments, by=by)
+    _list_people(meeting, outline, by)
+    if not (outline.voters or outline.voter_count):
+        meeting_actions.fill_attendees(meeting=meeting, by=by)
+    # what is still open, such as namesakes, is settled on the meeting's full page
+    is_short_of_voters = attendance_of(meeting).due < rules_of(year).smallest_group
+    return (
+        meeting_actions.make_ready(meeting=meeting, by=by)
+        if is_short_of_voters or not missing_for(meeting)
+        else meeting
+    )
+
+
+def _in_year(year: Plan, names: Sequence[TypedName], meeting: Meeting | None, by: Membership) -> list[Assessment]:
+    speakers = speakers_in(year, names, meeting)
+    if errors := [speaker.error for speaker in speakers if speaker.error]:
+        raise NotInThisYear(errors)
+    reviewer = by if rules_of(year).reviewed_by == "person" else None
+    return [
+        speaker.assessment
+        or plan_actions.add_assessment(
+            plan=year, mandate=speaker.mandate, **speaker.typed._asdict(), reviewer=reviewer, by=by
+        )
+        for speaker in speakers
+    ]
+
+
+def _revise_in_year(meeting: Meeting, outline: Outline, before: Outline, by: Membership) -> Meeting:
+    """Whoever leaves the agenda stays on the year's list. Voters keep their links to the roster if they can."""
+    meeting = meeting_actions.change_meeting(meeting=meeting, **_details(outline), by=by)
+    if outline.reporting != before.reporting:
+        assessments = _in_year(meeting.plan, outline.reporting, meeting, by)
+        if meeting.group_id:
+            meeting.group = group_holding(meeting.plan, assessments)
+            meeting.save(update_fields=["group"])
+        meeting_actions.set_agenda(meeting=meeting, assessments=assessments, by=by)
+    if outline.voters and outline.voters == before.voters:
+        Meeting.objects.filter(pk=meeting.pk).update(voting_by=outline.voting_by)
+    elif outline.people != before.people:
+        _list_people(meeting, outline, by)
+    meeting.changes.filter(settled_at=None).update(settled_at=timezone.now())
+    meeting.refresh_from_db()
+    return meeting
+
+
+def is_still_to_come(meeting: Meeting) -> bool:
+    """Nobody can have voted yet, here or on paper."""
+    return meeting.state in BEFORE and meeting.starts_at > timezone.now() and not slips_printed(meeting)
+
+
+@atomic_action
+def move_to_year(*, meeting: Meeting, year: Plan, by: Membership) -> Meeting:
+    """A meeting that was held keeps its rules. One that is still to come is set up anew under those of the year.
+
+    Raises what `join_year` and `hold_in_year` raise.
+    """
+    plan, _same = JOIN_YEAR.lock(by, meeting.plan)
+    meeting = Meeting.objects.get(pk=meeting.pk)
+    if not is_still_to_come(meeting):
+        plan_actions.join_year(plan=plan, year=year, by=by)
+        return meeting
+    outline = outline_of(meeting)
+    call_off(meeting=meeting, reason=MOVED, by=by)
+    return hold_in_year(year=year, outline=outline, by=by)
+
+
+@atomic_action
+def add_to_year(*, plan: Plan, by: Membership, meeting: Meeting | None = None, **who: Any) -> Assessment:
+    """`add_assessment`, and the last place on the agenda of a meeting, even one under way. Raises NotSeated."""
+    about = plan_actions.add_assessment(plan=plan, group=meeting.group if meeting else None, by=by, **who)
+    if meeting and not seat_newcomer(meeting, about, by=by):
+        raise NotSeated
+    return about
+
+
+@atomic_action
 def prepare_phones(*, meeting: Meeting, by: Membership) -> Poll:
     """The vote whose slips can be printed; it is prepared if there is none. Raises NotReady, and as `call_vote`."""
     if meeting.state == MeetingState.PREPARING:
@@ -85,17 +197,18 @@ def prepare_phones(*, meeting: Meeting, by: Membership) -> Poll:
 
 @atomic_action
 def call_off(*, meeting: Meeting, reason: str, by: Membership) -> None:
-    """Cancel the meeting and its plan, unless it only adds to another. Raises what both do."""
+    """Cancel the meeting, and the plan of a single one unless it only adds to another. Raises what both do."""
     meeting_actions.cancel_meeting(meeting=meeting, reason=reason, by=by)
     if not meeting.adds_to_id:
         for added in added_to(meeting):
             if added.state in NOT_OVER:
                 meeting_actions.cancel_meeting(meeting=added, reason=reason, by=by)
-        plan_actions.cancel_plan(plan=meeting.plan, reason=reason, by=by)
+        if meeting.plan.is_single_meeting:
+            plan_actions.cancel_plan(plan=meeting.plan, reason=reason, by=by)
 
 
 def _details(outline: Outline) -> dict[str, Any]:
-    return {name: getattr(outline, name) for name in ("title", "place", "starts_at", "host_name")}
+    return {name: getattr(outline, name) for name in ("title", "place", "starts_at", *DETAIL_NAMES)}
 
 
 def _list_names(plan: Plan, names: Sequence[TypedName], *, from_roster: bool) -> list[Assessment]:
@@ -137,3 +250,11 @@ def _list_people(meeting: Meeting, outline: Outline, by: Membership) -> None:
     for order, person in enumerate([*added, *guests], start=1):
         person.order = order
     Attendee.objects.bulk_update([*added, *guests], ["order"])
+    _tell_apart(meeting, by)
+
+
+def _tell_apart(meeting: Meeting, by: Membership) -> None:
+    """On the one page, names that are written differently are different people. It does not list the guests."""
+    for pair in unresolved_namesakes(meeting):
+        if all(person.votes or person.reports for person in pair):
+            meeting_actions.resolve_namesakes(attendee=pair[0], other=pair[1], same=False, by=by)

@@ -4,3 +4,9 @@ from django.apps import AppConfig
 class SingleConfig(AppConfig):
     name = "evaluation.single"
     label = "single"
+
+    def ready(self) -> None:
+        from evaluation.single import counts, reversals  # noqa: F401, PLC0415 - they need the loaded models
+        from voting.access import hooks  # noqa: PLC0415
+
+        hooks.count_voided = counts.count_voided

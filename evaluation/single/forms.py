@@ -1,43 +1,50 @@
 """The one page: what a meeting needs, with the usual answers chosen."""
 
 import re
-from collections.abc import Iterator
-from datetime import date, datetime, time
+from datetime import date, datetime
 from typing import Any
 
 from django import forms
 from django.utils import timezone
-from django.utils.formats import date_format
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
-from documents.vocabulary import DEPUTY, reword
+from documents.strokes import stroke_key
+from documents.vocabulary import DEPUTY, PEOPLE, reword
 from evaluation.core.doubts import question
+from evaluation.core.name_order import without_strokes
+from evaluation.core.wording import join_words
+from evaluation.meeting.forms import DetailFields
+from evaluation.meeting.models import DETAIL_NAMES
 from evaluation.meeting.states import VotingBy
 from evaluation.plan.actions.bare_names import TypedName, name_errors
 from evaluation.plan.ballot_words import is_decision
 from evaluation.plan.forms.ballot import USUAL_SCALE, BallotFields
-from evaluation.plan.forms.people import as_typed, number_in, people_in
+from evaluation.plan.forms.parameter_fields import ShareField
+from evaluation.plan.forms.people import number_in, people_in, perhaps_posts, told_apart
 from evaluation.plan.forms.subjects import HELP, checked_subjects
+from evaluation.plan.kinds import BASES, OPERATORS
 from evaluation.plan.known_rules import CARDS, KNOWN, OWN, VOTES_ONLY
 from evaluation.plan.parameters import PARAMETERS
 from evaluation.plan.parties import seated_deputies, usual_evaluators
-from evaluation.plan.schemes import usual_preset
 from evaluation.plan.states import SUBJECTS, SubjectKind
 from evaluation.plan.validation import LONGEST_GRADE
 from evaluation.roster.forms.office import DATE
 from evaluation.roster.models import Congress
+from evaluation.single.doubts import BY_ITS_NAME, new_doubts, organisers_namesakes, session_doubts
 from evaluation.single.outline import AS_IN_THE_PLAN, Outline
+from voting.kinds import BallotSpec
+from voting.rules import Threshold
+from voting.scoring import BallotRuleError
+from voting.spec_errors import in_words
 
 USUAL_SCALES = ("满意、基本满意、不满意", "优秀、称职、基本称职、不称职", "称职、基本称职、不称职", "满意、不满意")
-OWN_SCALE = "own"
+OWN_SCALE, OWN_SHARE = "own", "share"
 FEWEST_GRADES, MOST_GRADES = 2, 6
 MOST_REPORTING, MOST_VOTERS = 60, 1000
 FEWEST_VOTERS: int = PARAMETERS["smallest_group"].default
 LONGEST_LIST = 30_000  # characters
-DAYS_AHEAD = 366
-USUAL_HOUR = time(9)
 FOLDED = (
     "evaluators",
     "voters_name",
@@ -62,15 +69,13 @@ def _as_in_plan(name: str, widget: type[forms.Widget] = forms.Select) -> forms.C
     return forms.ChoiceField(label=_label(name), choices=list(PARAMETERS[name].choices.items()), widget=widget)
 
 
-class OutlineForm(BallotFields):
-    """Its cleaned data are `outline` and `from_roster`."""
+class DetailsForm(DetailFields):
+    """When, where and who: what every meeting asks, whoever sets its rules."""
 
     title = forms.CharField(label=_("Meeting name"), max_length=120)
     day = forms.DateField(label=_("Meeting date"), widget=DATE)
     hour = forms.TimeField(label=_("Start time"), widget=forms.TimeInput(attrs={"type": "time"}, format="%H:%M"))
     place = forms.CharField(label=_("Place"), max_length=120)
-    host_name = forms.CharField(label=_("Chair"), max_length=60, required=False)
-    subjects = forms.ChoiceField(label=_("Kind of subject"), choices=list(SUBJECTS.items()), required=False)
     reporting = LongTextField(
         label=_("Who reports, or what is rated"),
         help_text=_("Type or paste names in speaking order. A post may follow a name. Units and projects: one a line."),
@@ -83,9 +88,66 @@ class OutlineForm(BallotFields):
         longest=LONGEST_LIST,
         widget=forms.Textarea(attrs={"rows": 6}),
     )
+    voting_by = forms.ChoiceField(label=_("Way of voting"), choices=VotingBy.choices, widget=forms.RadioSelect)
+
+    @property
+    def subject_kind(self) -> str:
+        """Of those who report. It decides how their names are read."""
+        return SubjectKind.DEPUTY
+
+    def clean_reporting(self) -> tuple[TypedName, ...]:
+        typed, subjects = self.cleaned_data["reporting"], self.subject_kind
+        people = checked_subjects(typed, subjects) if subjects in HELP else self._people(typed, beside="voters")
+        if len(people) > MOST_REPORTING:
+            words = _("These are %(count)s names. One meeting takes up to %(most)s: hold two.")
+            raise forms.ValidationError(words % {"count": len(people), "most": MOST_REPORTING})
+        return people
+
+    def clean_voters(self) -> int | tuple[TypedName, ...]:
+        typed = self.cleaned_data["voters"]
+        return self._counted(typed) if typed else ()
+
+    def outline_fields(self, voters: int | tuple[TypedName, ...]) -> dict[str, Any]:
+        """Its cleaned data as an `Outline` takes them, but for who reports."""
+        data = self.cleaned_data
+        return {
+            **{name: data[name] for name in ("title", "place", *DETAIL_NAMES, "voting_by")},
+            "starts_at": timezone.make_aware(datetime.combine(data["day"], data["hour"])),
+            "voters": () if isinstance(voters, int) else voters,
+            "voter_count": voters if isinstance(voters, int) else 0,
+        }
+
+    def post_doubts(self) -> list[str]:
+        """What must be confirmed of each word that is taken for a person and may be a post."""
+        are_people = self.subject_kind not in HELP or self.subject_kind == SubjectKind.OFFICIAL
+        words = gettext("“%(word)s” is another person, not the post of %(name)s. (For a post, put a colon before it.)")
+        return [
+            words % {"name": name, "word": word}
+            for field in (("reporting", "voters") if are_people else ("voters",))
+            for name, word in perhaps_posts(self.data.get(field, "")[:LONGEST_LIST])
+        ]
+
+    def _people(self, typed: str, *, beside: str) -> tuple[TypedName, ...]:
+        return _checked(told_apart(people_in(typed, beside=self.data.get(beside, "")[:LONGEST_LIST])))
+
+    def _counted(self, typed: str) -> int | tuple[TypedName, ...]:
+        number = number_in(typed)
+        people = self._people(typed, beside="reporting") if number is None else ()
+        count = len(people) if number is None else number
+        if not FEWEST_VOTERS <= count <= MOST_VOTERS:
+            words = _("A secret vote here takes %(fewest)s to %(most)s voters, not %(count)s.")
+            raise forms.ValidationError(words % {"fewest": FEWEST_VOTERS, "most": MOST_VOTERS, "count": count})
+        return people or count
+
+
+class OutlineForm(DetailsForm, BallotFields):
+    """Its cleaned data are `outline` and `from_roster`."""
+
+    subjects = forms.ChoiceField(label=_("Who or what is rated"), choices=list(SUBJECTS.items()), required=False)
     from_roster = forms.BooleanField(
         label=_("A name that is on the roster means that deputy, and counts as their report"), required=False
     )
+    by_strokes = forms.BooleanField(label=_("Put the names in the order of their strokes"), required=False)
     scale = forms.ChoiceField(
         label=_("Grades on the ballot"),
         choices=[*((scale, scale) for scale in USUAL_SCALES), (OWN_SCALE, _("Other grades"))],
@@ -93,7 +155,16 @@ class OutlineForm(BallotFields):
     )
     own_scale = forms.CharField(label=_("Other grades, best first"), max_length=150, required=False)
     rule = forms.ChoiceField(label=_("Grading rule"), widget=forms.RadioSelect)
-    voting_by = forms.ChoiceField(label=_("Way of voting"), choices=VotingBy.choices, widget=forms.RadioSelect)
+    share = ShareField(
+        label=_("Our own threshold"),
+        help_text=_("Such as 60% or 2/3. The best grade is given whose votes, with those for better ones, reach it."),
+        max_length=12,
+        required=False,
+    )
+    share_op = forms.ChoiceField(
+        label=_("More than or at least"), choices=list(OPERATORS.items()), initial=">=", required=False
+    )
+    share_base = forms.ChoiceField(label=_("Out of"), choices=list(BASES.items()), required=False)
     announce = _as_in_plan("announce", forms.RadioSelect)
     evaluators = forms.ChoiceField(
         label=_label("evaluators"),
@@ -124,9 +195,10 @@ class OutlineForm(BallotFields):
         before: Outline | None = None,
         printed: bool = False,
         congress: Congress | None = None,
+        decides: bool = False,
         **kwargs: Any,
     ) -> None:
-        """`before`: the meeting that is being changed. `printed`: its slips are."""
+        """`before`: the meeting that is being changed. `printed`: its slips are. `decides`: it is to be a 票决."""
         super().__init__(*args, **kwargs)
         self.before, self.printed, self.congress = before, printed, congress
         if congress and seated_deputies(congress).exists():
@@ -134,22 +206,45 @@ class OutlineForm(BallotFields):
             self.fields["voters"].help_text = _(
                 "A number is enough, such as 30. Or paste their names. If all deputies vote, leave it blank."
             )
+        self.decides = is_decision(before.subjects, before.ballot.spec) if before else decides
+        if self.decides:
+            self._ask_who_holds()
         self.fields["subjects"].disabled = before is not None
         if before and before.subjects in HELP:
             self.fields["reporting"].help_text = HELP[SubjectKind(before.subjects)]
         rule: Any = self.fields["rule"]
         known = [(key, gettext("%(what)s: %(message)s") % _named(key)) for key in KNOWN]
-        rule.choices = [(VOTES_ONLY, _("No rule: only the votes are reported")), *known]
-        if before and before.rule == OWN:  # a further rating has the rule of its review
-            rule.choices = [(OWN, _("The rule of the review")), *rule.choices]
+        rule.choices = [
+            (VOTES_ONLY, _("No rule: only the votes are reported")),
+            *known,
+            (OWN_SHARE, _("Our own threshold")),
+        ]
+        if before and before.rule == OWN and not before.threshold:
+            rule.choices = [(OWN, CARDS[OWN][0]), *rule.choices]
+
+    def _ask_who_holds(self) -> None:
+        """Quorum and majority depend on it, so the page insists on an answer."""
+        field: Any = self.fields["held_by"]
+        keeps_usual = BY_ITS_NAME in (self.initial.get("held_by"), self.data.get("held_by"))
+        field.widget = forms.RadioSelect(attrs={"required": True})
+        field.choices = [choice for choice in field.choices if keeps_usual or choice[0] != BY_ITS_NAME]
+        field.help_text = _(
+            "At a session two thirds of those expected must attend, a project needs the votes of more than half of "
+            "those expected whatever is set below, and the presidium signs."
+        )
 
     @property
     def folded(self) -> list[forms.BoundField]:
-        return [self[name] for name in FOLDED]
+        return [self[name] for name in FOLDED if not (self.decides and name == "held_by")]
 
     @property
     def is_unfolded(self) -> bool:
         return any(field.errors for field in self.folded)
+
+    @property
+    def subject_kind(self) -> str:
+        """Not from the cleaned data: the names are cleaned first."""
+        return str(self.before.subjects if self.before else self["subjects"].data)
 
     def clean_subjects(self) -> str:
         return str(self.cleaned_data["subjects"] or SubjectKind.DEPUTY)
@@ -157,35 +252,14 @@ class OutlineForm(BallotFields):
     def clean_held_by(self) -> str:
         return str(self.cleaned_data["held_by"] or PARAMETERS["held_by"].default)
 
-    def clean_reporting(self) -> tuple[TypedName, ...]:
-        typed, subjects = self.cleaned_data["reporting"], self.cleaned_data.get("subjects", "")
-        people = checked_subjects(typed, subjects) if subjects in HELP else _checked(people_in(typed))
-        if len(people) > MOST_REPORTING:
-            words = _("These are %(count)s names. One meeting takes up to %(most)s: hold two.")
-            raise forms.ValidationError(words % {"count": len(people), "most": MOST_REPORTING})
-        return people
-
-    def clean_voters(self) -> int | tuple[TypedName, ...]:
-        typed = self.cleaned_data["voters"]
-        return self._counted(typed) if typed else ()
-
-    def _counted(self, typed: str) -> int | tuple[TypedName, ...]:
-        number = number_in(typed)
-        people = _checked(people_in(typed)) if number is None else ()
-        count = len(people) if number is None else number
-        if not FEWEST_VOTERS <= count <= MOST_VOTERS:
-            words = _("A secret vote here takes %(fewest)s to %(most)s voters, not %(count)s.")
-            raise forms.ValidationError(words % {"fewest": FEWEST_VOTERS, "most": MOST_VOTERS, "count": count})
-        return people or count
-
     def clean(self) -> dict[str, Any]:
         data, scale = self.cleaned_data, self._scale()
         ballot = self.chosen_ballot(scale or USUAL_SCALE, len(data.get("reporting", ())) or None)
         scale = ballot.scale(scale)
         data["rule"] = VOTES_ONLY if ballot.has_own_grades else data.get("rule", "")
-        rule = KNOWN.get(data["rule"])
-        if rule and not all(step["share"] for step in rule.facts(scale)["steps"]):
-            self.add_error("rule", _("This rule does not cover so many grades. Choose another rule, or none."))
+        threshold = None if ballot.has_own_grades else self._threshold()
+        data["rule"] = OWN if threshold else data["rule"]
+        self._check_rule(data["rule"], scale, ballot.spec)
         if self.errors:
             return data
         decides = is_decision(data["subjects"], ballot.spec)
@@ -196,25 +270,57 @@ class OutlineForm(BallotFields):
         if not voters:
             self.add_error("voters", _("Enter how many vote, or their names."))
             return data
-        if data["title"] == _usual_title():
-            data["title"] = data["title"].replace("代表述职评议会", "票决会") if decides else data["title"]
-            data["title"] = reword(data["title"], data["subjects"])
+        data["title"] = self._title(decides=decides)
+        if data["by_strokes"] and data["subjects"] in PEOPLE:
+            data["reporting"] = _by_strokes(data["reporting"])
+        if data["by_strokes"] and not isinstance(voters, int):
+            voters = _by_strokes(voters)
         outline = Outline(
-            subjects=data["subjects"],
-            **{name: data[name] for name in ("title", "place", "host_name", "reporting", "voting_by", "rule")},
+            **self.outline_fields(voters),
+            **{name: data[name] for name in ("subjects", "reporting", "rule")},
             **{name: data[name] for name in AS_IN_THE_PLAN} | {"minutes_limit": data["minutes_limit"] or 0},
-            starts_at=timezone.make_aware(datetime.combine(data["day"], data["hour"])),
-            voters=() if isinstance(voters, int) else voters,
-            voter_count=voters if isinstance(voters, int) else 0,
             scale=scale,
             ballot=ballot,
+            threshold=threshold,
         )
-        known = set(_doubts(self.before)) if self.before else set()
-        doubts = [doubt for doubt in _doubts(outline) if doubt not in known]
-        if self.printed and self.before and not outline.has_vote_of(self.before):
-            doubts.append(gettext("The printed slips stop working. I will destroy them and print new ones."))
-        question(self, doubts)
+        doubts = self.post_doubts() + new_doubts(outline, self.before, printed=self.printed)
+        doubts += organisers_namesakes(self.congress.pk, outline, self.before) if self.congress else ()
+        names = [person.name for person in (*outline.reporting, *outline.voters)]
+        if data["by_strokes"] and (unplaced := without_strokes(names)):
+            doubts.append(gettext("Strokes are unknown for %s. Such a character is put last.") % join_words(unplaced))
+        question(self, [*doubts, *session_doubts(outline, self.before)])
         return {"outline": outline, "from_roster": data["from_roster"]}
+
+    def _title(self, *, decides: bool) -> str:
+        """One that was offered and left as it was follows the other answers."""
+        data, title = self.cleaned_data, str(self.cleaned_data["title"])
+        if title == usual_title():
+            return reword(title.replace("代表述职评议会", "票决会") if decides else title, data["subjects"])
+        is_offered = not self.before and title == projects_title(timezone.localdate())
+        return projects_title(data["day"]) if is_offered else title
+
+    def _check_rule(self, key: str, scale: tuple[str, ...], spec: BallotSpec) -> None:
+        if key in KNOWN and not all(step["share"] for step in KNOWN[key].facts(scale)["steps"]):
+            self.add_error("rule", _("This rule does not cover so many grades. Choose another rule, or none."))
+        try:
+            spec.check_grading(has_rule=key != VOTES_ONLY)
+        except BallotRuleError as error:
+            self.add_error("rule", in_words(error))
+
+    def _threshold(self) -> Threshold | None:
+        data = self.cleaned_data
+        share, op = data.get("share"), data.get("share_op") or ">="
+        if share is None or not (share or data["rule"] == OWN_SHARE):
+            return None
+        if data["rule"] != OWN_SHARE:
+            self.add_error("share", _("Choose “Our own threshold” to use this, or clear this field."))
+        elif share in ("", "0"):
+            self.add_error("share", _("Enter a share above 0, such as 60% or 2/3."))
+        elif (op, share) == (">", "1"):
+            self.add_error("share", _("No one can get more than all votes. Lower the share."))
+        else:
+            return Threshold.of({"op": op, "share": share, "base": data.get("share_base") or "returned"})
+        return None
 
     def _deputies(self, evaluators: str, day: date) -> tuple[TypedName, ...]:
         """Those who hold a seat that day, if it is they who vote and the roster has enough of them."""
@@ -238,6 +344,10 @@ def _named(rule: str) -> dict[str, object]:
     return dict(zip(("what", "message"), CARDS[rule], strict=True))
 
 
+def _by_strokes(people: tuple[TypedName, ...]) -> tuple[TypedName, ...]:
+    return tuple(sorted(people, key=lambda person: stroke_key(person.name)))
+
+
 def _checked(people: list[TypedName]) -> tuple[TypedName, ...]:
     errors = list(name_errors(people, set())) if people else [gettext("No name was found here.")]
     if errors:
@@ -245,60 +355,9 @@ def _checked(people: list[TypedName]) -> tuple[TypedName, ...]:
     return tuple(people)
 
 
-def _doubts(outline: Outline) -> Iterator[str]:
-    day = outline.starts_at.date()
-    ahead = (day - timezone.localdate()).days
-    if ahead < 0:
-        yield gettext("The meeting has already been held, on %s.") % date_format(day)
-    elif ahead > DAYS_AHEAD:
-        yield gettext("The meeting is more than a year away, on %s.") % date_format(day)
-    voters = {person.name for person in outline.voters}
-    for name in (person.name for person in outline.reporting if person.name in voters):
-        yield gettext("%s both reports and votes. (For two people, add a village or unit in brackets.)") % name
+def projects_title(day: date) -> str:
+    return f"{day.year}年民生实事项目票决会"
 
 
-def _usual_title() -> str:
+def usual_title() -> str:
     return f"{timezone.localdate().year}年代表述职评议会"
-
-
-def usual_answers(congress: Congress) -> dict[str, Any]:
-    """The initial values for an office's first meeting."""
-    usual = usual_preset(congress.level).parameters
-    return {
-        **{name: PARAMETERS[name].default for name in ("blank_is", "void_scope", "ballot_remarks")},
-        "title": _usual_title(),
-        "hour": USUAL_HOUR,
-        "ballot_kind": "grade",
-        "scale": "、".join(usual["scale"]["value"]),
-        "rule": VOTES_ONLY,
-        "voting_by": VotingBy.PAPER,
-        "announce": "on_the_spot",
-        "from_roster": True,
-    }
-
-
-def answers_of(outline: Outline) -> dict[str, Any]:
-    """The initial values that show this meeting."""
-    scale = "、".join(USUAL_SCALE if outline.ballot.has_own_grades else outline.scale)
-    return {
-        **outline.ballot.typed,
-        **{name: getattr(outline, name) for name in ("title", "place", "host_name", "voting_by", "rule")},
-        **{name: getattr(outline, name) for name in AS_IN_THE_PLAN},
-        "minutes_limit": outline.minutes_limit or None,
-        "day": outline.starts_at.date(),
-        "hour": outline.starts_at.time(),
-        "subjects": outline.subjects,
-        "reporting": as_typed(outline.reporting),
-        "voters": as_typed(outline.voters) or str(outline.voter_count),
-        "scale": scale if scale in USUAL_SCALES else OWN_SCALE,
-        "own_scale": "" if scale in USUAL_SCALES else scale,
-        "from_roster": True,
-    }
-
-
-def answers_like(last: Outline) -> dict[str, Any]:
-    """照上次办: all but the day. A year in the name moves on as far as the calendar has."""
-    years = max(timezone.localdate().year - last.starts_at.year, 0)
-    title = re.sub(r"20\d\d(?=年)", lambda year: str(int(year[0]) + years), last.title)
-    hour = last.starts_at.time()  # midnight: the last meeting was recorded without its hour
-    return answers_of(last) | {"title": title, "day": None, "hour": USUAL_HOUR if hour == time.min else hour}

@@ -4,9 +4,12 @@ Slips and key cards are never among them. They belong to the vote, which hands t
 """
 
 from dataclasses import dataclass
+from math import ceil
 
+from documents.facts import KINDS
 from documents.layout.joining import join_papers
-from evaluation.archive.catalogue import Entry, of_meeting
+from documents.printing import join_as_pdf
+from evaluation.archive.catalogue import of_meeting
 from evaluation.archive.finals import current_finals
 from evaluation.archive.letters import Draft, make_draft
 from evaluation.archive.models import Letter
@@ -14,9 +17,11 @@ from evaluation.archive.templating import own_templates
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import attendance_of
 from evaluation.meeting.states import VotingBy
+from evaluation.plan.paper_registry import Entry
 from evaluation.roster.office import signature_of
 
-FOR_EVERY_HALL = ("meeting_notice", "agenda", "host_script", "sign_in_sheet")
+FEWEST_SPARE, MOST_SPARE = 2, 20
+FOR_EVERY_HALL = ("meeting_notice", "agenda", "host_script", "decision_rules", "sign_in_sheet")
 # in a mixed vote the paper ballots are printed with the slips, which keeps count of both
 BY_WAY: dict[str, tuple[str, ...]] = {
     VotingBy.PAPER: (*FOR_EVERY_HALL, "ballot", "tally_sheet", "blank_result_sheet"),
@@ -33,6 +38,16 @@ class PackPaper:
     copies: int = 1
     apart: bool = False
     uploaded: bool = False
+    spare: int = 0  # among the copies
+
+    @property
+    def is_letter(self) -> bool:
+        return KINDS[self.entry.kind].letter
+
+
+def spare_ballots(voters: int) -> int:
+    """For ballots that are spoilt and handed back. No rule gives a number: this is a tenth, within bounds."""
+    return min(max(ceil(voters / 10), FEWEST_SPARE), MOST_SPARE)
 
 
 def papers_of(meeting: Meeting, kinds: tuple[str, ...]) -> list[PackPaper]:
@@ -42,10 +57,12 @@ def papers_of(meeting: Meeting, kinds: tuple[str, ...]) -> list[PackPaper]:
     finals = current_finals(meeting.plan)
     issued = Letter.objects.filter(plan=meeting.plan, number__isnull=False, withdrawn_because="")
     kept = {*finals, *issued.values_list("key", flat=True)}
+    voters = attendance_of(meeting).due if "ballot" in kinds else 0
     return [
         PackPaper(
             entry,
-            copies=attendance_of(meeting).due if entry.kind == "ballot" else 1,
+            copies=voters + spare_ballots(voters) if entry.kind == "ballot" else 1,
+            spare=spare_ballots(voters) if entry.kind == "ballot" else 0,
             apart=entry.kind in own or entry.key in kept,
             uploaded=entry.key in finals,
         )
@@ -58,14 +75,16 @@ def pack_of(meeting: Meeting) -> list[PackPaper]:
 
 
 def pack_file(meeting: Meeting) -> bytes | None:
-    """With a ballot for every voter. None if every paper is printed apart."""
+    """With a ballot for every voter, and spare ones. None if every paper is printed apart."""
     return pack_with_drafts(meeting)[0]
 
 
-def pack_with_drafts(meeting: Meeting) -> tuple[bytes | None, list[Draft]]:
-    """`pack_file`, and each paper in it."""
+def pack_with_drafts(meeting: Meeting, *, pdf: bool = False) -> tuple[bytes | None, list[Draft]]:
+    """`pack_file`, or its PDF, and each paper in it."""
     joined = [paper for paper in pack_of(meeting) if not paper.apart]
     drafts = [make_draft(meeting.plan.congress, paper.entry) for paper in joined]
     papers = [(draft.data, paper.copies) for draft, paper in zip(drafts, joined, strict=True)]
     title, issuer = f"{meeting.title}会议材料", signature_of(meeting.plan.congress)
+    if pdf and papers:
+        return join_as_pdf(papers, title=title), drafts
     return join_papers(papers, title=title, issuer=issuer) if papers else None, drafts

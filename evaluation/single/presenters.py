@@ -5,22 +5,33 @@ from datetime import date
 from math import ceil
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
+from documents.grades import glossed
 from documents.libreoffice import can_make_pdf
 from evaluation.core.transitions import allowed
 from evaluation.core.wording import join_words
 from evaluation.meeting.joint_count import added_to, signed_count
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.announcement import A_TABLE
-from evaluation.meeting.queries import agenda_of, attendance_of, left_out_of, poll_of, rules_of, slips_printed
+from evaluation.meeting.queries import (
+    agenda_of,
+    attendance_of,
+    details_as_in_minutes,
+    left_out_of,
+    poll_of,
+    rules_of,
+    slips_printed,
+)
 from evaluation.meeting.recorded import gives_way, hour_is_known, tally_of
+from evaluation.meeting.standing_words import with_glosses
 from evaluation.meeting.states import BEFORE, NOT_OVER, MeetingState, VotingBy
 from evaluation.meeting.transitions import CHANGE, SET_AGENDA
+from evaluation.plan.actions.join_year import joinable_years
 from evaluation.plan.ballot_words import KIND_NAMES
 from evaluation.plan.known_rules import CARDS, OWN, card_of
 from evaluation.plan.matching import bare_names, free_mandates, why_untied
@@ -38,19 +49,21 @@ from evaluation.result.tables import ResultSheetTable, sheet_table
 from evaluation.result.tally_transitions import CORRECT_TALLY
 from evaluation.roster.models import Membership
 from evaluation.roster.office import signature_of
+from evaluation.single.actions import is_still_to_come
 from evaluation.single.pack import PackPaper, pack_of, papers_of
 
 PACK, TALLY, HALL, SLIPS, RUN, RESULTS = "pack", "tally", "hall", "slips", "run", "results"
 LATEST = 20  # meetings that the home page looks at
-AFTERWARDS = ("result_sheet", "meeting_record", "meeting_summary", "tally_sheet")
+AFTERWARDS = ("result_sheet", "meeting_record", "meeting_summary", "tally_sheet", "decision_notice", "news_brief")
 
 
 def single_meetings(by: Membership) -> QuerySet[Meeting]:
-    """Those of which this person is in charge, the latest first."""
+    """Those of which this person is in charge, the latest first; with those of a year that the one page made."""
     meetings = CHANGE.rows().filter(*(condition.holds for condition in CHANGE.people(by)), practice_of=None)
     if not CREATE.role_may(by):
         return meetings.none()
-    return meetings.filter(plan__in=Plan.objects.single_meetings()).order_by("-starts_at", "-pk")
+    of_a_year = Q(plan__in=Plan.objects.years(), adds_to=None) & ~Q(voting_by="")
+    return meetings.filter(Q(plan__in=Plan.objects.single_meetings()) | of_a_year).order_by("-starts_at", "-pk")
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,8 +129,8 @@ class MeetingPage:
 
     @cached_property
     def is_counted(self) -> bool:
-        """Also without results: it adds to another meeting, or waits for the other groups."""
-        return not self.rules.is_plain_vote and signed_count(self.meeting) is not None
+        """Also without results: it adds to another meeting, or waits for the other groups or for a decision."""
+        return not (self.rules.is_plain_vote and self.results) and signed_count(self.meeting) is not None
 
     @cached_property
     def has_pdf(self) -> bool:
@@ -182,6 +195,13 @@ class MeetingPage:
     def may_call_off(self) -> bool:
         return self.meeting.state in NOT_OVER and not self.is_off
 
+    @cached_property
+    def years_to_join(self) -> list[Plan]:
+        plan, meeting = self.meeting.plan, self.meeting
+        is_alone = plan.is_single_meeting and plan.is_about_deputies and not (plan.part_of_id or meeting.adds_to_id)
+        is_possible = is_alone and not self.is_off and (self.results or is_still_to_come(meeting))
+        return list(joinable_years(plan)) if is_possible else []
+
     @property
     def may_tie(self) -> bool:
         plan = self.meeting.plan
@@ -189,7 +209,7 @@ class MeetingPage:
 
     @cached_property
     def untied(self) -> list[str]:
-        return [] if self.is_off else why_untied(self.meeting.plan)
+        return [] if self.is_off or not self.meeting.plan.is_single_meeting else why_untied(self.meeting.plan)
 
     @property
     def begins(self) -> date:
@@ -197,7 +217,7 @@ class MeetingPage:
 
     @property
     def rule(self) -> str:
-        return how_decided(self.rules)
+        return with_glosses(how_decided(self.rules))
 
     @property
     def agenda(self) -> QuerySet[Any]:
@@ -209,14 +229,14 @@ class MeetingPage:
         grading, has_grades = meeting.plan.parameters["grading"]["value"], rules.has_grades
         pairs = [
             (_("Documents signed by"), session_presidium(congress, rules, meeting.title) or signature_of(congress)),
-            (_("Chair"), meeting.host_name),
+            *details_as_in_minutes(meeting),
             (PARAMETERS["evaluators"].label, meeting.voters_called),
             (_("People expected"), attendance_of(meeting).due),
             (_("Not rated here"), join_words(about.subject.name for about in left_out_of(meeting))),
             (_("Way of voting"), meeting.get_voting_by_display()),
             (_("Kind of ballot"), "" if rules.ballot.is_plain else KIND_NAMES[rules.ballot.kind]),
             (_("Criteria"), join_words(criterion.name for criterion in rules.ballot.criteria)),
-            (_("Grades on the ballot"), join_words(rules.scale) if has_grades else ""),
+            (_("Grades on the ballot"), join_words(map(glossed, rules.scale)) if has_grades else ""),
             (_("Grading rule"), _rule_name(meeting.plan, card_of(grading, rules.scale)) if has_grades else ""),
             (_("Results"), "" if meeting.voter_group else PARAMETERS["announce"].choices[rules.announce]),
         ]

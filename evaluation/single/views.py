@@ -6,9 +6,11 @@ from django.contrib import messages
 from django.forms import Form
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.downloads import download
 from documents.forms import posted
 from documents.pictures.results import results_picture
 from documents.speaking import speaking_of
@@ -21,27 +23,40 @@ from evaluation.core.papers import send_word
 from evaluation.core.pictures import as_picture
 from evaluation.core.views import answer, check_form, only_who_may
 from evaluation.meeting.models import Meeting
+from evaluation.meeting.presenters.chair import rated_chair
 from evaluation.meeting.presenters.changes import changes_of, printed_ballots
 from evaluation.meeting.queries import poll_of, slips_printed
 from evaluation.meeting.states import MeetingState
-from evaluation.meeting.transitions import SET_AGENDA
+from evaluation.meeting.transitions import SET_AGENDA, being_evaluated, evaluated, meetings
+from evaluation.plan.actions.join_year import years_for
+from evaluation.plan.ballot_words import is_decision
 from evaluation.plan.papers import vocabulary_of
+from evaluation.plan.relations import office
+from evaluation.plan.states import Process, SubjectKind
 from evaluation.plan.transitions import CREATE
 from evaluation.result.papers import result_sheet
 from evaluation.roster.models import Deputy
 from evaluation.roster.requests import MemberRequest
 from evaluation.single import actions
-from evaluation.single.forms import OutlineForm, answers_like, answers_of, usual_answers
-from evaluation.single.outline import outline_of
+from evaluation.single.answers import answers_like, answers_of, usual_answers
+from evaluation.single.forms import OutlineForm, projects_title
+from evaluation.single.outline import outline_of, without_former_deputies
 from evaluation.single.pack import pack_with_drafts
+from evaluation.single.plan_forms import ALONE, UnderPlanForm, year_field
 from evaluation.single.presenters import MeetingPage, single_meetings
 
 FORM, PAGE = "single/outline.html", "single/meeting.html"
+OF_PROJECTS = {"subjects": SubjectKind.MATTER, "ballot_kind": "choose", "year": ALONE}
 FRESH = "pack_to_download"  # in the session: the meeting whose page starts the download, once
 
 
 def _meeting(request: MemberRequest, code: str) -> Meeting:
-    return get_object_or_404(single_meetings(request.membership), code=code)
+    """An organiser who is evaluated at it is told who can run it."""
+    by = request.membership
+    if meeting := single_meetings(by).filter(code=code).first():
+        return meeting
+    own = meetings().filter(office(by), evaluated(by))
+    raise being_evaluated(SET_AGENDA, get_object_or_404(own, code=code))
 
 
 def _has_roster(request: MemberRequest) -> bool:
@@ -51,20 +66,35 @@ def _has_roster(request: MemberRequest) -> bool:
 @require_http_methods(["GET", "POST"])
 @only_who_may(CREATE)
 def hold_meeting(request: MemberRequest) -> HttpResponse:
-    """`?like=`: filled in as that meeting was."""
+    """`?like=`: filled in as that meeting was. `?year=`: of that year. `?for=projects`: a 票决."""
     by = request.membership
     like = _meeting(request, request.GET["like"]) if request.GET.get("like") else None
-    initial = answers_like(outline_of(like)) if like else usual_answers(by.congress)
-    form = OutlineForm(posted(request), initial=initial, congress=by.congress)
-    last = single_meetings(by).filter(adds_to=None).exclude(state=MeetingState.CANCELLED).first()
+    years = list(years_for(by.congress_id))
+    model, former = without_former_deputies(outline_of(like), by.congress_id) if like else (None, [])
+    initial = answers_like(model) if model else usual_answers(by.congress)
+    if model and former and not (model.voters or model.voter_count):
+        initial["voters"] = ""
+    if for_projects := request.GET.get("for") == "projects":
+        initial |= OF_PROJECTS | {"title": projects_title(timezone.localdate())}
+    decides = for_projects or bool(model and is_decision(model.subjects, model.ballot.spec))
+    initial |= {"year": request.GET["year"]} if "year" in request.GET else {}
+    year = next((plan for plan in years if plan.code == request.POST.get("year")), None)
+    own_rules = OutlineForm(None if year else posted(request), initial=initial, congress=by.congress, decides=decides)
+    form = UnderPlanForm(request.POST, plan=year) if year else own_rules
+    if years or request.POST.get("year", ALONE) != ALONE:  # the year may have ended since the page was opened
+        form.fields["year"] = year_field(years)
+    others = single_meetings(by).filter(adds_to=None).exclude(plan__process=Process.MEETING, plan__copied_from__gt=0)
+    last = others.exclude(state=MeetingState.CANCELLED).first()
 
     def made(meeting: Meeting) -> HttpResponse:
-        request.session[FRESH] = meeting.code
-        return redirect("single_meeting", meeting.code)
+        if meeting.has_one_page and meeting.starts_at > timezone.now():  # a download is kept as printed
+            request.session[FRESH] = meeting.code
+        return redirect("single_meeting" if meeting.has_one_page else "meeting", meeting.code)
 
-    facts = {"like": like, "last": last, "has_roster": _has_roster(request)}
-    hold = partial(actions.hold_meeting, congress=by.congress)
-    return answer(request, hold, form, template=FORM, facts=facts, then=made)
+    facts = {"like": like, "former": former, "last": last, "has_roster": _has_roster(request)}
+    context = facts | {"own_rules": own_rules, "year_choice": "year" in form.fields}
+    hold = partial(actions.hold_in_year, year=year) if year else partial(actions.hold_meeting, congress=by.congress)
+    return answer(request, hold, form, template=FORM, facts=context, then=made)
 
 
 @require_http_methods(["GET", "POST"])
@@ -72,13 +102,13 @@ def revise_meeting(request: MemberRequest, code: str) -> HttpResponse:
     meeting = _meeting(request, code)
     check_form(request, SET_AGENDA, meeting)
     before, printed = outline_of(meeting), slips_printed(meeting)
-    form = OutlineForm(
-        posted(request),
-        initial=answers_of(before),
-        before=before,
-        printed=printed,
-        congress=request.membership.congress,
-    )
+    plan, initial = meeting.plan, answers_of(before)
+    own_rules = None
+    if plan.is_single_meeting and not plan.rates_again:
+        own_rules = OutlineForm(
+            posted(request), initial=initial, before=before, printed=printed, congress=plan.congress
+        )
+    form = own_rules or UnderPlanForm(posted(request), initial=initial, plan=plan, meeting=meeting)
 
     def revised(meeting: Meeting) -> HttpResponse:
         if printed and not slips_printed(meeting):
@@ -88,7 +118,8 @@ def revise_meeting(request: MemberRequest, code: str) -> HttpResponse:
             messages.success(request, _("Changes saved. If you have printed the pack, download and print it again."))
         return redirect("single_meeting", code)
 
-    facts = {"meeting": meeting, "has_roster": _has_roster(request)}
+    subjects = [name for name, _post in before.reporting]
+    facts = {"meeting": meeting, "has_roster": _has_roster(request), "own_rules": own_rules, "subjects": subjects}
     revise = partial(actions.revise_meeting, meeting=meeting)
     return answer(request, revise, form, template=FORM, facts=facts, then=revised)
 
@@ -103,6 +134,7 @@ def _context(request: MemberRequest, code: str) -> dict[str, object]:
         "changes": changes_of(meeting),
         "outdated": readable_copies(request.membership, outdated_among(holder_of(meeting.plan))) if is_over else (),
         "printed_ballots": printed_ballots(meeting, poll_of(meeting)),
+        "rated_chair": rated_chair(meeting),
         "cancel_form": ReasonForm(),
         "is_fresh": request.session.pop(FRESH, "") == code,
     }
@@ -117,11 +149,12 @@ def single_meeting(request: MemberRequest, code: str) -> HttpResponse:
 def meeting_pack(request: MemberRequest, code: str) -> HttpResponse:
     """Made anew from the present facts, and kept; `?as=pdf` through LibreOffice."""
     meeting = _meeting(request, code)
-    word, drafts = pack_with_drafts(meeting) if MeetingPage(meeting, request.membership).may_call_off else (None, [])
-    if word is None:
+    pdf, is_due = request.GET.get("as") == "pdf", MeetingPage(meeting, request.membership).may_call_off
+    data, drafts = pack_with_drafts(meeting, pdf=pdf) if is_due else (None, [])
+    if data is None:
         return redirect("single_meeting", code)
-    name = f"{meeting.title}会议材料.docx".replace("/", "_")
-    response = send_word(word, name, pdf=request.GET.get("as") == "pdf")
+    name = f"{meeting.title}会议材料".replace("/", "_")
+    response = download(data, f"{name}.pdf", "application/pdf") if pdf else send_word(data, f"{name}.docx")
     if request.method == "GET":
         keep_printed(meeting.plan, drafts, request.membership)
     return response

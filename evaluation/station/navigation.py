@@ -6,6 +6,7 @@ from evaluation.core.site_map import (
     Chapter,
     Hit,
     MenuArea,
+    OptionalArea,
     add_guide,
     add_menu_entry,
     add_search,
@@ -13,7 +14,7 @@ from evaluation.core.site_map import (
 from evaluation.roster.audiences import LEADERS
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
-from evaluation.station.models import Concern
+from evaluation.station.models import Concern, Station
 from evaluation.station.queries import concerns_visible_to
 from evaluation.station.searching import matches, texts
 
@@ -29,7 +30,13 @@ def hit(concern: Concern) -> Hit:
 AREA = MenuArea(_("Stations"), order=50)
 READ_CONCERNS = {Role.ORGANISER, Role.PRESIDIUM, Role.DEPUTY, Role.KEEPER, Role.DEPARTMENT}
 
-add_menu_entry(AREA, "stations", _("Stations"), LEADERS | {Role.DEPUTY, Role.KEEPER}, order=10)
-add_menu_entry(AREA, "concerns", _("Voter opinions"), READ_CONCERNS, order=20)
+OPTIONAL = OptionalArea(
+    "stations",
+    _("Stations"),
+    _("Liaison stations, their rotas and what voters raise there."),
+    lambda congress: [Station.objects.filter(congress=congress)],
+)
+add_menu_entry(AREA, "stations", _("Stations"), LEADERS | {Role.DEPUTY, Role.KEEPER}, order=10, optional=OPTIONAL)
+add_menu_entry(AREA, "concerns", _("Voter opinions"), READ_CONCERNS, order=20, optional=OPTIONAL)
 add_search(_("Voter opinions"), "concerns", search, hit, order=30, texts=texts)
 add_guide(Chapter.ALL_YEAR, "run-a-station", order=50, paths=["stations", "concerns", "meet"])

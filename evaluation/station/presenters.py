@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from evaluation.cases.history import WITH_RECORDING, public_step
 from evaluation.cases.models import Step
 from evaluation.cases.taking_back import name_of_step, words_of_step
+from evaluation.core.name_order import name_key
 from evaluation.core.personal_details import without_numbers
 from evaluation.core.recording import recordings_of
 from evaluation.core.transitions import allowed
@@ -125,7 +126,7 @@ class StationPage:
         if one.phone:
             yield _("Phone"), one.phone
         yield _("Liaison officer"), one.keeper.user if one.keeper else _("The office")
-        deputies = one.deputies.filter(seated()).select_related("deputy").order_by("deputy__pinyin", "pk")
+        deputies = one.deputies.filter(seated()).select_related("deputy").order_by(name_key("deputy__"), "pk")
         yield _("Deputies"), join_words(each.deputy.distinct_name for each in deputies) or _("No one yet")
 
 

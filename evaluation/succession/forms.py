@@ -13,7 +13,8 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.core.scans import ScansField
 from evaluation.core.wording import join_words
 from evaluation.roster.forms.deputies import DATE, clean_name
-from evaluation.roster.models import Deputy, Mandate, Membership
+from evaluation.roster.forms.office import EndsTermForm
+from evaluation.roster.models import Deputy, Mandate, Membership, Term
 from evaluation.station.forms import mandates_named
 from evaluation.succession.actions.exits import LONGEST, REQUIRED
 from evaluation.succession.grounds import Grounds
@@ -42,8 +43,10 @@ def _in_chinese(words: str) -> str:
 
 
 class GroundsForm(forms.Form):
-    used = forms.MultipleChoiceField(label=_("Grounds in use"), widget=forms.CheckboxSelectMultiple, required=False)
-    poor_years = forms.IntegerField(label=_("Poor years in a row that raise a flag"), min_value=1, max_value=5)
+    used = forms.MultipleChoiceField(
+        label=_("Grounds in use"), widget=forms.CheckboxSelectMultiple, required=False,
+        help_text=_("The number of poor years in a row is set in the rules of the annual appraisal."),
+    )  # fmt: skip
     text = forms.CharField(label=_("Add a ground of your own"), max_length=100, required=False)
     source = forms.CharField(
         label=_("Its source"), max_length=150, required=False, help_text=_("The name and article of your rules.")
@@ -51,9 +54,27 @@ class GroundsForm(forms.Form):
 
     def __init__(self, *args: Any, grounds: Grounds) -> None:
         super().__init__(*args)
-        self.initial = {"used": list(grounds.used), "poor_years": grounds.poor_years}
+        self.initial = {"used": list(grounds.used), "poor_years": grounds.own_years}
+        self.followed_years, label = grounds.appraisal_years, _("Poor years in a row that raise a flag")
+        if not grounds.has_appraisal:
+            self.fields["used"].help_text = ""
+            self.fields["poor_years"] = forms.IntegerField(label=label, min_value=1, max_value=5, required=False)
+            self.initial["poor_years"] = grounds.poor_years
+        elif grounds.own_years and grounds.own_years != grounds.appraisal_years:
+            years = [
+                (str(grounds.own_years), gettext("As set earlier in this list: %d") % grounds.own_years),
+                ("", gettext("As in the rules of the annual appraisal: %d") % grounds.appraisal_years),
+            ]
+            self.fields["poor_years"] = forms.TypedChoiceField(
+                label=label, choices=years, coerce=int, empty_value=None, required=False, widget=forms.RadioSelect
+            )
+        self.order_fields(["used", "poor_years"])
         choices = [(ground.key, _in_chinese(f"{ground.text}。依据：{ground.source}")) for ground in grounds.all]
         self.fields["used"].choices = choices  # type: ignore[attr-defined]
+
+    def clean_poor_years(self) -> int | None:
+        years: int | None = self.cleaned_data["poor_years"]
+        return None if years == self.followed_years else years
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
@@ -130,13 +151,25 @@ class ByElectionForm(forms.Form):
         return self.cleaned_data | {"deputy": self.known.get(person), "namesake": person == ANOTHER}
 
 
-class ChangeTermForm(forms.Form):
+class ChangeTermForm(EndsTermForm):
     number = forms.IntegerField(label=_("Number of the new term"), min_value=1, max_value=99)
     started_on = forms.DateField(
         label=_("First day of the new term"),
         widget=DATE,
         help_text=_("The day on which its first session opens. The old term is closed on the day before."),
     )
+    keeping = forms.BooleanField(
+        label=_("Deputies of other levels stay in office"),
+        help_text=_("Their own congress has its own term. Untick this if they were elected anew too."),
+        required=False,
+        initial=True,
+    )
+
+    def __init__(self, *args: Any, ending: Term | None = None, **kwargs: Any) -> None:
+        super().__init__(*args, ending=ending, **kwargs)
+        levels = set(ending.mandates.filter(ended_on=None).values_list("level", flat=True)) if ending else set()
+        if not ending or not levels > {ending.congress.level}:
+            del self.fields["keeping"]
 
 
 class TeamsForm(forms.Form):
@@ -161,3 +194,10 @@ class TeamsForm(forms.Form):
             except forms.ValidationError as error:
                 self.add_error(field, error)
         return {"teams": teams}
+
+
+class PeriodForm(forms.Form):
+    first = forms.DateField(
+        label=_("Changes since"), widget=DATE, help_text=_("The day after the last notice, for example.")
+    )
+    last = forms.DateField(label=_("Date of the notice"), widget=DATE)

@@ -2,24 +2,26 @@
 
 from dataclasses import dataclass
 
+from documents.statements.mandates import LAW as LAW  # noqa: PLC0414 - others import it from here
+from evaluation.appraisal.models import Appraisal
+from evaluation.appraisal.rules import USUAL_POOR_YEARS
 from evaluation.succession.models import GroundList
 
 APPRAISAL, POOR_YEARS, POOR_RESULT, ABSENT = "appraisal", "poor_years", "poor_result", "absent"
 WATCHED = frozenset({APPRAISAL, POOR_YEARS, POOR_RESULT, ABSENT})  # the records can show these
-USUAL_POOR_YEARS = 2
-MOVED, DIED = "moved", "died"
+MOVED, TRANSFERRED, DIED = "moved", "transferred", "died"
 # 代表法 art. 62: these end the mandate, whatever the deputy or the office wishes
 BY_LAW = {
     ABSENT: "未经批准两次不出席本级人民代表大会会议",
-    MOVED: "迁出或者调离本行政区域",
+    MOVED: "迁出本行政区域",
+    TRANSFERRED: "调离本行政区域",
     "recalled": "被罢免",
     "nationality": "丧失中华人民共和国国籍",
     "political_rights": "依照法律被剥夺政治权利",
     "capacity": "丧失行为能力",
     DIED: "去世",
 }
-NAMED_IN_PUBLIC = frozenset({MOVED, DIED})  # a public notice tells of no misconduct and no illness
-LAW = "《中华人民共和国全国人民代表大会和地方各级人民代表大会代表法》"
+NAMED_IN_PUBLIC = frozenset({MOVED, TRANSFERRED, DIED})  # a public notice tells of no misconduct and no illness
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,11 +36,18 @@ class Ground:
 
 
 class Grounds:
-    """An office's list."""
+    """An office's list. How many poor years count is set in the rules of its latest appraisal.
+
+    A list that was given another number keeps it (`own_years`) until the office gives it up.
+    """
 
     def __init__(self, congress_id: int) -> None:
-        stored = GroundList.objects.filter(congress=congress_id).first() or GroundList(poor_years=USUAL_POOR_YEARS)
-        self.poor_years = stored.poor_years
+        stored = GroundList.objects.filter(congress=congress_id).first() or GroundList()
+        rules = Appraisal.objects.filter(congress=congress_id).values_list("data", flat=True).first()
+        self.has_appraisal = rules is not None
+        self.own_years = stored.poor_years
+        self.appraisal_years: int = (rules or {}).get("poor_years", USUAL_POOR_YEARS)
+        self.poor_years = self.own_years or self.appraisal_years
         self.own = [Ground(**fields) for fields in stored.own]
         self.all = [*_usual(self.poor_years), *self.own]
         self.used = {ground.key: ground for ground in self.all if ground.key not in stored.unused}

@@ -11,7 +11,7 @@ class GroundList(models.Model):
     congress = models.OneToOneField(Congress, models.PROTECT, related_name="+")
     unused = models.JSONField(default=list)  # keys
     own = models.JSONField(default=list)  # the fields of `grounds.Ground`
-    poor_years = models.PositiveSmallIntegerField()
+    poor_years = models.PositiveSmallIntegerField(null=True, blank=True)  # None: as in the appraisal's rules
 
     def __str__(self) -> str:
         return str(self.congress)

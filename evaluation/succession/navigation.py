@@ -7,11 +7,11 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.core.site_map import DEPUTIES, Chapter, Hit, add_guide, add_menu_entry, add_search
+from evaluation.core.site_map import DEPUTIES, Chapter, Hit, OptionalArea, add_guide, add_menu_entry, add_search
 from evaluation.core.tables import by_name
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
-from evaluation.succession.models import ByElection
+from evaluation.succession.models import ByElection, ExitCase
 from evaluation.succession.queries import READERS, by_elections
 
 LOOKUPS = (*by_name("vacancy__deputy__"), *by_name("successor__deputy__"), "vacancy__constituency__name__contains")
@@ -31,8 +31,17 @@ def hit(held: ByElection) -> Hit:
     return Hit(title, reverse("by_elections", fragment=held.code), date_format(held.elected_on))
 
 
-add_menu_entry(DEPUTIES, "exit_cases", _("Talks and resignations"), READERS, order=60)
-add_menu_entry(DEPUTIES, "by_elections", _("By-elections"), {Role.ORGANISER}, order=70)
+OPTIONAL = OptionalArea(
+    "succession",
+    _("Resignations and by-elections"),
+    _("Talks with deputies, resignations, and filling vacant seats."),
+    lambda congress: [
+        ExitCase.objects.filter(congress=congress),
+        ByElection.objects.filter(vacancy__term__congress=congress),
+    ],
+)
+add_menu_entry(DEPUTIES, "exit_cases", _("Talks and resignations"), READERS, order=60, optional=OPTIONAL)
+add_menu_entry(DEPUTIES, "by_elections", _("By-elections"), {Role.ORGANISER}, order=70, optional=OPTIONAL)
 add_menu_entry(DEPUTIES, "term_change", _("Change of term"), {Role.ORGANISER}, order=80)
 add_search(_("By-elections"), "by_elections", search, hit, order=15)
 add_guide(Chapter.ALL_YEAR, "record-a-resignation", order=70, paths=["exits"])

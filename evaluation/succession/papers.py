@@ -1,29 +1,29 @@
 """The papers of an exit case. One that is printed ahead of its step has no date and claims nothing."""
 
 import re
-from dataclasses import replace
+from datetime import date
 from typing import Any
 
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from documents.facts import Paper
 from documents.facts.exits import (
     AcceptanceDecision,
     AcceptanceNotice,
-    CredentialsReport,
     ResignationAdvice,
     ResignationLetter,
     TalkMinutes,
-    TerminationNotice,
 )
 from documents.speaking import in_chinese
 from documents.templates.nodes import chinese_number
-from evaluation.plan.parties import announcing_body
 from evaluation.roster.models import Congress, Mandate
 from evaluation.roster.office import congress_itself, facts_of_office, organiser_of
+from evaluation.roster.seats import seated
 from evaluation.roster.states import Level
-from evaluation.succession.grounds import BY_LAW, DIED, NAMED_IN_PUBLIC
+from evaluation.succession.announcing import Changes
 from evaluation.succession.models import ExitCase, ExitStep
+from evaluation.succession.queries import VACATED
 from evaluation.succession.states import UNDER_WAY, ExitState
 
 # 选举法 art. 55: the levels of the deputies whose resignation a congress of each level accepts
@@ -67,20 +67,37 @@ def _of_the_end(case: ExitCase, accepted: ExitStep | None) -> dict[str, Paper]:
     """代表法 art. 63: the credentials committee reports every end of a mandate to the body that announces it."""
     if not accepted and (not case.ends_by_law or case.state == ExitState.CLOSED):
         return {}
-    about, body = _about(case, None), announcing_body(case.congress)
-    keys = [] if accepted else [ground["key"] for ground in case.grounds if ground["key"] in BY_LAW]
-    announced = about | {"round": replace(about["round"], issuer=body)}
-    reported = about | {"round": replace(about["round"], issuer=f"{body}代表资格审查委员会", sealed=False)}
-    grounds = "，".join(BY_LAW[key] for key in keys) or "辞职被接受"
-    papers: dict[str, Paper] = {
-        "report": CredentialsReport(**reported, addressee=body, grounds=grounds, has_died=DIED in keys)
-    }
+    congress, mandate = case.congress, case.mandate
+    day = mandate.ended_on if case.state in {ExitState.ACCEPTED, ExitState.ENDED} else None
+    others = Mandate.objects.filter(seated(day), term=mandate.term_id, level=mandate.level).exclude(pk=mandate.pk)
+    changes = Changes(congress, seat_in_words(congress, mandate), None, [(mandate, case)], (), others.count() or None)
+    papers: dict[str, Paper] = {"report": changes.report()}
     if accepted:
-        papers["notice"] = AcceptanceNotice(**announced, meeting=accepted.people, accepted_on=accepted.day)
+        about = _about(case, None) | {"round": changes.announcing}
+        papers["notice"] = AcceptanceNotice(**about, meeting=accepted.people, accepted_on=accepted.day)
     elif case.state == ExitState.ENDED:
-        public = "、".join(BY_LAW[key] for key in keys if key in NAMED_IN_PUBLIC)
-        papers["termination"] = TerminationNotice(**announced, grounds=public)
+        papers["termination"] = changes.notice(
+            case.steps.filter(kind=ExitState.ENDED).values_list("people", flat=True).last() or ""
+        )
     return papers
+
+
+def changes_between(congress: Congress, first: date, last: date, cases: QuerySet[ExitCase]) -> Changes | None:
+    """What changed among the congress's own deputies on those days, within the term of the last; None if nothing did.
+
+    `cases`: those from which the reader may learn a ground.
+    """
+    term = congress.terms.filter(started_on__lte=last).order_by("started_on").last()
+    own = Mandate.objects.filter(term=term, level=congress.level).select_related("deputy", "constituency", "term")
+    left = list(own.filter(VACATED, ended_on__range=(first, last)).order_by("ended_on", "pk"))
+    came = list(own.filter(by_election__elected_on__range=(first, last)).select_related("by_election"))
+    if not left and not came:
+        return None
+    closed = cases.filter(mandate__in=left, state__in=(ExitState.ACCEPTED, ExitState.ENDED))
+    behind = {case.mandate_id: case for case in closed}
+    departed = [(mandate, behind.get(mandate.pk)) for mandate in left]
+    seat = seat_in_words(congress, (left or came)[0])
+    return Changes(congress, seat, last, departed, came, own.filter(seated(last)).count())
 
 
 def accepting_body(congress: Congress, mandate: Mandate) -> str:

@@ -7,6 +7,7 @@ urlpatterns = [
     path("term-change/start/", seats.change_term, name="change_term"),
     path("term-change/stations/", seats.restaff_stations, name="restaff_stations"),
     path("by-elections/", seats.by_elections, name="by_elections"),
+    path("by-elections/notice/", seats.mandates_notice, name="mandates_notice"),
     path("by-elections/seat/<int:number>/", seats.record_by_election, name="record_by_election"),
     path("by-elections/<slug:code>/take-back/", seats.take_back_by_election, name="take_back_by_election"),
     path("exits/", exits.exit_cases, name="exit_cases"),

@@ -5,8 +5,7 @@ from collections.abc import Iterator
 from django.db.models import Count, Min, QuerySet
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, ngettext
 
 from evaluation.core.asks import Ask, asks
 from evaluation.core.models import Todo
@@ -33,5 +32,5 @@ def about_late_units(who: Membership) -> Iterator[Ask]:
         return
     kinds = overdue_at_units(who.congress_id).values_list("kind")
     for kind, count, first in kinds.annotate(Count("subject_id", distinct=True), Min("due_on")):
-        about = _("Suggestions: %(count)s") % {"count": count}
+        about = ngettext("for %(count)s suggestion", "for %(count)s suggestions", count) % {"count": count}
         yield Ask(str(TITLES[kind]), reverse("suggestions", query={"show": "late"}), about, first)

@@ -3,9 +3,8 @@
 from datetime import date
 
 from evaluation.cases.deadlines import Deadline, Period
-from evaluation.cases.deadlines import months_after as months_after  # noqa: PLC0414 - released under this path
 from evaluation.suggestion.models import Suggestion
-from evaluation.suggestion.rules import Rules
+from evaluation.suggestion.rules import WAITING_DAYS, Rules
 from evaluation.suggestion.states import State
 
 
@@ -40,6 +39,11 @@ def reply_deadline(suggestion: Suggestion, rules: Rules) -> Deadline:
 def due_on(suggestion: Suggestion, rules: Rules) -> date | None:
     """None if no rule sets a deadline for the current state."""
     return deadline_of(suggestion, rules).due_on
+
+
+def ratings_awaited_until(suggestion: Suggestion, rules: Rules, first_rated_on: date) -> date | None:
+    """The last day for the other signers, once one has rated."""
+    return due_on(suggestion, rules) or after_days(first_rated_on, WAITING_DAYS)
 
 
 def reply_due(suggestion: Suggestion, rules: Rules) -> date | None:

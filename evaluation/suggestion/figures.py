@@ -27,8 +27,18 @@ SECTIONS = {
     "promises": pgettext_lazy("section of figures", "Promises"),
 }
 UNSOLVED = (State.CLOSED, State.EXPLAINED)
+# Of replies: the category says that work goes on, and the imported overview gave no day to follow up.
+_GOES_ON = Q(promised_on=None, is_done=False, class_words__regex="正在(着手)?解决|(已经|或者)列入(工作)?计划")
+PLANNED_WITHOUT_DAY = Q(state=State.CLOSED) & Exists(
+    Reply.objects.filter(_GOES_ON, suggestion=OuterRef("pk"), turn=OuterRef("turn"))
+)
 BETWEEN_SESSIONS = Q(series__contains="闭会")
-JOINTLY = Q(delegation=None) & Exists(Signer.objects.filter(suggestion=OuterRef("pk"), leads=False, by_merger=False))
+# Of steps. A submission has words only where an imported list left raisers unnamed: “柳承安等12人”.
+WITH_UNNAMED = Q(action="suggestion.submit") & ~Q(words="")
+JOINTLY = Q(delegation=None) & (
+    Exists(Signer.objects.filter(suggestion=OuterRef("pk"), leads=False, by_merger=False))
+    | Exists(Step.objects.filter(WITH_UNNAMED, case=OuterRef("pk")))
+)
 # Of replies. The second part lets most rows skip time zone conversion, done in Python on SQLite.
 IN_TIME = Q(due_on=None) | Q(made_at__lt=F("due_on")) | Q(made_at__date__lte=F("due_on"))
 # Keywords that classify a unit by its name. The default is government.
@@ -82,8 +92,10 @@ def years_of(congress: Congress) -> list[int]:
 
 
 def _least_content(asked: str, turn: Combinable) -> Max:
-    """Aggregate the worst rating in the highest `turn`. The last digit is its index in `Satisfaction`."""
-    rank = Case(*(When(**{asked: value}, then=number) for number, value in enumerate(Satisfaction.values)))
+    """Aggregate the worst rating in the highest `turn`. The last digit is its place in `Satisfaction`, or 0."""
+    rank = Case(
+        *(When(**{asked: value}, then=number) for number, value in enumerate(Satisfaction.values, 1)), default=0
+    )
     return Max(turn * 10 + rank)
 
 
@@ -183,14 +195,20 @@ class Figures:
             together=Q(state=State.MERGED), in_person=Q(met_on__isnull=False), published=Q(published_on__isnull=False),
             chair=Q(supervision=Supervision.CHAIR), committee=Q(supervision=Supervision.COMMITTEE),
             handled_again=Exists(again), solved=Q(state=State.SOLVED), closed=Q(state__in=UNSOLVED),
+            planned=PLANNED_WITHOUT_DAY,
         )  # fmt: skip
         replies = self.first_replies.aggregate(all=Count("pk"), in_time=Count("pk", filter=IN_TIME))
+        planned = Line(
+            _("Being solved or planned, with no deadline recorded"), counts["planned"], self.total - counts["together"]
+        )
+        unsolved = counts["closed"] - planned.count
         yield Block(_("Handled"), (
             Line(_("Merged with another suggestion"), counts["together"], self.total),
             Line(_("Replied"), replies["all"], self.total - counts["together"], leads=True),
             Line(_("Replied on time"), replies["in_time"], replies["all"], leads=True),
             Line(str(State.SOLVED.label), counts["solved"], self.total - counts["together"]),
-            Line(_("Completed without being resolved"), counts["closed"], self.total - counts["together"]),
+            *([planned] if planned.count else []),
+            Line(_("Completed without being resolved"), unsolved, self.total - counts["together"]),
             Line(_("Discussed in person"), counts["in_person"], self.total),
             Line(_("Reply published"), counts["published"], self.total),
             Line(_("Handled again"), counts["handled_again"], self.total),
@@ -205,7 +223,7 @@ class Figures:
     def final_ratings(self) -> dict[int, str]:
         """Suggestion → the worst rating of what was achieved in its last rated turn."""
         worst = self.ratings.values_list("signer__suggestion").annotate(worst=_least_content("result", F("turn")))
-        return {suggestion: Satisfaction.values[rank % 10] for suggestion, rank in worst}
+        return {suggestion: Satisfaction.values[rank % 10 - 1] for suggestion, rank in worst if rank % 10}
 
     def _ratings(self) -> Iterator[Block]:
         """Satisfaction with the first reply and the final outcome, using each suggestion's worst rating."""
@@ -217,9 +235,11 @@ class Figures:
             lines = []
             for asked, words in enumerate((_("How it was handled"), _("What was achieved"))):
                 counts = sum((Counter({one[at + asked] % 10: times}) for one, times in rated.items()), Counter[int]())
+                known = counts.total() - counts[0]
                 lines += [
-                    Line(f"{words}：{label}", counts[number], rated.total())
-                    for number, label in enumerate(Satisfaction.labels)
+                    Line(f"{words}：{label}", counts[number], known)
+                    for number, label in enumerate(Satisfaction.labels, 1)
+                    if known
                 ]
             yield Block(title, tuple(lines))
 

@@ -24,6 +24,7 @@ from evaluation.suggestion.actions.undoing import before_reply, reply_step, undo
 from evaluation.suggestion.forms.moves import AnswerForm
 from evaluation.suggestion.intake.checking import ListCheck, ListedSuggestion
 from evaluation.suggestion.intake.columns import WHOLE_LIST, read_raisers
+from evaluation.suggestion.intake.outcomes import Outcome, outcome_columns
 from evaluation.suggestion.matching import WaitingSuggestions
 from evaluation.suggestion.models import Intake, Suggestion
 from evaluation.suggestion.queries import RuleBook
@@ -145,12 +146,13 @@ class SuggestionsImporter(Importer):
         super().__init__(by, target)
         IMPORT.permit(by, by.congress)
         self.listed: list[ListedSuggestion] = []
+        self.updates: list[tuple[Suggestion, Outcome]] = []
 
     @property
     def layout(self) -> Layout:
         raisers = partial(read_raisers, printed=self.printed)
         columns = (replace(each, read=raisers) if each.read is read_raisers else each for each in WHOLE_LIST.columns)
-        return replace(WHOLE_LIST, columns=tuple(columns))
+        return replace(WHOLE_LIST, columns=(*columns, *outcome_columns(RuleBook(self.by.congress_id).on().classes)))
 
     @property
     def back(self) -> str:
@@ -164,16 +166,22 @@ class SuggestionsImporter(Importer):
         return intake
 
     def check(self, reading: Reading) -> None:
-        self.listed = ListCheck(reading, self.intake).run()
+        checking = ListCheck(reading, self.intake)
+        self.listed, self.updates = checking.run(), checking.updates
 
     def save(self, reading: Reading) -> Saved:
         intake = self.intake
-        undo = actions.import_list(congress=self.by.congress, by=self.by, series=intake.series, rows=self.listed)
+        undo = actions.import_list(
+            congress=self.by.congress, by=self.by, series=intake.series, rows=self.listed, updates=self.updates
+        )
         intake.delete()
         counts = {"made": len(self.listed), "known": len(reading.records) - len(self.listed)}
-        undo["years"] = sorted({row.raised_on.year for row in self.listed})
+        accepted = (suggestion.accepted_on for suggestion, _outcome in self.updates)
+        undo["years"] = sorted({day.year for day in (*(row.raised_on for row in self.listed), *accepted) if day})
         message = _("Suggestions imported: %(made)s. Already recorded: %(known)s.") % counts
-        return Saved(message, undo if self.listed else None)
+        if count := len(self.updates) + sum(bool(row.outcome) for row in self.listed):
+            message += _(" Replies or ratings were recorded for %(count)s.") % {"count": count}
+        return Saved(message, undo if self.listed or self.updates else None)
 
     def check_undo(self, done: TableImport) -> None:
         check_not_built_on(done, *done.undo["years"])

@@ -165,12 +165,12 @@ class Reply(models.Model):
 
 
 class Rating(models.Model):
-    """One signer's rating of a reply. Handling and result are rated separately."""
+    """One signer's rating of a reply. Handling and result are rated separately; an overview may give only one."""
 
     signer = models.ForeignKey(Signer, models.CASCADE, related_name="ratings", db_index=False)
     turn = models.PositiveSmallIntegerField()
-    process = models.CharField(_("How it was handled"), max_length=10, choices=Satisfaction)
-    result = models.CharField(_("What was achieved"), max_length=10, choices=Satisfaction)
+    process = models.CharField(_("How it was handled"), max_length=10, choices=Satisfaction, blank=True)
+    result = models.CharField(_("What was achieved"), max_length=10, choices=Satisfaction, blank=True)
     reason = models.CharField(_("Specific comments"), max_length=300, blank=True)
     made_at = models.DateTimeField(auto_now_add=True)
 

@@ -8,6 +8,7 @@ from evaluation.core.site_map import (
     Chapter,
     Hit,
     MenuArea,
+    OptionalArea,
     add_guide,
     add_menu_entry,
     add_search,
@@ -33,7 +34,13 @@ def hit(suggestion: Suggestion) -> Hit:
 
 AREA = MenuArea(_("Suggestions"), order=40)
 
-add_menu_entry(AREA, "suggestions", _("Suggestions"), LEADERS | {Role.DEPUTY, Role.DEPARTMENT})
+OPTIONAL = OptionalArea(
+    "suggestions",
+    _("Suggestions"),
+    _("Deputies' suggestions and motions, from receipt to reply and rating."),
+    lambda congress: [Suggestion.objects.filter(congress=congress)],
+)
+add_menu_entry(AREA, "suggestions", _("Suggestions"), LEADERS | {Role.DEPUTY, Role.DEPARTMENT}, optional=OPTIONAL)
 add_search(_("Suggestions"), "suggestions", search, hit, order=20, texts=texts)
 add_guide(Chapter.ALL_YEAR, "write-a-good-suggestion", order=30)
 add_guide(Chapter.ALL_YEAR, "handle-suggestions", order=40, paths=["suggestions", "departments"])

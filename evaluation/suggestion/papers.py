@@ -31,16 +31,17 @@ from evaluation.suggestion.deadlines import due_on
 from evaluation.suggestion.models import Signer, Suggestion
 from evaluation.suggestion.queries import RuleBook, open_promise, signers_of
 from evaluation.suggestion.states import WITH_THE_DEPARTMENT, Kind, State
-from evaluation.suggestion.yearly_report import handling_report as handling_report  # noqa: PLC0414 - released here
 
 AS_THEY_ARE = 0  # zlib level: Word files are compressed already
+NOT_ENTERED = ("（正文未录入，原件存人大机关。）",)
 
 
 def suggestion_sheet(one: Suggestion) -> SuggestionSheet:
     """代表建议表: the form sent to the handling unit."""
+    missing = () if one.proposal.strip() or one.state == State.DRAFT else NOT_ENTERED
     return SuggestionSheet(
         **_about(one), made_on=_raised_on(one), is_motion=one.kind == Kind.MOTION, wished=one.wished,
-        situation=_paragraphs(one.situation), proposal=_paragraphs(one.proposal),
+        situation=_paragraphs(one.situation) or missing, proposal=_paragraphs(one.proposal),
     )  # fmt: skip
 
 
@@ -64,8 +65,8 @@ def suggestion_reply(one: Suggestion, turn: int | None = None) -> SuggestionRepl
     )  # fmt: skip
     return SuggestionReply(
         **_about(one, issued_on.year), made_on=issued_on, department=department, class_letter=reply.letter,
-        letter=frame if reply.document_number else NOT_ISSUED, answer=_paragraphs(reply.text), asked=reply.contact,
-        promise=reply.promise, promised_on=reply.promised_on,
+        letter=frame if reply.document_number else NOT_ISSUED, answer=_paragraphs(reply.text) or NOT_ENTERED,
+        asked=reply.contact, promise=reply.promise, promised_on=reply.promised_on,
     )  # fmt: skip
 
 

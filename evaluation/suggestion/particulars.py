@@ -1,5 +1,6 @@
 """What a higher congress's platform asks about each suggestion, beyond the columns of the list. For the office only."""
 
+import re
 from collections import defaultdict
 from collections.abc import Sequence
 from typing import Any
@@ -7,7 +8,9 @@ from typing import Any
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.cases.models import Step
 from evaluation.core.wording import join_words
+from evaluation.suggestion.figures import WITH_UNNAMED
 from evaluation.suggestion.models import Handling, Rating, Reply, Signer, Suggestion
 from evaluation.suggestion.states import Satisfaction
 
@@ -74,6 +77,9 @@ def _add_signers(particulars: dict[int, dict[str, Any]]) -> None:
             others[signer.suggestion_id].append(deputy.name)
     for key, values in particulars.items():
         values.update(co_signers=join_words(others[key]), signer_count=len(others[key]) + 1)
+    for key, written in Step.objects.filter(WITH_UNNAMED, case__in=particulars).values_list("case", "words"):
+        stated = re.fullmatch(r"[^；]*等\s*(\d+)[^；]*(?:；[^等]*)?", written)  # the lead's cell counts them all
+        particulars[key]["signer_count"] = max(int(stated[1]), len(others[key]) + 1) if stated else None
 
 
 def _add_units(particulars: dict[int, dict[str, Any]]) -> None:
@@ -98,4 +104,5 @@ def _add_reply(particulars: dict[int, dict[str, Any]]) -> None:
     ratings = Rating.objects.filter(signer__suggestion__in=particulars, signer__leads=True).order_by("turn")
     for key, turn, process, result in ratings.values_list("signer__suggestion", "turn", "process", "result"):
         if turn >= turns.get(key, 0):
-            particulars[key].update(rated_process=Satisfaction(process).label, rated_result=Satisfaction(result).label)
+            given = {"rated_process": process, "rated_result": result}
+            particulars[key].update({name: Satisfaction(own).label if own else "" for name, own in given.items()})

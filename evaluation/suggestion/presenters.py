@@ -20,7 +20,7 @@ from evaluation.core.wording import join_words
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from evaluation.suggestion.checks import reminders
-from evaluation.suggestion.deadlines import due_on
+from evaluation.suggestion.deadlines import due_on, ratings_awaited_until
 from evaluation.suggestion.earlier import alike
 from evaluation.suggestion.models import Handling, Reply, Signer, Suggestion
 from evaluation.suggestion.papers import reminder_key
@@ -222,8 +222,8 @@ class SuggestionPage:
         return [
             (
                 one.mandate.deputy.distinct_name,
-                rating.get_process_display(),
-                rating.get_result_display(),
+                rating.get_process_display() or _("Not rated"),
+                rating.get_result_display() or _("Not rated"),
                 rating.reason,
             )
             for one in self.signers
@@ -279,6 +279,15 @@ class SuggestionPage:
             yield _("Preferred handling unit"), one.wished
         if self.due_on:
             yield _("Due"), self.due_on
+        yield from self._waiting()
+
+    def _waiting(self) -> Iterator[tuple[str, object]]:
+        one = self.suggestion
+        if one.state == State.ANSWERED and self.is_involved:
+            rated = [each.made_at for signer in self.signers for each in signer.ratings.all() if each.turn == one.turn]
+            if rated:
+                first = timezone.localdate(min(rated))
+                yield _("Other ratings are awaited until"), ratings_awaited_until(one, rules_of(one), first)
 
     @property
     def steps(self) -> list[dict[str, object]]:

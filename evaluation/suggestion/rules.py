@@ -50,10 +50,13 @@ class Rules:
     classes: tuple[AnswerClass, ...] = ()
     fields: tuple[str, ...] = FIELDS  # policy areas for statistics
     basis: Mapping[str, str] = field(default_factory=dict)  # parameter → its source
+    lead_decides: bool = False  # whether the lead deputy's rating closes a joint suggestion
 
     def class_of(self, key: str) -> AnswerClass | None:
         return next((one for one in self.classes if one.key == key), None)
 
+
+WAITING_DAYS = 15  # working days that co-signers' ratings are awaited where no rule says. Ours, after 北京 art. 23
 
 # Signatures needed for a motion (地方组织法 art. 22), in towns and at all other levels.
 MOTION_SIGNERS = {"town": 5}

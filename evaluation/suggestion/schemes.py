@@ -27,6 +27,7 @@ def rules_data(rules: Rules) -> dict[str, Any]:
         "name": rules.name,
         "basis": dict(rules.basis),
         "delegation_motions": rules.delegation_motions,
+        "lead_decides": rules.lead_decides,
         "fields": list(rules.fields),
         "periods": {name: getattr(rules, name) for name in PERIODS},
         "classes": [asdict(one) for one in rules.classes],
@@ -37,5 +38,6 @@ def rules_from(data: Mapping[str, Any]) -> Rules:
     classes = tuple(AnswerClass(**one) for one in data.get("classes", ()))
     return Rules(
         data["key"], data["name"], classes=classes, basis=data["basis"], fields=tuple(data.get("fields", FIELDS)),
-        delegation_motions=data.get("delegation_motions", False), **data["periods"],
+        delegation_motions=data.get("delegation_motions", False), lead_decides=data.get("lead_decides", False),
+        **data["periods"],
     )  # fmt: skip

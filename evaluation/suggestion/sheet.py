@@ -8,8 +8,7 @@ from documents.tables import Sheet, to_xlsx
 from evaluation.roster.parsing.cells import squeezed, text_of
 from evaluation.roster.parsing.days import read_date
 from evaluation.roster.parsing.layouts import Column, Layout, read_text
-from evaluation.roster.parsing.records import Record, read_records
-from evaluation.roster.parsing.rows import SHEET
+from evaluation.roster.parsing.records import Record
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.rules import AnswerClass, Rules
 
@@ -106,19 +105,3 @@ def paper_replies_layout(classes: Iterable[AnswerClass]) -> Layout:
 def typed_in(record: Record) -> dict[str, str]:
     """A record as the data of `AnswerForm`."""
     return {field: str(record.values[field] or "") for field in COLUMNS.values()}
-
-
-def read_answers(data: bytes, classes: Iterable[AnswerClass]) -> list[AnswerRow] | None:
-    """The rows with an answer; None when no sheet has the columns. Raises UnreadableFile."""
-    reading = read_records(data, replies_layout(classes))
-    if any(error.code.startswith("columns_") for error in reading.errors):
-        return None
-    rows = []
-    for record in reading.records:
-        unread = {
-            field: reading.cell(f"cell:{record.row}:{field}")
-            for field in COLUMNS.values()
-            if record.values[field] is None
-        }
-        rows.append(AnswerRow(record.row % SHEET, str(record.values["code"]), typed_in(record) | unread))
-    return rows

@@ -10,13 +10,14 @@ from django.utils import timezone
 from documents.facts import FigureRow, HandlingReport, LatePromiseRow
 from documents.facts.suggestions import UnitRow
 from documents.speaking import in_chinese
+from documents.statements.count import day_words
 from evaluation.cases.models import Step
 from evaluation.cases.promises import CURRENT, count_promises, with_standing
 from evaluation.cases.states import Outcome, Standing
 from evaluation.roster.models import Congress
 from evaluation.roster.office import facts_of_office
 from evaluation.suggestion.deadlines import reply_deadline
-from evaluation.suggestion.figures import BETWEEN_SESSIONS, JOINTLY, UNSOLVED, Figures
+from evaluation.suggestion.figures import BETWEEN_SESSIONS, JOINTLY, PLANNED_WITHOUT_DAY, UNSOLVED, Figures
 from evaluation.suggestion.models import Reply
 from evaluation.suggestion.queries import RuleBook
 from evaluation.suggestion.states import UNDER_WAY, Satisfaction, State
@@ -35,6 +36,7 @@ def handling_report(congress: Congress, year: int) -> HandlingReport:
         by_delegation=Count("pk", Q(delegation__isnull=False)), merged=Count("pk", Q(state=State.MERGED)),
         key=Count("pk", ~Q(supervision="")), met=Count("pk", Q(met_on__isnull=False)),
         unsolved=Count("pk", Q(state__in=UNSOLVED)), under_way=Count("pk", Q(state__in=UNDER_WAY)),
+        planned=Count("pk", PLANNED_WITHOUT_DAY),
         again=Count("pk", Q(Exists(Step.objects.filter(case=OuterRef("pk"), action="suggestion.handle_again")))),
     )  # fmt: skip
     with in_chinese():
@@ -136,14 +138,17 @@ def _rated(figures: Figures, total: UnitFigures, counts: dict[str, int]) -> Iter
         share = _share(ratings.total() - ratings[Satisfaction.NOT], ratings.total())
         yield f"代表已对{ratings.total()}件建议的办理结果作出评价：{grades}，满意和基本满意的占{share}。"
     yield _sentence([("交承办单位再次办理", counts["again"])])
-    states = ("已经解决", total.solved), ("已办结但问题未解决", counts["unsolved"]), ("仍在办理", counts["under_way"])
+    states = (
+        ("已经解决", total.solved), ("答复正在解决或者列入计划但未登记完成时限", counts["planned"]),
+        ("已办结但问题未解决", counts["unsolved"] - counts["planned"]), ("仍在办理", counts["under_way"]),
+    )  # fmt: skip
     yield _sentence(states, "目前，")
 
 
 def _promised(figures: Figures) -> Iterator[str]:
     counts = count_promises(figures.promises)
     if not counts.total and not counts.dropped:
-        yield "承办单位在答复中没有作出限期办理的承诺。"
+        yield "目前没有登记限期办理的承诺事项。"
         return
     standings = (
         ("按期落实", counts.kept), ("逾期后落实", counts.kept_late), ("逾期未落实", counts.overdue),
@@ -162,10 +167,10 @@ def _missed(figures: Figures) -> Iterator[LatePromiseRow]:
     ):
         if promise.outcome == Outcome.KEPT:
             day = promise.settled_on
-            progress = f"{day.year}年{day.month}月{day.day}日落实"
+            progress = f"{day_words(day)}落实"
         elif promise.outcome == Outcome.OPEN:
             day = promise.due_on
-            progress = f"延期至{day.year}年{day.month}月{day.day}日" if promise.postponed_from else ""
+            progress = f"延期至{day_words(day)}" if promise.postponed_from else ""
             progress = "，".join(filter(None, (progress, "尚未落实")))
         else:
             progress = str(Outcome(promise.outcome).label)

@@ -1,7 +1,8 @@
 """Reads a rendered page as a critic: what is written on it, in which language, and where it leads."""
 
 import re
-from collections.abc import Callable, Iterator
+from collections import Counter
+from collections.abc import Callable, Iterator, KeysView
 from functools import cache, cached_property
 from pathlib import Path
 from urllib.parse import urljoin, urlsplit
@@ -13,6 +14,7 @@ from lxml import etree
 from documents.bundle.retention import RETAINED
 from documents.facts import PAPERS
 from documents.facts.base import is_row, slots_of
+from documents.layout.fonts import LATIN
 from evaluation.suggestion.forms.rules import WITH_DATE
 
 SPOKEN = ("placeholder", "title", "aria-label", "alt", "data-label", "data-confirm")
@@ -22,6 +24,18 @@ CHINESE = re.compile(r"[\u4e00-\u9fff]+")
 ENGLISH = re.compile(r"[A-Za-z]{2,}(?:['’][a-z]+)?(?:[ ,;:]+[A-Za-z]{2,})+")
 # names of columns and of versions stand in help texts as they stand in the reader's own files
 QUOTED = re.compile(r"“[^”]*”|《[^》]*》|[\u4e00-\u9fff]+(?= \([a-z ]+\))|\([\u4e00-\u9fff]+\)")
+OUT_OF_SIGHT = (
+    "ancestor::dialog | ancestor::details[not(@open)] | ancestor::template | ancestor::noscript"
+    " | ancestor-or-self::*[@hidden]"
+)
+
+
+def _has(css_class: str) -> str:
+    return f"contains(concat(' ', @class, ' '), ' {css_class} ')"
+
+
+def _text(element) -> str:
+    return " ".join("".join(element.itertext()).split())
 
 
 class Page:
@@ -43,15 +57,31 @@ class Page:
                 found += (element.text or "", *(child.tail or "" for child in element))
         return [words for words in found if words and not words.isspace()]
 
-    def links(self) -> set[str]:
-        """The internal pages that this one leads to."""
+    def links(self) -> KeysView[str]:
+        """The internal pages that this one leads to, in its order: codes are random, and a walk should not be."""
         here = "http://testserver" + self.path
         found = (urljoin(here, link.get("href", "")) for link in self.root.iter("a"))
-        return {
+        return dict.fromkeys(
             place.path + (f"?{place.query}" if place.query else "")
             for place in map(urlsplit, found)
             if place.hostname == "testserver" and place.scheme in ("http", "https")
-        }
+        ).keys()
+
+    def main_actions(self) -> list[str]:
+        """Those in sight on a wide screen."""
+        narrow = f"ancestor-or-self::*[{_has('if-narrow')}]"
+        return list(map(_text, self.root.xpath(f"//main//*[{_has('primary')}][not({OUT_OF_SIGHT} | {narrow})]")))
+
+    def links_twice(self) -> list[str]:
+        """The words of links that repeat another's words or address.
+
+        Rows of lists and tables may lead to one place, and a form's way out may lead where the trail does.
+        """
+        links = self.root.xpath(f"//main//a[@href][not({OUT_OF_SIGHT} | ancestor::li | ancestor::table)]")
+        links = [link for link in links if not link.get("href").startswith("#")]
+        words = Counter(map(_text, links))
+        addresses = Counter(link.get("href") for link in links if not link.xpath(f"ancestor::*[{_has('trail')}]"))
+        return sorted({_text(link) for link in links if words[_text(link)] > 1 or addresses[link.get("href")] > 1})
 
     def untranslated(self, in_data: Callable[[str], bool]) -> list[str]:
         """What is not in the language of the page, unless it stands so in the database."""
@@ -70,7 +100,7 @@ def everything_in_the_database() -> Callable[[str], bool]:
         if fields:
             found += (str(value) for row in model._default_manager.values_list(*fields) for value in row)
     found += (scheme.read_text(encoding="utf-8") for scheme in sorted(EVALUATION.glob("*/presets/*.toml")))
-    found += [*RETAINED.values(), WITH_DATE]
+    found += [*RETAINED.values(), WITH_DATE, LATIN]
     # the English explanations of the placeholders quote Chinese examples
     found += (meaning for paper in PAPERS.values() for meaning in _meanings(paper))
     return cache("\n".join(found).__contains__)  # the same words stand on every page

@@ -75,6 +75,9 @@ OUTLIVES = {
     "decide_problem", "take_back_decision", "approve_item", "take_back_approval", "unlist_item",
     "accept_dispute", "sign_off_items", "rule_on_disputes", "uphold_item", "take_back_ruling",
     "correct_item", "delete_item", "correct_talk", "delete_talk", "take_back_publication",
+    # so does the deputy's word on a result, and the correction of a tally; the bundle stays as it is
+    "feed_back", "announce_results", "acknowledge_result", "raise_objection", "answer_objection", "record_reply",
+    "take_back_acknowledgement", "take_back_objection", "take_back_feedback", "correct_tally",
     # and so does an opinion that was not released; tests/evaluation/opinion/test_outstanding.py has the limits
     "refer_opinion", "set_aside_opinion", "put_back_opinion",
 }  # fmt: skip
@@ -142,6 +145,7 @@ def given(people: People) -> dict[str, Any]:
         "names": [("县水利局", "")], "quote": "x", "files": [("x.docx", b"x")],
         "batch": ReportBatch.objects.create(plan=plan, by=people.insider), "hand_in": False, "opened": True, "page": 1,
         "place": "x", "words": {}, "paper": None, "passed_on": [], "problems": [], "placings": [],
+        "officer": 1, "texts": {},
     }  # fmt: skip
 
 
@@ -156,7 +160,7 @@ def told(stage: str, name: str, action: Callable[..., object], known: dict[str, 
         "invite_attendees": {"people": [Invitee("来宾")]},
         "type_in_sheet": {"rows": [SheetRow("卢采风")]},
         "take_batch": {"chosen": {}},
-        "remove_remark": {"remark": 0},
+        "remove_remark": {"remark": 0} if stage == "report" else {},
         "add_topic_words": {"words": "渔港"},
         "arrange_opinions": {"placings": [Placing([known["opinion"].pk], Nature.PROBLEM, "路灯")]},
         "import_opinions": {"rows": [OpinionRow(2, "唐小溪", "visit", date(2026, 11, 8), "路灯坏了")]},

@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 
 import pytest
@@ -12,6 +12,7 @@ from django.urls import NoReverseMatch, Resolver404, get_resolver, resolve, reve
 
 from documents.libreoffice import LibreOfficeMissing, to_pdf
 from documents.tables import MEDIA_TYPE
+from evaluation.core.models import Job
 from evaluation.roster.models import Membership
 from tests.architecture.reading import Page, everything_in_the_database
 from tests.year import Year
@@ -21,7 +22,10 @@ LARGEST = 100 * 1024  # bytes of HTML
 QUERIES = 25  # a page with a query for each row has more in the rehearsed year
 # Excel files that sum up a whole year; a worker makes those of a large one
 OF_A_YEAR = {"figures as Excel": 35, "export_archive_index": 40}
+# pages that gather a whole paper, and the list of points, which counts anew if it is behind
+DO_MORE = {"letter": 130, "write_paper": 130, "kept_copy": 130, "points": 40}
 MACHINE_DATE = re.compile(r"\b20\d\d-\d\d-\d\d\b")
+OF_ONE = re.compile(r"\?(?:about|meeting)=")  # another page under the same name
 InData = Callable[[str], bool]
 ALIKE = 2  # so many pages of one name are looked at, one in the middle of the year: others are made alike
 CLOSED = (403, 404, 405)
@@ -30,6 +34,12 @@ INLINE = re.compile(r"""<[^>]*\s(?:style|on[a-z]+)=|<script(?![^>]*\bsrc=)|<styl
 WORKING = ("organiser", "group_leader", "deputy")
 IN_THE_MIDDLE = ("cycle.meeting",)
 ROLES = ["organiser", "group_leader", "deputy", "collector", "teller", "presidium", "administrator"]
+
+
+@pytest.fixture
+def copies_compared(monkeypatch):
+    """No worker runs here, and until it has, a page itself gathers the few papers that the walk has downloaded."""
+    monkeypatch.setattr("evaluation.archive.outdated.comparisons", lambda _plan: Job.objects.none())
 
 
 def _views() -> Iterator[str]:
@@ -50,8 +60,9 @@ def _walk(client: Client, language: str, in_data: InData, alike: Counter[str], *
     while waiting:
         path, came_from = waiting.popitem()
         seen.add(path)
-        alike[name := _name(path)] += 1
-        if alike[name] > most:
+        name = _name(path)
+        alike[kind := name + "".join(OF_ONE.findall(path))] += 1
+        if alike[kind] > most:
             continue
         answer, queries = _visit(client, path)
         assert answer.status_code < 500, path
@@ -95,8 +106,9 @@ def _name(path: str) -> str:
         return ""
 
 
-def _wait(waiting: dict[str, str], seen: set[str], paths: set[str], came_from: str) -> None:
-    waiting.update({path: came_from for path in paths - seen if path.startswith("/") and path not in waiting})
+def _wait(waiting: dict[str, str], seen: set[str], paths: Iterable[str], came_from: str) -> None:
+    fresh = [path for path in paths if path.startswith("/") and path not in seen and path not in waiting]
+    waiting.update(dict.fromkeys(fresh, came_from))
 
 
 @pytest.fixture(autouse=True)
@@ -118,7 +130,7 @@ def one_pdf(monkeypatch: pytest.MonkeyPatch) -> None:
 
 # the page of the hall looks up this computer's own address by a UDP socket that sends nothing
 @pytest.mark.allow_hosts(["127.0.0.1", "::1", "localhost", "192.0.2.1", "10.255.255.255"])
-@pytest.mark.usefixtures("one_pdf")
+@pytest.mark.usefixtures("one_pdf", "copies_compared")
 @pytest.mark.timeout(1200)  # some thousand pages, beside the other parts of `make test`
 def test_every_page_of_every_role(rehearsed: Callable[[str], Year], signed_in: Callable[[Membership], Client]) -> None:
     faults: dict[str, None] = {}
@@ -156,12 +168,13 @@ def test_every_guide(language):
 def _faults(page: Page, text: str, queries: int, in_data: InData) -> Iterator[str]:
     if len(text.encode()) > LARGEST:
         yield f"{len(text.encode())} bytes"
-    if queries > QUERIES:
+    if queries > DO_MORE.get(_name(page.path), QUERIES):
         yield f"{queries} queries"
     if found := INLINE.search(text):
         yield f"inline: {found.group(0)[-60:]}"
     if len(page.root.findall(".//h1")) != 1:
         yield f"{len(page.root.findall('.//h1'))} headings of the first rank"
+    yield from _doubled(page)
     ids = Counter(str(element.get("id")) for element in page.root.iter() if element.get("id"))
     if twice := [name for name, count in ids.items() if count > 1]:
         yield f"two elements of one id, so that labels point wrong: {', '.join(twice)}"
@@ -171,3 +184,19 @@ def _faults(page: Page, text: str, queries: int, in_data: InData) -> Iterator[st
         yield "no title"
     for words in page.untranslated(in_data):
         yield f"not translated: {words}"
+
+
+def _doubled(page: Page) -> Iterator[str]:
+    if len(actions := page.main_actions()) > 1:
+        yield f"several main actions: {', '.join(actions)}"
+    if repeated := page.links_twice():
+        yield f"a link twice: {', '.join(repeated)}"
+
+
+def test_a_second_main_action_and_a_repeated_link_are_noticed():
+    body = """<a class="button primary" href="/a/">甲</a><button class="primary">乙</button><a href="/a/">丙</a>
+    <a href="/b/">丁</a><a href="/c/">丁</a><ul><li><a href="/a/">戊</a></li></ul>
+    <details><button class="primary">己</button></details>"""
+    page = Page("/", f"<html><body><main>{body}</main></body></html>")
+    assert page.main_actions() == ["甲", "乙"]
+    assert set(page.links_twice()) == {"甲", "丙", "丁"}

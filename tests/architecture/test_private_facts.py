@@ -65,6 +65,7 @@ def year(transactional_db, tmp_path, monkeypatch):
     monkeypatch.setattr("django.test.client.store_rendered_templates", lambda *_args, **_more: None)
     for module in ("evaluation.core.papers", "documents.pictures.pdf"):  # what would be converted is read instead
         monkeypatch.setattr(f"{module}.to_pdf", lambda files, **_how: files)
+    monkeypatch.setattr("evaluation.appraisal.working_out._is_behind", lambda *_facts: False)  # the planted scores stay
     chance = Random(2026)  # noqa: S311 - people, choices and the clock; never a secret
     with made_up_time(date(2026, 11, 2), chance) as clock:
         lived = MarkedYear(clock, chance, tmp_path).live()

@@ -4,6 +4,7 @@ import re
 from pathlib import Path
 
 from config.static import STYLES
+from config.ui.samples import everything
 from tests.architecture.test_templates import CLASS, LOGIC, ROOT, STATIC, TEMPLATES
 
 SHEETS = {
@@ -30,6 +31,10 @@ def test_colours_are_defined_in_the_values_only() -> None:
 
 def test_every_value_is_defined_and_used() -> None:
     assert set(re.findall(r"(--[\w-]+):", ALL)) == set(re.findall(r"var\((--[\w-]+)", ALL))
+
+
+def test_the_style_guide_shows_colours_that_are_defined() -> None:
+    assert {name for name, _words, _use in everything()["colours"]} <= set(re.findall(r"--([\w-]+):", ALL))
 
 
 def _classes(file: Path) -> list[str]:

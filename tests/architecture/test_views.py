@@ -18,6 +18,7 @@ BY_HAND = {
         "agree_scrutineers": "a form for each row",
         "officers_action": "one refusal changes the form",
     },
+    "evaluation/public/views/consents.py": {"record_consents": "a form for each row"},
     "evaluation/opinion/views/collation.py": {"collate_opinions": "the screen comes back after success too"},
     "evaluation/plan/views/editing.py": {"publish_plan": "shows what is missing instead of a form"},
     "evaluation/points/views/ledgers.py": {"_received": "a calculation; nothing is done"},
@@ -35,6 +36,7 @@ BY_HAND = {
     "evaluation/suggestion/views/bulk.py": {"_answer": BULK, "_run": BULK},
     "evaluation/suggestion/views/meeting.py": {"hand_over_meeting": BULK},
     "evaluation/suggestion/views/answers.py": {"_answered": BULK},
+    "evaluation/succession/views/seats.py": {"mandates_notice": "a filter; nothing is done"},
     "voting/views/booth.py": {"_cast_by_form": BOOTH, "_cast_by_script": BOOTH, "_store": "counts refusals"},
 }
 

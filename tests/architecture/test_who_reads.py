@@ -6,11 +6,12 @@ from django.utils import translation
 
 from evaluation.opinion import forms as opinion
 from evaluation.rectification import forms as rectification
+from evaluation.rectification import ledger, list_form, ruling
 from evaluation.result import forms as result
 from evaluation.result.follow_up import forms as follow_up
 
 
-@pytest.mark.parametrize("module", [opinion, rectification, result, follow_up])
+@pytest.mark.parametrize("module", [opinion, rectification, ledger, list_form, ruling, result, follow_up])
 def test_each_field_for_running_text_names_its_readers(module):
     own = [form for form in vars(module).values() if getattr(form, "__module__", "") == module.__name__]
     with translation.override("en"):

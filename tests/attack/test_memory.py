@@ -104,6 +104,7 @@ def test_a_worker_ends_although_signals_are_lost_or_granian_is_killed(
     alive, sent = iter([True, True, False]), []
     granian = SimpleNamespace(is_alive=lambda: next(alive))
     monkeypatch.setattr(multiprocessing, "parent_process", lambda: granian)
+    monkeypatch.setattr(workers, "_ending", workers.Event())
     monkeypatch.setattr(workers, "Event", lambda: SimpleNamespace(wait=lambda _seconds: None))
     monkeypatch.setattr(os, "kill", lambda process, number: sent.append((process, number)))
     workers._replace_workers()

@@ -1,6 +1,6 @@
 """Casting a ballot of twelve ratings, against PostgreSQL's own limit; closing five thousand voters' box.
 
-    python -m tests.bench.casting [--rounds 3] [--seconds 6]
+    python -m tests.bench.casting [--rounds 3] [--seconds 6] [--only cast|laptop|close]
 
 Casts go over HTTP to the page's own endpoint on granian with two workers, everything on, from sixteen clients, and
 once from 256; a visit is the form page and the cast. The crowd is wrk, as light beside the server as pgbench is beside
@@ -8,6 +8,7 @@ the database: a crowd written in Python took a quarter of the two cores for itse
 statement that the product sends, and with the twelve-row statement that a design without envelopes would send, in the
 same durable throwaway cluster, interleaved. Only the ratios count; on a machine that is busy otherwise those of
 processor time are the steadier ones.
+A laptop is measured as shipped: `serve` on SQLite with its background work, and a hall of 300 that casts at once.
 At the end the box is asked whether it holds what was acknowledged: no ballot lost, none double.
 """
 
@@ -31,9 +32,10 @@ from pathlib import Path
 from typing import Any
 
 from tests.bench.budgets import CAST_P99_MS, CASTS_OF_LIMIT
-from tests.throwaway import Postgres, free_port, wait_until_answers
+from tests.throwaway import Postgres, children, free_port, wait_until_answers
 
 CLIENTS, CROWD, QUESTIONS = 16, 256, 12
+HALL = 300
 SLIPS, SCATTER = 200_000, 7_919  # without a common divisor: another slip each time
 OF_LIMIT = f"endpoint ÷ pgbench 12-row CTE @16 (budget: at least {CASTS_OF_LIMIT})"
 IN_CROWD = f"p99 at {CROWD} clients in ms (budget: {CAST_P99_MS})"
@@ -182,21 +184,30 @@ def serve(env: dict[str, str], port: int, *, niceness: int = 0) -> subprocess.Po
     return process
 
 
+def serve_as_shipped(env: dict[str, str], port: int) -> subprocess.Popen[bytes]:
+    line = [sys.executable, "-m", "config", "serve", "--without-demo", "--host", "127.0.0.1", "--port", str(port)]
+    process = subprocess.Popen(line, env=env, stdout=subprocess.DEVNULL)
+    wait_until_answers(port, process, seconds=240)
+    return process
+
+
 class Site:
     """The product on one database with an open vote, and its web server."""
 
-    def __init__(self, url: str, folder: Path, slips: int, *more: int) -> None:
+    def __init__(self, url: str, folder: Path, slips: int, *more: int, as_shipped: bool = False) -> None:
         folder.mkdir()
         self.env = env = environment(url, folder)
         self.told = hand(env, "prepare", str(slips), str(QUESTIONS))
         self.counted = 0
         self.bodies = [body.encode() for body in self.told["bodies"]]
         self.port = free_port()
-        self.web = serve(env, self.port)
-        self.pids = [self.web.pid, *more]
+        self.web = (serve_as_shipped if as_shipped else serve)(env, self.port)
+        self.pids = [self.web.pid, *more, *(children(self.web.pid) if as_shipped else ())]
         urllib.request.urlopen(f"http://127.0.0.1:{self.port}/v/{self.told['code']}/").read()
         used = -1.0
-        while (now := cpu_of([self.web.pid])) - used > 0.1:  # the workers compile their templates first
+        while (
+            now := cpu_of([self.web.pid, *children(self.web.pid)])
+        ) - used > 0.1:  # the workers compile their templates first
             used = now
             time.sleep(1)
 
@@ -257,6 +268,20 @@ def contest(rounds: int, seconds: int) -> bool:
     return is_whole and medians[OF_LIMIT] >= CASTS_OF_LIMIT and medians[IN_CROWD] <= CAST_P99_MS
 
 
+def laptop(rounds: int) -> bool:
+    with ExitStack() as stack:
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="duty-bench-"))) / "data"
+        site = Site(f"sqlite:///{folder}/db.sqlite3", folder, HALL * rounds, as_shipped=True)
+        stack.callback(site.stop)
+        halls = [site.cast(HALL, clients=HALL) for _ in range(rounds)]
+        sys.stdout.writelines(
+            f"  laptop, {HALL} at once: {hall.rate:,.0f}/s, p99 {hall.p99:.0f} ms, {hall.cpu:.2f} ms CPU, "
+            f"{hall.wrong} wrong\n"
+            for hall in halls
+        )
+        return site.is_whole("cast: SQLite as shipped") and not any(hall.wrong for hall in halls)
+
+
 def closing() -> None:
     """5,000 voters × 30 questions: close, count, book, on PostgreSQL and on SQLite."""
     with Postgres() as server, tempfile.TemporaryDirectory(prefix="duty-bench-") as folder:
@@ -275,10 +300,12 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="tests.bench.casting")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--seconds", type=int, default=6)
-    parser.add_argument("--only", choices=("cast", "close"))
+    parser.add_argument("--only", choices=("cast", "laptop", "close"))
     told = parser.parse_args()
-    is_within = told.only == "close" or contest(told.rounds, told.seconds)
-    if told.only != "cast":
+    is_within = told.only not in {None, "cast"} or contest(told.rounds, told.seconds)
+    if told.only in {None, "laptop"}:
+        is_within &= laptop(told.rounds)
+    if told.only in {None, "close"}:
         closing()
     return 0 if is_within else 1
 

@@ -1,4 +1,5 @@
-"""Seconds from the button of the one page to the whole pack as a Word file, against the limit of two.
+"""Seconds from the button of the one page to the whole pack as a Word file, against the limit of two,
+and for the largest pack that the form allows as PDF, against the limit of fifteen.
 
     python -m tests.bench.pack
 
@@ -6,6 +7,7 @@ Each round makes a new meeting through the pages, on a throwaway SQLite. The fir
 """
 
 import os
+import statistics
 import sys
 import tempfile
 import time
@@ -13,14 +15,15 @@ from pathlib import Path
 
 import django
 
-LIMIT, ROUNDS = 2.0, 3
+LIMIT, PDF_LIMIT, ROUNDS = 2.0, 15.0, 3
 SIZES = ((6, 30), (25, 300))  # who report, who vote
 
 
-def seconds_for_packs() -> dict[tuple[int, int], list[float]]:
+def seconds_for_packs() -> tuple[dict[tuple[int, int], list[float]], list[float]]:
     from django.test import Client  # noqa: PLC0415 - after django.setup()
     from django.urls import reverse  # noqa: PLC0415
 
+    from evaluation.single.forms import MOST_REPORTING, MOST_VOTERS  # noqa: PLC0415
     from tests.evaluation.single.typed import hold  # noqa: PLC0415
     from tests.people import PASSWORD  # noqa: PLC0415
 
@@ -35,7 +38,14 @@ def seconds_for_packs() -> dict[tuple[int, int], list[float]]:
         meeting = hold(clerk, reporting=names, voters=str(voters))
         assert clerk.get(reverse("meeting_pack", args=[meeting.code])).content.startswith(b"PK")
         seconds[reporting, voters].append(time.perf_counter() - started)
-    return seconds
+    names = "\n".join(f"柳承{chr(ord('安') + number)}" for number in range(MOST_REPORTING))
+    largest = reverse("meeting_pack", args=[hold(clerk, reporting=names, voters=str(MOST_VOTERS)).code])
+    as_pdf = []
+    for _round in range(ROUNDS):
+        started = time.perf_counter()
+        assert clerk.get(largest, {"as": "pdf"}).content.startswith(b"%PDF")
+        as_pdf.append(time.perf_counter() - started)
+    return seconds, as_pdf
 
 
 def main() -> int:
@@ -48,11 +58,12 @@ def main() -> int:
         from django.core.management import call_command  # noqa: PLC0415 - after django.setup()
 
         call_command("migrate", verbosity=0)
-        seconds = seconds_for_packs()
+        seconds, as_pdf = seconds_for_packs()
     for (reporting, voters), rounds in seconds.items():
         each = ", ".join(f"{spent:.2f}" for spent in rounds)
         sys.stdout.write(f"pack: {reporting} names, {voters} ballots: {each} s (limit {LIMIT})\n")
-    return 0 if max(map(max, seconds.values())) <= LIMIT else 1
+    sys.stdout.write(f"largest pack as PDF: {', '.join(f'{spent:.1f}' for spent in as_pdf)} s (limit {PDF_LIMIT})\n")
+    return 0 if max(map(max, seconds.values())) <= LIMIT and statistics.median(as_pdf) <= PDF_LIMIT else 1
 
 
 if __name__ == "__main__":

@@ -1,13 +1,13 @@
 """The suite passes on any day at any hour: each run draws one and begins there, with every program that it starts.
 
-The terminal names it, and `make test TEST_NOW="2028-02-29 00:07"` repeats it.
+The terminal names it, and `make test TEST_NOW="2028-02-29 00:07"` repeats it. The same TEST_SEED draws the same day.
 """
 
 import os
 import time
 from datetime import datetime, timedelta
 from pathlib import Path
-from random import Random, SystemRandom
+from random import Random
 
 import pytest
 import time_machine
@@ -33,7 +33,8 @@ def draw(chance: Random) -> datetime:
 
 def pytest_configure(config: pytest.Config) -> None:
     if not hasattr(config, "workerinput"):  # the workers of xdist inherit both
-        now = os.environ.setdefault("TEST_NOW", f"{draw(SystemRandom()):%Y-%m-%d %H:%M}")
+        chance = Random(os.environ.get("TEST_SEED") or None)  # noqa: S311 - no secret
+        now = os.environ.setdefault("TEST_NOW", f"{draw(chance):%Y-%m-%d %H:%M}")
         begins = datetime.fromisoformat(now).replace(tzinfo=SHANGHAI)
         os.environ["TEST_SECONDS_AHEAD"] = str(begins.timestamp() - time.time())
     time_machine.travel(time.time() + float(os.environ["TEST_SECONDS_AHEAD"])).start()

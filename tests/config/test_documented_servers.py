@@ -46,6 +46,7 @@ def test_a_unit_starts_its_program_with_the_options_of_the_laptop(unit: str) -> 
     """Without --respawn-failed-workers, for one, the whole site ends with one of its workers."""
     line, wanted = started_by(unit), RUNNING[unit]
     program, *options = wanted[wanted.index("-m") + 1 :]
+    line = line[2:] if line[1] == "-m" else line
     assert Path(line[0]).name == program
     assert {word for word in line if word.startswith("-")} == {word for word in options if word.startswith("-")}
 

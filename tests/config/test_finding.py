@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from config.catalogues import ROOT, catalogues
 from config.ui.navigation import menu_of
+from tests.evaluation.single.typed import hold
 from tests.people import sign_in
 
 OTHER_WORDS = re.compile(
@@ -35,3 +36,20 @@ def test_pages_and_guides_use_one_word_for_one_thing():
     texts = [entry.msgstr for file in catalogues() for entry in polib.pofile(str(file))]
     texts += [file.read_text(encoding="utf-8") for file in (ROOT / "docs").rglob("*.zh-CN.md")]
     assert [word for text in texts for word in OTHER_WORDS.findall(text)] == []
+
+
+def test_a_meeting_is_found_by_its_title_and_a_project_is_no_deputy(people):
+    clerk = sign_in(people.insider)
+    ballot = {"subjects": "matter", "ballot_kind": "choose", "seats": 1, "evaluators": "deputies"}
+    meeting = hold(clerk, title="民生实事项目票决会", reporting="修路\n建桥", **ballot)
+    hold(clerk, reporting="路无册")
+
+    def found(browser, typed):
+        groups = browser.get(reverse("find"), {"q": typed}).context["groups"]
+        return {str(group.label): [hit.title for hit in group.hits] for group in groups}
+
+    assert found(clerk, "票决")["会议"] == [meeting.title]
+    assert "会议" not in found(sign_in(people.stranger), "票决")
+    assert [row.record for row in clerk.get(reverse("meetings"), {"q": "票决"}).context["table"].rows] == [meeting]
+    names = found(clerk, "路")
+    assert (names["述职代表"], names["评议对象和候选项目"]) == (["路无册"], ["修路"])

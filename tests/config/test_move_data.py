@@ -73,6 +73,9 @@ def comes_back(data: Path, other: Path, url: str = "", other_url: str = "") -> N
     with tarfile.open(fileobj=io.BytesIO(plain)) as archive:
         assert not [name for name in archive.getnames() if "box" in name]
 
+    if url and url == other_url:
+        with psycopg.connect(url, autocommit=True) as database:
+            database.execute("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
     restored = python(other, "manage.py", "restore", str(file), url=other_url, typed=key)
     assert restored.returncode == 0, restored.stderr
     assert (other / "files" / "papers" / "plan.docx").read_text() == "a paper"

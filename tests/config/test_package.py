@@ -10,6 +10,7 @@ import venv
 import zipfile
 from contextlib import closing
 from email import message_from_bytes
+from importlib.metadata import packages_distributions
 from pathlib import Path
 
 import environ
@@ -22,6 +23,7 @@ from config import command, places
 from config.databases import database
 from config.version import VERSION
 from tests.once import ROOT
+from tests.upgrade.signatures import PACKAGES
 
 PIP = (sys.executable, "-m", "pip", "--isolated", "--quiet", "--disable-pip-version-check")
 OFFLINE = ("--no-deps", "--no-index")
@@ -114,3 +116,16 @@ def test_a_database_that_is_too_old_is_refused_with_a_sentence(monkeypatch):
     monkeypatch.setattr(command, "execute_from_command_line", refuse)
     with pytest.raises(SystemExit, match=r"too old: PostgreSQL 14 .* Upgrade it"):
         command.run(["manage.py", "migrate"])
+
+
+# loaded by Django, from `PASSWORD_HASHERS`
+NOT_IMPORTED = {"argon2-cffi"}
+
+
+def test_the_product_imports_every_library_that_it_installs():
+    source = "\n".join(file.read_text("utf-8") for top in PACKAGES for file in (ROOT / top).rglob("*.py"))
+    modules = set(re.findall(r"^ *(?:from|import) (\w+)", source, re.MULTILINE))
+    provided = packages_distributions()
+    imported = {canonicalize_name(name) for module in modules for name in provided.get(module, ())}
+    declared = re.findall(r"^[\w-]+", (ROOT / "requirements/runtime.in").read_text("utf-8"), re.MULTILINE)
+    assert set(map(canonicalize_name, declared)) - imported == NOT_IMPORTED

@@ -2,6 +2,7 @@
 
 import io
 import tarfile
+import tomllib
 import zipfile
 from pathlib import Path
 
@@ -15,7 +16,9 @@ from config.places import default_data_folder
 def wanted(monkeypatch: pytest.MonkeyPatch) -> list[tuple[list[str], list[str]]]:
     """Systems and lists of packages that were asked for."""
     asked: list[tuple[list[str], list[str]]] = []
-    monkeypatch.setattr(portable_folder, "install", lambda _to, _from, systems, lists: asked.append((systems, lists)))
+    monkeypatch.setattr(
+        portable_folder, "install", lambda _to, _from, systems, lists, **_version: asked.append((systems, lists))
+    )
     return asked
 
 
@@ -59,3 +62,32 @@ def test_another_processor_is_refused_before_a_folder_is_made(tmp_path, name):
     with pytest.raises(portable_folder.OtherProcessor, match="LoongArch"):
         portable_folder.build(tmp_path / name, tmp_path / "folder")
     assert not (tmp_path / "folder").exists()
+
+
+@pytest.mark.parametrize("version", ["3.13", "3.14"])
+def test_the_version_is_that_of_the_archive(tmp_path, monkeypatch, version):
+    asked, short = [], version.replace(".", "")
+    monkeypatch.setattr(portable_folder, "install", lambda to, *_rest, **how: asked.append((to, how.get("version"))))
+    monkeypatch.setattr(portable_folder, "PRODUCT", ())
+    with zipfile.ZipFile(tmp_path / "renamed-3.11-amd64.zip", "w") as archive:
+        archive.writestr(f"python{short}.dll", "")
+    with tarfile.open(tmp_path / "renamed-x86_64.tar.gz", "w:gz") as archive:
+        archive.addfile(tarfile.TarInfo(f"python/lib/python{version}/os.py"), io.BytesIO())
+    portable_folder.build(tmp_path / "renamed-3.11-amd64.zip", tmp_path / "windows")
+    portable_folder.build(tmp_path / "renamed-x86_64.tar.gz", tmp_path / "linux")
+    assert asked == [
+        (tmp_path / "windows/python/Lib/site-packages", version),
+        (tmp_path / f"linux/python/lib/python{version}/site-packages", version),
+    ]
+    assert (tmp_path / f"windows/python/python{short}._pth").read_text().startswith(f"python{short}.zip")
+
+
+def test_a_python_that_the_package_refuses_makes_no_folder(tmp_path):
+    with zipfile.ZipFile(tmp_path / "python-3.10.11-embed-amd64.zip", "w") as archive:
+        archive.writestr("python310.dll", "")
+    with pytest.raises(ValueError, match=r"3\.11"):
+        portable_folder.build(tmp_path / "python-3.10.11-embed-amd64.zip", tmp_path / "folder")
+    assert not (tmp_path / "folder").exists()
+    project = tomllib.loads((portable_folder.ROOT / "pyproject.toml").read_text())["project"]
+    first, *_between, last = portable_folder.VERSIONS
+    assert project["requires-python"] == f">={first},<3.{int(last[2:]) + 1}"

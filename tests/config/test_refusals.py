@@ -6,7 +6,8 @@ from django.contrib.auth.decorators import login_not_required
 from django.db import DataError, OperationalError, connection, transaction
 from django.http import HttpRequest, HttpResponse
 from django.test import Client, RequestFactory
-from django.urls import path
+from django.urls import path, reverse
+from django.utils import timezone
 from pytest_django import Settings
 
 from config.middleware import Refusals
@@ -16,8 +17,10 @@ from documents.errors import Refusal
 from evaluation.core.errors import NotAllowed
 from evaluation.meeting.errors import BeingEvaluated
 from evaluation.report.errors import EditedElsewhere, OverLimit
+from evaluation.roster.middleware import A_MINUTE, SEEN
 from evaluation.roster.models import Membership, User
-from tests.people import People
+from evaluation.roster.states import Role
+from tests.people import People, join
 
 SignedIn = Callable[[Membership], Client]
 
@@ -159,3 +162,27 @@ def test_the_address_of_a_button_says_so(people: People, signed_in: SignedIn) ->
     page = answer.content.decode()
     assert "这个地址只能通过页面上的按钮使用" in page
     assert 'href="http://testserver/cards/"' in page
+
+
+def test_a_full_disk_leaves_pages_readable_and_is_named_when_a_choice_cannot_be_kept(people, signed_in, monkeypatch):
+    def full(*_facts, **_more):
+        raise OperationalError("database or disk is full")
+
+    other = join(people.insider.user, people.town, Role.PRESIDIUM)
+    clerk = signed_in(people.insider)
+    session = clerk.session
+    session[SEEN] = int(timezone.now().timestamp()) - 2 * A_MINUTE
+    session.save()
+    monkeypatch.setattr("evaluation.account.models.Session.save", full)
+    assert clerk.get("/").status_code == 200
+    clerk.raise_request_exception = False
+    assert "磁盘已满" in clerk.post(reverse("switch_membership"), {"membership": other.pk}).text
+
+
+def test_a_page_of_another_of_ones_roles_offers_that_role_and_keeps_what_was_typed(people, signed_in):
+    assert 'name="membership"' not in signed_in(people.insider).get("/no-such-page/").text
+    clerk = signed_in(join(people.insider.user, people.town, Role.COLLECTOR))
+    page = clerk.post(reverse("hold_meeting"), {"reporting": TYPED}, headers={"Referer": reverse("hold_meeting")})
+    assert (page.status_code, TYPED in page.text) == (404, True)
+    assert f'name="membership" value="{people.insider.pk}"' in page.text
+    assert f'name="next" value="{reverse("hold_meeting")}"' in page.text

@@ -24,6 +24,7 @@ from config.management.commands.prepare_site import (
     refuse_data_of_a_trial_version,
 )
 from config.programs import Web
+from config.supervisor import Process, Supervisor
 from evaluation.roster.models import Congress
 from tests.once import with_tables
 from tests.throwaway import answers, children, free_port
@@ -145,8 +146,12 @@ def test_keeps_the_data_opens_to_phones_and_restarts_who_crashes(used_data: Path
     assert rows.execute("SELECT name FROM auth_group").fetchall() == [("青禾",)]
     rows.close()
 
+    wait_until(lambda: len(site.children()) == 3)
+    former = set(site.children())
     (used_data / "open-to-phones").unlink()
     wait_until(lambda: not answers(site.port, "127.0.0.2") and answers(site.port))
+    # the worker and the beat are replaced after the web server, which answers by then
+    wait_until(lambda: len(now := set(site.children())) == 3 and not now & former)
 
     family = site.children()
     os.kill(family[0], signal.SIGKILL)
@@ -157,6 +162,25 @@ def test_keeps_the_data_opens_to_phones_and_restarts_who_crashes(used_data: Path
     orphans = site.children()
     site.process.kill()
     wait_until(lambda: not any(alive(pid) for pid in orphans))
+
+
+def test_a_port_that_is_taken_for_phones_leaves_the_site_on_this_computer(used_data: Path, sites: list[Site]) -> None:
+    marker, port = used_data / "open-to-phones", free_port()
+    with socket.create_server(("127.0.0.2", port)):
+        marker.touch()  # left from the last meeting
+        site = Site(used_data, port, PHONE_HOST="127.0.0.2")
+        sites.append(site)
+        site.wait_until_it_serves()
+        assert not marker.exists()
+        marker.touch()  # the button
+        wait_until(lambda: not marker.exists())
+        site.wait_until_it_serves()
+        assert f"127.0.0.2:{port}" in (used_data / "phones-refused").read_text()
+    marker.touch()
+    wait_until(lambda: not (used_data / "phones-refused").exists() and answers(port, "127.0.0.2"))
+    site.process.send_signal(signal.SIGINT)
+    assert site.rest().count("Only this computer can open the site") == 2
+    assert "Traceback" not in site.said
 
 
 @pytest.mark.django_db
@@ -235,3 +259,20 @@ def test_a_trial_version_is_known_by_its_columns_too() -> None:
         cursor.execute("ALTER TABLE cases_step DROP COLUMN due_on")
     with pytest.raises(CommandError, match="trial version"):
         refuse_data_of_a_trial_version()
+
+
+def test_the_worker_takes_over_from_the_demonstration_and_the_site_stays():
+    web = Web()
+    assert [process.name for process in serve.processes_of(web, filling=True)] == ["web", serve.FILLER]
+    waits, said = [sys.executable, "-c", "import time; time.sleep(60)"], []
+    site, filler = Process("web", waits), Process(serve.FILLER, [sys.executable, "-c", ""])
+    supervisor = Supervisor([site, filler], dict(os.environ), said.append)
+    try:
+        for process in supervisor.processes:
+            process.start(supervisor.environment)
+        before = site.popen.pid
+        supervisor.exchange(serve.FILLER, [Process("worker", waits)])
+        assert {process.name: process.popen.poll() for process in supervisor.processes} == {"web": None, "worker": None}
+        assert (site.popen.pid, said) == (before, [])
+    finally:
+        supervisor.stop()

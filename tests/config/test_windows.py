@@ -12,6 +12,7 @@ import pytest
 from django.core.signals import request_started
 
 from documents import libreoffice, portable
+from documents.portable import without_quick_edit
 from tests.config.test_serve import Site, wait_until
 from tests.once import with_tables
 from tests.throwaway import answers, free_port
@@ -111,8 +112,44 @@ def test_the_only_worker_ends_when_nobody_works_or_after_ten_minutes(monkeypatch
             return self.is_set()
 
     monkeypatch.setattr(workers, "UNIX", False)
+    monkeypatch.setattr(workers, "_ending", workers.Event())
     monkeypatch.setattr(workers, "Event", Waiting)
     monkeypatch.setattr(workers, "monotonic", lambda: sum(now))
     monkeypatch.setattr(workers, "os", SimpleNamespace(getpid=os.getpid, kill=lambda pid, _how: ended.append(pid)))
     workers._replace_workers()
     assert (len(now), ended) == (waits, [os.getpid()])
+
+
+def test_the_only_worker_finishes_what_it_is_answering(monkeypatch):
+    happened = []
+
+    def finish(_seconds):
+        workers._answering.clear()
+        happened.append("answered")
+
+    monkeypatch.setattr(workers, "UNIX", False)
+    monkeypatch.setattr(workers, "QUIET", 0)
+    monkeypatch.setattr(workers, "_ending", workers.Event())
+    monkeypatch.setattr(workers, "_answering", {1})
+    monkeypatch.setattr(workers, "sleep", finish)
+    monkeypatch.setattr(workers, "os", SimpleNamespace(getpid=os.getpid, kill=lambda *_how: happened.append("ended")))
+    workers._replace_workers()
+    assert happened == ["answered", "ended"]
+
+
+def test_quick_edit_is_off_while_the_site_runs(monkeypatch):
+    modes = [0x1F7]  # as a new console of Windows 10
+
+    def read_mode(_console, mode):
+        mode.contents.value = modes[-1]
+        return 1
+
+    kernel = SimpleNamespace(
+        GetStdHandle=lambda _which: 3,
+        GetConsoleMode=read_mode,
+        SetConsoleMode=lambda _console, mode: modes.append(mode),
+    )
+    monkeypatch.setattr("ctypes.windll", SimpleNamespace(kernel32=kernel), raising=False)
+    with without_quick_edit():
+        assert modes[-1] == 0x1B7
+    assert modes[-1] == 0x1F7

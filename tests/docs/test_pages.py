@@ -9,6 +9,7 @@ import polib
 import pytest
 from django.core.management import get_commands, load_command_class
 
+from config.version import VERSION
 from tests.docs.tables import ROOT
 
 pytestmark = pytest.mark.pages
@@ -126,3 +127,11 @@ def test_bold_words_stand_on_a_button_or_link(page: Path) -> None:
     known = words_of_the_pages("zh" if page.name.endswith(".zh-CN.md") else "en")
     bold = re.findall(r"\*\*(.+?)\*\*", text_of(page), re.DOTALL)
     assert {re.sub(r"\s+", " ", words) for words in bold} - known == set()
+
+
+@pytest.mark.parametrize("name", ["releases.md", "releases.zh-CN.md"])
+def test_a_release_has_one_version_and_one_date(name: str) -> None:
+    listed = re.findall(r"^\| ([\d.]+) \| ([\d-]+) \|", text_of(DOCS / "reference" / name), re.MULTILINE)
+    sections = re.findall(r"^## (.+)$", text_of(ROOT / "CHANGELOG.md"), re.MULTILINE)
+    assert [title for title in sections if title != "Next release"] == [f"{version} ({day})" for version, day in listed]
+    assert listed[0][0] == VERSION

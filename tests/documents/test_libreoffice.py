@@ -25,6 +25,7 @@ def test_a_converter_that_hangs_is_ended(monkeypatch: pytest.MonkeyPatch, tmp_pa
     sleeper = tmp_path / "soffice"
     sleeper.write_text("#!/bin/sh\nsleep 600\n")
     sleeper.chmod(0o755)
+    monkeypatch.setattr(libreoffice, "has_chinese_font", lambda: True)
     monkeypatch.setattr("documents.libreoffice.shutil.which", lambda name: str(sleeper))
     monkeypatch.setattr(libreoffice, "_START_SECONDS", 0.1)
     monkeypatch.setattr(libreoffice, "_SECONDS_PER_FILE", 0)
@@ -36,6 +37,7 @@ def test_the_converter_gets_no_secret(monkeypatch: pytest.MonkeyPatch, tmp_path:
     spy = tmp_path / "soffice"
     spy.write_text(f"#!/bin/sh\nenv > {tmp_path}/seen\n")
     spy.chmod(0o755)
+    monkeypatch.setattr(libreoffice, "has_chinese_font", lambda: True)
     monkeypatch.setattr(libreoffice, "find_libreoffice", lambda: str(spy))
     monkeypatch.setenv("SECRET_KEY", "not for guests")
     with pytest.raises(libreoffice.ConversionFailed):

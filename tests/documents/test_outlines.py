@@ -32,5 +32,5 @@ def test_an_outline_can_be_uploaded_as_it_was_downloaded(kind: str) -> None:
 def test_only_the_end_of_an_outline_is_kept_with_its_signature(kind: str) -> None:
     """Kept together, the whole text would leave the first page to the title."""
     paragraphs = Document(BytesIO(render(sample(kind)))).paragraphs
-    votes = next(each for each in paragraphs if "测评结果为" in each.text)
+    votes = next(each for each in paragraphs if "测评结果" in each.text and each.text.endswith("。"))
     assert not votes.paragraph_format.keep_with_next

@@ -11,7 +11,7 @@ from documents.facts import PAPERS, Agenda, Ballot, FeedbackLetter, NameCards, R
 from documents.layout.word_file import build_word_file
 from documents.papers import render
 from documents.samples import SCHEMES, sample
-from documents.templates import ErrorKind, compile_template, default_file, find_errors
+from documents.templates import ErrorKind, compile_template, default_file, default_template, find_errors
 from documents.wording import wording
 from tests.documents.templating import filled, opened, saved, with_part
 from tests.golden.extremes import HOSTILE, hostile, with_deputies
@@ -160,7 +160,8 @@ def test_hostile_text_is_kept_but_for_what_xml_forbids() -> None:
 @pytest.mark.parametrize("kind", PAPERS)
 def test_same_facts_same_bytes(kind: str, scheme: str) -> None:
     paper = sample(kind, scheme)
-    assert compile_template(kind, build_word_file(wording(kind, paper.subjects))).fill(paper) == render(paper)
+    compiled = compile_template(kind, build_word_file(wording(kind, paper.subjects)))
+    assert replace(compiled, page=default_template(kind).page).fill(paper) == render(paper)
 
 
 def test_sixty_deputies_and_one() -> None:

@@ -83,7 +83,7 @@ def measure(browser: Browser, home: str, who: str, password: str) -> Iterator[Me
         page.goto(f"{home}/sign-in/")
         page.fill("[name=username]", who)
         page.fill("[name=password]", password)
-        page.locator("main .primary").first.click()
+        page.press("[name=password]", "Enter")
         page.wait_for_load_state("load")
         yield from pages_of(page, home, who, screen)
         context.close()

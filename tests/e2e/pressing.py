@@ -82,11 +82,11 @@ def controls_within_reach(client, seen, start="/"):
                 if (kind := _kind(page, element)) and kind not in seen and "disabled" not in element.attrib:
                     seen.add(kind)
                     yield Control(path, place, "".join(element.itertext()).strip())
-        fresh = {link for link in links - visited if link.startswith("/") and not EXPORT.search(link)}
-        fresh = {link for link in fresh if not re.search("[?&](?:sort|page)=", link)}
-        fresh = {link for link in fresh if start == "/" or CODE.search(link)}
-        visited |= fresh
-        waiting += sorted(fresh)
+        fresh = [link for link in links if link not in visited and link.startswith("/") and not EXPORT.search(link)]
+        fresh = [link for link in fresh if not re.search("[?&](?:sort|page)=", link)]
+        fresh = [link for link in fresh if start == "/" or CODE.search(link)]
+        visited.update(fresh)
+        waiting += sorted(fresh, key=lambda link: CODE.sub("0", link))  # the same walk whatever the codes
 
 
 @contextmanager

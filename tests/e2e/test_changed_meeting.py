@@ -23,7 +23,8 @@ def test_the_clerk_is_led_through_changed_plans(settings, tmp_path, people, desk
     clerk.presses("保存改动").sees("请重新印发")
     clerk.opens(reverse("end_mandate", args=[here.assessments[0].mandate_id])).page.get_by_label("理由").fill("辞职")
     clerk.presses("终止任期").sees("测评票已经印好")
-    clerk.opens(path).presses("撤回测评，作废已印的票").sees("测评已撤回")
+    clerk.opens(path).page.get_by_text("仍要重新印制", exact=True).click()  # the slips could also stay
+    clerk.presses("撤回测评，作废已印的票").sees("测评已撤回")
     clerk.opens(f"{path}deliveries/").opens(f"{path}names/")
 
     here.call().arrive().do("sign_in", "quorum").enrol().do("scrutineers", "box")

@@ -7,7 +7,7 @@ import pytest
 import time_machine
 from django.urls import reverse
 
-from evaluation.roster.models import User
+from evaluation.roster.models import Congress, User
 from tests.e2e.pressing import Control, controls_within_reach, database_kept, fault_of
 from tests.evaluation.ballots.counted import record
 from tests.evaluation.single.typed import day, hold
@@ -63,6 +63,7 @@ def test_in_a_lived_year(rehearsed, press_all):
     pressed = []
     for until in ("report.draft", "report.review", "cycle.meeting", "rectification.sign_off", ""):
         year = rehearsed(until)
+        Congress.objects.update(areas=None)  # the menu leads to every area, also to those without data
         for role in ("organiser", "deputy"):
             pressed += press_all(year.people[role])
     assert len(pressed) > 150

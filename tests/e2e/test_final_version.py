@@ -30,7 +30,7 @@ def test_the_signed_report_is_sent_sealed_and_supplemented(people, desk, phone):
     changed = edited(Path(draft.value.path()).read_bytes(), (">20<", ">21<"), ("特此报告", "以上报告，请予审议"))
     uploads(clerk, changed).sees("数字或等次与系统记录不一致").presses("编号发文").sees("按上传的原样发出")
     clerk.opens(f"/archive/{plan.code}/report-upward/").presses("登记上报").sees("封存档案后")
-    clerk.presses("封存本年档案").sees("封存后继续办理的事项").sees("确认结果或提出异议")
+    clerk.presses("封存本年档案").sees("封存后继续办理的事项").sees("仍可对结果提出异议")
     seal_bundle(plan=plan, by=people.insider, cut_off=True)
     clerk = phone(people.insider).opens(f"/papers/{plan.code}/").sees("定稿待核对").presses("比对或更换")
     uploads(clerk, PDF).sees("未作比对").opens(f"/archive/{plan.code}/").sees("下载补充卷1")

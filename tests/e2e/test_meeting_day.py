@@ -12,12 +12,15 @@ from pytest_django.live_server_helper import LiveServer
 
 from evaluation.meeting.actions import end_trial_vote, end_vote, open_vote, take_back_slip
 from evaluation.meeting.models import Meeting
-from evaluation.meeting.queries import attendance_of
+from evaluation.meeting.queries import attendance_of, rules_of
 from evaluation.meeting.states import MeetingState
+from evaluation.result.tally_cells import Cells
 from tests.e2e.browser import Visitor
 from tests.e2e.conftest import Opens
 from tests.e2e.givens import records_destroyed
+from tests.evaluation.ballots.counted import add_vote, codes, record
 from tests.evaluation.meeting.hall import PIN, Hall
+from tests.evaluation.single.typed import day, hold
 from tests.people import People
 from voting.actions.cast_ballot import _cached_polls
 
@@ -172,7 +175,30 @@ SIZES = ((1024, 768), (1280, 800), (1920, 1080))
 def fits(wall: Visitor) -> None:
     for width, height in SIZES:
         wall.page.set_viewport_size({"width": width, "height": height})
+        wall.page.evaluate("new Promise(requestAnimationFrame)")
         assert wall.page.evaluate(FITS), f"something is cut off at {width} × {height}"
+
+
+def test_the_wall_holds_every_kind_of_ballot_with_the_longest_names(desk: Opens, people: People, signed_in) -> None:
+    clerk, wall = signed_in(people.insider), desk()
+    things = [f"第{at}片区" + "老旧小区改造、" * 7 * (at % 2) for at in range(12)]
+    score = {"ballot_kind": "score", "criteria": "履职 100", "bands": "优秀 90-100\n称职 70-90\n不称职 0-70", "last": 1}
+    for names, ballot, row in (
+        (["阿依古丽·买买提艾力", "柳承安"], score | {"voter_groups": "常委会组成人员 60\n人大代表 40"}, (1200,)),
+        (things[:2], {"scale": "优秀、称职、基本称职、不称职", "rule": "majority"}, (20,)),
+        (things, {"ballot_kind": "choose", "seats": 12 - 1}, (10, 10)),
+        (things[:6], {"ballot_kind": "for_against"}, (10, 10)),
+        (things[:3], {"ballot_kind": "criteria", "criteria": "\n".join("德能勤绩廉"), "rule": "majority"}, ()),
+    ):
+        meeting = hold(clerk, subjects="matter", reporting="\n".join(names), voters="20", day=day(0), **ballot)
+        boxes = [
+            meeting,
+            *(add_vote(clerk, meeting, group="人大代表", voters=20) for _ in ballot.keys() & {"voter_groups"}),
+        ]
+        for box in boxes:
+            lines = {f"{key}-0": 20 for code in codes(box) for key in Cells(rules_of(box)).keys(code) if not row}
+            record(clerk, box, 20, *[row] * len(names), **lines)
+        fits(wall.opens(f"/wall/{meeting.code}/").sees(names[1]))
 
 
 def sleeps(visitor: Visitor, seconds: int) -> None:

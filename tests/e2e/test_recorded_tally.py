@@ -5,6 +5,8 @@ from django.utils import timezone
 
 from evaluation.plan.queries import rules_of
 from evaluation.result.models import Result
+from evaluation.result.tally_actions import record_held_meeting
+from tests.evaluation.result.sheets import signed_sheet
 from tests.factories import make_assessment, make_plan
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -44,3 +46,11 @@ def test_a_sheet_is_copied_mended_and_corrected(screen, request, people):
     assert Result.objects.first().grade == second
     if screen == "desk":
         clerk.presses("在大屏显示结果").sees("人工计票 · 已更正")
+
+
+def test_four_grades_with_their_glosses_fit_the_english_page(desk, people):
+    plan = make_plan(people.town)
+    sheet = signed_sheet([make_assessment(plan, people.deputy_mandate)])
+    meeting = record_held_meeting(plan=plan, sheet=sheet, by=people.insider).meeting
+    reader = desk(people.insider, language="en").opens(f"/meetings/{meeting.code}/results/").sees("basically competent")
+    assert reader.page.locator(".wide").first.evaluate("table => table.scrollWidth <= table.clientWidth")

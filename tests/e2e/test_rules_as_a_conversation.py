@@ -37,6 +37,13 @@ def test_a_clerk_makes_a_known_rule_her_own(people: People, desk: Opens) -> None
     assert [str(step.threshold.share) for step in rule.steps] == ["2/3", "1/2"]
 
 
+def test_choosing_an_own_rule_unfolds_its_conditions(people: People, desk: Opens) -> None:
+    draft = create_plan(congress=people.town, scheme="county", year=2027, by=people.insider)
+    clerk = desk(people.insider).opens(f"/plans/{draft.code}/grading/")
+    clerk.chooses("自己定")
+    expect(clerk.page.get_by_label("“满意”的比例", exact=True)).to_be_visible()
+
+
 def test_the_same_without_javascript(people: People, desk: Opens) -> None:
     draft = create_plan(congress=people.town, scheme="county", year=2027, by=people.insider)
     clerk = desk(people.insider, scripted=False).opens(f"/plans/{draft.code}/grading/")

@@ -5,9 +5,10 @@ from playwright.sync_api import expect
 
 from tests.e2e.test_old_phones import old
 from tests.e2e.test_voter import _clean, is_counted, scans  # noqa: F401 - a fixture
-from tests.voting.hall import Hall, make_poll
+from tests.voting.hall import ORGANISER, Hall, make_poll
 from tests.voting.kinds import RULES
 from voting import keys
+from voting.actions.after_printing import skip_subjects
 from voting.box import envelope_layout
 from voting.marks import score_marks
 from voting.models.ballot import Envelope
@@ -20,8 +21,10 @@ def test_mistakes_are_caught_on_the_phone_and_the_box_holds_what_was_marked(phon
     voter = old(phone(first_visit=True))
     page = voter.page
 
-    def begin(kind):
+    def begin(kind, skipped=0):
         room = Hall(make_poll(voters=6, remarks=True, **RULES[kind])).enrol().print(6).hand_out(6).open()
+        if skipped:
+            skip_subjects(poll=room.poll, by=ORGANISER, refs=[room.poll.subjects()[skipped - 1].ref])
         scans(voter, room, room.slips[0])
         return room.poll
 
@@ -69,3 +72,10 @@ def test_mistakes_are_caught_on_the_phone_and_the_box_holds_what_was_marked(phon
     page.locator("#q2").get_by_label("赞成").click()
     page.locator("#go").click()
     assert cast(poll) == "0-0"
+
+    poll = begin("criteria", skipped=2)
+    for number in (1, 3):
+        page.locator(f"#q{number}").get_by_role("button", name="满意", exact=True).click()
+        page.locator("#next").click()
+    expect(page.locator("#chosen li")).to_have_count(2)
+    assert cast(poll) == "000---000"

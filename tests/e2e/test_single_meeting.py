@@ -45,7 +45,8 @@ class Effort:
         return counts["pages"], counts["clicks"], counts["fields"]
 
 
-def test_a_meeting_on_paper_from_an_empty_site(desk):
+def test_a_meeting_on_paper_from_an_empty_site(desk, time_machine):
+    time_machine.move_to(timezone.localtime().replace(hour=8))  # the pack comes by itself only before the meeting
     clerk = desk(first_visit=True)
     effort, page = Effort(clerk), clerk.page
     clerk.opens("/")
@@ -53,7 +54,7 @@ def test_a_meeting_on_paper_from_an_empty_site(desk):
     clerk.presses("办一场评议会")
     today = str(timezone.localdate())
     effort.fills({"会议日期": today, "地点": "三楼会议室", "述职代表": "\n".join(NAMES), "参加测评的人数": "30"})
-    assert effort.downloads("生成会议材料").count("本票不记名") == 30
+    assert effort.downloads("生成会议材料").count("本票不记名") == 33
     assert effort.taken() == (3, 10, 8)  # at most 4, 10 and 12
 
     clerk.presses("录入计票结果")

@@ -86,11 +86,13 @@ def test_two_people_at_once_leave_a_history_that_one_after_the_other_could_have_
 def test_buttons_found_in_one_query_follow_no_relation_to_many(cast: Cast) -> None:
     """There a condition would be asked of one related row, where `allowed` asks it of all. Use a subquery."""
     roles = {by.role: by for by in reversed(cast.everybody)}.values()
+    to_many = []
     for transition in all_transitions():
         flags = {by.role: transition.flag(by) for by in roles if transition.role_may(by)}
         joins = transition.rows().annotate(**{f"as_{role}": flag for role, flag in flags.items()}).query.alias_map
         fields = [getattr(join, "join_field", None) for join in joins.values()]
-        assert not [one for one in fields if one and one.one_to_many], transition.name
+        to_many += [transition.name for field in fields if field and field.one_to_many]
+    assert to_many == []
 
 
 @pytest.mark.once

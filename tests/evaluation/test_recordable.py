@@ -42,11 +42,14 @@ NOT_RECORDED = {
     "duty.sign_in": "it says that the deputy's own phone was at the door; the office records attendance instead",
     "recording.dispute_recording": "it is the owner's check on the office",
     "recording.withdraw_dispute": "it is the owner's check on the office",
+    "result.withdraw_acknowledgement": "it was entered in person; what the office recorded, the office takes back",
+    "result.withdraw_objection": "it was entered in person; what the office recorded, the office takes back",
     "roster.create_congress": "an administrator's work on the installation, which is never done on paper",
     "roster.create_user": "an administrator's work on accounts, which is never done on paper",
     "roster.erase_user": "an administrator's work on accounts, which is never done on paper",
     "roster.reset_password": "an administrator's work on accounts, which is never done on paper",
     "roster.set_user_active": "an administrator's work on accounts, which is never done on paper",
+    "roster.withdraw_congress": "an administrator's work on the installation, which is never done on paper",
 }
 RECORDABLE = {
     model: recordable

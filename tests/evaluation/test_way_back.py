@@ -18,45 +18,6 @@ from tests.walker.undoing import Undoer
 from tests.walker.walker import actions_by_model, all_transitions, transition_of
 from tests.walker.world import World
 
-# These have no way back yet. The list may only shrink: build one, declare it, and delete the line.
-NO_WAY_BACK_YET = {
-    "archive.ask_for_sealing": "a correction seals the same figures again",
-    "archive.file_supplement": "a supplement cannot be withdrawn",
-    "archive.seal_bundle": "a correction seals the same figures again",
-    "meeting.add_remark": "a remark can be reworded, but not deleted",
-    "meeting.add_vote": "a trial or a duplicate can only be cancelled, and not once it is closed",
-    "meeting.agree_scrutineers": "an officer cannot be taken off again",
-    "meeting.cancel_meeting": "a cancelled meeting cannot be restored",
-    "meeting.close_meeting": "a closed meeting cannot be reopened",
-    "meeting.create_meeting": "a trial or a duplicate can only be cancelled, and not once it is closed",
-    "meeting.do_step": "`meeting.undo_step` takes back only some steps",
-    "meeting.invite_attendees": "nobody can be dropped once the meeting has begun",
-    "meeting.resolve_namesakes": "the answer cannot be changed at the meeting",
-    "meeting.split_meeting": "sittings cannot be joined again",
-    "meeting.start_clock": "time on the wrong deputy's clock stays",
-    "plan.add_step": "an optional step cannot be dropped",
-    "plan.cancel_plan": "a cancelled plan cannot be restored",
-    "plan.copy_plan": "a draft cannot be deleted",
-    "plan.create_meeting_plan": "a draft cannot be deleted",
-    "plan.create_plan": "a draft cannot be deleted",
-    "plan.finish_plan": "a finished year cannot be reopened",
-    "plan.publish_plan": "grades and the list of deputies are frozen",
-    "plan.read_plan": "a draft cannot be deleted",
-    "plan.remove_assessment": "no deputy can be added to a published year",
-    "rectification.carry_over_item": "an item cannot go back to its year",
-    "result.acknowledge_result": "only what the office recorded can be taken back",
-    "result.announce_results": "a certified count cannot be voided",
-    "result.answer_objection": "an answer cannot be corrected",
-    "result.feed_back": "only what the office recorded can be taken back",
-    "result.keep_results_private": "a certified count cannot be voided",
-    "result.make_results": "a certified count cannot be voided",
-    "result.raise_objection": "only what the office recorded can be taken back",
-    "result.record_tally": "a tally can be corrected, but not withdrawn",
-    "review.record_step": "a step can be corrected, but not removed",
-    "roster.add_departments": "a unit cannot be deleted",
-    "roster.add_deputy": "a deputy who was entered by hand cannot be deleted",
-    "roster.create_congress": "a congress cannot be deleted",
-}
 # The undo needs the uploaded table, which these actions know nothing of. The named tests undo them.
 UNDONE_BY_IMPORTER = {
     "appraisal.take_earlier_years": "tests/evaluation/roster/test_table_imports.py",
@@ -71,8 +32,7 @@ MODELS = [
 
 def test_every_transition_declares_its_way_back():
     silent = {transition.name for transition in all_transitions() if transition.back is None}
-    assert silent - set(NO_WAY_BACK_YET) == set(), "give these `back=`: see docs/develop/add-an-action.md"
-    assert set(NO_WAY_BACK_YET) - silent == set(), "these have a way back now: delete them from NO_WAY_BACK_YET"
+    assert silent == set(), "give these `back=`: see docs/develop/add-an-action.md"
 
 
 def test_an_undo_or_a_correction_names_another_transition():

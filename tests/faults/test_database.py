@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.config.test_move_data import comes_back, python
+from tests.config.test_move_data import LIVED_IN, comes_back, python
 from tests.faults.servers import Pooler, Standby
 from tests.throwaway import Postgres, children
 from tests.voting.installation import Installation, Web, cast_all, prepare
@@ -105,6 +105,7 @@ def test_backup_and_restore_leave_the_connections_of_a_pooler_usable(
     monkeypatch.setenv("DATABASE_DIRECT_URL", first.url())
     url, old = ending.enter_context(Pooler(first)).url(), tmp_path / "old"
     assert python(old, "manage.py", "migrate", url=url).returncode == 0
+    assert python(old, "-c", LIVED_IN, url=url).returncode == 0
     (old / "files" / "papers").mkdir(parents=True)
     (old / "files" / "papers" / "plan.docx").write_text("a paper")
     comes_back(old, tmp_path / "new", url, url)

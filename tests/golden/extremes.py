@@ -1,7 +1,7 @@
 """Facts at the edges: long work units, one and sixty deputies, rare characters, hostile text."""
 
-from dataclasses import replace
-from typing import Any
+from dataclasses import fields, replace
+from typing import Any, Literal, get_origin
 
 from documents.facts import Ballot, DeputyRow, GradeCell, Paper, TallyRow
 from documents.samples import sample
@@ -40,6 +40,8 @@ def with_deputies(kind: str, scheme: str, count: int) -> Paper:
 def hostile(paper: Paper) -> Paper:
     """The paper with every text replaced by one that XML or the engine might choke on."""
     changes: dict[str, Any] = {
-        name: HOSTILE for name in paper.__dataclass_fields__ if isinstance(getattr(paper, name), str)
+        field.name: HOSTILE
+        for field in fields(paper)
+        if isinstance(getattr(paper, field.name), str) and get_origin(field.type) is not Literal
     }
     return replace(paper, **changes)

@@ -1,5 +1,6 @@
 """A template that another word processor has opened and saved still works: every one, through LibreOffice."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -29,6 +30,7 @@ def test_no_fault_and_the_same_text(kind: str, saved: Path) -> None:
     assert data != default_file(kind)
     assert find_errors(kind, data) == []
     template = compile_template(kind, data)
+    unfitted = replace(default_template(kind), page=None)  # an office's template keeps its own columns
     for scheme in SCHEMES:
         paper = sample(kind, scheme)
-        assert lines_of(template.fill(paper)) == lines_of(default_template(kind).fill(paper))
+        assert lines_of(template.fill(paper)) == lines_of(unfitted.fill(paper))

@@ -44,6 +44,11 @@ class Case(NamedTuple):
         return self.mishap in {"absent", "added"}
 
     @property
+    def has_guest(self) -> bool:
+        """One, of whom the list gives only the name."""
+        return self.business == "yearly" and not self.is_sealed
+
+    @property
     def has_poll(self) -> bool:
         """Whether the product counts the first box. A single meeting on paper has its ballots typed afterwards."""
         return self.way in {"phone", "mixed"} or (self.way == "paper" and self.business != "single")

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
 from fractions import Fraction
+from functools import partial
 
 from tests.true_papers.record import BANDS, HELD_ON, MAXIMA, POINTS, WEIGHTS, Box, Record
 from tests.true_papers.texts import Text
@@ -15,7 +16,7 @@ HEADS = {"应到": "due", "实到": "present", "发出": "issued", "收回": "re
 # no figures of the meeting: numbering, checksums, the calendar, and what the plan's preset provides
 ASIDE = re.compile(
     r"[0-9a-f]{64}|SHA-256|(?:^|：)\d+\.(?!\d)|\d{4}年(?:\d+月\d+日)?|\d+月(?:\d+日)?|至\d+日|\d+时\d+分|9:00|\d+分钟"
-    r"|\d+个方面|2500字|30人左右|起5日内|3年内|显示票数为0"
+    r"|\d+个方面|2500字|30人左右|起5日内|3年内|票数为0"
 )
 MINUTES = ("meeting_record", "meeting_summary")
 
@@ -83,6 +84,7 @@ class Reader:
         printed = own.due * (2 if self.own.way == "mixed" else 1)
         yield rf"(?:应到|参加..人员：)[^\d_]*{N}人", people.due
         yield rf"(?:实到|到会|^出席：[^\d应]*){N}人", people.present
+        yield rf"(?:有关人员|列席){N}人", int(record.case.has_guest)
         yield rf"未到{N}人", people.due - people.present
         yield rf"(?:规定的|实到不足){N}人", own.due // 2 + 1
         yield rf"发出(?:..票| )?{N} ?张", ballots.issued
@@ -99,9 +101,20 @@ class Reader:
         yield rf"列入本表的共{N}条", 0
         yield rf"提出问题{N}项", len(record.rated) * (record.case.told == "private")  # each was told one
         yield rf"召开\w+{N}场", 1
+        yield rf"至少须得赞成票{N}张", self.box.heads.returned // 2 + 1
         for box, weight in zip(record.boxes, WEIGHTS, strict=False) if record.boxes[1:] else ():
             yield rf"{box.name}{N}张", box.heads.returned
             yield rf"{box.name}{N}%", weight
+            yield rf"{box.name}有效评分{N}份", partial(self._scores_given, box, sentence)
+
+    def _scores_given(self, box: Box, sentence: str) -> object:
+        """Of the subjects that the sentence names, or else of all that the text is about."""
+        names = [name for name in box.rows if name in sentence] or [self.text.about or self.record.rated[0]]
+        lines = (box.rows[name].values() for name in names)
+        given = {
+            max(len(line) if self.record.case.ballot == "score" else sum(line[:-1]) for line in row) for row in lines
+        }
+        return given.pop() if len(given) == 1 else "not the same for all"
 
     def _ballot(self) -> Iterator[tuple[str, object]]:
         record = self.record

@@ -44,6 +44,7 @@ FOR_THE_HALL = (
     "meeting_notice",
     "agenda",
     "host_script",
+    "decision_rules",
     "sign_in_sheet",
     "ballot",
     "tally_sheet",
@@ -52,7 +53,7 @@ FOR_THE_HALL = (
 OF_THE_PLAN = ("implementation_plan", "issuing_notice", "mobilisation_notice", "work_plan")
 AFTERWARDS = (
     "tally_sheet", "result_sheet", "zero_report", "meeting_record", "meeting_summary", "comment_summary",
-    "feedback_letter", "result_bulletin", "presidium_report",
+    "feedback_letter", "result_bulletin", "presidium_report", "news_brief", "decision_notice", "cover_letter",
 )  # fmt: skip
 REVIEWS = {"department": "department", "official": "official", "matter": "special_report"}
 
@@ -183,6 +184,8 @@ class Office:
         meetings.invite_attendees(
             meeting=meeting, people=[Invitee(name, votes=True) for name in self._voters()], by=self.by
         )
+        if self.case.has_guest:
+            meetings.invite_attendees(meeting=meeting, people=[Invitee("柏青山")], by=self.by)
         meetings.fill_attendees(meeting=meeting, by=self.by)
         meetings.make_ready(meeting=meeting, by=self.by)
 

@@ -70,7 +70,7 @@ def test_no_two_head_counts_are_equal():
 @pytest.mark.parametrize(
     ("line", "fault"),
     [
-        ("各会场合计发出测评票66张，收回63张。", None),
+        ("合计发出测评票66张，收回63张。", None),
         ("发出测评票23张，收回22张。", "is 66, not 23"),
         ("本会场发出测评票66张。", "is 23, not 66"),
         ("柳承安：满意1票。", "not 1"),

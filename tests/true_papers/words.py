@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator
 
 from tests.true_papers import record as facts
-from tests.true_papers.figures import Reader
+from tests.true_papers.figures import MINUTES, Reader
 from tests.true_papers.record import Record
 from tests.true_papers.texts import Played, Text
 
@@ -16,11 +16,16 @@ VOTERS = {
     "colleagues": "干部职工",
     "public": "群众代表",
 }
-IN_PUBLIC = ("wall", "host_script", "meeting_record", "meeting_summary", "result_bulletin")
+IN_PUBLIC = ("wall", "host_script", "meeting_record", "meeting_summary", "result_bulletin", "news_brief")
+OF_THE_SOFTWARE = (
+    "录入|系统|上传|下载|导入|导出|登录|账号|点击|页面|软件|数据库"
+    "|补录|以纸质方式办理|处理意见未记录|（来源：|整改情况：.*（已销号）|意见记录。|各会场合计"
+)
 WITH_RESULTS = ("result_sheet", "tally_sheet", "presidium_report")
 WITH_ALL_NAMES = ("meeting_notice", "agenda", "host_script", "ballot", "blank_result_sheet", "meeting_record")
 WITH_VOTERS = ("meeting_notice", "agenda", "host_script", "meeting_summary", "presidium_report", "feedback_letter")
 WITH_THE_WAY = ("result_sheet", "meeting_record", "feedback_letter")
+WITH_SCORES = ("result_sheet", *MINUTES, "feedback_letter", "result_bulletin", "presidium_report")
 FORMS = ("blank_result_sheet", "tally_sheet")  # empty before the vote, and never archived so
 MADE_AT_SEALING = (
     "历次测评结果对照表|实施方案.*第2版"  # nobody printed the one; a deferral changes the list in the other
@@ -34,6 +39,11 @@ def faults_in(record: Record, played: Played) -> list[str]:
     wanted = {*WITH_RESULTS, *WITH_ALL_NAMES, *WITH_VOTERS, "wall"}
     if (record.case.business, record.case.told) == ("yearly", "announced") and record.case.level != "town":
         wanted.remove("feedback_letter")  # that scheme has none
+    wanted |= {"news_brief"}
+    if record.case.decides:
+        wanted |= {"decision_rules", *["decision_notice"] * (record.case.told == "announced")}
+    elif record.case.subject != "deputy":
+        wanted.add("cover_letter")
     faults += [f"no {kind}" for kind in sorted(wanted - kinds)]
     faults += _in_archive(record, played) if record.case.is_sealed else ()
     return list(dict.fromkeys(faults))
@@ -47,7 +57,7 @@ def _in_text(record: Record, text: Text) -> Iterator[str]:
     for what, pattern in _demanded(record, text):
         if not re.search(pattern, whole, re.DOTALL):
             yield f"{text.kind}: does not give {what} ({pattern})"
-    if text.about and reader.told != {text.about}:
+    if text.about and reader.told != ({text.about} if text.kind != "cover_letter" else set()):
         yield f"{text.kind}: to {text.about}, with the figures of {reader.told}"
     if text.counted and text.kind in WITH_RESULTS and record.case.told == "announced":
         yield from (f"{text.kind}: no figures of {name}" for name in reader.box.rows.keys() - reader.told)
@@ -55,6 +65,11 @@ def _in_text(record: Record, text: Text) -> Iterator[str]:
         yield f"{text.kind}: a private result"
     if text.kind == "presidium_report":
         yield from _in_address(text)
+        yield from _in_results_reported(record, text, reader)
+    if text.kind == "decision_notice":
+        yield from (
+            f"{text.kind}: wrong about {name}" for name in record.rated if (name in whole) != record.is_chosen(name)
+        )
 
 
 def _ruled_out(record: Record, text: Text) -> Iterator[tuple[str, str]]:
@@ -67,6 +82,16 @@ def _ruled_out(record: Record, text: Text) -> Iterator[tuple[str, str]]:
         "another level",
         f"监督法|(?<!{record.above}人大)(?<!及其)常委会|常务委员会" if case.level == "town" else "主席团",
     )
+    yield "a post that nobody entered", r"负责人\d+人"
+    yield "the software", OF_THE_SOFTWARE
+    if text.kind not in {"result_sheet", "tally_sheet"}:
+        yield "a sheet's proviso", "以签字的计票单为准"
+    if text.kind == "news_brief":
+        chosen = case.decides and case.told == "announced"
+        of_units = case.subject in {"department", "matter"} and not case.decides
+        named = [name for name in record.rated if of_units or (chosen and record.is_chosen(name))]
+        yield from (("a name", name) for name in record.invited if name not in named)
+        yield from [("a private result", "获评")] * (case.told == "private")
     yield "a comment that nobody has read", f"{facts.COMMENT}|未予转告"
     yield "another subject", "|".join(_of_other_subjects(record, text))
     if text.box is not record.run_off:
@@ -76,6 +101,10 @@ def _ruled_out(record: Record, text: Text) -> Iterator[tuple[str, str]]:
         yield "said to be announced", "当场宣布|已在会上宣布|会上曾宣布"
     elif text.box in (None, record.boxes[0]):
         yield "said to be private", "[不未]在(?:会上|现场)[公宣]布"
+    else:
+        yield "said of one box, and untrue of the result", "结果[不未]在会上[公宣]布"
+    if text.counted:
+        yield "still waits for the joint count", "待合并计票|另行合并计票"
     if record.absent and text.counted and text.kind != "presidium_report":
         yield "somebody who stayed away", f"{record.absent}(?![^。\n]*未参加)"
     if case.mishap != "corrected":
@@ -115,7 +144,7 @@ def _of_other_ways(record: Record, text: Text) -> Iterator[str]:
         yield "手机投票|手机票|扫码|扫描|投票码"
     if ways == {"phone"}:
         yield from ["票箱已当众打开"] * (text.kind == "zero_report")
-        yield "纸质(?!方式办理|材料)"
+        yield "纸质"
     if ways == {"recorded"} and text.counted:
         yield "电子计票|逐张"
     if "recorded" not in ways and text.counted:
@@ -140,6 +169,22 @@ def _demanded(record: Record, text: Text) -> Iterator[tuple[str, str]]:
         yield "the place", facts.PLACE
     if kind in {"result_sheet", "meeting_record"} and text.box is not None:
         yield "who counted", facts.SCRUTINEER if not case.has_poll or kind == "meeting_record" else "监票人"
+    if kind in MINUTES and text.box is record.boxes[0] and case.ballot == "for_against":
+        yield "the rule and the votes needed", "赞成票须.*至少须得赞成票"
+    if (
+        kind in WITH_SCORES
+        and case.boxes == "weighted"
+        and text.box in (None, record.boxes[0])
+        and case.told == "announced"
+    ):
+        yield "the scores behind a weighted one", "加权。[^。]*评审团有效评分"
+    if (
+        kind == "result_sheet"
+        and case.ballot == "criteria"
+        and case.boxes != "weighted"
+        and text.box is not record.run_off
+    ):
+        yield "the votes on each criterion", "各项得票如下"
     if kind == "host_script" and case.way == "mixed" and case.business == "single":
         yield "how the codes are handed out", "[领抽]取.{0,4}投票码"
 
@@ -152,6 +197,20 @@ def _in_address(report: Text) -> Iterator[str]:
     senders = {_short(sender) + organ for sender in (signer, *heads) for organ in ("", "主席团", "常委会")}
     if "人大" not in _short(addressee) or _short(addressee) in senders:
         yield f"{report.kind}: from {signer} ({''.join(heads)}) to {addressee}"
+
+
+def _in_results_reported(record: Record, report: Text, reader: Reader) -> Iterator[str]:
+    """The office's own body is told who did badly; no other learns whose a private result is."""
+    addressee, whole = next(line for line in report.lines if line.endswith("：")), "".join(report.lines)
+    if not addressee.startswith(record.office):
+        if record.case.told == "private" and (reader.told or any(name in whole for name in record.rated)):
+            yield f"{report.kind}: private results by name, to {addressee}"
+        return
+    lowest = (tuple(facts.BANDS) if record.has_bands else record.grades)[-1:]
+    for name in record.rated:
+        grade = record.grade(record.joint, name)
+        if grade and (grade in lowest) != bool(re.search(f"被评为“{grade}”的有：[^。]*{name}", whole)):
+            yield f"{report.kind}: wrong about whether {name} did badly"
 
 
 def _short(body: str) -> str:

@@ -46,7 +46,7 @@ from evaluation.result.actions import announce_results
 from evaluation.result.models import Result
 from evaluation.roster.models import Membership, User
 from tests.people import sign_in
-from tests.upgrade import office
+from tests.upgrade import office, ways_back
 from tests.upgrade.first_rows import compare
 from tests.upgrade.pages import open_pages
 from tests.upgrade.rows import read_tables
@@ -95,6 +95,10 @@ def years(known, clock):
     if ON_A_LAPTOP:  # the rows are the same on a server
         stored_words_are_understood()
         look_around()
+        ways_back.take(
+            ways_back.delete_a_draft, ways_back.delete_a_meeting, ways_back.add_a_deputy,
+            ways_back.undo_a_change_of_term, ways_back.withdraw_a_sealed_meeting,
+        )  # fmt: skip
     the_years_go_on(clock, said)
 
 

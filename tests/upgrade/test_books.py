@@ -86,5 +86,5 @@ def test_a_changed_ballot_is_noticed_though_every_digest_is_made_anew(signed):
 
 
 def test_a_book_of_a_later_version_is_not_called_damaged():
-    [error] = verify(b'{"format": "ballot-book/4"}')
+    [error] = verify(b'{"format": "ballot-book/99"}')
     assert "newer version" in error

@@ -9,7 +9,7 @@ from tests.upgrade.rows import losses
 from tests.upgrade.running import DATABASES, installation, run, unpack
 from tests.upgrade.stored import FIRST, FOLDERS, RELEASES, digests_of_migrations
 
-pytestmark = pytest.mark.sweep
+pytestmark = [pytest.mark.sweep, pytest.mark.first]
 NAMES = sorted(FOLDERS.keys() - {FIRST})
 
 

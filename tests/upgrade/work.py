@@ -31,6 +31,7 @@ from evaluation.result.models import Result
 from evaluation.result.queries import results_of
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
+from tests.upgrade import ways_back
 from voting.queries.results import book_bytes, totals_bytes
 from voting.verify import verify as verify_book
 from workflows.management.commands.demo import PASSWORD
@@ -69,6 +70,7 @@ def sealed_year(known, clock, out):
     world = _world("qinghe", clock, out)
     plan, bundle = world.plan, world.plan.bundles.get()
     assert not (errors := verify_bundle(Path(bundle.file.path))), errors
+    ways_back.take(ways_back.undo_a_change_of_term, ways_back.withdraw_a_sealed_meeting)
     poor = Result.objects.get(assessment=known["poor"]["assessment"])
     assert poor.grade == known["poor"]["grade"]
     assert poor.grades.last().count > poor.valid / 2
@@ -102,6 +104,8 @@ def meetings(known, clock, out):
     final = current_final(single.plan.congress, single.plan, f"result_sheet-{single.code}")
     assert final.files.get().file.read().startswith(b"PK")
 
+    ways_back.take(ways_back.add_a_deputy, ways_back.undo_a_change_of_term, ways_back.withdraw_a_tally)
+
     county = _world("yunlan", clock, out, code=review)
     failed = county.plan.assessments.get(name=FAILS)
     assert Result.objects.filter(assessment__repeats=failed).count() == 1
@@ -110,6 +114,7 @@ def meetings(known, clock, out):
     for plan in (county.plan, single.plan, joint.plan):
         file_papers(plan=plan, by=county.organiser, pdf=False)
         assert not (errors := verify_bundle(Path(seal_bundle(plan=plan, by=county.organiser).file.path))), errors
+    ways_back.take(ways_back.correct_a_sealed_tally, ways_back.withdraw_a_sealed_meeting)
 
     opinions = {name: Opinion.objects.get(pk=pk) for name, pk in known["opinions"].items()}
     assert list(counted_opinions(opinions["unread"].assessment)) == [opinions["grouped"]]

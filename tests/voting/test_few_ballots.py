@@ -84,9 +84,10 @@ def test_the_few_are_cast_with_unused_slips_and_all_figures_agree(
     for slip in room.slips[slips : slips + moved]:
         room.cast(slip, "012")
     move()
+    move()  # confirmed twice, counted once
     left = paper - moved
     end_casting(poll=room.poll, by=room.host, paper_issued=paper, paper_returned=left)
-    assert surplus(room.poll) == 30 - slips - moved + 12 - left, "what lies on the table, torn ballots included"
+    assert surplus(room.poll) == 30 - slips - moved + 12 - paper, "what is left unused"
     assert early_discrepancies(room.destroy_the_rest().poll) == []
     for teller in room.tellers:
         for number in range(1, left + 1):

@@ -3,8 +3,10 @@
 import json
 import subprocess
 import sys
+from urllib.parse import urlencode
 
 import pytest
+from django.urls import reverse
 
 from tests.voting.kinds import CAST, ON_PAPER, RULES
 from tests.voting.paper_table import enter_twice
@@ -14,7 +16,7 @@ from voting.actions.end_casting import end_casting
 from voting.actions.enter_paper import enter_totals
 from voting.book import book_text, sha256, sheet_text, verifier
 from voting.errors import BadBallot
-from voting.marks import score_marks
+from voting.marks import score_marks, split_marks
 from voting.models import PaperEntry
 from voting.models.ballot import Ballot, Envelope, Remark
 from voting.paper import PaperTotals
@@ -135,6 +137,35 @@ def test_fewer_than_k_ballots_of_any_kind_are_destroyed_unread_and_mistakes_are_
             room.cast(room.slips[0], wrong)
     assert [room.cast(slip, marks) for slip, marks in zip(room.slips, CAST[kind][:4], strict=False)] == [[]] * 4
     assert (room.close().poll.state, Ballot.objects.count(), Envelope.objects.count()) == (State.VOID, 0, 0)
+
+
+@pytest.mark.parametrize("kind", RULES)
+def test_a_spoilt_paper_ballot_that_is_cast_with_a_slip_counts_as_tellers_would_enter_it(hall, client, kind):
+    def post(route, fields, query="?tablet&copy"):
+        return client.post(reverse(route, args=[code]) + query, urlencode(fields), "application/x-www-form-urlencoded")
+
+    room = opened(hall, kind, paper=5)
+    code, rules = room.poll.code, room.poll.vote_rules
+    page = client.get(f"{reverse('vote', args=[code])}?tablet&copy")
+    assert "vote.js" not in page.text
+    assert "?lang=zh-hans&amp;look=standard&amp;tablet&amp;copy" in page.text
+    assert rules.ballot.is_scored or 'value="x"' in page.text
+    assert 'value="x"' not in client.get(f"{reverse('vote', args=[code])}?tablet").text
+    fields = [cell.field for question in page.context["form"].questions for cell in question.cells]
+    marks = split_marks(rules.ballot, ON_PAPER[kind])
+    typed = {field: mark for field, mark in zip(fields, marks, strict=True) if "-" not in mark}
+    review = post("review_ballot", typed)
+    assert "无效" in review.text
+    sent = {name: review.context[name] for name in ("marks", "trackers", "once")} | {"slip": room.slips[0]}
+    assert post("cast_ballot", sent, "").status_code == BadBallot.status
+    trackers = post("cast_ballot", sent).context["pairs"]
+    for slip, others in zip(room.slips[1:], CAST[kind], strict=False):
+        room.cast(slip, others)
+    room.close()
+    counted = tuple(Ballot.objects.get(tracker=tracker).grade for _title, tracker in trackers)
+    assert counted == rules.judge(ON_PAPER[kind]).codes
+    room.count().certify()
+    assert verify(book_bytes(room.poll), totals_bytes(room.poll)) == []
 
 
 def test_totals_in_strokes_cannot_hold_scores_or_too_many_choices(hall):

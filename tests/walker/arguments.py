@@ -22,6 +22,7 @@ from evaluation.opinion import actions as opinion
 from evaluation.opinion.states import Nature
 from evaluation.plan import actions as plan
 from evaluation.plan.actions.bare_names import TypedName
+from evaluation.plan.actions.join_year import joinable_years
 from evaluation.plan.matching import bare_names, free_mandates
 from evaluation.points import actions as points
 from evaluation.points.schemes import presets as points_presets
@@ -31,9 +32,10 @@ from evaluation.rectification.models import Item
 from evaluation.report import actions as report
 from evaluation.report.models import PassageRemark
 from evaluation.result import tally_actions
+from evaluation.result.decisions import decide_shortfalls
 from evaluation.review import actions as review
 from evaluation.roster import actions as roster
-from evaluation.roster.models import Mandate, VoterRep
+from evaluation.roster.models import Mandate, User, VoterRep
 from evaluation.roster.read_for import read_for
 from evaluation.station import actions as station
 from evaluation.station.rules import Rules
@@ -45,6 +47,7 @@ from tests.evaluation.roster.taking import TANG
 from tests.evaluation.roster.taking import roster as roster_file
 from tests.tables import workbook
 from tests.walker.world import World
+from voting.models import Officer
 from voting.states import Role
 from workflows.notices import actions as notices
 
@@ -85,7 +88,7 @@ def _by_name(world: World) -> dict[str, Any]:
         "attendee": lambda row: row.attendees.filter(votes=True).last() or Attendee(meeting=row),
         "agenda_item": lambda row: row.deputies.first() or AgendaItem(meeting=row),
         "remark": lambda row: (
-            Remark.objects.filter(agenda_item__meeting=row).first() or Remark(agenda_item=AgendaItem(meeting=row))
+            Remark.objects.filter(agenda_item__meeting=row).last() or Remark(agenda_item=AgendaItem(meeting=row))
         ),
         "speech": lambda row: row.speeches.first() or Speech(meeting=row),
         "person": lambda row: VoterRep.objects.filter(congress=row).first() or VoterRep(congress=row),
@@ -112,6 +115,13 @@ def _sheet(row: Any) -> Any:
     return signed_sheet([item.assessment for item in row.deputies.all()], best=row.tallies.count())
 
 
+def _a_deputy_of(congress):
+    """Unsaved where no deputy has an account: there is nobody to do it to."""
+    return (
+        User.objects.filter(memberships__congress=congress, memberships__role="deputy").order_by("pk").first() or User()
+    )
+
+
 def _by_action(world: World) -> dict[Action, dict[str, Any]]:
     people, today, now = world.people, world.today, timezone.now()
     activity = {
@@ -136,6 +146,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         archive.file_paper: {"kind": "agenda"},
         archive.prepare_letter: letter,
         archive.store_final: letter | {"upload": Upload((("pdf", b"%PDF-1.4"),))},
+        archive.type_sections: {"key": "upward", "texts": {"effects": "代表联系选民更经常了。"}},
         archive.withdraw_final: {"plan": lambda _row: world.plan, "key": "upward"},
         archive.file_supplement: {"attached": [Attachment("duty_report", "述职报告", "唐小溪", today, None)]},
         archive.take_template: template | {"data": default_file(template["kind"])},
@@ -150,12 +161,21 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         meeting.add_remark: {"kind": "question"},
         meeting.add_speech: {"kind": "leadership", "text": "要求"},
         meeting.change_speech: {"kind": "pledge", "text": "表态"},
+        meeting.admit_voter: {"name": "迟到"},
         meeting.add_vote: {"group": "分会场", "voters": 5},
         meeting.agree_scrutineers: {
             "people": lambda row: [
                 meeting.AgreedOfficer(one, Role.CHIEF, "271828", no_relative=True) for one in row.attendees.all()[:1]
             ]
         },
+        meeting.dismiss_officer: {
+            "officer": lambda row: getattr(Officer.objects.filter(poll__code=row.poll_code).last(), "pk", 0)
+        },
+        meeting.change_namesakes: {
+            "attendee": lambda row: row.attendees.exclude(others=None).first() or Attendee(meeting=row),
+            "other": lambda row: row.attendees.exclude(others=None).last(),
+        },
+        decide_shortfalls: {"keys": ["group::分会场"], "repeats": False, "officers": "简票"},
         meeting.change_meeting: {"place": "石桥村礼堂"},
         meeting.correct_name: {
             "was": lambda row: row.host_name or getattr(row.attendees.first(), "name", ""),
@@ -174,7 +194,10 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         },
         opinion.arrange_opinions: {"placings": [opinion.Placing([], Nature.PROBLEM, "路灯")]},
         opinion.import_opinions: {"rows": []},
+        plan.add_assessment: {"name": "路增补"},
         plan.add_step: {"name": "report_upward"},
+        plan.drop_step: {"name": "report_upward"},
+        plan.join_year: {"year": lambda row: joinable_years(row).last() or row},
         plan.amend_plan: {"parameters": {"objection_days": {"value": 9}}},
         plan.publish_plan: {"reason": "其余代表明年述职"},
         plan.read_plan: {"text": SCHEME},
@@ -205,7 +228,7 @@ def _by_action(world: World) -> dict[Action, dict[str, Any]]:
         roster.create_congress: {"code": "xinzhen"},
         roster.import_roster: {"parsed": read_for(people.town, roster_file(TANG))},
         roster.grant_role: {"user": world.cast.auditor.user},
-        roster.make_personal_link: {"user": lambda row: row.memberships.filter(role="deputy").earliest("pk").user},
+        roster.make_personal_link: {"user": _a_deputy_of},
         roster.open_term: {"number": 16},
         roster.set_office: {"contact": "何清"},
         exits.close_case: {"untrue": True},

@@ -168,7 +168,10 @@ class Cycle:
 
     @cached_property
     def bundle(self) -> Bundle:
-        return archive.seal_bundle(plan=self._make_plan(), by=self.by)
+        sealed = archive.seal_bundle(plan=self._make_plan(), by=self.by)
+        late = {"kind": "agenda", "file_name": "议程.pdf", "data": b"%PDF-1.4", "uploaded": True}
+        archive.file_paper(plan=sealed.plan, by=self.by, **late)  # or a correction would not differ
+        return sealed
 
     @cached_property
     def assessment(self) -> Assessment:

@@ -39,7 +39,8 @@ from tests.walker.world import World
 
 # the history and the log, work in the background, and the points ledger, which every count brings up to date
 HISTORY = re.compile(
-    r"core_(auditevent|notice|call|job|recording|scan)|cases_step|viewflow_|workflows_|points_(entry|seal|yearscore)|duty_month"
+    r"core_(auditevent|notice|call|job|recording|scan)|cases_step|viewflow_|workflows_|duty_month"
+    r"|points_(entry|seal|yearscore|yearcount)"
     r"|account_session|django_session|roster_tableimport"
 )
 COUNTERS = {"lock_version"}
@@ -131,6 +132,7 @@ class Undoer(Walker):
 
     def run(self) -> None:
         todos.refresh_all(Assessment)
+        self.client_of(self.clerk)  # a session that begins inside `undone` would end with it
         for row in self.rows:
             self.visit(reload(row))
         for state in states_of(self.model):
@@ -231,7 +233,7 @@ class Undoer(Walker):
 
     def press(self, name: str, row: Model, by: Membership) -> None:
         """Two clicks from the page that shows the row: the link, then the button."""
-        reversal, client = REVERSALS[name], self.client_of(by)
+        reversal, client = REVERSALS[name], self.client_of.__wrapped__(by)  # its session is rolled back afterwards
         address, shown_on = reversal.url(row), reversal.page(row)
         form = etree.HTML(client.get(address).text).find(".//main//form")
         data = {field.get("name"): field.get("value") or "录错了" for field in form.iter("input")}

@@ -11,8 +11,10 @@ from django.utils import timezone
 
 from evaluation.appraisal.actions import begin_appraisal
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal
+from evaluation.archive import actions as archive
+from evaluation.archive.attachments import Attachment
 from evaluation.archive.editions import edition
-from evaluation.archive.models import KeptCopy, Paper, UpwardReport
+from evaluation.archive.models import KeptCopy, Paper, Supplement, UpwardReport
 from evaluation.core.models import Call, GroupChat, Job, Notice, Recording
 from evaluation.core.recording import Owner
 from evaluation.core.recording import recording as as_recorder
@@ -21,7 +23,7 @@ from evaluation.duty.models import Activity, Attendance, Record, WorkPlan
 from evaluation.library.actions import add_text, read_text
 from evaluation.library.models import Reading, Text
 from evaluation.meeting.models import Meeting
-from evaluation.plan.actions import create_meeting_plan
+from evaluation.plan.actions import create_meeting_plan, join_year
 from evaluation.plan.actions.bare_names import TypedName, add_name
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.steps import write_steps
@@ -30,12 +32,16 @@ from evaluation.points.ledger import count_year
 from evaluation.points.models import PointsTable, Quarter
 from evaluation.points.schemes import presets
 from evaluation.public.models import Article
+from evaluation.rectification.models import Item
 from evaluation.report.actions import extend_report, open_report, submit_report
 from evaluation.report.models import DutyReport
-from evaluation.result.actions import feed_back, raise_objection
+from evaluation.result.actions import feed_back, make_results, raise_objection
 from evaluation.result.models import Publication, Result, Talk
+from evaluation.result.tally_actions import record_held_meeting
 from evaluation.review.actions import start_review
-from evaluation.roster.models import Constituency, Mandate, VoterRep
+from evaluation.review.models import RecordedStep
+from evaluation.roster.actions import add_deputy
+from evaluation.roster.models import Congress, Constituency, Department, Deputy, Mandate, VoterRep
 from evaluation.station import actions as station
 from evaluation.station.models import Concern, Station
 from evaluation.succession.actions import exits
@@ -44,8 +50,11 @@ from evaluation.succession.models import ByElection, ExitCase, ExitStep
 from evaluation.suggestion import actions as suggestion
 from evaluation.suggestion.models import Suggestion
 from tests import factories
+from tests.evaluation.result.sheets import signed_sheet
 from tests.people import make_deputy
 from tests.walker.cycle import Cycle, update
+from voting.models import Poll
+from workflows.advancing import start_anew
 
 
 class World(Cycle):
@@ -64,6 +73,19 @@ class World(Cycle):
         voter = VoterRep.objects.create(congress=self.people.town, name="路远", constituency=far, is_active=False)
         update(hall.voters[-1], voter=voter)
         return hall.fresh()
+
+    @cached_property
+    def meeting_with_officers(self) -> Meeting:
+        return self._make_hall().call().arrive().enrol().fresh()
+
+    @cached_property
+    def sitting_with_namesakes(self) -> Meeting:
+        hall = self._make_hall()
+        hall.voters[0].others.add(hall.voters[1])
+        sitting = update(hall.meeting, title="述职评议会（东选区）")
+        same = {name: getattr(sitting, name) for name in ("plan", "group", "starts_at", "place")}
+        Meeting.objects.create(title="述职评议会（西选区）", **same)
+        return sitting
 
     @cached_property
     def talk(self) -> Talk:
@@ -110,7 +132,49 @@ class World(Cycle):
         draft = create_meeting_plan(congress=self.people.town, title="述职评议会", day=day, by=self.by)
         add_name(draft, "路无册")
         write_steps(draft)
-        return update(draft, state="running")
+        start_anew(update(draft, state="running"))
+        return draft
+
+    def _make_held_meeting(self) -> Plan:
+        """A single meeting with its result, in a year that has a plan."""
+        year = factories.make_plan(self.people.town, year=next(self.cast.years))
+        factories.make_assessment(year, self.people.other_mandate)
+        start_anew(year)
+        day = self.today.replace(year=year.year, day=1)
+        draft = create_meeting_plan(congress=self.people.town, title="述职评议会", day=day, by=self.by)
+        factories.make_result(add_name(draft, self.people.other_mandate.deputy.name), ("满意", 28))
+        held = Meeting.objects.create(plan=draft, title=draft.title, starts_at=timezone.now(), state="closed")
+        held.deputies.create(assessment=draft.assessments.get(), order=1)
+        Assessment.objects.filter(plan__in=[year, draft]).update(reports_in=year.year)
+        write_steps(draft)
+        start_anew(update(draft, state="running"))
+        return draft
+
+    @cached_property
+    def plan_of_a_held_meeting(self) -> Plan:
+        return self._make_held_meeting()
+
+    @cached_property
+    def plan_of_a_joined_meeting(self) -> Plan:
+        held = self._make_held_meeting()
+        return join_year(plan=held, year=Plan.objects.years().get(year=held.year), by=self.by)
+
+    @cached_property
+    def recorded_step(self) -> RecordedStep:
+        return self.reviewed_unit.review_steps.create(step="circulation", day=self.today, by=self.by)
+
+    @cached_property
+    def deputy_entered_by_mistake(self) -> Deputy:
+        return add_deputy(congress=self.people.town, name="路误录", level="town", namesake=True, by=self.by).deputy
+
+    @cached_property
+    def unit_entered_by_mistake(self) -> Department:
+        return Department.objects.create(congress=self.people.town, name=f"误录{Department.objects.count()}局")
+
+    @cached_property
+    def congress_set_up_by_mistake(self) -> Congress:
+        code = f"wujian{Congress.objects.count()}"
+        return Congress.objects.create(code=code, name="误建镇人大", level="town", parent=self.people.town)
 
     def _make_review(self) -> Plan:
         names = [TypedName("镇水利站")]
@@ -262,6 +326,32 @@ class World(Cycle):
         return station.hear(station=self.station, text="路灯坏了三盏。", by=self.by).concern
 
     # -- what can be taken back
+
+    @cached_property
+    def sealed_supplement(self) -> Supplement:
+        plan = archive.seal_bundle(plan=self._make_plan(), by=self.by).plan
+        attached = [Attachment("duty_report", "述职报告", "唐小溪", self.today, None)]
+        return archive.file_supplement(plan=plan, reason="迟交", attached=attached, by=self.by)
+
+    @cached_property
+    def carried_item(self) -> Item:
+        later, earlier = (factories.make_assessment(self._make_plan(), self.mandate) for _year in range(2))
+        old = earlier.items.create(problem="走访偏少", source="self", state="carried_over")
+        return later.items.create(problem=old.problem, source="last_year", came_from=old)
+
+    @cached_property
+    def meeting_announced_from_a_tally(self) -> Meeting:
+        about = factories.make_assessment(self._make_plan(announce="on_the_spot"), self.mandate)
+        sheet = signed_sheet([about], announced_at_meeting=True, notified_on=self.today)
+        return record_held_meeting(plan=about.plan, sheet=sheet, by=self.by).meeting
+
+    @cached_property
+    def meeting_with_void_count(self) -> Meeting:
+        held = self._make_certified("private")
+        make_results(meeting=held, by=self.by)
+        Poll.objects.filter(code=held.poll_code).update(state="void")
+        held.steps_done.create(step="close", by=self.by)
+        return update(held, state="closed")
 
     @cached_property
     def work_plan(self) -> WorkPlan:

@@ -19,6 +19,7 @@ RANDOM_NUMBERS = """
 char SystemFunction036(void *, unsigned);
 int ProcessPrng(void *buffer, unsigned long long length) { return SystemFunction036(buffer, length); }
 """
+PYTHON = os.environ.get("WINDOWS_PYTHON", "3.11")
 LAID_FLAT = ("python*.exe", "python3*.dll", "vcruntime140*.dll", "zlib.dll", "DLLs/*.pyd", "Library/bin/*.dll")
 
 
@@ -49,12 +50,12 @@ class Wine:
 
     def python_archive(self):
         """In the layout of python.org's embeddable package."""
-        python, archive = self.work / "python", self.work / "python-3.11-embed-amd64.zip"
+        python, archive = self.work / f"python-{PYTHON}", self.work / f"python-{PYTHON}-embed-amd64.zip"
         if archive.exists():
             return archive
         create = ["micromamba", "create", "--yes", "--quiet", "--platform", "win-64", "--prefix", python]
-        subprocess.run([*create, "--channel", "conda-forge", "python=3.11"], check=True)
-        with zipfile.ZipFile(library := self.work / "python311.zip", "w") as packed:
+        subprocess.run([*create, "--channel", "conda-forge", f"python={PYTHON}"], check=True)
+        with zipfile.ZipFile(library := self.work / f"python{PYTHON.replace('.', '')}.zip", "w") as packed:
             for file in (python / "Lib").rglob("*.py"):
                 if "site-packages" not in file.relative_to(python).parts:
                     packed.write(file, file.relative_to(python / "Lib"))

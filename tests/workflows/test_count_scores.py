@@ -44,7 +44,7 @@ def scores(rows):
 )
 def test_totals_are_trimmed_within_each_group_and_the_means_weighed(run, options, expected):
     assert scores(run([HEAD, *ROWS], *options)) == expected
-    assert run.warnings == ""
+    assert run.warnings == "A row's score is: 依法履职 + 工作实绩\n"
 
 
 @pytest.mark.parametrize("written", [xlsx, word_file, web_page])
@@ -60,7 +60,9 @@ def test_a_score_sheet_is_read_with_an_office_s_habits(run, written):
         [6, "教育局", "001", 0, 0, 0, ""],
         ["监票人：霍知远"],
     ]
-    first, second = run(written(table))
+    with pytest.raises(CommandError, match=r"(?s)remark “好”.*remark “3”"):
+        run(written(table))
+    first, second = run(written(table), *(f"--answer=value:remark:{text}:=照常计入" for text in "好3"))
     assert first == {
         "name": "水利局", "counts": {}, "abstained": 1, "invalid": 2, "grade": None, "score": 97.25, "rank": 1,
     }  # fmt: skip

@@ -258,3 +258,12 @@ def test_a_todo_is_near_for_a_week_and_late_after_its_day(left, late, soon):
     today = date(2026, 11, 20)
     line = Line(Todo(due_on=today + timedelta(left)), "", "", today)
     assert (line.late, line.soon) == (late, soon)
+
+
+def test_a_leaders_own_report_is_outstanding_like_any_other(people, committed):
+    plan = create_plan(congress=people.town, scheme="town", year=2026, by=people.insider)
+    choose_deputies(plan=plan, mandates=[people.deputy_mandate, people.leader_mandate], by=people.insider)
+    with committed():
+        publish(plan=plan, by=people.insider)
+    home = HomePage(people.colleague, [people.colleague_as_deputy], localdate())
+    assert [(each.done, each.missing) for each in home.waiting if each.of] == [(0, 2)]

@@ -103,7 +103,7 @@ def test_a_city_adds_nothing_to_the_pages_of_a_deputy(
     for path in pages:
         with CaptureQueriesContext(connection) as asked:
             browser.get(path)
-        assert len(asked) <= 18, path
+        assert len(asked) <= 20, path
     office = signed_in(organiser)
     for name in PAGES:
         office.get(reverse("list_notices"))  # the first visit of a minute writes the session

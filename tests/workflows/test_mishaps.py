@@ -18,10 +18,10 @@ from django.utils import timezone
 from django.utils.html import escape, strip_tags
 
 from documents.bundle.verify import verify, verify_supplement
+from documents.statements.count import day_words
 from evaluation.core import todos
 from evaluation.core.models import Todo
 from evaluation.core.recording import recording, recordings_of
-from evaluation.plan.days import chinese_day
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import PlanState
 from evaluation.roster.models import User
@@ -125,7 +125,7 @@ class Output:
 
 
 def late_start(output, _world):
-    assert "以纸质方式办理" in output.text("述职评议工作报告")
+    assert "另见书面材料" not in output.text("述职评议工作报告")
     assert not output.text("动员通知", "印发通知")
     if Mishap.PAPER_REPORT not in output.person:
         assert not output.text("述职报告", "征求意见", "走访记录")
@@ -167,7 +167,7 @@ def written(output, _world):
 
 def moved(output, world):
     meeting = world.plan.meetings.get(place=incidents.OTHER_PLACE)
-    day = chinese_day(timezone.localdate(meeting.starts_at))
+    day = day_words(timezone.localdate(meeting.starts_at))
     assert timezone.localdate(meeting.starts_at) > date(2026, 11, 22)
     for title in ("会议通知", "会议议程", "会议记录", "会议纪要"):
         text = output.text(f"{title}（{meeting.title}）")
@@ -191,7 +191,7 @@ def paper_objection(output, _world):
     result = Assessment.objects.get(mandate__deputy__name=name).result
     recorded = recordings_of(result).get(action="result.raise_objection")
     assert recorded.happened_on < timezone.localdate(recorded.entered_at)
-    assert f"您于{chinese_day(recorded.happened_on)}对" in output.text(f"异议核查答复书（{name}）")
+    assert f"您于{day_words(recorded.happened_on)}对" in output.text(f"异议核查答复书（{name}）")
     assert output.filed(name, ".jpg")
 
 
@@ -208,9 +208,9 @@ def name_corrected(output, _world):
     note = f"姓名更正：{name}，原误作“{was}”"
     assert note in output.text("会议记录")
     assert name in output.text("会议记录").replace(note, "")
-    assert [
-        title for title, text in output.papers.items() if was in text.replace(note, "") and "零票" not in title
-    ] == []
+    as_printed = ("零票", "会议通知", "会议议程", "主持词")  # before the mistake was noticed
+    misspelt = [title for title, text in output.papers.items() if was in text.replace(note, "")]
+    assert [title for title in misspelt if not title.startswith(as_printed)] == []
     assert all(note in text for title, text in output.papers.items() if "民主测评票" in title and name in text)
 
 
@@ -253,7 +253,7 @@ def test_a_year_says_what_happened_and_always_has_a_next_step(scheme, seed, keys
         globals()[key](output, world)
     assert not re.search("评议中反映的问题|选区内", output.text("")), "findings of one's own, and places nobody entered"
     traces = {
-        Mishap.LATE_START: "以纸质方式办理", Mishap.RESIGNED: "资格终止", Mishap.WRITTEN: "以书面形式述职",
+        Mishap.RESIGNED: "资格终止", Mishap.WRITTEN: "以书面形式述职",
         Mishap.MOVED: incidents.OTHER_PLACE, Mishap.TALLY_BY_HAND: "人工计票", Mishap.NAME_CORRECTED: "姓名更正",
         Mishap.FINAL_VERSION: incidents.ADDED_SENTENCE, Mishap.RECTIFICATION_NEXT_YEAR: "尚未办结",
     }  # fmt: skip

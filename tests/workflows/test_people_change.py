@@ -1,17 +1,26 @@
 """Somebody leaves, somebody comes: the work of the year goes on."""
 
 from collections.abc import Callable
+from datetime import timedelta
 
 import pytest
+import time_machine
 from django.test import Client
 from django.urls import reverse
+from django.utils import timezone
 
+from evaluation.core.models import Todo
+from evaluation.duty.actions import add_record
+from evaluation.duty.kinds import Kind
 from evaluation.plan.actions import hand_over, name_reviewer
 from evaluation.plan.errors import NothingToHandOver
 from evaluation.plan.models import Plan
-from evaluation.roster.models import Membership
+from evaluation.roster.actions import close_term, end_role, reopen_term
+from evaluation.roster.models import Membership, Term
 from evaluation.roster.states import Role
 from tests.people import People
+from tests.workflows.play import meeting_held, reports_done
+from workflows.jobs.sweeper import sweep
 from workflows.overview.inbox import todos_of
 
 SignedIn = Callable[[Membership], Client]
@@ -46,3 +55,28 @@ def test_who_was_there_when_the_year_began_reads_no_introduction(
 def test_the_work_of_a_deputy_is_nobody_elses(town_plan: Plan, people: People) -> None:
     with pytest.raises(NothingToHandOver):
         hand_over(membership=people.deputy, successor=people.insider.user, by=people.administrator)
+
+
+@pytest.mark.parametrize("how", ["term closed", "last day passes", "role ended"])
+def test_the_work_of_a_former_leader_goes_to_the_office(town_plan: Plan, people: People, how: str) -> None:
+    today = timezone.localdate()
+    reports_done(town_plan)
+    meeting_held(town_plan, people.first_group)
+    add_record(mandate=people.deputy_mandate, title="走访", kind=Kind.VISIT_VOTERS, day=today, by=people.deputy)
+    of_leaders = Todo.objects.filter(role=Role.GROUP_LEADER)
+    assert {todo.subject_type for todo in of_leaders.all()} == {"plan.assessment", "plan.plan", "duty.month"}
+    asked = {todo.kind for todo in todos_of(people.colleague).exclude(subject_type="plan.plan")}
+    if how == "role ended":
+        for leader in (people.colleague, people.other_leader):
+            end_role(membership=leader, by=people.administrator)
+    elif how == "term closed":
+        close_term(term=people.term, ended_on=today - timedelta(days=1), by=people.insider)
+    else:
+        Term.objects.filter(pk=people.term.pk).update(ended_on=today + timedelta(days=1))
+        with time_machine.travel(timezone.now() + timedelta(days=2)):
+            sweep(len)
+    assert not of_leaders.exists()
+    assert asked <= {todo.kind for todo in todos_of(people.insider)}
+    if how == "term closed":
+        reopen_term(term=people.term, by=people.insider)
+        assert asked <= {todo.kind for todo in todos_of(people.colleague)}

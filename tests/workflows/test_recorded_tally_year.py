@@ -53,6 +53,9 @@ def test_a_county_year_goes_on_from_a_sheet_and_its_papers_claim_no_more(county_
     papers = {
         entry.kind: said(entry.facts()) for entry in entries(county_plan) if entry.meeting_code or entry.kind in NAMED
     }
+    del papers["host_script"]  # what the chair is to say, and no account of what was said
+    brief = papers.pop("news_brief")
+    assert [claim for claim in CLAIMS if claim in brief] == []
     assert set(papers) == set(NAMED)
     for kind, text in papers.items():
         assert "人工计票" in text, kind
@@ -63,7 +66,7 @@ def test_a_county_year_goes_on_from_a_sheet_and_its_papers_claim_no_more(county_
         "阿依古丽·买买提以书面形式述职",
         "监票人简票",
         "已当场宣布",
-        "20票",
+        "唐小溪 | 20 |",
     ):
         assert words in papers["meeting_record"]
     for name in ("meeting", "results", "wall"):
@@ -76,12 +79,12 @@ def test_a_county_year_goes_on_from_a_sheet_and_its_papers_claim_no_more(county_
     assert not [kind for kind in waiting(county_plan) if kind.startswith(("outcome.ack", "report.", "cycle.count"))]
     without = replace(signed_sheet([ours], best=21), announced_at_meeting=True, notified_on=days_ago(0))
     correct_tally(meeting=meeting, corrects=tally.pk, sheet=without, reason="录错一行", by=people.insider)
-    assert waiting(county_plan) == ["outcome.acknowledge", "report.draft"], "one is still to be heard"
+    assert waiting(county_plan) == ["outcome.acknowledge", "outcome.tell_again", "report.draft"], "one is unheard"
     meeting.refresh_from_db()
     for paper in (result_sheet, meeting_record, meeting_summary):
         text = said(paper(meeting))
         assert "更正，原因：录错一行" in text
-        assert "21票" in text
+        assert ("| 21票" if paper is result_sheet else "| 21 |") in text
 
 
 def test_two_groups_with_the_same_figures_are_sealed_without_a_ballot_book(
@@ -93,7 +96,7 @@ def test_two_groups_with_the_same_figures_are_sealed_without_a_ballot_book(
         assert (tally.meeting.group, sheet_of(tally)) == (assessment.group, sheet)
     assert waiting(town_plan) == ["outcome.acknowledge"] * 2
     assert signed_in(people.teller).get(reverse("wall", args=[tally.meeting.code])).context["scene"].result is None
-    assert "20票" not in said(meeting_record(tally.meeting)), "told in private"
+    assert "| 20 |" not in said(meeting_record(tally.meeting)), "told in private"
     upward = said(next(entry for entry in entries(town_plan) if entry.key == "upward").facts())
     assert "收回60张" in upward
     assert "人工计票" in upward

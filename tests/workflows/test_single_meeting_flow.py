@@ -13,7 +13,7 @@ from docx import Document
 
 from evaluation.archive.actions import report_upward, seal_bundle
 from evaluation.archive.catalogue import entries
-from evaluation.archive.contents import index_rows
+from evaluation.archive.index import index_rows
 from evaluation.core.models import Todo
 from evaluation.meeting.actions import cancel_meeting
 from evaluation.plan.actions import (

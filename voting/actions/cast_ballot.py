@@ -106,13 +106,14 @@ def seal_here(
     trackers: Sequence[str],
     remarks: Mapping[int, str] | None = None,
     once: bytes = b"",
+    paper: bool = False,
 ) -> SignedEnvelope:
-    """Seal a ballot for a device that cannot. `once`: see `seal_ballot`.
+    """Seal a ballot for a device that cannot. `once`: see `seal_ballot`. `paper`: see `make_ballot`.
 
     Raises NoSuchVote, BadBallot, RemarkTooLong.
     """
     poll = cached_poll(code)
-    ballot = make_ballot(poll.layout, marks, trackers, remarks)
+    ballot = make_ballot(poll.layout, marks, trackers, remarks, paper=paper)
     return seal_ballot(secret, poll.public_key, poll.layout, ballot, once or secrets.token_bytes(KEY))
 
 

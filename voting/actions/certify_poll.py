@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 
 from voting import book, keys
+from voting.access import hooks
 from voting.counting import total_of
 from voting.discrepancies import describe
 from voting.errors import CountChanged, ResultAltered, Unreconciled
@@ -15,12 +16,14 @@ from voting.queries.results import (
     book_bytes,
     build_book,
     build_sheet,
+    has_thin_line,
     opened_ballots,
     opened_digest,
     tally,
     totals_bytes,
 )
 from voting.signatures import is_signed, sign
+from voting.states import Role
 from voting.transitions import action, log_event
 
 if TYPE_CHECKING:
@@ -65,7 +68,8 @@ def _lock_count(poll: Poll) -> None:
 def announce_result(*, poll: Poll, by: Actor) -> None:
     """Publish the result and the ballot book. Raises ResultAltered."""
     check_result(poll)
-    _delete_pins(poll)
+    if not hooks.awaits_run_off(poll):
+        delete_pins(poll)
     log_event(poll, by, "announce_result")
 
 
@@ -76,7 +80,8 @@ def keep_result_private(*, poll: Poll, by: Actor) -> None:
     Raises ResultAltered.
     """
     check_result(poll)
-    _delete_pins(poll)
+    if not hooks.awaits_run_off(poll):
+        delete_pins(poll)
     log_event(poll, by, "keep_result_private")
 
 
@@ -90,6 +95,10 @@ def _result_digests(poll: Poll, book_text: bytes) -> str:
     return f"{book.sha256(book_text)} {book.sha256(totals_bytes(poll))}"
 
 
-def _delete_pins(poll: Poll) -> None:
-    """PINs are valid for one meeting. Voiding the poll later needs new ones."""
-    poll.officers.update(pin_hash="")
+def delete_pins(poll: Poll) -> None:
+    """PINs are valid for one meeting. Voiding the poll later needs new ones.
+
+    Scrutineers keep theirs for a book that only they may read.
+    """
+    keeping = (Role.CHIEF, Role.SCRUTINEER) if has_thin_line(poll) else ()
+    poll.officers.exclude(role__in=keeping).update(pin_hash="")

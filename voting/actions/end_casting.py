@@ -44,6 +44,7 @@ def recount_paper(*, poll: Poll, by: Actor, paper_issued: int, paper_returned: i
 def move_paper(*, poll: Poll, by: Actor, second: SecondOfficer, count: int, cast: int) -> None:
     """Two scrutineers have cast `count` paper ballots in all with unused slips, and destroyed the paper.
 
+    The torn ballots are recorded as destroyed, so that only what is unused remains to be accounted for.
     `cast`: the number of slips that must be used by now. Raises BadCount, NotAllMoved.
     """
     if not poll.paper_moved <= count <= poll.printed_paper:
@@ -51,6 +52,7 @@ def move_paper(*, poll: Poll, by: Actor, second: SecondOfficer, count: int, cast
     used = poll.credentials.filter(status=SlipStatus.SPENT).count()
     if used < cast:
         raise NotAllMoved(lacking=cast - used)
+    poll.destroyed += min(count - poll.paper_moved, max(surplus(poll), 0))
     poll.paper_moved = count
     log_event(poll, by, "move_paper", second=second, count=count)
 

@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from django.contrib.auth.hashers import make_password
 from django.db import transaction
 
-from voting.errors import AlreadyEnrolled, BadPin, PinChosen, WrongRole
+from voting.errors import AlreadyEnrolled, BadPin, PinChosen, WrongRole, WrongState
 from voting.models import Officer, Poll
 from voting.specs import Actor, EnrolledOfficer
-from voting.states import Role
-from voting.transitions import action, check_not_rated, check_pin, log_event
+from voting.states import BEFORE_OPENING, CHART, Role, State
+from voting.transitions import action, check_not_rated, check_pin, check_role, check_state, log_event
 
 MIN_DIGITS, MAX_DIGITS = 6, 12
 
@@ -34,6 +34,40 @@ def enrol_officer(
     officer = Officer.objects.create(poll=poll, name=name.strip(), role=role, ref=ref, pin_hash=pin_hash)
     log_event(poll, by, "enrol_officer", officer=officer.name, office=officer.role)
     return EnrolledOfficer(officer.pk, new_pin)
+
+
+@transaction.atomic
+def carry_officers(*, poll: Poll, by: Actor, earlier: Poll, refs: Mapping[str, str]) -> None:
+    """The officers of an earlier vote of the same meeting go on, with their PINs. `refs`: their new references."""
+    for officer in earlier.officers.all():
+        ref = refs.get(officer.ref, officer.ref)
+        enrolled = enrol_officer(poll=poll, by=by, name=officer.name, role=Role(officer.role), ref=ref, pin_later=True)
+        if officer.pin_hash:  # else it was deleted with the announcement, and is chosen again
+            poll.officers.filter(pk=enrolled.officer_id).update(
+                pin_hash=officer.pin_hash, wrong_pins=officer.wrong_pins
+            )
+    log_event(poll, by, "carry_officers", earlier=earlier.code)
+
+
+def dismissable(poll: Poll) -> list[Officer]:
+    """Anybody until the vote is opened; afterwards a teller who has not even chosen a PIN, until it is counted."""
+    if poll.state in BEFORE_OPENING:
+        return list(poll.officers.all())
+    tellers = poll.officers.filter(role=Role.TELLER) if poll.state in {State.OPEN, State.ENDED} else ()
+    return [teller for teller in tellers if teller.awaits_pin]
+
+
+@transaction.atomic
+def remove_officer(*, poll: Poll, by: Actor, officer_id: int) -> None:
+    """Take back an enrolment, under the chart's rule for enrolling. Raises WrongState unless `dismissable`."""
+    locked, rule = Poll.objects.select_for_update().get(pk=poll.pk), CHART["enrol_officer"]
+    check_role(locked, by, rule)
+    check_state(locked, rule)
+    officer = next((officer for officer in dismissable(locked) if officer.pk == officer_id), None)
+    if officer is None:
+        raise WrongState(state=State(locked.state).label)
+    log_event(locked, by, "remove_officer", officer=officer.name, office=officer.role)
+    officer.delete()
 
 
 @action

@@ -30,6 +30,8 @@ class Poll(models.Model):
         "self", verbose_name=_("voided round"), null=True, blank=True, on_delete=models.PROTECT, related_name="next"
     )
     frozen_sha256 = models.CharField(max_length=64, blank=True)
+    # numbers of the subjects that are no longer rated, and that phones pass over
+    skipped = models.CharField(max_length=300, blank=True, default="", db_default="")
     signatures = models.JSONField(default=dict, blank=True)  # voting.signatures
     # of the trial box or the real one; empty while no ballots are taken
     public_key = models.CharField(max_length=64, blank=True)

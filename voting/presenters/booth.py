@@ -14,7 +14,9 @@ from voting.errors import NoSuchVote
 from voting.key_errors import VoteAltered
 from voting.kinds import PLAIN_BALLOT, BallotSpec
 from voting.line_words import line_title
+from voting.marks import SPOILT
 from voting.models import Poll, Question
+from voting.signatures import is_signed
 from voting.states import BEFORE_OPENING, State
 
 if TYPE_CHECKING:
@@ -32,6 +34,7 @@ class DisplayOptions:
     look: str = TEXT_SIZES[0]
     contrast: bool = False
     tablet: bool = False  # a shared device, which forgets the ballot before the next voter
+    copy: bool = False  # scrutineers copy a paper ballot, with its mistakes; no script runs
 
     @classmethod
     def of(cls, request: HttpRequest) -> DisplayOptions:
@@ -40,11 +43,11 @@ class DisplayOptions:
             accepted = request.headers.get("Accept-Language", "").strip().lower()
             language = "en" if accepted.startswith("en") else LANGUAGES[0]
         size = look if look in TEXT_SIZES else TEXT_SIZES[0]
-        return cls(language, size, "contrast" in request.GET, "tablet" in request.GET)
+        return cls(language, size, "contrast" in request.GET, "tablet" in request.GET, "copy" in request.GET)
 
     def query(self) -> str:
         """The query string of the same page."""
-        flags = [name for name, is_set in (("contrast", self.contrast), ("tablet", self.tablet)) if is_set]
+        flags = [name for name in ("contrast", "tablet", "copy") if getattr(self, name)]
         return "?" + "&".join([f"lang={self.language}", f"look={self.look}", *flags])
 
     def links(self) -> dict[str, str]:
@@ -79,6 +82,7 @@ class BallotQuestion:
     recused: bool
     cells: tuple[BallotCell, ...] = field_with(default=(), repr=False)
     comment: str = field_with(default="", repr=False)
+    is_skipped: bool = False
 
     @property
     def field(self) -> str:
@@ -112,6 +116,10 @@ class BallotPage:
     def line_titles(self) -> list[str]:
         """One for each tracker."""
         return [line_title(question.title, name) for question in self.questions for name in self.spec.line_names]
+
+    @property
+    def skipped_names(self) -> str:
+        return "、".join(question.title for question in self.questions if question.is_skipped)
 
     @property
     def is_paged(self) -> bool:
@@ -168,26 +176,39 @@ def ballot_page(poll: Poll) -> BallotPage:
     return _page(poll, list(poll.questions.order_by("number")))
 
 
-def _subjects(spec: BallotSpec, lines: list[Question]) -> tuple[BallotQuestion, ...]:
+def as_displayed(ballot: BallotPage, display: DisplayOptions) -> BallotPage:
+    """The copy of a paper ballot has all of its rows, and each can be spoilt."""
+    if not display.copy:
+        return ballot
+    questions = tuple(replace(question, is_skipped=False) for question in ballot.questions)
+    return replace(ballot, questions=questions, grades=(*ballot.grades, (SPOILT, _("invalid row"))))
+
+
+def _subjects(spec: BallotSpec, lines: list[Question], skipped: list[str]) -> tuple[BallotQuestion, ...]:
     names = spec.marked_names
     maxima = spec.maxima if spec.is_scored else (0,) * len(names)
     subjects = []
     for number, line in enumerate(lines[:: len(spec.line_names)], start=1):
         fields = [f"q{number}-{place}" for place in range(1, len(names) + 1)] if len(names) > 1 else [f"q{number}"]
         cells = tuple(map(BallotCell, fields, names, maxima))
-        subjects.append(BallotQuestion(number, line.title, line.subtitle, line.recused > 0, cells))
+        subjects.append(
+            BallotQuestion(
+                number, line.title, line.subtitle, line.recused > 0, cells, is_skipped=str(number) in skipped
+            )
+        )
     return tuple(subjects)
 
 
 def _page(poll: Poll, questions: list[Question]) -> BallotPage:
     rules = poll.vote_rules
+    skipped = poll.skipped.split() if poll.skipped and is_signed(poll, "skipped", poll.skipped) else []
     is_choice = rules.ballot.kind == "choose"
     blank_is_invalid = rules.blank_is == "invalid"
     return BallotPage(
         code=poll.code,
         title=poll.title,
         phase=phase_of(poll.state),
-        questions=_subjects(rules.ballot, questions),
+        questions=_subjects(rules.ballot, questions, skipped),
         grades=tuple(
             (str(index), label) for index, label in enumerate(rules.grades[:1] if is_choice else rules.grades)
         ),

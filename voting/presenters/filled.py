@@ -75,19 +75,23 @@ def with_mistakes(ballot: BallotPage, posted: Mapping[str, str], mistakes: list[
 @sensitive_variables()
 def review_rows(ballot: BallotPage, marks: str, remarks: Mapping[int, str]) -> list[ReviewRow]:
     spec, rows = ballot.spec, []
-    labels = {BLANK: ballot.blank, BLANK_SCORE: ballot.blank, **dict(ballot.grades)}
-    has_chosen = spec.kind == "choose" and marking.IN_FAVOUR in marks
+    labels = {BLANK: ballot.blank, BLANK_SCORE: ballot.blank, SPOILT_SCORE: _("invalid row"), **dict(ballot.grades)}
+    has_chosen = spec.kind == "choose" and bool(marks.strip(BLANK))
+    mistakes = marking.mistakes_in(spec, marks)  # only the copy of a paper ballot has any
     if has_chosen:
         labels[BLANK] = ballot.not_chosen
     for index, (question, own) in enumerate(zip(ballot.questions, marking.marks_by_subject(spec, marks), strict=False)):
         words = [str(int(mark)) if spec.is_scored and marking.is_number(mark) else labels.get(mark, "") for mark in own]
         details = "　".join(f"{cell.name}\u00a0{word}" for cell, word in zip(question.cells, words, strict=False))
-        if spec.is_scored and marking.is_number("".join(own)):
+        is_wrong = any(mistake.code == marking.TOO_MANY or mistake.subject == index for mistake in mistakes)
+        if is_wrong:
+            label = _("invalid row")
+        elif spec.is_scored and marking.is_number("".join(own)):
             label = _("{n} points").format(n=sum(map(int, own)))
         elif len(set(words)) == 1:
             label, details = words[0], ""
         else:
             label = ""
-        is_blank = BLANK in "".join(own) and not has_chosen
+        is_blank = BLANK in "".join(own) and not (has_chosen or is_wrong)
         rows.append(ReviewRow(question, label, details if len(own) > 1 else "", is_blank, remarks.get(index, "")))
-    return rows
+    return [row for row in rows if not row.question.is_skipped]

@@ -107,6 +107,15 @@ def surplus(poll: Poll) -> int:
     return poll.printed_figures.remaining(poll.roll.filter(drawn=True).count())
 
 
+def spares_used(poll: Poll) -> int:
+    """Spare slips with which paper ballots were cast. `poll.destroyed` includes a torn ballot for each."""
+    used = min(poll.paper_moved, poll.destroyed)
+    if used and poll.missing:  # an earlier release may have them among the missing instead
+        logged: int = sum(event.facts["destroyed"] for event in poll.events.filter(action="destroy_surplus"))
+        return poll.destroyed - logged
+    return used
+
+
 @dataclass(frozen=True, slots=True)
 class Printing:
     """One printing. `state`: "waiting" for confirmation, "confirmed" or "void". `batch`: 0 without slips."""

@@ -15,6 +15,7 @@ from voting.counting import ChannelFigures, Discrepancy, excess_choices, reconci
 from voting.errors import NotPublished
 from voting.line_words import count_figures, count_headings, line_titles
 from voting.models.ballot import Ballot, Remark, SignedBook
+from voting.outcomes import is_thin
 from voting.rules import Base, GradingRule, QuestionCount
 from voting.rules import grade as grade_of
 from voting.specs import CertifiedTally, QuestionTally, SubjectTally
@@ -26,11 +27,12 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
     from voting.models import Poll
+    from voting.specs import VoteRules
 
 OPENED = (State.CLOSED, State.COUNTED, *SIGNED)
 Ballots = list[tuple[int, str, int]]
 """Number of the question, tracker and grade of each opened ballot."""
-QuestionLine = tuple[str, list[tuple[str, int]]]
+QuestionLine = tuple[str, list[tuple[str, int | str]]]
 """Title of a question, and how many marks were given by heading (grades, abstentions, invalid)."""
 
 
@@ -90,11 +92,27 @@ def lines_to_confirm(poll: Poll) -> list[QuestionLine]:
     counts, rules = tally(poll).questions, poll.vote_rules
     headings = [*count_headings(rules), _("Abstentions"), _("Invalid")]
     lines = [
-        (title, list(zip(headings, count_figures(rules, counts[number]), strict=True)))
+        (title, list(zip(headings, _shown(rules, counts[number]), strict=True)))
         for number, title in enumerate(line_titles(poll), start=1)
     ]
     size = len(rules.ballot.line_names)
     return lines[size - 1 :: size] if rules.ballot.is_scored else lines  # the totals decide
+
+
+def _shown(rules: VoteRules, counted: QuestionCount) -> tuple[int | str, ...]:
+    """Of a line with too few marks, only how many ballots gave one or none."""
+    figures = count_figures(rules, counted)
+    if not (rules.ballot.has_score and 0 < sum(counted.grades) < rules.k):
+        return figures
+    marks = (figures[0], "—") if rules.ballot.is_scored else ("—",) * len(counted.grades)
+    return (*marks, *figures[-2:])
+
+
+def has_thin_line(poll: Poll) -> bool:
+    """Whether the signed book gives a mean of fewer people than the minimum. Only scrutineers may then read it."""
+    rules = poll.vote_rules
+    subjects = certified_tally(poll).subjects if rules.ballot.has_score and poll.state in SIGNED else ()
+    return any(is_thin(rules.ballot, subject.outcome.count, rules.k) for subject in subjects)
 
 
 def build_book(poll: Poll, ballots: Ballots | None = None) -> bytes:
@@ -177,6 +195,7 @@ def certified_tally(poll: Poll) -> CertifiedTally:
             SubjectTally(number, line["title"], line["ref"], outcome)
             for number, (line, outcome) in enumerate(subjects, start=1)
         ),
+        paper_moved=poll.paper_moved,
     )
 
 
@@ -198,8 +217,8 @@ def _question_tally(row: dict[str, Any], counted: QuestionCount) -> QuestionTall
 
 
 def published_book(poll: Poll) -> dict[str, Any]:
-    """The whole ballot book. Raises NotPublished unless the result is announced."""
-    if poll.state != State.ANNOUNCED:
+    """The whole ballot book. Raises NotPublished unless the result is announced, and for one with a thin line."""
+    if poll.state != State.ANNOUNCED or has_thin_line(poll):
         raise NotPublished
     facts: dict[str, Any] = json.loads(book_bytes(poll))
     return facts

@@ -29,10 +29,12 @@ def ballot_book(request: HttpRequest, code: str) -> HttpResponse:
             poll = get_poll(code)
         except NoSuchVote as refusal:
             return render_page("voting/refused.html", display, {"refusal": refusal}, status=refusal.status)
-        is_announced = poll.state == State.ANNOUNCED
+        is_thin = poll.state == State.ANNOUNCED and results.has_thin_line(poll)
+        is_announced = poll.state == State.ANNOUNCED and not is_thin
         facts = {
             "poll": poll,
             "is_announced": is_announced,
+            "is_thin": is_thin,
             "is_private": poll.state == State.PRIVATE,
             "counted": poll.state in SIGNED,
             "questions": _questions(poll) if is_announced else [],
@@ -70,7 +72,7 @@ def counted_file(_request: HttpRequest, code: str) -> HttpResponse:
 
 def _announced_poll(code: str) -> Poll:
     poll = Poll.objects.filter(code=code, state=State.ANNOUNCED).first()
-    if poll is None:
+    if poll is None or results.has_thin_line(poll):
         raise Http404
     return poll
 

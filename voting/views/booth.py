@@ -25,7 +25,15 @@ from voting.errors import BadBallot, BoxReplaced, NoSuchVote, SpentSlip, TooMany
 from voting.key_errors import VoteAltered
 from voting.marks import is_void_by_scores, mistakes_in
 from voting.models import Poll
-from voting.presenters.booth import BallotPage, DisplayOptions, ballot_page, checked_ballot_page, get_poll, phase_of
+from voting.presenters.booth import (
+    BallotPage,
+    DisplayOptions,
+    as_displayed,
+    ballot_page,
+    checked_ballot_page,
+    get_poll,
+    phase_of,
+)
 from voting.presenters.filled import posted_marks, review_rows, with_mistakes
 from voting.sealing import SignedEnvelope
 from voting.states import SlipStatus, State
@@ -56,7 +64,7 @@ def vote(request: HttpRequest, code: str) -> HttpResponse:
         return private_response(_cached_pages[key])
     with translation.override(display.language):
         try:
-            ballot = checked_ballot_page(get_poll(code))
+            ballot = as_displayed(checked_ballot_page(get_poll(code)), display)
         except VoteAltered as refusal:
             return _refused(display, refusal)
         body = render_text("voting/vote.html", display, {"form": ballot}).encode()
@@ -94,12 +102,12 @@ def review(request: HttpRequest, code: str) -> HttpResponse:
         return _redirect_to_vote(code, display)
     with translation.override(display.language):
         try:
-            ballot = ballot_page(get_poll(code))
+            ballot = as_displayed(ballot_page(get_poll(code)), display)
         except NoSuchVote as refusal:
             return _refused(display, refusal)
         end_with(code)
         marks = posted_marks(ballot, request.POST.dict())
-        if mistakes := mistakes_in(ballot.spec, marks):
+        if not display.copy and (mistakes := mistakes_in(ballot.spec, marks)):
             return _form_again(request, code, display, mistakes)
         trackers = [new_tracker() for _ in ballot.line_titles]
         return _review_page(display, ballot, marks, trackers, _remarks(request, ballot), secrets.token_hex(KEY))
@@ -144,11 +152,17 @@ def _cast_by_form(request: HttpRequest, code: str, display: DisplayOptions) -> H
     slip, once = request.POST.get("slip", ""), request.POST.get("once", "")
     remarks: dict[int, str] = {}
     try:
-        ballot = ballot_page(get_poll(code))
+        ballot = as_displayed(ballot_page(get_poll(code)), display)
         end_with(code)
         remarks = _remarks(request, ballot)
         envelope = seal_here(
-            code=code, secret=slip, marks=marks, trackers=trackers, remarks=remarks, once=once.encode()
+            code=code,
+            secret=slip,
+            marks=marks,
+            trackers=trackers,
+            remarks=remarks,
+            once=once.encode(),
+            paper=display.copy,
         )
         parts = _store(request, code, envelope)
     except (NoSuchVote, VoteAltered) as refusal:

@@ -16,14 +16,15 @@ from django.views.decorators.http import require_http_methods, require_safe
 from documents.downloads import download
 from documents.forms import answer_form, posted
 from documents.tables import MEDIA_TYPE, Sheet, to_xlsx
+from voting.access import hooks
 from voting.actions.enrol_officer import choose_first_pins, identify_officer
 from voting.actions.void_poll import void_poll as void
 from voting.box import make_zero_report
-from voting.counting import ChannelFigures, total_of
+from voting.counting import UNACCOUNTED, ChannelFigures, total_of
 from voting.discrepancies import describe
-from voting.forms import VoidForm
+from voting.forms import BookForm, VoidForm
 from voting.queries import results
-from voting.queries.figures import early_discrepancies, new_pins, printings, turnout
+from voting.queries.figures import early_discrepancies, new_pins, printings, spares_used, turnout
 from voting.states import SIGNED, Channel, State
 from voting.verify import is_of_first_release
 from voting.views.common import get_access, get_poll_for_staff
@@ -40,11 +41,14 @@ def reconciliation(request: HttpRequest, code: str) -> HttpResponse:
     poll, access = get_poll_for_staff(request, code)
     if request.GET.get("format") == "xlsx":
         return _excel_of(poll)
+    spares = max(poll.printed_figures.unaccounted(turnout(poll).issued), 0) if poll.state == State.ENDED else 0
+    amiss = [each for each in early_discrepancies(poll) if not (spares and each.rule == UNACCOUNTED)]
     facts: dict[str, object] = {
+        "spares": spares,
         "poll": poll,
         "access": access,
-        "live": _people_and_paper(turnout(poll)),
-        "early_discrepancies": describe(early_discrepancies(poll), early=True),
+        "live": _people_and_paper(turnout(poll)) + spare_facts(poll),
+        "early_discrepancies": describe(amiss, early=True),
         "renewals": new_pins(poll),
         "printings": printings(poll),
     }
@@ -79,7 +83,7 @@ def _excel_of(poll: Poll) -> HttpResponse:
             Sheet(
                 _("Vote reconciliation"),
                 [pgettext("vote", "Item"), pgettext("vote", "Count")],
-                _people_and_paper(turnout(poll)),
+                _people_and_paper(turnout(poll)) + spare_facts(poll),
             ),
         ]
     )
@@ -99,8 +103,14 @@ def _people_and_paper(figures: Turnout) -> list[tuple[str, int]]:
         (_("Issued"), figures.issued),
         (_("Cast by phone"), figures.cast),
         (_("Paper ballots in the box"), figures.paper_returned),
-        (_("Destroyed in public"), figures.destroyed),
     ]
+
+
+def spare_facts(poll: Poll) -> list[tuple[str, int]]:
+    """What became of the slips and paper ballots that nobody drew."""
+    used = spares_used(poll)
+    destroyed = (_("Destroyed in public"), poll.destroyed - used)
+    return [(_("Slips used to cast paper ballots"), used), destroyed] if used else [destroyed]
 
 
 @never_cache
@@ -129,29 +139,49 @@ def void_poll(request: HttpRequest, code: str) -> HttpResponse:
         raise access.void_refusal
     form = VoidForm(posted(request), officers=poll.officers.all())
 
-    def confirm(*, first: int, first_pin: str, reason: str, **_second: object) -> None:
+    is_signed = poll.state in SIGNED
+
+    def confirm(*, first: int, first_pin: str, reason: str, **_second: object) -> str:
         choose_first_pins(
             poll, access.organiser, {first: first_pin, form.second_person.officer_id: form.second_person.pin}
         )
         by = identify_officer(poll=poll, officer_id=first, pin=first_pin)
         void(poll=poll, by=by, second=form.second_person, reason=reason)
+        return hooks.count_voided(request, poll) if is_signed else ""
 
     return answer_form(
         request,
         confirm,
         form,
         template="voting/void_poll.html",
-        facts={"poll": poll, "access": access},
-        message=_("This round is void and stays on record. Prepare a new round on the run sheet."),
-        then=redirect("reconciliation", code),
+        facts={"poll": poll, "access": access, "is_signed": is_signed},
+        message=_("The count is void and stays on record.")
+        if is_signed
+        else _("This round is void and stays on record. Prepare a new round on the run sheet."),
+        then=lambda page: redirect(page) if page else redirect("reconciliation", code),
     )
 
 
 @never_cache
-@require_safe
+@sensitive_post_parameters()
+@sensitive_variables()
+@require_http_methods(["GET", "HEAD", "POST"])
 def book_for_staff(request: HttpRequest, code: str) -> HttpResponse:
-    """The ballot book of a certified result, also before the announcement."""
+    """The ballot book of a certified result, also before the announcement. One with a thin line needs a PIN."""
     poll, access = get_access(request, code)
     if not access.may_read_book or poll.state not in SIGNED:
         raise Http404
-    return download(results.book_bytes(poll), results.book_name(poll), "application/json")
+    files = {"book": (results.book_bytes, results.book_name), "totals": (results.totals_bytes, results.totals_name)}
+
+    def send(file: str) -> HttpResponse:
+        content, name = files[file]
+        return download(content(poll), name(poll), "application/json")
+
+    def identify(*, officer: int, pin: str, file: str) -> str:
+        identify_officer(poll=poll, officer_id=officer, pin=pin)
+        return file
+
+    if not results.has_thin_line(poll):
+        return send("book")
+    form, facts = BookForm(posted(request), officers=poll.officers.all()), {"poll": poll, "access": access}
+    return answer_form(request, identify, form, template="voting/book_for_scrutineers.html", facts=facts, then=send)

@@ -38,6 +38,7 @@ from voting.slips.sheet import stream
 from voting.specs import SecondOfficer
 from voting.states import Role, State
 from voting.views.common import get_poll_for_organiser, get_poll_for_staff, parse_number
+from voting.views.figures import spare_facts
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -258,7 +259,7 @@ def _page(request: HttpRequest, poll: Poll, access: StaffAccess, sent: PrintForm
             (_("Slips printed"), figures.printed_slips),
             (_("Paper ballots printed"), figures.printed_paper),
             (_("Issued"), figures.issued),
-            (_("Destroyed in public"), figures.destroyed),
+            *spare_facts(poll),
         ],
         "surplus_form": SurplusForm() if poll.state in (State.OPEN, State.ENDED) else None,
     }

@@ -130,6 +130,7 @@ class ReviewFlow(flow.Flow):
         _("Rectification: plan, carry out, sign off, close lists"),
         stage=Stage.RECTIFICATION,
         early=True,
+        when=conditions.names(Stage.RECTIFICATION),  # not after a 票决
         asks=rectification.KINDS,
         over=lambda scope: not rectification.holds_up(scope.deputies()),
         after=["rectification.close_list", "archive.seal_bundle"],

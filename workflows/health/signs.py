@@ -1,5 +1,6 @@
 """What is well and what is wrong, in sentences, with what to do about it."""
 
+import platform
 import shutil
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -10,6 +11,7 @@ from time import time
 from django.conf import settings
 from django.core.files.base import ContentFile
 from django.core.files.storage import FileSystemStorage, default_storage
+from django.db import connection
 from django.db.models import Count, Min, Q
 from django.utils import timezone
 from django.utils.formats import date_format
@@ -17,6 +19,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
 from evaluation.core.calendar import missing_year
+from evaluation.core.demonstration import is_demonstration
 from evaluation.core.models import Job, LastRun
 from evaluation.roster.keepers import highest_congresses, most_administered
 from voting.key_network import unreachable_holders
@@ -98,6 +101,18 @@ def further_signs(*, may_back_up: bool = False) -> Iterator[HealthCheck]:
         )
     yield backup_sign(may_save=may_back_up)
     yield _holidays_sign()
+    yield _versions_sign()
+
+
+def _versions_sign() -> HealthCheck:
+    versions = {
+        "release": settings.RELEASE,
+        "python": platform.python_version(),
+        "database": f"{connection.display_name} {'.'.join(map(str, connection.get_database_version()))}",
+    }
+    return HealthCheck(
+        "versions", well=True, words=_("Version %(release)s, on Python %(python)s and %(database)s.") % versions
+    )
 
 
 def _holidays_sign() -> HealthCheck:
@@ -147,7 +162,7 @@ def _who_backs_up() -> str | Promise:
 
 def overdue_backup() -> list[HealthCheck]:
     """For the home page of whoever can save one. Not for demonstration data."""
-    if (settings.DATA_DIR / "demonstration").exists():
+    if is_demonstration():
         return []
     return [sign for sign in (backup_sign(may_save=True),) if not sign.well]
 

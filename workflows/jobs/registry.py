@@ -5,8 +5,6 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import TYPE_CHECKING
 
-from evaluation.core.jobs import NotSent as NotSent  # noqa: PLC0414 - released under this path
-
 if TYPE_CHECKING:
     from workflows.jobs.work import Work
 

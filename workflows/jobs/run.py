@@ -8,9 +8,10 @@ from django.utils.translation import gettext_noop
 from documents.characters import printable
 from documents.disk import is_disk_full
 from documents.errors import Refusal
+from evaluation.core.jobs import NotSent
 from evaluation.core.models import Job
 from workflows.jobs import claim
-from workflows.jobs.registry import Ending, NotSent, Runner, Style, find
+from workflows.jobs.registry import Ending, Runner, Style, find
 from workflows.jobs.work import Work, heartbeat
 
 logger = logging.getLogger(__name__)

@@ -11,8 +11,7 @@ from django.utils.translation import override
 
 from evaluation.core.jobs import NotSent
 from evaluation.core.wording import format_message
-from workflows.notices.robots import ADDRESSES, KEYWORD, SIGNED, Robot
-from workflows.notices.robots import NotConfirmed as NotConfirmed  # noqa: PLC0414 - released under this path
+from workflows.notices.robots import ADDRESSES, KEYWORD, SIGNED, NotConfirmed, Robot
 
 # the services of mainland offices, and plain JSON for a gateway inside the office's network
 KINDS = frozenset({*ADDRESSES, "json", "jsons"})

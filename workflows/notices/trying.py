@@ -15,6 +15,7 @@ from evaluation.core.models import GroupChat
 from evaluation.roster.models import Membership
 from workflows.notices import group_chat, mail
 from workflows.notices.errors import BotTestFailed, MailTestFailed, NoMailServer, RecipientRefused, Unconfirmed
+from workflows.notices.robots import NotConfirmed
 
 TEXT = gettext_noop("This is a test message from %(office)s. You do not need to do anything.")
 
@@ -42,5 +43,5 @@ def _try(send: Callable[[], object], failure: type[MailTestFailed | BotTestFaile
         if isinstance(error.__cause__, SMTPRecipientsRefused):
             raise RecipientRefused(reason=error.reason) from error
         raise failure(reason=error.reason or gettext("no connection")) from error
-    except (group_chat.NotConfirmed, OSError, HTTPException) as error:
+    except (NotConfirmed, OSError, HTTPException) as error:
         raise Unconfirmed from error

@@ -30,7 +30,7 @@ from evaluation.result.follow_up.transitions import PUBLISH
 from evaluation.roster.models import Congress, DeputyGroup, Membership
 from evaluation.roster.states import Role
 from workflows.overview.inbox import SOON, Line, asked_for, collections_of, lines
-from workflows.overview.waiting import Waiting, awaited_by, todos_seen_by, waiting_for
+from workflows.overview.waiting import REPORTS, Waiting, awaited_by, todos_seen_by, waiting_for
 from workflows.overview.year import Year, stages_asked, steps_with_days
 from workflows.overview.year_charts import YearCharts
 
@@ -137,7 +137,9 @@ class HomePage:
 
     @cached_property
     def waiting(self) -> list[Waiting]:
-        own = {todo.id for todo in self._own}
+        counts_reports = self.who.role != Role.DEPUTY  # then one's own, asked of another role, is outstanding too
+        as_deputy = {one.pk for one in self.mine if counts_reports and one.role == Role.DEPUTY}
+        own = {todo.id for todo in self._own if todo.kind not in REPORTS or todo.asked not in as_deputy}
         return waiting_for(self.who, (todo for todo in self._seen if todo.seen and todo.pk not in own), self.plans)
 
     @cached_property
@@ -301,7 +303,7 @@ def _plans(*, congresses: frozenset[int], reminds: Expression, awaited: Q) -> Qu
     plans = plans.prefetch_related(steps_with_days())
     return plans.annotate(
         has_escalations=Exists(items),
-        has_subordinates=Exists(Congress.objects.filter(parent=OuterRef("congress"))),
+        has_subordinates=Exists(Congress.objects.filter(parent=OuterRef("congress"), withdrawn_at=None)),
         reminds=reminds,
         asked=number_of(Assessment.objects.filter(awaited), "plan"),
     )

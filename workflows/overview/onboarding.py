@@ -20,6 +20,7 @@ class OnboardingStep:
     about: str
     url: str
     done: bool
+    continues: bool = False  # from a draft, or from the year before
 
 
 def onboarding_steps(who: Membership, draft: Plan | None) -> list[OnboardingStep]:
@@ -51,6 +52,11 @@ def onboarding_steps(who: Membership, draft: Plan | None) -> list[OnboardingStep
     ]
 
 
+def has_begun(steps: list[OnboardingStep]) -> bool:
+    """Whether the office is on its way to a year, so that its home page shows the steps."""
+    return any(step.done or step.continues for step in steps)
+
+
 def _from_scheme() -> OnboardingStep:
     return OnboardingStep(
         _("Create and publish the plan"),
@@ -70,6 +76,7 @@ def _from_last_year(who: Membership) -> OnboardingStep | None:
         _("Copy the %(year)s plan with the same rules and all dates a year later.") % {"year": last.year},
         reverse("copy_plan", args=[last.code]),
         done=False,
+        continues=True,
     )
 
 
@@ -80,4 +87,5 @@ def _from_draft(draft: Plan) -> OnboardingStep:
         _("%(plan)s is still a draft. Check its rules and dates, then choose the deputies.") % {"plan": draft.title},
         reverse("plan", args=[draft.code]),
         done=False,
+        continues=True,
     )

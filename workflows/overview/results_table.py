@@ -2,12 +2,13 @@
 
 from typing import TYPE_CHECKING
 
-from django.db.models import Q
+from django.db.models import F, Q
 from django.utils.translation import gettext as _
 
+from evaluation.archive.joined import joined_plans
 from evaluation.meeting.tally_models import way_of
 from evaluation.plan.models import Plan
-from evaluation.plan.queries import assessments_seen_by, rules_of
+from evaluation.plan.queries import assessments_seen_by, counted_in, rules_of
 from evaluation.plan.states import Participation
 from evaluation.plan.subjects import subject_name
 from evaluation.rectification.account import accounts_of
@@ -25,23 +26,26 @@ if TYPE_CHECKING:
 def results_table(plan: Plan, reader: Membership) -> "Table":
     """Heading and rows, one for each deputy the reader sees, in the order of the plan, not a ranking."""
     rules = rules_of(plan)
-    seen = assessments_seen_by(reader).filter(plan=plan)
-    readable = visible_to(reader).filter(assessment__plan=plan)
+    joined = joined_plans(plan)
+    plans, every = [plan, *joined], [rules, *map(rules_of, joined)]
+    marks = list(dict.fromkeys(mark for each in every for mark in each.marks))
+    seen = assessments_seen_by(reader).filter(counted_in(plan))
+    readable = visible_to(reader).filter(assessment__plan__in=plans)
     grades = GradeCount.objects.filter(result__in=readable).values_list("result__assessment", "grade", "count")
     counts = {(pk, grade): count for pk, grade, count in grades}
     figures = ("abstained", "returned", "grade", "tally__times_typed")
     results = {pk: values for pk, *values in readable.values_list("assessment", *figures)}
-    deputies = seen.annotate(reads_items=Q(pk__in=lists_visible_to(reader).filter(plan=plan).values("pk")))
-    listed = deputies.order_by("order", "pk").values_list(
+    deputies = seen.annotate(reads_items=Q(pk__in=lists_visible_to(reader).filter(plan__in=plans).values("pk")))
+    listed = deputies.order_by(F("plan__part_of").asc(nulls_first=True), "plan", "order", "pk").values_list(
         "pk", subject_name(), "group__name", "participation", "report__accepted__words_low", "reads_items",
     )  # fmt: skip
-    accounts = accounts_of(lists_visible_to(reader).filter(plan=plan))
+    accounts = accounts_of(lists_visible_to(reader).filter(plan__in=plans))
     heading = [
         _("Name"),
         _("Group"),
         _("Participation"),
         _("Report word count"),
-        *rules.marks,
+        *marks,
         _("Abstentions"),
         _("Ballots returned"),
         _("Grade"),
@@ -53,15 +57,19 @@ def results_table(plan: Plan, reader: Membership) -> "Table":
     by_hand: list[str | None] = []
     for pk, name, group, part, words, reads_items in listed:
         *outcome, times_typed = results.get(pk, [None] * len(figures))
-        votes = [counts.get((pk, grade)) for grade in rules.marks]
+        votes = [counts.get((pk, grade)) for grade in marks]
         account = accounts[pk].counts
         problems = [account.raised, account.solved] if reads_items else [None, None]
         rows.append([name, group, labels[part], words, *votes, *outcome, *problems])
         by_hand.append(None if times_typed is None else way_of(times_typed))
-    if not rules.is_plain_vote:
+    if not all(each.is_plain_vote for each in every):
         summaries = {result.assessment_id: result.summary for result in readable}
         heading.append(_("Vote result"))
         rows = [[*row, summaries.get(line[0])] for row, line in zip(rows, listed, strict=True)]
+    if joined:
+        titles = dict(seen.filter(plan__in=joined).values_list("pk", "plan__title"))
+        heading.append(_("Rated under the rules of another meeting"))
+        rows = [[*row, titles.get(line[0])] for row, line in zip(rows, listed, strict=True)]
     if not any(by_hand):
         return heading, rows
     return [*heading, _("Way of counting")], [[*row, way] for row, way in zip(rows, by_hand, strict=True)]

@@ -1,8 +1,9 @@
 """What a superior sees of the congresses below it: progress and what was published, never drafts or opinions."""
 
 from dataclasses import dataclass
+from typing import Any
 
-from django.db.models import CharField, Count, F, FilteredRelation, OuterRef, Q, Subquery
+from django.db.models import CharField, Count, F, FilteredRelation, OuterRef, Q, QuerySet, Subquery
 from django.db.models import Value as Text
 from django.db.models.expressions import Combinable
 from django.db.models.functions import Cast, Coalesce, Concat
@@ -59,7 +60,9 @@ def progress_of_subordinates(who: Membership, *, with_results: bool = True) -> l
     years = plans_seen_by(who).exclude(process__in=NO_YEAR)
     latest = years.filter(congress=OuterRef("pk")).order_by("-year", "-pk").values("pk")[:1]
     joined = FilteredRelation("plans", condition=Q(plans__pk=Subquery(latest)))
-    congresses = Congress.objects.filter(parent=who.congress_id).annotate(plan=joined).order_by("code")
+    congresses = (
+        Congress.objects.filter(parent=who.congress_id, withdrawn_at=None).annotate(plan=joined).order_by("code")
+    )
     facts = {name: F(f"plan__{name}") for name in ("code", "title", "year", "state")} | _progress()
     facts |= _results() if with_results else {}
     return [
@@ -68,8 +71,14 @@ def progress_of_subordinates(who: Membership, *, with_results: bool = True) -> l
     ]
 
 
-def _deputies(*conditions: Q) -> Coalesce:
-    return number_of(Assessment.objects.filter(*conditions, participation=Participation.ACTIVE), "plan", "plan__pk")
+def _in_year(rows: QuerySet[Any], plan: str) -> Combinable:
+    """How many are of the year, or of a meeting that was joined to it. `plan`: the path to theirs."""
+    joined = rows.exclude(**{f"{plan}__state": PlanState.CANCELLED})
+    return number_of(rows, plan, "plan__pk") + number_of(joined, f"{plan}__part_of", "plan__pk")
+
+
+def _deputies(*conditions: Q) -> Combinable:
+    return _in_year(Assessment.objects.filter(*conditions, participation=Participation.ACTIVE), "plan")
 
 
 def _progress() -> dict[str, Combinable]:
@@ -88,9 +97,9 @@ def _results() -> dict[str, Combinable]:
     public = Result.objects.filter(public_results(), assessment__participation=Participation.ACTIVE)
     return {
         "counted": _deputies(Q(result__isnull=False)),
-        "published": number_of(public, "assessment__plan", "plan__pk"),
+        "published": _in_year(public, "assessment__plan"),
         **{
-            f"items_{name}": number_of(Item.objects.filter(shown[name]), "assessment__plan", "plan__pk")
+            f"items_{name}": _in_year(Item.objects.filter(shown[name]), "assessment__plan")
             for name in ("open", "overdue", "disputed")
         },
     }

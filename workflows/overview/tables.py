@@ -37,7 +37,8 @@ def report(assessment: Any, year: Year) -> tuple[object, str]:
     if found is None:
         return None, ""
     if found.state != "accepted" and getattr(getattr(assessment, "result", None), "tally_id", None):
-        return gettext("Not entered"), ""  # the meeting was held on paper: nobody waits for the report
+        # the meeting was held on paper: nobody waits for the report
+        return gettext("Not entered") if found.state == ReportState.DRAFTING else ReportState(found.state).label, ""
     if {ReportState.DRAFTING: "drafting", ReportState.SUBMITTED: "review"}.get(found.state) in year.plan.on_paper:
         return gettext("Stage done on paper"), "done"
     late = found.state != "accepted" and found.due_on and found.due_on < year.today

@@ -31,7 +31,7 @@ from workflows.overview.health_of_documents import document_signs
 from workflows.overview.home import HomePage
 from workflows.overview.inbox import done_by
 from workflows.overview.newcomer import newcomer
-from workflows.overview.onboarding import onboarding_steps
+from workflows.overview.onboarding import OnboardingStep, has_begun, onboarding_steps
 from workflows.overview.reminding import awaited, dated_todos, next_day, to_chase
 from workflows.overview.reminding import remind_people as remind
 from workflows.overview.results_table import results_table
@@ -63,12 +63,31 @@ def my_todos(request: MemberRequest) -> HttpResponse:
         # under the office's own year, the card is fetched when the reader scrolls to it
         "subordinates_later": is_above and any(vars(year.plan)["has_subordinates"] for year in home.years),
         "subordinates": progress_of_subordinates(who, with_results=False) if is_above and not home.years else [],
-        "onboarding": onboarding,
-        "first_open": next((step for step in onboarding if not step.done), None),
+        **_steps(onboarding),
+        "has_begun": has_begun(onboarding),
         "done": done_by(who),
         "signs": [*problems, *(overdue_backup() if backup_keeper_of(request, settled) else ())],
     }
     return render(request, "workflows/my_todos.html", facts)
+
+
+def _steps(onboarding: list[OnboardingStep]) -> dict[str, object]:
+    return {"onboarding": onboarding, "first_open": next((step for step in onboarding if not step.done), None)}
+
+
+@require_safe
+@only_for(Role.ORGANISER)
+def start_year(request: MemberRequest) -> HttpResponse:
+    """The steps to a running year, for an office that has chosen this on its home page."""
+    who = request.membership
+    draft = HomePage(who, (), timezone.localdate()).draft
+    return render(request, "workflows/start_year.html", _steps(onboarding_steps(who, draft)))
+
+
+@require_safe
+@only_for(Role.ORGANISER)
+def bring_in_records(request: MemberRequest) -> HttpResponse:
+    return render(request, "workflows/bring_in_records.html")
 
 
 @require_safe

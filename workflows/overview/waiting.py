@@ -19,6 +19,7 @@ from evaluation.core.transitions import NOBODY
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import Participation
 from evaluation.plan.todos import period_of
+from evaluation.rectification.todos import RULE
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import SEES_WHOLE_CONGRESS
 from evaluation.roster.states import Role
@@ -85,7 +86,8 @@ def todos_seen_by(mine: Iterable[Membership], under_way: Iterable[Plan]) -> list
 
 def _todos(*, periods: tuple[str, ...], seen: Q) -> QuerySet[Todo, Any]:
     todos = Todo.objects.filter(period__in=periods).exclude(kind__in=PRIVATE)
-    of_each_kind = todos.order_by().values("period", "kind").annotate(first=Min("pk")).values("first")
+    telling = todos.exclude(kind=RULE.name)
+    of_each_kind = telling.order_by().values("period", "kind").annotate(first=Min("pk")).values("first")
     found = todos.filter(seen | Q(pk__in=of_each_kind)).annotate(seen=ExpressionWrapper(seen, BooleanField()))
     return found.values_list("pk", "period", "kind", "congress_id", "seen", *WRITTEN, named=True)
 
@@ -119,12 +121,15 @@ def _to_look_up(todos: list[Todo]) -> tuple[list[Todo], int]:
 
 
 def _seen(who: Membership) -> Q:
-    """Whose work concerns them: the office sees everybody's, a leader the group's, a deputy what is about them."""
+    """Whose work concerns them: the office sees everybody's, a leader the group's, a deputy what is about them.
+
+    But for a voter's dispute: the moment at which it comes could tell who raised it.
+    """
     if who.role in (Role.ORGANISER, Role.PRESIDIUM):
         return Q(congress=who.congress_id)
     if who.role == Role.GROUP_LEADER:
         return Q(congress=who.congress_id, group=who.group_id)
     if who.role == Role.DEPUTY:
         about = Assessment.objects.filter(mandate__deputy=who.deputy_id).values("pk")
-        return Q(subject_type="plan.assessment", subject_id__in=about)
+        return Q(subject_type="plan.assessment", subject_id__in=about) & ~Q(kind=RULE.name)
     return NOBODY

@@ -17,7 +17,7 @@ from evaluation.meeting.models import AgendaItem
 from evaluation.opinion.queries import released
 from evaluation.plan.models import Assessment, Plan, PlanStep, ScheduleEntry
 from evaluation.plan.on_paper import stages_on_paper
-from evaluation.plan.queries import own_part, rules_of, schedule_of
+from evaluation.plan.queries import counted_in, counting_in, own_part, rules_of, schedule_of
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import listed_stages, steps_of
 from evaluation.plan.todos import period_of
@@ -28,6 +28,7 @@ from evaluation.result.todos import ANSWER, GIVE_RESULT, READ_REMARKS
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 from workflows.kinds import PRIVATE, kinds
+from workflows.overview.stage_days import done_on, still_collects
 
 OVER = DONE
 
@@ -45,9 +46,13 @@ def stages_asked(plans: Sequence[Plan], todos: Iterable[Todo] | None = None) -> 
 
 def steps_with_days() -> "Prefetch[Any]":
     """For `prefetch_related`: all that the line of a year needs, in one query."""
+    return Prefetch("steps", _dated_steps())
+
+
+def _dated_steps() -> QuerySet[PlanStep]:
     days = ScheduleEntry.objects.filter(plan=OuterRef("plan"), stage=OuterRef("stage"))
     dated = PlanStep.objects.annotate(**{day: Subquery(days.values(day)[:1]) for day in ("starts_on", "due_on")})
-    return Prefetch("steps", dated)
+    return dated.annotate(done_on=done_on(), still_collects=still_collects())
 
 
 class Year:
@@ -68,10 +73,14 @@ class Year:
 
     @cached_property
     def schedule(self) -> dict[str, tuple[date, date]]:
-        steps: list[Any] = self.steps
-        if not all(hasattr(step, "due_on") for step in steps):  # not read by `steps_with_days`
+        if not self._dated_steps:  # a draft
             return schedule_of(self.plan)
-        return {step.stage: (step.starts_on, step.due_on) for step in steps if step.due_on}
+        return {step.stage: (step.starts_on, step.due_on) for step in self._dated_steps if step.due_on}
+
+    @cached_property
+    def _dated_steps(self) -> list[Any]:
+        is_read = all(hasattr(step, "due_on") for step in self.steps)  # by `steps_with_days`
+        return self.steps if is_read else list(_dated_steps().filter(plan=self.plan, is_taken=True))
 
     @cached_property
     def steps(self) -> list[PlanStep]:
@@ -92,7 +101,8 @@ class Year:
 
     @cached_property
     def _seen(self) -> Q:
-        return Q(own_part(self.reader), plan=self.plan.pk)
+        """With the deputies of joined meetings, who stand for their entry on the year's own list."""
+        return own_part(self.reader) & counted_in(self.plan)
 
     @property
     def assessments(self) -> QuerySet[Assessment]:
@@ -110,7 +120,9 @@ class Year:
     @property
     def lines(self) -> QuerySet[Assessment]:
         """The deputies, late ones first, with everything that `YearTable` shows, in one query."""
-        readable = results_visible_to(self.reader).filter(assessment__plan=self.plan.pk).values("assessment")
+        readable = (
+            results_visible_to(self.reader).filter(assessment__plan__in=counting_in(self.plan)).values("assessment")
+        )
         lines = _lines(self._seen, self._late, self._escalated)
         return lines.annotate(reads_result=Q(pk__in=readable))
 
@@ -123,10 +135,22 @@ class Year:
         before_open = set(takewhile(lambda stage: stage not in open_ones, order)) if open_ones else set()
         if open_ones and self._collected(open_ones):
             before_open.add(Stage.OPINIONS)
+        states = {stage: self._state(stage, before_open, open_ones) for stage in self.listed}
+        if states.get(Stage.OPINIONS) == "done" and any(step.still_collects for step in self._dated_steps):
+            states[Stage.OPINIONS] = "now"
         return [
-            {"label": stage.label, "state": self._state(stage, before_open, open_ones), "when": self._last(stage)}
-            for stage in self.listed
+            {
+                "label": stage.label,
+                "state": state,
+                "when": self._done_on(stage) if state == "done" else self._last(stage),
+            }
+            for stage, state in states.items()
         ]
+
+    def _done_on(self, stage: Stage) -> date | None:
+        """Never the planned day: where nothing is on record, none."""
+        recorded = (step.done_on for step in self._dated_steps if step.stage == stage)
+        return stages_on_paper(self.plan).get(stage) or next(recorded, None)
 
     @cached_property
     def _asked(self) -> set[str]:
@@ -152,6 +176,7 @@ class Year:
         sealed = self.plan.state == PlanState.SEALED and stage != Stage.REPORTING
         waiting = self._waiting(stage, open_ones)
         reported = stage == Stage.REPORTING and Stage.ARCHIVE in open_ones and not waiting  # asked for together
+        reported = reported or (stage == Stage.REPORTING and self._done_on(stage) is not None)  # before its turn
         if sealed or reported or self.plan.state == PlanState.FINISHED or stage in before_open:
             return "done"
         if waiting and waiting.is_strict:
@@ -241,7 +266,7 @@ def _counts(*, seen: Q, late: Q, escalated: Q) -> QuerySet[Assessment, Any]:
         "escalated": Count("pk", filter=escalated),
     }
     taking_part = Assessment.objects.filter(seen, participation=Participation.ACTIVE).order_by()
-    found: QuerySet[Assessment, Any] = taking_part.values("plan").annotate(**counts).values(*counts)
+    found: QuerySet[Assessment, Any] = taking_part.values("participation").annotate(**counts).values(*counts)
     return found
 
 

@@ -4,11 +4,12 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from django.db.models import Count, F, QuerySet, prefetch_related_objects
+from django.db.models import Count, F, Q, QuerySet, prefetch_related_objects
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from documents.grades import glossed
 from documents.statements.problems import total_of
 from evaluation.core.patterns import patterns_of
 from evaluation.opinion import queries as opinions
@@ -16,6 +17,7 @@ from evaluation.opinion.models import Opinion
 from evaluation.opinion.presenters import topics_chart
 from evaluation.opinion.states import OpinionState
 from evaluation.plan.proposal import covered
+from evaluation.plan.queries import counting_in
 from evaluation.plan.states import Stage
 from evaluation.plan.subjects import subject_columns
 from evaluation.rectification import overview
@@ -71,24 +73,42 @@ class YearCharts:
         """Those that the reader may see, in the order of the agenda."""
         if not self.year.counts["graded"]:
             return []
-        seen = results.visible_to(self.reader).filter(assessment__plan=self.plan).select_related(None)
+        # scores and ranks of another ballot have no place on the same axis
+        alike = Q(assessment__plan__in=counting_in(self.plan).values("pk"), standing_json__isnull=True)
+        shown_here = Q(assessment__plan=self.plan) | (alike if self.year.rules.is_plain_vote else Q())
+        seen = results.visible_to(self.reader).filter(shown_here).select_related(None)
         seen = seen.select_related("assessment__group", "assessment__mandate__deputy")
-        shown = "grade", "standing_json", "returned", "abstained", "invalid_rows", "tally", "assessment__group__name"
-        seen = seen.only(*shown, *subject_columns("assessment__"))
-        found = list(seen.order_by("assessment__group__order", "assessment__order"))
+        shown = "grade", "standing_json", "base", "returned", "abstained", "invalid_rows", "tally"
+        seen = seen.only(*shown, "assessment__group__name", *subject_columns("assessment__"))
+        seen = results.noting_own(seen, self.reader, shown_here)
+        found = list(
+            seen.order_by(
+                F("assessment__plan__part_of").asc(nulls_first=True), "assessment__group__order", "assessment__order"
+            )
+        )
         prefetch_related_objects(found if len(found) <= MOST_BARS else found[:1], "grades")
         return found
+
+    @cached_property
+    def left_out(self) -> str:
+        """The note on every picture of results that lacks the reader's own."""
+        return results.left_out_note(self.results)
+
+    def _noted(self, chart: Chart | None) -> Chart | None:
+        if not (chart and self.left_out):
+            return chart
+        return chart | {"note": f"{self.left_out} {chart.get('note', '')}".strip()}
 
     @cached_property
     def grades(self) -> Chart | None:
         """The ballots of each deputy in the order of the agenda; of many deputies the grades of each group."""
         if len(self.results) <= MOST_BARS:
-            return chart_of(self.results)
+            return self._noted(chart_of(self.results))
         by_group: dict[str, Counter[str]] = defaultdict(Counter)
         for result in self.results:
             group = result.assessment.group
             by_group[group.name if group else self.plan.congress.name][result.grade] += 1
-        return self._graded(by_group, _("Group"))
+        return self._noted(self._graded(by_group, _("Group")))
 
     @cached_property
     def years(self) -> Chart | None:
@@ -100,7 +120,7 @@ class YearCharts:
         grouped = seen.order_by("assessment__plan__year").values_list("assessment__plan__year", "grade")
         for year, grade, number in grouped.annotate(n=Count("pk")):
             counted[str(year)][grade] += number
-        return self._graded(counted, _("Year")) if len(counted) > 1 else None
+        return self._noted(self._graded(counted, _("Year"))) if len(counted) > 1 else None
 
     def _graded(self, counted: dict[str, Counter[str]], head: str) -> Chart | None:
         """How many deputies of each row got which grade."""
@@ -111,17 +131,23 @@ class YearCharts:
             return None  # the plan gives no grades
         best = [(name, given[series[0]]) for name, given in counted.items()]
         title = _("“%(grade)s”: %(counts)s") % {
-            "grade": series[0],
+            "grade": glossed(series[0]),
             "counts": pgettext("between counts", ", ").join(f"{name} {number}" for name, number in best),
         }
         if len(best) > 3:  # noqa: PLR2004 - a title that nobody reads to its end
             title = _("Deputies graded “%(grade)s”: %(count)s") % {
                 "count": sum(n for _name, n in best),
-                "grade": series[0],
+                "grade": glossed(series[0]),
             }
         rows = [(name, [given[grade] for grade in series]) for name, given in counted.items()]
         patterns = [looks[one] for one in series]
-        return {"title": title, "head": head, "series": series, "patterns": patterns, "rows": rows}
+        return {
+            "title": title,
+            "head": head,
+            "series": [glossed(grade) for grade in series],
+            "patterns": patterns,
+            "rows": rows,
+        }
 
     @cached_property
     def coverage(self) -> Chart:

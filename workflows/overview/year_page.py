@@ -6,6 +6,7 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from documents.grades import glossed
 from documents.pictures.chart import ROW, TEXT, TITLE, draw_chart, height_of
 from documents.pictures.drawing import GOLD, LINE, PAGE, RED, SOFT, Drawing, width_of
 from documents.pictures.patterns import defs
@@ -32,12 +33,14 @@ class YearPage:
         results = self.charts.results
         if not results:
             return str(self.charts.progress["title"])
+        if self.charts.left_out:  # a number of grades would be wrong, or give that one away
+            return _("%(of)s deputies reported and were evaluated") % {"of": self.year.counts["graded"]}
         best = next((count.grade for count in results[0].grades.all()), self.year.rules.scale[0])  # scores have none
         given = sum(result.grade == best for result in results)
         if not given:
             return _("%(of)s deputies reported and were evaluated") % {"of": len(results)}
         words = _("%(of)s deputies reported, %(count)s graded “%(grade)s”")
-        return words % {"of": len(results), "count": given, "grade": best}
+        return words % {"of": len(results), "count": given, "grade": glossed(best)}
 
     @property
     def figures(self) -> list[Figure]:

@@ -1,50 +1,161 @@
-"""Made-up offices that stand at different points of the year today, for whoever looks at the product first."""
+"""A made-up county and its two towns, each at another point of the year today, for whoever looks at the product first.
 
-from collections.abc import Collection
-from datetime import date, timedelta
+It is made in parts. Each finds its office in the database, so another process can go on where one has stopped.
+"""
+
+from collections.abc import Callable, Collection
+from dataclasses import dataclass
+from datetime import date, datetime, time, timedelta
+from functools import partial
 from pathlib import Path
 from random import Random
 
+from django.contrib.auth import get_user_model
+
 from evaluation.plan.schemes import presets
+from evaluation.plan.states import Process, Stage
 from evaluation.roster.actions import change_password
-from evaluation.roster.states import Level
-from workflows.rehearsal.clock import made_up_time
+from evaluation.roster.queries import memberships_of
+from evaluation.roster.states import Level, Role
+from workflows.rehearsal import departments
+from workflows.rehearsal.clock import SHANGHAI, made_up_time
 from workflows.rehearsal.duty_year import bring_in_ledger, live_a_year
 from workflows.rehearsal.play import OnProgress, play
+from workflows.rehearsal.problems import spread_over_stages
+from workflows.rehearsal.projects import choose_projects
 from workflows.rehearsal.stations import open_stations, publish
 from workflows.rehearsal.suggestions import raise_suggestions
-from workflows.rehearsal.world import Office, World
-from workflows.rehearsal.year import BEGINS, begin
+from workflows.rehearsal.world import Office, World, bring_in, create_world, draw_up
+from workflows.rehearsal.year import BEGINS
 
 SEED = 7
+CARRY_OUT = "rectification.carry_out"
 # (office, a stage and how many days ago it began, the step before which the player stops, at most so many to-dos):
 # long enough ago that nothing which was played lies in the future
 OFFICES = (
     ("county", "yunlan", "云岚县人大常委会", Level.COUNTY, "meeting", 1, "cycle.meeting", 10_000),
     ("town", "qinghe", "青禾镇人大", Level.TOWN, "drafting", 4, "cycle.ready", 14),
-    ("town", "baishi", "白石镇人大", Level.TOWN, "rectification", 6, "rectification.sign_off", 10_000),
+    ("town", "baishi", "白石镇人大", Level.TOWN, "rectification", 6, CARRY_OUT, 10_000),
 )
+COUNTY, FIRST_TOWN, SECOND_TOWN = CODES = tuple(code for _scheme, code, *_rest in OFFICES)
+# First and last day of stages, counted from today. One ends today, so each home page begins with the evaluation.
+DAYS = {
+    COUNTY: {Stage.MEETING: (-1, 0)},
+    FIRST_TOWN: {Stage.REVIEW: (-4, 0)},
+    SECOND_TOWN: {Stage.RECTIFICATION: (-6, 0), Stage.ARCHIVE: (1, 20), Stage.REPORTING: (1, 20)},
+}
+REVIEW_AGO, PROJECTS_AGO = 100, 12  # days since they were begun
+EVENING = time(20)  # every activity of the day has begun
+
+
+@dataclass(frozen=True, slots=True)
+class Part:
+    """`begins`: the made-up time at which it is played."""
+
+    name: str
+    office: Office
+    begins: datetime
+    make: Callable[[World, OnProgress], object]
+
+    @property
+    def key(self) -> str:
+        return f"{self.office.code} {self.name}"
 
 
 def demonstrate(out: Path, password: str, today: date, on_progress: OnProgress, *, there: Collection[str]) -> int:
     """Make the offices whose code is not `there` yet; return how many. One password opens their accounts."""
-    made = 0
-    for number, (scheme, code, name, level, stage, ago, until, most) in enumerate(OFFICES):
-        if code in there:
-            continue
-        office = Office(scheme, code, name, level, _shift(scheme, stage, today, ago))
-        chance = Random(SEED + number)  # noqa: S311 - people and choices; never a secret
-        with made_up_time(date(today.year, *BEGINS[scheme]) + office.shift, chance) as clock:
-            world = begin(office, clock, chance, out, password)
-            play(world, on_progress, until=until, most=most)
-            live_a_year(world)
-            raise_suggestions(world)
-            bring_in_ledger(world)
-            open_stations(world)
-            publish(world)
-            _open_accounts(world, password)
-        made += 1
-    return made
+    for part in parts(today, password):
+        if part.office.code not in there:
+            make_part(part, out, password, on_progress)
+    return len(set(CODES) - set(there))
+
+
+def parts(today: date, password: str) -> list[Part]:
+    """In their order: the county before its towns, and the quickest year before all else."""
+    founding, years = {}, {}
+    for scheme, code, name, level, stage, ago, until, most in OFFICES:
+        days = {key.value: (today + timedelta(a), today + timedelta(b)) for key, (a, b) in DAYS[code].items()}
+        parent = "" if code == COUNTY else COUNTY
+        office = Office(scheme, code, name, level, _shift(scheme, stage, today, ago), parent=parent, days=days)
+        begins = _morning(date(today.year, *BEGINS[scheme]) + office.shift)
+        founding[code] = Part("office", office, begins, lambda _world, _on_progress: None)
+        years[code] = Part("year", office, begins, partial(_year, until=until, most=most, password=password))
+    county, town = years[COUNTY].office, years[FIRST_TOWN].office
+    reviewing = Office(departments.SCHEME, county.code, county.name, county.level)
+    last_night = datetime.combine(today - timedelta(days=1), EVENING, SHANGHAI)
+    return [
+        founding[COUNTY],
+        years[FIRST_TOWN],
+        years[COUNTY],
+        years[SECOND_TOWN],
+        Part("projects", town, _morning(today - timedelta(days=PROJECTS_AGO)), _at_once(choose_projects)),
+        Part("review", reviewing, _morning(today - timedelta(days=REVIEW_AGO)), _review),
+        *(
+            Part(name, years[code].office, last_night, _at_once(make))
+            for code in (FIRST_TOWN, COUNTY, SECOND_TOWN)
+            for name, make in ALL_YEAR.items()
+        ),
+    ]
+
+
+def make_part(part: Part, out: Path, password: str, on_progress: OnProgress, since: datetime | None = None) -> None:
+    """`since`: the made-up time at which `on_progress` broke this part off."""
+    chance = Random(SEED + CODES.index(part.office.code))  # noqa: S311 - people and choices; never a secret
+    with made_up_time(part.begins.date(), chance) as clock:
+        clock.wait((since or part.begins) - clock.now)
+        user = get_user_model().objects.filter(username=f"{part.office.code}-organiser").first()
+        if user is None:
+            world = create_world(part.office, clock, chance, out, password)
+        else:
+            organiser = memberships_of(user).get(role=Role.ORGANISER, congress__code=part.office.code)
+            world = World(part.office, clock, chance, out, organiser.congress, organiser)
+            world.find_deputies()
+        part.make(world, on_progress)
+
+
+def _year(world: World, on_progress: OnProgress, *, until: str, most: int, password: str) -> None:
+    if plan := world.congress.plans.filter(process=Process.CYCLE).first():
+        world.plan = plan
+    else:
+        bring_in(world, None, None)
+        draw_up(world, (world.clock.today - world.office.shift).year)
+    play(world, on_progress, until=until, most=most)
+    if until == CARRY_OUT:
+        play(world, on_progress, beside=CARRY_OUT)
+        spread_over_stages(world)
+    _open_accounts(world, password)
+
+
+def _review(world: World, on_progress: OnProgress) -> None:
+    """The departments have been rated, and are rectifying."""
+    if plan := world.congress.plans.filter(process=Process.REVIEW).first():
+        world.plan = plan
+        departments.set_the_tone(world)
+    else:
+        departments.draw_up(world)
+    play(world, on_progress, until=CARRY_OUT)
+    play(world, on_progress, beside=CARRY_OUT)
+
+
+def _stations(world: World) -> None:
+    open_stations(world)
+    publish(world)
+
+
+ALL_YEAR: dict[str, Callable[[World], None]] = {
+    "duty": live_a_year,
+    "suggestions": partial(raise_suggestions, with_late=False),
+    "ledger": bring_in_ledger,
+    "stations": _stations,
+}
+
+
+def _at_once(make: Callable[[World], None]) -> Callable[[World, OnProgress], None]:
+    return lambda world, _on_progress: make(world)
+
+
+def _morning(day: date) -> datetime:
+    return datetime.combine(day, time(9), SHANGHAI)
 
 
 def _shift(scheme: str, stage: str, today: date, ago: int) -> timedelta:

@@ -59,10 +59,14 @@ def draw_up(world: World) -> None:
     plan = start_review(congress=world.congress, scheme="department", names=names, meeting_on=meeting_on, by=by)
     record_approval(plan=plan, body=approving_body(plan), decided_on=world.clock.today, by=by)
     world.plan = publish_plan(plan=plan, by=by)
-    world.spoken, world.remarks = SPOKEN, ("希望多到基层听取意见。", "办事效率还要提高。")
-    world.chances = {FAILS: AGAINST}
+    set_the_tone(world)
     contacts = [Contact(name, person, "") for name, person in zip(UNITS, CONTACTS, strict=True)]
     add_departments(congress=world.congress, contacts=contacts, by=by)
+
+
+def set_the_tone(world: World) -> None:
+    world.spoken, world.remarks = SPOKEN, ("希望多到基层听取意见。", "办事效率还要提高。")
+    world.chances = {FAILS: AGAINST}
 
 
 def _unit(about: "Assessment") -> "Membership":

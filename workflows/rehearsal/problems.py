@@ -4,6 +4,7 @@ The deputy leaves one of them out, the office does not take up another, and a vo
 """
 
 from datetime import timedelta
+from itertools import cycle
 from typing import TYPE_CHECKING
 
 from evaluation.opinion.actions import make_poster, post_opinion
@@ -129,3 +130,23 @@ def rule_on_disputes(world: World, todo: OpenTodo) -> None:
     for item in account_of(todo.of_one).awaiting_ruling:
         for dispute in item.disputes.filter(state="waiting"):
             actions.uphold_item(dispute=dispute, reason=reason, passed_on=dispute.note, by=world.organiser)
+
+
+def spread_over_stages(world: World) -> None:
+    """Of the items under way, in turn one stays so, and one each is submitted, returned and signed off.
+
+    The first deputy also gets a problem that is still to be planned.
+    """
+    listed = world.plan.assessments.filter(items__state="under_way").distinct().order_by("order", "pk")
+    items = [(about, item) for about in listed for item in about.items.filter(state="under_way").order_by("pk")]
+    world.clock.go_to(world.clock.today + timedelta(days=2))
+    for (about, item), stage in zip(items, cycle(("handed_in", "returned", "closed", "under_way"))):
+        deputy, reviewer = world.as_deputy(about), world.as_reviewer(about)
+        actions.report_progress(item=item, text="已召开一次碰头会，明确分工。", by=deputy)
+        if stage != "under_way":
+            actions.hand_in_item(item=item, text="措施已经落实，走访时群众表示认可。", by=deputy)
+        if stage == "returned":
+            actions.return_item(item=item, remarks="请补充回访的时间和对象。", by=reviewer)
+        if stage == "closed":
+            actions.sign_off_item(item=item, by=reviewer)
+    actions.add_item(assessment=items[0][0], problem="代表联系方式未在选区公布", by=world.organiser)

@@ -37,6 +37,7 @@ class Raised:
     field: str = "环资城建"
     reply: str = "planned"  # the key of its category
     rating: str = "satisfied"
+    is_late: bool = False
 
 
 SESSION_AGO = 150  # days
@@ -63,6 +64,7 @@ SUGGESTIONS = (
         120,
         3,
         "教科文卫",
+        is_late=True,
     ),
     Raised("关于清理石桥村排水沟的建议", "排水沟淤堵，雨后积水进院。", "请在汛期前清理。", 2, 20, 2),
     Raised(
@@ -79,14 +81,15 @@ SUGGESTIONS = (
     Raised(
         "关于新建跨河公路桥的建议", "两岸绕行八公里。", "请列入规划。", 0, 150, 5, reply="not_now", rating="basically"
     ),
-    Raised("关于硬化北坡村机耕道的建议", "雨天农机无法通行。", "请硬化路面。", 0, 150, 5, "农业农村"),
+    Raised("关于硬化北坡村机耕道的建议", "雨天农机无法通行。", "请硬化路面。", 0, 150, 5, "农业农村", is_late=True),
 )
 
 
-def raise_suggestions(world: "World") -> None:
+def raise_suggestions(world: "World", *, with_late: bool = True) -> None:
     """Each deputy in turn submits one, and it goes as far as the table says."""
     contacts = add_departments(congress=world.congress, contacts=DEPARTMENTS, by=world.organiser)
-    for number, one in enumerate(SUGGESTIONS if world.deputies else ()):
+    raised = [suggestion for suggestion in SUGGESTIONS if with_late or not suggestion.is_late]
+    for number, one in enumerate(raised if world.deputies else ()):
         deputy = world.deputies[number % len(world.deputies)]
         with _days_ago(world, one.ago):
             suggestion = _submit(one, deputy)

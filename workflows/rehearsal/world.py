@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, cast
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from documents.moved import former_call
 from evaluation.plan.actions import choose_deputies, create_plan, edit_plan, publish_plan, record_approval
 from evaluation.plan.on_paper import possible_on_paper
 from evaluation.plan.papers import approving_body
@@ -43,7 +44,8 @@ if TYPE_CHECKING:
 class Office:
     """A made-up congress. `shift` moves its year's dates, so that a demonstration stands where it should today.
 
-    `rules`: parameters of the plan that differ from the scheme's.
+    `rules`: parameters of the plan that differ from the scheme's. `days`: stages whose days differ.
+    `parent`: the code of the congress above it.
     """
 
     scheme: str
@@ -52,6 +54,8 @@ class Office:
     level: Level
     shift: timedelta = timedelta()
     rules: Mapping[str, Any] = field(default_factory=dict)
+    days: Mapping[str, tuple[date, date]] = field(default_factory=dict)
+    parent: str = ""
 
 
 OFFICES = {
@@ -67,6 +71,7 @@ TABLES = {
 TABLES["departments"] = TABLES["county"]
 
 
+@former_call("workflows.former.world", if_given=(8, dict))
 @dataclass
 class World:
     """Everything a player needs at hand. Memberships are those of the made-up office."""
@@ -95,6 +100,11 @@ class World:
         """Those who have an account, in that role."""
         return list(self._deputies.values())
 
+    def find_deputies(self) -> None:
+        """Those who were given an account before this world was made."""
+        members = self.congress.memberships.filter(role=Role.DEPUTY, ended_at=None).select_related("user", "congress")
+        self._deputies = {member.deputy_id: member for member in members if member.deputy_id}
+
     def as_deputy(self, assessment: "Assessment") -> "Membership":
         """The deputy of this assessment, in that role; the account is made when it is first needed."""
         deputy = mandate_of(assessment).deputy
@@ -113,6 +123,7 @@ def create_world(office: Office, clock: Clock, chance: Random, out: Path, passwo
         code=office.code,
         name=office.name,
         level=office.level,
+        parent_code=office.parent,
         term=15,
         since=date(clock.today.year - 2, 1, 15),
         username=f"{office.code}-organiser",
@@ -153,9 +164,9 @@ def draw_up(world: World, year: int) -> None:
     if late:
         world.clock.go_to(_late_day(world, year))
     plan = create_plan(congress=world.congress, scheme=world.scheme, year=year, by=by)
-    if world.office.shift:
+    if world.office.shift or world.office.days:
         moved = {stage: (a + world.office.shift, b + world.office.shift) for stage, (a, b) in schedule_of(plan).items()}
-        plan = edit_plan(plan=plan, lock_version=plan.lock_version, schedule=moved, by=by)
+        plan = edit_plan(plan=plan, lock_version=plan.lock_version, schedule={**moved, **world.office.days}, by=by)
     if world.office.rules:
         own = {key: {"value": value, "basis": "本单位规定"} for key, value in world.office.rules.items()}
         plan = edit_plan(plan=plan, lock_version=plan.lock_version, parameters=own, by=by)

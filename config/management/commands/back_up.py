@@ -12,6 +12,7 @@ from django.db import connection
 from django.utils import timezone
 
 from config import backup
+from config.backups.errors import DatabaseDamaged
 from config.backups.keys import key_in_use, mark_of
 from config.places import program
 from workflows.health import backed_up, key_replaced
@@ -69,7 +70,7 @@ class Command(BaseCommand):
                 raise CommandError("The key was not replaced, and nothing was saved.")
 
     def _save(self, folder: Path, keep: int | None) -> None:
-        if not backup.PUBLIC_KEY.exists():
+        if not key_in_use():
             raise CommandError(f"There is no key for backups yet. Make one first: {program()} back_up --new-key")
         target = folder / f"duty-{timezone.localtime():%Y%m%d-%H%M%S}.tar.gz.age"
         incomplete = folder / target.name.replace(".tar", "-incomplete.tar")
@@ -77,6 +78,8 @@ class Command(BaseCommand):
             missing = backup.back_up(target, incomplete)
         except (OSError, subprocess.CalledProcessError) as error:
             raise CommandError(f"Nothing was saved: {error}") from error
+        except DatabaseDamaged as damage:
+            raise CommandError(f"{damage.what} {damage.why} {damage.now}") from damage
         if missing:
             self.stderr.write("\n".join(missing))
             raise CommandError(INCOMPLETE.format(count=len(missing), file=incomplete, folder=folder))

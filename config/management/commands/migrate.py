@@ -13,13 +13,12 @@ from django.db.migrations.state import ProjectState
 
 from config import format_one
 from config.programs import is_used
-from config.upgrading import OURS, copy_kept, refuse_unknown_data
+from config.upgrading import OURS, copy_kept, end_upgrade, refuse_unknown_data
+from voting.database import shorten_log
 
 RUNS = "The site still runs on this data. Nothing was changed. Stop it first (Ctrl-C). / 网站仍在运行，请先停止。"
-ONLY_WHOLE = (
-    "This data is of the first release. Run migrate without arguments, which takes it over. Nothing was changed."
-)
-CONVERTING = "Taking over the data of the first release. This takes a minute. / 正在转换首个版本的数据，约需一分钟。"
+ONLY_WHOLE = "This data is of version 0.1.0. Run migrate without arguments, which takes it over. Nothing was changed."
+CONVERTING = "Taking over the data of version 0.1.0. This takes a minute. / 正在转换0.1.0版的数据，约需一分钟。"
 STEP = "  Upgrading, step {number} / 正在升级，第{number}步"
 COPIED = "Upgrading the data. A copy is kept: / 正在升级数据，原数据已留存副本："
 
@@ -30,7 +29,7 @@ class Command(migrate.Command):
     Django renders all models anew after each of two hundred steps: an office would wait half a minute for its first
     start. `tests/config/test_migrate.py` holds that both ways make the same tables.
 
-    Data of the first release is converted first, that of a newer version refused. Of a laptop's database a copy is
+    Data of version 0.1.0 is converted first, that of a newer version refused. Of a laptop's database a copy is
     kept, and put back if anything fails.
     """
 
@@ -55,6 +54,8 @@ class Command(migrate.Command):
             format_one.refuse_unfinished_votes(connection)
         behind = is_first or options["app_label"] or executor.migration_plan(executor.loader.graph.leaf_nodes())
         changes = behind and executor.loader.applied_migrations and not (options["plan"] or options["check_unapplied"])
+        if not behind:  # it may have been killed after its last step
+            end_upgrade()
         with ExitStack() as stack:
             if changes and connection.vendor == "sqlite" and not cast("Any", connection).is_in_memory_db():
                 # `serve` and `restore` call it while they hold the folder themselves
@@ -73,6 +74,8 @@ class Command(migrate.Command):
     def migration_progress_callback(self, action: str, migration: Any = None, fake: bool = False) -> None:  # noqa: FBT001, FBT002 - Django's
         """An upgrade takes minutes on an old laptop, so it shows that it goes on even when asked to be quiet."""
         super().migration_progress_callback(action, migration, fake)
+        if action == "apply_success":
+            shorten_log()  # no sweeper runs meanwhile
         if action == "apply_start" and self._steps_shown is not None:
             self._steps_shown += 1
             self.stdout.write(STEP.format(number=self._steps_shown))

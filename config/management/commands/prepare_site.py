@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from django.conf import settings
-from django.core.management import BaseCommand, call_command
+from django.core.management import BaseCommand, CommandError, call_command
 from django.db import OperationalError, ProgrammingError, connection
 from django.db.migrations.loader import MigrationLoader
 from django.utils import translation
@@ -18,6 +18,8 @@ from config.background import EMBEDDED
 from config.programs import Prepared, only_program
 from config.transfer import tables
 from config.upgrading import refuse_unknown_data, trial_version
+from evaluation.core import demonstration
+from evaluation.roster.demo_accounts import demo_accounts
 from evaluation.roster.models import Congress
 from evaluation.roster.setting_up import set_up_path
 from workflows.management.commands.demo import account_lines
@@ -34,6 +36,7 @@ class Command(BaseCommand):
         # by these `serve`, which holds the data folder, asks what to say
         parser.add_argument("--answer", type=Path, help=SUPPRESS)
         parser.add_argument("--address", default="", help=SUPPRESS)
+        parser.add_argument("--for-office", action="store_true", help=SUPPRESS)
 
     def check(self, *args: Any, **options: Any) -> None:
         """Missing holidays are left to the health page: they are the office's task, not the terminal's."""
@@ -47,22 +50,26 @@ class Command(BaseCommand):
             raise SystemExit(1) from None
 
     def handle(self, *_args: Any, **options: Any) -> None:
+        if options["for_office"] and demonstration.is_demonstration():
+            if not demonstration.is_of_an_earlier_release():
+                raise CommandError(demonstration.advice_for_an_office())
+            self.stderr.write(demonstration.advice_for_an_office())
         with ExitStack() as held:
             if not options["answer"]:
                 held.enter_context(only_program(settings.DATA_DIR, otherwise=RUNS))
-            is_demo = self._prepare(demo=options["demo"])
+            is_demo = self._prepare(demo=options["demo"], only="first" if options["answer"] else "")
         if options["answer"]:
             with translation.override(terminal_language()):
                 answer = _prepared(options["address"], is_demo=is_demo)
             options["answer"].write_text(json.dumps(asdict(answer)), encoding="ascii")
 
-    def _prepare(self, *, demo: bool) -> bool:
-        """Return whether the site has demonstration data."""
+    def _prepare(self, *, demo: bool, only: str = "") -> bool:
+        """Return whether the site has demonstration data. `only`: as the command `demo` takes it."""
         refuse_data_of_a_trial_version()
         call_command("migrate", verbosity=0, interactive=False, stdout=self.stdout)
         call_command("collectstatic", verbosity=0, interactive=False, clear=True)
         if is_demo := demo and _may_take_demo_data():
-            call_command("demo", without_accounts=True)  # creates what is missing
+            call_command("demo", without_accounts=True, only=only)  # creates what is missing
         if settings.CELERY_BROKER_URL == EMBEDDED:
             # messages of an earlier run: the sweeper queues their jobs again
             for message in (settings.DATA_DIR / "queue" / "messages").iterdir():
@@ -73,7 +80,11 @@ class Command(BaseCommand):
 def _prepared(address: str, *, is_demo: bool) -> Prepared:
     page, lines = address, [address, ""]
     if is_demo:
+        if demo_accounts():
+            lines += [_("Start here: open this address on this computer and select “Take the tour”."), ""]
         lines += [*account_lines(), ""]
+    if demonstration.is_unfinished():
+        lines += [_("The other offices follow in a minute or two. The site shows how far they are."), ""]
     lines.append(_("Data: %(folder)s. Ctrl-C stops everything.") % {"folder": settings.DATA_DIR})
     if not Congress.objects.exists():
         page = f"{address}{set_up_path()}"
@@ -84,10 +95,9 @@ def _prepared(address: str, *, is_demo: bool) -> Prepared:
 
 def _may_take_demo_data() -> bool:
     """Whether the data is empty, or was begun so: real offices are never mixed with made-up ones."""
-    begun = settings.DATA_DIR / "demonstration"
-    if not begun.exists() and not Congress.objects.exists():
-        begun.touch()
-    return begun.exists()
+    if not Congress.objects.exists():
+        demonstration.mark_as_demonstration()
+    return demonstration.is_demonstration()
 
 
 def refuse_data_of_a_trial_version() -> None:

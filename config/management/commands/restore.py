@@ -25,7 +25,7 @@ from workflows.health import backed_up
 
 NOT_UPGRADED = """The backup is restored in {folder}, but not upgraded: this version cannot continue these votes.
 {votes}
-Start the first release on this data, void each vote and end each practice there. Then start this version."""
+Start version 0.1.0 on this data, void each vote and end each practice there. Then start this version."""
 
 
 class Command(BaseCommand):

@@ -3,6 +3,7 @@
 This process only watches others, so it imports no model: `prepare_site` does all that needs the database.
 """
 
+import errno
 import json
 import os
 import socket
@@ -11,6 +12,7 @@ import sys
 import time
 import webbrowser
 from argparse import ArgumentParser
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -20,15 +22,21 @@ from typing import Any
 from django.conf import settings
 from django.core.management import BaseCommand, CommandError
 
+from config.environment import Environment, mistyped
 from config.places import ROOT, is_portable
-from config.programs import Prepared, Web, beat, is_used, only_program, worker
+from config.programs import PYTHON, Prepared, Web, beat, is_used, only_program, worker
 from config.supervisor import CannotKeepAlive, Process, Supervisor, guarded
-from evaluation.core.addresses import OPEN_TO_PHONES
+from documents.portable import without_quick_edit
+from evaluation.core import demonstration
+from evaluation.core.addresses import OPEN_TO_PHONES, PHONES_REFUSED
 
 ANY_ADDRESS = "0.0.0.0"  # noqa: S104 - for the phones of a hall
 ANYWHERE = {ANY_ADDRESS, "::"}
 RESTORE_WAITING = "restore-waiting"  # in the data folder: a backup that the set-up page has unpacked
+FILLER = "demonstration"  # the name of its process
 STARTS_WITHIN = 60  # seconds
+FREED_WITHIN = 3  # seconds until the system has taken the port from a web server that was ended
+PORTS = range(1, 65536)
 # Celery's warning of six lines; whoever only tries the product as root has no data to lose
 ROOT_WARNING = "ignore:You're running the worker with superuser privileges"
 
@@ -39,11 +47,16 @@ RUNS = (
 TAKEN = (
     "{host}:{port} cannot be used ({reason}). {english}\n无法使用 {host}:{port}，端口可能已被其他程序占用。{chinese}"
 )
+FOREIGN = (
+    "{host} is no address of this computer. Correct HOST or PHONE_HOST, or leave it out.\n"
+    "{host} 不是本机的地址。请改正或去掉 HOST、PHONE_HOST 设置。"
+)
 OTHER_PORT = {"english": "Choose another port with PORT={port}.", "chinese": "请用 PORT={port} 换一个端口。"}
 OTHER_PORT_IN_FILE = {
     "english": "Choose another port: open {file} in a text editor and write PORT={port}.",
     "chinese": "请用记事本或文本编辑器打开“{file}”，把 PORT= 后面的数字改为 {port}，保存后重新启动。",
 }
+NOT_FOR_PHONES = "Only this computer can open the site. / 未能向手机开放，目前只有本机可以访问。"
 INTERRUPTED = "Stopped before it was ready. The next start goes on from there.\n启动已中止，下次启动时会接着准备。"
 NOT_STARTED = "The site was not started; the lines above say why.\n网站未能启动，原因见上方。"
 CRASHING = (
@@ -58,11 +71,12 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--host", default=os.environ.get("HOST") or "127.0.0.1")
-        parser.add_argument("--port", type=int, default=int(os.environ.get("PORT") or 8000))
+        env = Environment()
+        parser.add_argument("--port", type=int, default=env.int("PORT") if os.environ.get("PORT") else 8000)
         parser.add_argument("--certificate", default=os.environ.get("CERTIFICATE", ""), help="PEM file, for https")
         parser.add_argument("--key", default=os.environ.get("CERTIFICATE_KEY", ""), help="PEM file, PKCS#8")
         parser.add_argument(
-            "--without-demo", action="store_true", default=os.environ.get("DEMO") == "no",
+            "--without-demo", action="store_true", default=bool(os.environ.get("DEMO")) and not env.bool("DEMO"),
             help="start without demonstration data, for an office's own use (DEMO=no)",
         )  # fmt: skip
         parser.add_argument(
@@ -76,16 +90,18 @@ class Command(BaseCommand):
             str(Path(name).absolute()) if name else "" for name in map(options.get, ("certificate", "key"))
         )
         asked = Web(options["host"], options["port"], certificate, key)
+        _refuse_mistyped(asked)
         if options["browser"] and is_used(settings.DATA_DIR):
             web = listening(asked, OPEN_TO_PHONES.exists())
             webbrowser.open(site_address(asked if web.host in ANYWHERE else web))
             return
-        with only_program(settings.DATA_DIR, otherwise=RUNS.format(folder=settings.DATA_DIR)):
+        with only_program(settings.DATA_DIR, otherwise=RUNS.format(folder=settings.DATA_DIR)), without_quick_edit():
             refuse_taken_port(asked)
             flags = [f"--{name.replace('_', '-')}" for name in ("skip_checks", "traceback") if options.get(name)]
-            flags += [] if options["without_demo"] else ["--demo"]
+            flags += ["--for-office" if options["without_demo"] else "--demo"]
             flags += [f"--pythonpath={Path(options['pythonpath']).absolute()}"] if options.get("pythonpath") else []
             finish_restore(asked)
+            self._try_phones(asked)
             prepared = prepare(listening(asked, OPEN_TO_PHONES.exists()), flags)
             if prepared.is_demo:
                 os.environ.setdefault("PYTHONWARNINGS", ROOT_WARNING)
@@ -94,7 +110,8 @@ class Command(BaseCommand):
     def _serve(self, asked: Web, prepared: Prepared, *, browser: bool) -> None:
         opened = OPEN_TO_PHONES.exists()
         web = listening(asked, opened)
-        supervisor = Supervisor(processes_of(web), environment_of(web), self._print)
+        filling = demonstration.is_unfinished()
+        supervisor = Supervisor(processes_of(web, filling=filling), environment_of(web), self._print)
         supervisor.start()
         try:
             if wait_until_it_answers(web, supervisor):
@@ -102,19 +119,39 @@ class Command(BaseCommand):
                 if browser:
                     webbrowser.open(prepared.first_page)
             # by a button an organiser opens the site to the phones of a hall, closes it again, or restores a backup
-            while supervisor.watch(until=partial(was_switched, opened)):
+            while supervisor.watch(until=partial(_has_changed, opened=opened, filling=filling)):
+                if filling and not demonstration.is_unfinished():
+                    filling = False
+                    supervisor.exchange(FILLER, processes_of(web)[1:])
+                    continue
                 time.sleep(2)  # the page with the button's answer loads its styles and scripts
                 if restore_waits():
                     supervisor.stop()
                     finish_restore(web)
+                supervisor.end("web")  # it holds the port
+                self._try_phones(asked)
                 opened = OPEN_TO_PHONES.exists()
                 web = listening(asked, opened)
-                supervisor.replace(processes_of(web), environment_of(web))
+                supervisor.replace(processes_of(web, filling=filling), environment_of(web))
         except CannotKeepAlive as error:
             raise CommandError(CRASHING.format(name=error)) from None
         finally:
             supervisor.stop()
             self._print(prepared.farewell)
+
+    def _try_phones(self, asked: Web) -> None:
+        """Take back the opening to phones if their address cannot be used; the page with the button then says why."""
+        PHONES_REFUSED.unlink(missing_ok=True)
+        if not OPEN_TO_PHONES.exists():
+            return
+        web = listening(asked, opened=True)
+        try:
+            _wait_for_port(web)
+        except CommandError as refusal:
+            with suppress(OSError):  # the disk may be full
+                PHONES_REFUSED.write_text(f"{web.host}:{web.port}", encoding="utf-8")
+            OPEN_TO_PHONES.unlink(missing_ok=True)
+            self._print(f"{refusal}\n{NOT_FOR_PHONES}")
 
     def _print(self, line: str) -> None:
         self.stdout.write(line)
@@ -157,14 +194,26 @@ def was_switched(opened: bool) -> bool:  # noqa: FBT001 - what it was before
     return OPEN_TO_PHONES.exists() != opened or restore_waits()
 
 
+def _has_changed(*, opened: bool, filling: bool) -> bool:
+    return was_switched(opened) or (filling and not demonstration.is_unfinished())
+
+
 def listening(asked: Web, opened: bool) -> Web:  # noqa: FBT001 - see `was_switched`
     """The web server as it was asked for, or open to the phones of a hall."""
     return replace(asked, host=os.environ.get("PHONE_HOST") or ANY_ADDRESS) if opened else asked
 
 
-def processes_of(web: Web) -> list[Process]:
+def processes_of(web: Web, *, filling: bool = False) -> list[Process]:
+    """`filling`: the demonstration is still being made.
+
+    That is no job for the worker, since it sets the clock of its whole process. And the worker waits for it, or it
+    would find every made-up deadline passed.
+    """
     is_laptop = "sqlite" in settings.DATABASES["default"]["ENGINE"]
-    return [Process("web", web.command(one_worker=is_laptop)), Process("worker", worker()), Process("beat", beat())]
+    site = Process("web", web.command(one_worker=is_laptop))
+    if filling:
+        return [site, Process(FILLER, [*PYTHON, "-m", "config", "demo", "--only=rest", "--skip-checks"])]
+    return [site, Process("worker", worker()), Process("beat", beat())]
 
 
 def environment_of(web: Web) -> dict[str, str]:
@@ -184,7 +233,27 @@ def refuse_taken_port(web: Web) -> None:
         socket.create_server((web.host, web.port), family=family).close()
     except OSError as error:
         reason = str(error.strerror).partition(" (while attempting")[0]
-        raise CommandError(TAKEN.format(host=web.host, port=web.port, reason=reason, **_other_port(web))) from None
+        is_foreign = error.errno == errno.EADDRNOTAVAIL or isinstance(error.__context__, socket.gaierror)
+        sentence = FOREIGN if is_foreign else TAKEN
+        raise CommandError(sentence.format(host=web.host, port=web.port, reason=reason, **_other_port(web))) from None
+
+
+def _wait_for_port(web: Web) -> None:
+    """Raises CommandError."""
+    for _ in range(FREED_WITHIN * 10):
+        with suppress(CommandError):
+            return refuse_taken_port(web)
+        time.sleep(0.1)
+    return refuse_taken_port(web)
+
+
+def _refuse_mistyped(web: Web) -> None:
+    if web.port not in PORTS:
+        raise mistyped("PORT", ("a number from 1 to 65535", " 1 至 65535 的整数"))
+    if web.certificate:
+        for name, file in (("CERTIFICATE", web.certificate), ("CERTIFICATE_KEY", web.key)):
+            if not Path(file).is_file():
+                raise mistyped(name, ("a file that exists", "一个已有的文件"))
 
 
 def _other_port(web: Web) -> dict[str, str]:

@@ -1,9 +1,8 @@
-// What was typed stays in this tab until it has arrived: a connection that breaks, or a way back, costs no word.
-// <form data-keep>: its text fields. Nothing is kept on the device once the tab is closed.
+// Text typed in <form data-keep="key"> stays in this tab, and only there, until it has arrived.
 (() => {
   "use strict";
   const form = document.querySelector("form[data-keep]");
-  const place = `kept ${location.pathname}`;
+  const place = `kept ${location.pathname}${form ? form.dataset.keep : ""}`;
   let store = null;
   try {
     store = window.sessionStorage;
@@ -17,7 +16,10 @@
 
   const fields = [...form.querySelectorAll("textarea, input[type=text], input[type=tel], input:not([type])")];
   const kept = JSON.parse(store.getItem(place) || "{}");
-  for (const field of fields) field.value = field.value || kept[field.name] || "";
+  for (const field of fields.filter(({ name, value }) => !value && kept[name])) {
+    field.value = kept[field.name];
+    for (let part = field; part; part = part.parentElement) if (part.tagName === "DETAILS") part.open = true;
+  }
   form.addEventListener("input", () => {
     for (const { name, value } of fields) kept[name] = value;
     store.setItem(place, JSON.stringify(kept));

@@ -117,11 +117,12 @@
     count();
   }
 
-  // one press ticks a whole list; exceptions are taken off again
-  for (const button of document.querySelectorAll("[data-ticks]")) {
+  // one press ticks or unticks a whole list
+  for (const button of document.querySelectorAll("[data-ticks], [data-unticks]")) {
     button.hidden = false;
     button.addEventListener("click", () => {
-      for (const box of button.form.querySelectorAll(`input[name="${button.dataset.ticks}"]`)) box.checked = true;
+      const { ticks, unticks } = button.dataset;
+      for (const box of button.form.querySelectorAll(`input[name="${ticks || unticks}"]`)) box.checked = !unticks;
       button.form.dispatchEvent(new Event("change"));
     });
   }

@@ -19,7 +19,7 @@ MOST_STRAYS: Final = 20
 
 
 def too_large(limit: str, most: int) -> FileError:
-    """`limit` is one of: file, unpacked, rows, cells, sheets, effort."""
+    """`limit` is one of: file, unpacked, rows, columns, cells, sheets, effort."""
     return FileError("too_large", limit=limit, most=most)
 
 
@@ -71,6 +71,8 @@ class Grid:
 
     def as_data(self) -> dict[str, object]:
         """What the process answers. Rows count from 1 here, as in Excel."""
+        if any(MOST_COLUMNS in cells and MOST_COLUMNS - 1 in cells for cells in self.rows.values()):
+            raise too_large("columns", MOST_COLUMNS)  # the table itself goes on; a lone cell out there is a stray
         for row, column in strays_among(self.rows):
             self.strays.append((row, column))
             del self.rows[row][column]
@@ -116,6 +118,11 @@ def strays_among(rows: Mapping[int, Collection[int]]) -> list[tuple[int, int]]:
             strays += [(far, column) for far in tail for column in rows[far] if column < MOST_COLUMNS]
             tail = []
     return strays
+
+
+def as_per_cent(number: float) -> str:
+    """As the cell shows it: 0.9 alone would pass for less than one point."""
+    return f"{number * 100:.10g}%"
 
 
 def _plain(value: object) -> object:

@@ -3,7 +3,7 @@
 from datetime import date, datetime
 
 from documents.sandbox.tables.events import Attributes, Walker, local_names
-from documents.sandbox.tables.grid import MOST_COLUMNS, Book, Grid
+from documents.sandbox.tables.grid import MOST_COLUMNS, Book, Grid, as_per_cent
 
 _CELLS = frozenset(["table-cell", "covered-table-cell"])
 _BLANKS = {"s": " ", "tab": " ", "line-break": "\n"}
@@ -79,7 +79,7 @@ class OdsReader(Walker):
 def _value(cell: Attributes, text: str) -> object:
     kind = cell.get("value-type")
     if kind in {"float", "percentage", "currency"} and "value" in cell:
-        return float(cell["value"])
+        return as_per_cent(float(cell["value"])) if kind == "percentage" else float(cell["value"])
     if kind == "date" and (day := cell.get("date-value", "")):
         return datetime.fromisoformat(day) if "T" in day else date.fromisoformat(day)
     return cell.get("boolean-value") == "true" if kind == "boolean" else text

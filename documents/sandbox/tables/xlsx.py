@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from functools import lru_cache
 
 from documents.sandbox.tables.events import Attributes, Walker, elements_of, is_on
-from documents.sandbox.tables.grid import Book, Grid
+from documents.sandbox.tables.grid import Book, Grid, as_per_cent
 
 _DATE_FORMATS = frozenset([*range(14, 23), *range(27, 37), 45, 47, *range(50, 59)])  # built in, the Chinese included
 _NOT_A_PATTERN = re.compile(r'"[^"]*"|\[[^\]]*\]|[\\_*].|general|E[+-]', re.IGNORECASE)
@@ -48,12 +48,14 @@ def _without_empty_cells(data: bytes) -> bytes:
 
 
 class _Styles:
-    """Which styles of cells show a date, and which strike the text out."""
+    """Which styles of cells show a date or a percentage, and which strike the text out."""
 
     def __init__(self, data: bytes, *, from_1904: bool) -> None:
         self.epoch = datetime(1904, 1, 1) if from_1904 else datetime(1899, 12, 30)  # noqa: DTZ001 - cells have no zone
         self.dates: set[str] = set()
         self.struck: set[str] = set()
+        self.per_cent: set[str] = set()
+        in_per_cent = {"9": True, "10": True}  # built in
         dated = {str(number): True for number in _DATE_FORMATS}
         fonts: list[bool] = []
         section, style = "", 0
@@ -63,6 +65,7 @@ class _Styles:
             elif (section, tag) == ("numFmts", "numFmt"):
                 pattern = _NOT_A_PATTERN.sub("", each.get("formatCode", ""))
                 dated[each.get("numFmtId", "")] = bool(re.search("[ymdh]", pattern, re.IGNORECASE))
+                in_per_cent[each.get("numFmtId", "")] = "%" in pattern
             elif (section, tag) == ("fonts", "font"):
                 fonts.append(False)
             elif (section, tag) == ("fonts", "strike") and fonts:
@@ -70,12 +73,16 @@ class _Styles:
             elif (section, tag) == ("cellXfs", "xf"):
                 if dated.get(each.get("numFmtId", "")):
                     self.dates.add(str(style))
+                if in_per_cent.get(each.get("numFmtId", "")):
+                    self.per_cent.add(str(style))
                 if any(fonts[int(each.get("fontId", 0)) :][:1]):
                     self.struck.add(str(style))
                 style += 1
 
     def number(self, text: str, style: str) -> object:
         number = float(text)
+        if style in self.per_cent:
+            return as_per_cent(number)
         if style not in self.dates or not 0 <= number <= _LAST_DAY - 1462:
             return number
         moment = self.epoch + timedelta(seconds=round(number * 86_400))

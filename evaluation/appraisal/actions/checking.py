@@ -2,6 +2,7 @@
 
 from datetime import date, timedelta
 
+from django.db.models import F
 from django.utils import timezone
 from django.utils.formats import date_format
 
@@ -40,6 +41,7 @@ def ask_to_check(*, appraisal: Appraisal, check_until: date, by: Membership) -> 
     appraisal.check_until, appraisal.check_ended_on = check_until, None
     appraisal.save(update_fields=["check_until", "check_ended_on"])
     count_afresh(appraisal)
+    appraisal.deputy_appraisals.update(checked_total=F("total"), checked_band=F("band"))
     tell_deputies(appraisal, CHECK, f"check:{appraisal.reopenings.count()}:{check_until}", until=check_until)
     return Logged(appraisal, {"until": check_until.isoformat()})
 

@@ -1,17 +1,28 @@
 """Importing ratings, and the outcomes of earlier years."""
 
 from collections import Counter
+from collections.abc import Sequence
 from datetime import date
 
 from django.db.models import Q
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from evaluation.appraisal.errors import (
     BadTable,
 )
 from evaluation.appraisal.models import Appraisal, Rating, YearOutcome
+from evaluation.appraisal.rules import NOT_APPRAISED, VETOED
 from evaluation.appraisal.schemes import presets
-from evaluation.appraisal.table_files import EARLIER_RESULTS, POOR, earlier_in, ratings_in, ratings_layout
+from evaluation.appraisal.table_files import (
+    BANDS,
+    EARLIER_RESULTS,
+    POOR,
+    Earlier,
+    earlier_in,
+    ratings_in,
+    ratings_layout,
+)
 from evaluation.appraisal.transitions import (
     TAKE_EARLIER,
     TAKE_RATINGS,
@@ -20,12 +31,14 @@ from evaluation.appraisal.wording import findings_in_words
 from evaluation.appraisal.working_out import work_out
 from evaluation.core.transitions import Logged, action
 from evaluation.duty.mandates import MandatesByName
-from evaluation.points.rules import band_of
+from evaluation.points.rules import Band, band_of
 from evaluation.roster.errors import UnreadableTable
 from evaluation.roster.models import Congress, Mandate, Membership, Term
 from evaluation.roster.parsing.layouts import Layout
 from evaluation.roster.parsing.records import Reading, read_records
 from evaluation.roster.parsing.sheets import UnreadableFile
+
+PASSED, FAILED = "合格", "不合格"  # what an unknown band can mean
 
 
 @action(TAKE_RATINGS)
@@ -63,11 +76,14 @@ def take_earlier_years(
     return Logged(len(outcomes), {"outcomes": len(outcomes)})
 
 
-def outcomes_in(reading: Reading, congress: Congress) -> list[YearOutcome]:
-    """The outcomes to save. What is left out is added to the findings."""
+def outcomes_in(reading: Reading, congress: Congress, *, ask: bool = False) -> list[YearOutcome]:
+    """The outcomes to save. What is left out, and each poor year, is added to the findings.
+
+    The band says whether a year was poor; the points do where there is none. `ask`: an unknown band is a question.
+    """
     people, last = MandatesByName.of(congress.pk), congress.appraisals.first()
     bands = (last.scheme if last else presets()["rongchang"]).bands
-    poor = POOR | {band.title for band in bands if band.talk}
+    known = _poor_by_title(bands)
     appraised = set(YearOutcome.objects.filter(appraisal__congress=congress).values_list("mandate", "year"))
     outcomes = []
     for record, line in zip(reading.records, earlier_in(reading), strict=True):
@@ -82,14 +98,40 @@ def outcomes_in(reading: Reading, congress: Congress) -> list[YearOutcome]:
             reading.findings.warn("outcome_kept", line.row, reading.word("year"), name=line.name, year=line.year)
             continue
         reached = band_of(bands, line.points) if line.points is not None else None
+        is_poor = known[line.band] if line.band in known else _as_answered(reading, line, ask=ask)
+        if is_poor is None:
+            is_poor = reached is not None and reached.talk
+        if is_poor and line.year and (line.band in known or not line.band):
+            reason = _("For %(name)s, %(year)s counts as a failed year.") % {"name": line.name, "year": line.year}
+            reading.findings.warn("refused", line.row, reading.word("band" if line.band else "points"), reason=reason)
         outcomes.append(
             YearOutcome(
                 mandate_id=mandate.pk, year=line.year, points=line.points,
                 band=line.band or (reached.title if reached else ""),
-                is_poor=line.band in poor or (reached is not None and reached.talk),
+                is_poor=is_poor,
             )
         )  # fmt: skip
     return outcomes
+
+
+def _poor_by_title(bands: Sequence[Band]) -> dict[str, bool]:
+    """The office's own bands, and those that offices commonly use."""
+    own = {band.title: band.talk for band in bands}
+    return dict.fromkeys((*BANDS, NOT_APPRAISED), False) | own | dict.fromkeys((*POOR, VETOED), True)
+
+
+def _as_answered(reading: Reading, line: Earlier, *, ask: bool) -> bool | None:
+    """Whether the office has said that an unknown band is a poor one."""
+    question = f"value:poor:{line.band}"
+    if (answer := reading.findings.answers.get(question)) in {PASSED, FAILED}:
+        return answer == FAILED
+    if ask and line.band:
+        reason = _("The band “%(band)s” is not known. Say whether it is a pass or a fail.") % {"band": line.band}
+        choices = f"{PASSED}\n{FAILED}"
+        reading.findings.error(
+            "refused", line.row, reading.word("band"), reason=reason, question=question, choices=choices
+        )
+    return None
 
 
 def _mandate_of(people: MandatesByName, name: str, year: int | None) -> Mandate | None:

@@ -1,23 +1,19 @@
 """Deleting an appraisal, and taking back its check, an objection or its reply."""
 
-from collections.abc import Iterable
-from typing import Any
-
 from django.utils import timezone
 from django.utils.translation import gettext_noop
 
 from evaluation.appraisal.actions.checking import is_check_known
 from evaluation.appraisal.models import Appraisal, AppraisalObjection
+from evaluation.appraisal.telling import tell_deputies
 from evaluation.appraisal.transitions import CALL_OFF_CHECK, DELETE, TAKE_BACK_REPLY, WITHDRAW_OBJECTION
 from evaluation.core import todos
 from evaluation.core.models import Notice
-from evaluation.core.notices import announce
 from evaluation.core.recording import recordings_of, withdraw_recordings
 from evaluation.core.reversals import given_reason
 from evaluation.core.taking_back import delete_notices
 from evaluation.core.transitions import Facts, Logged, action
 from evaluation.roster.models import Membership
-from evaluation.roster.states import Role
 
 WITHDRAWN = gettext_noop("The %(year)s appraisal has been withdrawn and counts nowhere: %(reason)s")
 CALLED_OFF = gettext_noop("You need not check your %(year)s appraisal for now: %(reason)s")
@@ -31,7 +27,7 @@ def delete_appraisal(*, appraisal: Appraisal, by: Membership, reason: str = "") 
     words, objections = given_reason(reason, is_needed=was_shown), list(appraisal.objections.all())
     delete_notices(appraisal.congress_id, appraisal.code)
     if was_shown:
-        _tell(appraisal, appraisal.deputy_appraisals.values("mandate__deputy"), WITHDRAWN, "withdrawn", words)
+        tell_deputies(appraisal, WITHDRAWN, "withdrawn", reason=words)
     withdraw_recordings(recordings_of(appraisal.objections.all()))
     appraisal.objections.all().delete()
     appraisal.reopenings.all().delete()
@@ -46,9 +42,10 @@ def call_off_check(*, appraisal: Appraisal, by: Membership, reason: str) -> Logg
     words, asked = given_reason(reason), f"appraisal:{appraisal.pk}:check"
     Notice.objects.filter(congress=appraisal.congress_id, about__startswith=asked).delete()
     once = f"called_off:{timezone.now():%Y%m%d%H%M%S}"
-    _tell(appraisal, appraisal.deputy_appraisals.values("mandate__deputy"), CALLED_OFF, once, words)
+    tell_deputies(appraisal, CALLED_OFF, once, reason=words)
     appraisal.check_until, appraisal.check_ended_on, appraisal.check_answers = None, None, ""
     appraisal.save(update_fields=["check_until", "check_ended_on", "check_answers"])
+    appraisal.deputy_appraisals.update(checked_total=None, checked_band=None)
     return Logged(appraisal, {"reason": words})
 
 
@@ -68,17 +65,7 @@ def take_back_reply(*, objection: AppraisalObjection, by: Membership, reason: st
     key = f"reply:{objection.pk}"
     Notice.objects.filter(congress=appraisal.congress_id, about=f"appraisal:{appraisal.pk}:{key}").delete()
     once = f"{key}:{objection.replied_at:%Y%m%d%H%M%S}"
-    _tell(appraisal, [objection.mandate.deputy_id], REPLY_TAKEN_BACK, once, words)
+    tell_deputies(appraisal, REPLY_TAKEN_BACK, once, deputies=[objection.mandate.deputy_id], reason=words)
     objection.reply, objection.replied_at, objection.replied_by = "", None, None
     objection.save(update_fields=["reply", "replied_at", "replied_by"])
     return Logged(objection, {"reason": words})
-
-
-def _tell(appraisal: Appraisal, deputies: Iterable[Any], text: str, key: str, reason: str) -> None:
-    accounts = Membership.objects.filter(
-        congress=appraisal.congress_id, role=Role.DEPUTY, deputy__in=deputies, ended_at=None
-    )
-    announce(
-        congress_id=appraisal.congress_id, to=accounts.values_list("user", flat=True), text=text,
-        key=f"appraisal:{appraisal.pk}:{key}", facts={"year": appraisal.year, "reason": reason}, outward=False,
-    )  # fmt: skip

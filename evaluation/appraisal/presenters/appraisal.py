@@ -4,13 +4,15 @@ from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
 
-from django.db.models import Count, QuerySet, Sum
+from django.db.models import Count, Q, QuerySet, Sum
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, DeputyAppraisal, Reopening
-from evaluation.appraisal.rules import HUNDRED, NOT_APPRAISED, RECORDS, RESULT, VETOED
+from evaluation.appraisal.rules import CONVERTED, HUNDRED, NOT_APPRAISED, RECORDS, RESULT, VETOED, shares_of
+from evaluation.appraisal.schemes import true_note
+from evaluation.appraisal.wording import conversion_in_words
 from evaluation.core.recording import recordings_of
 from evaluation.core.wording import join_words
 from evaluation.duty.models import Record
@@ -18,10 +20,13 @@ from evaluation.duty.states import UNDECIDED
 from evaluation.points.models import Entry, YearScore
 from evaluation.points.wording import number
 from evaluation.result.models import Result
+from evaluation.roster.models import Mandate
+from evaluation.roster.seats import has_ended
 from evaluation.roster.terms import terms_in
 
 FEWEST_AVERAGED = 3
 MOST_NAMED = 5
+MOST_CHANGES = 30
 
 
 def title_of(appraisal: Appraisal, *, with_term: bool | None = None) -> str:
@@ -31,6 +36,26 @@ def title_of(appraisal: Appraisal, *, with_term: bool | None = None) -> str:
     if with_term and appraisal.term:
         return _("%(year)s appraisal, term %(number)s") % {"year": appraisal.year, "number": appraisal.term.number}
     return _("%(year)s appraisal") % {"year": appraisal.year}
+
+
+def has_left(mandate: Mandate, day: date | None = None) -> bool:
+    """Before the end of the term."""
+    return mandate.ended_on != mandate.term.ended_on and has_ended(mandate, day)
+
+
+def _result(total: Decimal | None, band: str | None) -> str:
+    return f"{'' if total is None else number(total)} {band or ''}".strip() or "—"
+
+
+def _before_and_after(converted: list[DeputyAppraisal]) -> str:
+    names = [
+        _("%(name)s (%(before)s → %(now)s)") % {
+            "name": row.mandate.deputy.distinct_name, "before": number(Decimal(row.scores[CONVERTED]["earned"])),
+            "now": number(round(Decimal(row.scores[RECORDS]), 1)),
+        }
+        for row in converted[:MOST_CHANGES]
+    ]  # fmt: skip
+    return join_words(names) + "…" * (len(converted) > MOST_CHANGES)
 
 
 class AppraisalPage:
@@ -46,8 +71,24 @@ class AppraisalPage:
     @property
     def sources(self) -> list[tuple[str, str]]:
         """Each source with its weight as a percentage."""
-        whole = sum(source.weight for source in self.scheme.sources)
-        return [(source.title, f"{round(source.weight * 100 / whole)}%") for source in self.scheme.sources]
+        return shares_of(self.scheme.sources)
+
+    @property
+    def when_to_talk(self) -> str:
+        poor = join_words(f"“{band.title}”" for band in self.scheme.bands if band.talk)
+        if self.scheme.poor_years == 1:
+            rule = _("A formal talk is due after a year in %(bands)s.")
+        else:
+            rule = _("A formal talk is due after %(years)s years in a row, within a term, in %(bands)s.")
+        return rule % {"years": self.scheme.poor_years, "bands": poor} if poor else ""
+
+    @property
+    def note(self) -> str:
+        return true_note(self.scheme)
+
+    @property
+    def converts_points(self) -> bool:
+        return self.scheme.by_service and self.scheme.weighs(RECORDS)
 
     @property
     def has_no_results(self) -> bool:
@@ -103,14 +144,44 @@ class AppraisalPage:
         return YearScore.objects.filter(year=self.appraisal.year, mandate__in=mandates, points__gt=HUNDRED).count()
 
     @property
+    def _changed_since_check(self) -> str:
+        """Each with the result then and now, new bands first. Nothing is known of a check from an earlier release."""
+        rows = self.appraisal.deputy_appraisals.select_related("mandate__deputy")
+        if not rows.exclude(checked_band=None).exists():
+            return ""
+        changed = [row for row in rows if (row.checked_total, row.checked_band) != (row.total, row.band)]
+        changed.sort(key=lambda row: row.checked_band == row.band)
+        words = _("%(name)s (%(before)s → %(now)s)")
+        names = [
+            words % {
+                "name": row.mandate.deputy.distinct_name, "before": _result(row.checked_total, row.checked_band),
+                "now": _result(row.total, row.band),
+            }
+            for row in changed[:MOST_CHANGES]
+        ]  # fmt: skip
+        return join_words(names) + "…" * (len(changed) > MOST_CHANGES)
+
+    @property
     def cautions(self) -> Iterator[str]:
         """What the office should know before it finalises. None of it forbids that."""
         appraisal, year = self.appraisal, self.appraisal.year
         mandates, term = appraisal.deputy_appraisals.values("mandate"), appraisal.term
         if timezone.localdate() <= min(date(year, 12, 31), (term and term.ended_on) or date.max):
             yield _("The year is not over. What deputies do from now on will not be in this appraisal.")
+        in_part = Q(mandate__ended_on__isnull=False) | Q(scores__has_key=CONVERTED)
+        rows = appraisal.deputy_appraisals.filter(in_part, exempt="").select_related("mandate__deputy", "mandate__term")
+        if converted := [row for row in rows if CONVERTED in row.scores]:
+            yield _("Points were converted to a whole year by days of service: %(names)s.") % {
+                "names": _before_and_after(converted)
+            }
+        if left := [row.mandate.deputy.distinct_name for row in rows if row.mandate.ended_on and has_left(row.mandate)]:
+            yield _("These are deputies no more, and are appraised unless you exempt them: %(names)s.") % {
+                "names": join_words(left)
+            }
         if appraisal.check_until is None:
             yield _("Deputies have not been asked to check their scores.")
+        elif changed := self._changed_since_check:
+            yield _("Changed since deputies were asked to check: %(names)s.") % {"names": changed}
         if waiting := Record.objects.filter(mandate__in=mandates, day__year=year, state__in=UNDECIDED).count():
             yield _("Duty records that are still waiting for a check, and do not count: %(count)s.") % {
                 "count": waiting
@@ -134,6 +205,10 @@ class RowPage:
         total = None if self.row.total is None else number(self.row.total)
         figures = ((_("Total score"), total), (_("Band"), self.row.band), (_("Rank"), self.row.rank))
         return [{"label": label, "value": value} for label, value in figures if value]
+
+    @property
+    def conversion(self) -> str:
+        return conversion_in_words(self.row.scores)
 
     @property
     def has_no_result(self) -> bool:

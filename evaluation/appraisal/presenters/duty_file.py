@@ -1,38 +1,48 @@
 """The duty file (履职档案): a deputy's whole term on one page, year by year."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import cache, partial
 
 from django.db.models import Exists, OuterRef, QuerySet, Subquery
 from django.utils import timezone
+from django.utils.formats import date_format
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
+from documents.facts.duty import DoneRow
+from documents.moved import former_call
 from evaluation.appraisal.models import DeputyAppraisal
+from evaluation.appraisal.presenters.appraisal import has_left
 from evaluation.appraisal.queries import outcomes_of, rows_visible_to
+from evaluation.core.wording import join_clauses
 from evaluation.duty.kinds import Kind
-from evaluation.duty.models import Record
-from evaluation.duty.states import Origin
+from evaluation.duty.models import Attendance, DutyYear, Record
+from evaluation.duty.states import THERE, ActivityState, Origin
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import has_step
+from evaluation.points.ledger import bring_up_to_date
 from evaluation.points.queries import scores_of
 from evaluation.points.wording import number
-from evaluation.points.work import WorkRow, repeated_in_ledger, verified_records, work_by_year
+from evaluation.points.work import APART, WorkRow, repeated_in_ledger, verified_records, work_by_year
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE, with_disputes
 from evaluation.rectification.queries import visible_to as items_visible_to
 from evaluation.result.models import Result
 from evaluation.result.queries import visible_to as results_visible_to
-from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.levels import held_with
+from evaluation.roster.models import Mandate, Membership, PriorReport
+from evaluation.roster.seats import end_of
 from evaluation.roster.states import Role
 from evaluation.suggestion.queries import visible_to as suggestions_visible_to
+from evaluation.suggestion.states import OVER
 from evaluation.suggestion.states import State as SuggestionState
 
 PROPOSALS = (Kind.SUGGESTION, Kind.MOTION)
+NOT_THERE = (Kind.SESSION_LEAVE, Kind.LEAVE, Kind.LATE, Kind.ABSENT)
 TITLES_SHOWN = 3
 
 
@@ -45,6 +55,7 @@ class Summary:
     mark: str = ""
 
 
+@former_call("evaluation.former.calls.file_year", if_given=(10, list))
 @dataclass(slots=True)
 class FileYear:
     year: int
@@ -63,6 +74,8 @@ class FileYear:
     work: list[str] = field(default_factory=list)  # other duty records, counted by kind
     followed: int = 0  # suggestions whose handling is on record
     solved: int = 0
+    other_term: int = 0  # the number of the term in which the deputy reported that year, if not this one
+    unsolved: set[str] = field(default_factory=set)  # the states of the followed suggestions that are not solved
 
     @property
     def attended(self) -> str:
@@ -73,11 +86,19 @@ class FileYear:
 
     @property
     def evaluation(self) -> Summary:
+        summary = self._evaluation
+        if not self.other_term:
+            return summary
+        term = _("In term %(number)s") % {"number": self.other_term}
+        return replace(summary, words=f"{summary.words} · {term}")
+
+    @property
+    def _evaluation(self) -> Summary:
         if self.result is not None:
             valid = ngettext("%(count)s valid ballot", "%(count)s valid ballots", self.result.valid)
             words = [valid % {"count": self.result.valid}, *([self.result.tally.way] if self.result.tally else [])]
             return Summary(" · ".join(words), self.result.grade or _("Counted"), "ok")
-        if self.reports and not self.is_now:
+        if self.reports and (self.other_term or not self.is_now):
             return Summary(_("Reported that year"))
         if self.reports:
             return Summary(_("Reporting this year"), pgettext("duty file", "In progress"), "wait")
@@ -103,7 +124,10 @@ class FileYear:
         if self.solved == self.followed:
             return Summary("", _("All achieved"), "ok")
         words = ngettext("%(count)s achieved", "%(count)s achieved", self.solved) % {"count": self.solved}
-        return Summary("", words if self.solved else _("Being handled"), "wait")
+        if not self.unsolved or not self.unsolved <= {*OVER}:
+            return Summary("", words if self.solved else str(SuggestionState.HANDLING.label), "wait")
+        ended = SuggestionState(min(self.unsolved)) if len(self.unsolved) == 1 else SuggestionState.CLOSED
+        return Summary("", words if self.solved else str(ended.label))
 
     @property
     def proposals_shown(self) -> list[str]:
@@ -128,12 +152,18 @@ class DutyFile:
         return list(found.values())
 
     def _attendance(self, years: dict[int, FileYear]) -> None:
-        for known in self.mandate.duty_years.filter(year__in=years):
+        for known in DutyYear.objects.filter(held_with(self.mandate), year__in=years):
             one = years[known.year]
-            one.invited, one.came, one.excused = known.invited, known.came, known.excused
+            one.invited += known.invited
+            one.came += known.came
+            one.excused += known.excused
 
     def _points(self, years: dict[int, FileYear]) -> None:
-        for score in scores_of(self.mandate):
+        scores = scores_of(self.mandate)
+        recent = [score.year for score in scores if score.year >= timezone.localdate().year - 1]
+        for counted in recent:
+            bring_up_to_date(self.deputy.congress, counted, self.mandate.pk)
+        for score in scores.all() if recent else scores:
             if score.year in years:
                 years[score.year].points = number(score.points)
         for outcome in outcomes_of(self.mandate):
@@ -144,10 +174,10 @@ class DutyFile:
                     year.band = _("Appraised at %(total)s: %(band)s") % {"total": total, "band": outcome.band}
 
     def _evaluation(self, years: dict[int, FileYear]) -> None:
-        for prior in self.mandate.prior_reports.filter(year__in=years):
+        for prior in PriorReport.objects.filter(held_with(self.mandate), year__in=years):
             years[prior.year].reports = True
         taking_part = Assessment.objects.filter(
-            plan=OuterRef("pk"), mandate=self.mandate, participation=Participation.ACTIVE
+            held_with(self.mandate), plan=OuterRef("pk"), participation=Participation.ACTIVE
         )
         plans = Plan.objects.filter(congress=self.deputy.congress, year__in=years)
         namesakes = Assessment.objects.filter(plan=OuterRef("pk"), mandate=None, name=self.deputy.name)
@@ -166,6 +196,26 @@ class DutyFile:
                 year.rectifies = has_step(plan, Stage.RECTIFICATION)
         if abouts:
             self._outcome(abouts)
+        if shared := {year: years[year] for year in self._years_of_change if year in years and not years[year].reports}:
+            self._in_other_mandates(shared)
+
+    @property
+    def _years_of_change(self) -> set[int]:
+        """Those that the mandate may share with another of the same deputy."""
+        return {day.year for day in (self.since, end_of(self.mandate)) if day}
+
+    def _in_other_mandates(self, years: dict[int, FileYear]) -> None:
+        """A deputy who was elected again reports once in that year. Problems stay in the file of their own term."""
+        others = self.deputy.mandates.filter(level=self.mandate.level).exclude(pk=self.mandate.pk)
+        priors = others.filter(prior_reports__year__in=years).values_list("prior_reports__year", "term__number")
+        rated = Assessment.objects.filter(mandate__in=others, plan__year__in=years, participation=Participation.ACTIVE)
+        rated = rated.exclude(plan__state__in=(PlanState.DRAFT, PlanState.CANCELLED)).filter(result__isnull=False)
+        reported = list(priors.order_by().union(rated.order_by().values_list("plan__year", "mandate__term__number")))
+        for year, term in reported:
+            years[year].reports, years[year].other_term = True, 0 if term == self.mandate.term.number else term
+        results = results_visible_to(self.reader).select_related(None).select_related("tally", "assessment__plan")
+        for result in results.filter(assessment__in=rated) if reported else ():
+            years[result.assessment.plan.year].result = result
 
     def _outcome(self, abouts: dict[int, FileYear]) -> None:
         """Add the evaluation results and rectification items visible to the user."""
@@ -173,11 +223,11 @@ class DutyFile:
         for result in results.filter(assessment__in=abouts):
             abouts[result.assessment_id].result = result
         listed = items_visible_to(self.reader).select_related(None).filter(assessment__in=abouts)
-        for item in with_disputes(listed).order_by("pk"):
+        for item in with_disputes(listed, self.reader).order_by("pk"):
             abouts[item.assessment_id].items.append(item)
 
     def _records(self, years: dict[int, FileYear]) -> None:
-        done = verified_records(Record.objects.filter(mandate=self.mandate, day__year__in=years)).order_by("day")
+        done = verified_records(Record.objects.filter(held_with(self.mandate), day__year__in=years)).order_by("day")
         rows: list[WorkRow] = []
         repeated = cache(partial(repeated_in_ledger, self.mandate))
         for pk, kind, day, title, item, origin in done.values_list("pk", "kind", "day", "title", "item", "origin"):
@@ -191,13 +241,28 @@ class DutyFile:
             years[year].work = [words % {"kind": kind, "count": count} for kind, count in counts.most_common()]
 
     def _handling(self, years: dict[int, FileYear]) -> None:
-        raised = suggestions_visible_to(self.reader).filter(signers__mandate=self.mandate, clock_from__isnull=False)
+        raised = suggestions_visible_to(self.reader).filter(
+            held_with(self.mandate, "signers__mandate"), clock_from__isnull=False
+        )
         once = raised.exclude(state=SuggestionState.MERGED)  # its signers are on the one that it joined
         for accepted_on, clock_from, state in once.values_list("accepted_on", "clock_from", "state"):
             begun = accepted_on or clock_from
             if begun and begun.year in years:
                 years[begun.year].followed += 1
                 years[begun.year].solved += state == SuggestionState.SOLVED
+                years[begun.year].unsolved |= {state} - {SuggestionState.SOLVED}
+
+    @property
+    def done(self) -> list[DoneRow]:
+        """Activities attended and work verified, by day. A ledger's rows are left to the points: it may lack days."""
+        attended = Attendance.objects.filter(
+            held_with(self.mandate), presence__in=THERE, activity__state=ActivityState.HELD
+        )
+        activities = attended.values_list("activity__begins_at", "activity__kind", "activity__title")
+        records = verified_records(Record.objects.filter(held_with(self.mandate))).exclude(origin=Origin.LEDGER)
+        work = records.exclude(kind__in=(*APART, *NOT_THERE)).values_list("day", "kind", "title")
+        rows = sorted([*((timezone.localdate(begins), kind, title) for begins, kind, title in activities), *work])
+        return [DoneRow(day=day, kind=str(Kind(kind).label), title=title) for day, kind, title in rows]
 
     @property
     def appraisals(self) -> QuerySet[DeputyAppraisal]:
@@ -229,3 +294,13 @@ class DutyFile:
     @property
     def since(self) -> date:
         return self.mandate.started_on or self.mandate.term.started_on
+
+    @property
+    def service(self) -> str:
+        """Where the mandate was not held for the whole term. Why it ended is private."""
+        mandate, said = self.mandate, []
+        if self.since > mandate.term.started_on:
+            said.append(_("In office from %(day)s") % {"day": date_format(self.since)})
+        if mandate.ended_on and has_left(mandate):
+            said.append(_("Mandate ended on %(day)s") % {"day": date_format(mandate.ended_on)})
+        return join_clauses(said)

@@ -3,13 +3,13 @@
 from collections.abc import Iterator
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
 from documents.tables import Value
 from evaluation.appraisal.queries import without_mandate
-from evaluation.plan.subjects import subject_name, subject_value
+from evaluation.plan.subjects import subject_name, subject_order
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE
 from evaluation.rectification.queries import visible_to as items_visible_to
@@ -19,6 +19,7 @@ from evaluation.station import queries as station_queries
 from evaluation.station.models import Concern
 from evaluation.station.states import WAITING
 from evaluation.suggestion.deadlines import due_on as suggestion_due_on
+from evaluation.suggestion.figures import PLANNED_WITHOUT_DAY
 from evaluation.suggestion.models import Suggestion
 from evaluation.suggestion.queries import RuleBook, listed
 from evaluation.suggestion.queries import visible_to as suggestions_visible_to
@@ -33,11 +34,11 @@ class TermChange:
 
     @cached_property
     def items(self) -> QuerySet[Item]:
-        return items_visible_to(self.by).exclude(state__in=DONE).order_by(subject_value("pinyin", "assessment__"), "pk")
+        return items_visible_to(self.by).exclude(state__in=DONE).order_by(subject_order("assessment__"), "pk")
 
     @cached_property
     def suggestions(self) -> QuerySet[Suggestion]:
-        return suggestions_visible_to(self.by).filter(state__in=UNDER_WAY).order_by("pk")
+        return suggestions_visible_to(self.by).filter(Q(state__in=UNDER_WAY) | PLANNED_WITHOUT_DAY).order_by("pk")
 
     @cached_property
     def concerns(self) -> QuerySet[Concern]:
@@ -68,10 +69,12 @@ class TermChange:
 
     def _suggestion_rows(self) -> Iterator[list[Value]]:
         book = RuleBook(self.by.congress_id)
+        planned = _("Being solved or planned, with no deadline recorded")
         under_way: Any = listed(self.suggestions)  # `listed` adds annotations
         for case in under_way:
             due = case.promised_on or suggestion_due_on(case, book.on(case.clock_from))
-            yield [case.first_signer, _("Suggestion"), case.title, case.get_state_display(), due, ""]
+            state = planned if case.state == State.CLOSED else case.get_state_display()
+            yield [case.first_signer, _("Suggestion"), case.title, state, due, ""]
 
     def _concern_rows(self) -> Iterator[list[Value]]:
         """By receipt number: the list goes through many hands, and a voter's words do not."""

@@ -5,6 +5,7 @@ from evaluation.archive.actions.final_versions import store_final, upload_final,
 from evaluation.archive.actions.issue_letter import issue_letter, prepare_letter, withdraw_letter
 from evaluation.archive.actions.jobs import ask_for_kit, ask_for_papers, ask_for_sealing
 from evaluation.archive.actions.seal_bundle import correct_bundle, correct_upward, report_upward, seal_bundle
+from evaluation.archive.actions.sections import type_sections
 from evaluation.archive.actions.supplements import file_supplement
 from evaluation.archive.actions.take_template import give_up_template, take_template
 
@@ -29,6 +30,7 @@ __all__ = [
     "store_kit",
     "take_back_acceptance",
     "take_template",
+    "type_sections",
     "upload_final",
     "withdraw_final",
     "withdraw_letter",

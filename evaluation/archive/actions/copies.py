@@ -3,25 +3,34 @@
 from collections.abc import Sequence
 
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import F, QuerySet
 from django.utils import timezone
 
-from documents.bundle import Folder
 from evaluation.archive.actions.storing import UNSEALED, drafts, drop_papers, filed_as, free_name, store_paper
 from evaluation.archive.catalogue import find
-from evaluation.archive.contents import place_of
 from evaluation.archive.editions import edition
 from evaluation.archive.errors import ChangedAgain, NotOutdated
 from evaluation.archive.finals import current_final, lines_of
-from evaluation.archive.letters import Draft
+from evaluation.archive.letters import Draft, make_draft
 from evaluation.archive.models import OF_A_FINAL, KeptCopy, Paper
-from evaluation.archive.outdated import compare_copy, digest_of, present_lines, watched
+from evaluation.archive.of_record import place_for, place_of
+from evaluation.archive.outdated import (
+    compare_copy,
+    comparisons,
+    digest_of,
+    entry_of,
+    perhaps_unused,
+    present_lines,
+    watched,
+)
 from evaluation.archive.queries import is_sealed
 from evaluation.archive.register import lock_plan
 from evaluation.archive.transitions import ACCEPT_OUTDATED, DISCARD_COPY, OUT, TAKE_BACK_ACCEPTANCE
-from evaluation.archive.use import BEFORE_A_MEETING, holder_of, is_form, state_of_meeting
+from evaluation.archive.use import BEFORE_A_MEETING, DELIVERED, OF_RECTIFICATION, holder_of, is_form, state_of_meeting
 from evaluation.core import todos
+from evaluation.core.models import Job
 from evaluation.core.transitions import Logged, action
+from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.actions.common import reason_given
 from evaluation.plan.models import Plan
@@ -33,12 +42,17 @@ from evaluation.roster.models import Membership
 def keep_printed(plan: Plan, handed: Sequence[Draft], by: Membership) -> None:
     """Keep what the office takes away to print; the caller has asked who may.
 
-    A draft plan has no archive, and in a sealed one only rectification goes on.
+    A draft plan has no archive. A sealed one keeps what is about rectification, and what replaces an outdated print.
     """
     plan = lock_plan(holder_of(plan) if all(draft.entry.meeting_code for draft in handed) else plan)
     for draft in handed if plan.state in OUT else ():
-        if not is_sealed(plan) or draft.entry.folder == Folder.RECTIFICATION:
+        if not is_sealed(plan) or draft.entry.kind in OF_RECTIFICATION or _is_reprint(plan, draft):
             _keep_printed(plan, draft, by)
+
+
+def _is_reprint(plan: Plan, draft: Draft) -> bool:
+    printed = watched().filter(plan=plan, key=draft.entry.key, is_sent=False)
+    return any(copy.outdated_digest or compare_copy(copy) for copy in printed)
 
 
 def _keep_printed(plan: Plan, draft: Draft, by: Membership) -> None:
@@ -52,15 +66,36 @@ def _keep_printed(plan: Plan, draft: Draft, by: Membership) -> None:
     standing = standing.select_related("paper")
     same = next((copy for copy in standing if digest_of(copy.lines) == digest_of(lines)), None)
     if same:
-        if same.paper and not draft.is_in(same.paper) and _is_unsealed(same.paper):  # another date or template
+        is_redone = same.paper and not draft.is_in(same.paper) and _is_unsealed(same.paper)  # another date or template
+        if same.paper and is_redone and not _delivered(standing).filter(pk=same.pk).exists():
             former, same.paper = same.paper, _store(plan, draft, same.paper.file_name, by)
             same.save(update_fields=["paper"])
             _drop_unused(former)
         return
     if state != MeetingState.UNDER_WAY:  # else both were used in the hall
+        _delivered(standing).update(is_sent=True, is_replaced=True)
         standing.update(is_replaced=True)
-    paper = None if blank else _store(plan, draft, free_name(plan, entry, draft.name), by)
+    paper = None if blank else _store(plan, draft, free_name(plan, entry, _name_of(plan, draft)), by)
     _add_copy(plan, entry, paper, lines, by, is_form=blank)
+
+
+def _delivered(copies: QuerySet[KeptCopy]) -> QuerySet[KeptCopy]:
+    """The prints of a review's letter that stood when its delivery was recorded. Once replaced, they count as sent."""
+    return copies.filter(
+        kind__in=DELIVERED, is_sent=False, paper__final=None, assessment__review_steps__step="letter",
+        assessment__review_steps__entered_at__gte=F("at"),
+    )  # fmt: skip
+
+
+def _name_of(plan: Plan, draft: Draft) -> str:
+    """A text that was sealed beside an outdated print cannot be dropped. Under its name the reprint takes its place."""
+    made = filed_as(plan, draft.entry).filter(uploaded=False, letter=None, copies=None, file_name__endswith="版）.docx")
+    beside = (
+        [paper for paper in made.exclude(UNSEALED) if place_of(paper) == place_for(draft.entry)]
+        if is_sealed(plan)
+        else []
+    )
+    return beside[-1].file_name if beside else draft.name
 
 
 def _store(plan: Plan, draft: Draft, name: str, by: Membership) -> Paper:
@@ -124,6 +159,7 @@ def make_way(plan: Plan, key: str) -> None:
     earlier.filter(OF_A_FINAL).delete()
     asked = list(earlier.filter(is_sent=True).values_list("pk", flat=True))
     earlier.filter(is_sent=True, outdated_digest="", paper__letter=None, paper__final=None).update(is_sent=False)
+    _delivered(earlier).update(is_sent=True, is_replaced=True)
     earlier.update(is_replaced=True)
     if asked:
         todos.refresh(KeptCopy, asked)
@@ -148,6 +184,13 @@ def compare_copies(copies: QuerySet[KeptCopy]) -> None:
             row = KeptCopy.objects.select_for_update(of=["self"], no_key=True).filter(pk=number)
             if copy := row.select_related("plan__congress").first():
                 _note_comparison(copy)
+
+
+def compare_before_meeting(meeting: Meeting, **_signal: object) -> None:
+    """Its prints are not compared once it has begun, so a comparison that still waits is made now."""
+    plan = holder_of(meeting.plan)
+    if comparisons(plan.pk).exclude(state=Job.State.DONE).exists():
+        compare_copies(watched().filter(plan=plan, meeting_code=meeting.code, kind__in=BEFORE_A_MEETING))
 
 
 def _note_comparison(copy: KeptCopy) -> None:
@@ -200,15 +243,25 @@ def take_back_acceptance(*, copy: KeptCopy, by: Membership) -> Logged[KeptCopy]:
 
 
 @action(DISCARD_COPY)
-def discard_copy(*, copy: KeptCopy, by: Membership) -> Logged[None]:
-    """The paper was only looked at: its copy goes, and the one before it counts again."""
+def discard_copy(*, copy: KeptCopy, by: Membership, replace: bool = False) -> Logged[None]:
+    """The paper was only looked at: its copy goes, and the one before it counts again.
+
+    `replace`: of a print that the hall never saw, the present text is filed instead. Raises NotOutdated.
+    """
     plan, paper = copy.plan, copy.paper
+    entry = entry_of(copy) if replace and perhaps_unused().filter(pk=copy.pk).exists() else None
+    if replace and entry is None:
+        raise NotOutdated
     others = plan.copies_kept.filter(key=copy.key).exclude(pk=copy.pk)
     before = others.last()
-    if before and not before.is_sent and not others.filter(is_replaced=False).exists():
+    if before and not replace and not before.is_sent and not others.filter(is_replaced=False).exists():
         others.filter(pk=before.pk).update(is_replaced=False)
     KeptCopy.objects.filter(pk=copy.pk).delete()
     if paper:
         _drop_unused(paper)
-    compare_copies(others.filter(is_replaced=False))
-    return Logged(None, {"kind": copy.kind}, about=plan)
+    if entry:
+        draft = make_draft(plan.congress, entry)
+        _store(plan, draft, free_name(plan, entry, draft.name), by)
+    if before and before.is_replaced:  # one that stood all along may be history by now
+        compare_copies(others.filter(is_replaced=False))
+    return Logged(None, {"kind": copy.kind} | ({"replace": True} if replace else {}), about=plan)

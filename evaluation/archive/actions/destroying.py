@@ -59,6 +59,7 @@ def destroy_material(
     kits = Kit.objects.filter(meeting__plan=plan) if {*FOR_THE_HALL, "duty_report"} & {*kinds} else ()
     delete_with_files([*papers, *attached, *kits])
     plan.final_versions.filter(kind__in=kinds).delete()  # they hold the text too
+    plan.typed_sections.filter(kind__in=kinds).delete()
     for supplement in supplements:
         supplements_of(plan).filter(pk=supplement.pk).update(file="")
         transaction.on_commit(partial(supplement.file.delete, save=False))

@@ -14,29 +14,27 @@ from documents.facts import KINDS
 from documents.libreoffice import to_pdf, why_no_archival_pdf
 from evaluation.archive.actions.copies import compare_copies
 from evaluation.archive.actions.destroying import delete_with_files
-from evaluation.archive.actions.destroying import destroy_material as destroy_material  # noqa: PLC0414 - released here
-from evaluation.archive.actions.storing import drafts, drop_papers, free_name
-from evaluation.archive.actions.storing import store_paper as store_paper  # noqa: PLC0414 - released here
-from evaluation.archive.catalogue import Entry, entries, entries_at
-from evaluation.archive.contents import KEPT_BESIDE, Place, papers_in, place_for, place_of
-from evaluation.archive.contents import papers as papers_of_record
+from evaluation.archive.actions.storing import drafts, drop_papers, free_name, store_paper
+from evaluation.archive.catalogue import entries, entries_at
 from evaluation.archive.editions import edition
 from evaluation.archive.finals import current_finals, superseded_prints
 from evaluation.archive.letters import make_draft, scheme_of
 from evaluation.archive.models import OF_A_FINAL, Kit, Paper, UpwardReport
-from evaluation.archive.outdated import watched
-from evaluation.archive.queries import is_sealed
+from evaluation.archive.of_record import KEPT_BESIDE, Place, papers_in, place_for, place_of
+from evaluation.archive.of_record import papers as papers_of_record
+from evaluation.archive.outdated import outdated_prints, watched
+from evaluation.archive.queries import has_changed, is_sealed
 from evaluation.archive.register import content_of, filed_papers, lock_plan
 from evaluation.archive.transitions import FILE_PAPER, MAKE_KIT
-from evaluation.archive.use import BEFORE_A_MEETING, is_form, may_have_been_used, state_of_meeting
+from evaluation.archive.use import BEFORE_A_MEETING, is_form, may_have_been_used, state_of_meeting, tells_results
 from evaluation.core.transitions import Logged, action
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.states import MeetingState
 from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.paper_registry import Entry
 from evaluation.roster.models import Membership
 
 BATCH = 20  # papers that LibreOffice turns into PDF at one start
-AS_THINGS_STAND: frozenset[str] = frozenset()  # the released name of a list that comparing has replaced
 
 Progress = Callable[[int, int], object]  # (done, of)
 
@@ -77,11 +75,15 @@ def file_papers(
     Each paper is kept in a transaction of its own, so it can be stopped and started again.
     """
     with_pdf = pdf and not why_no_archival_pdf()
-    wanted = [entry for entry in entries(plan) if may_have_been_used(entry)]
     compare_copies(watched().filter(plan=plan))
+    if has_changed(plan):
+        compare_copies(watched(with_finished=True).filter(plan=plan, is_sent=False).exclude(pk__in=watched()))
+    wanted = to_be_filed(plan, entries(plan))
     places = {place_for(entry) for entry in wanted}
     unwanted = [paper for paper in drafts().filter(plan=plan) if place_of(paper) not in places]
     drop_stale_drafts(plan, unwanted)
+    if has_changed(plan):
+        _set_obsolete_aside(plan, places)
     of = len(wanted) * (2 if with_pdf else 1)
     papers = file_drafts(plan, wanted, by, lambda done: progress(done, of))
     if with_pdf:
@@ -90,6 +92,28 @@ def file_papers(
         )
         progress(of, of)
     return papers
+
+
+def to_be_filed(plan: Plan, offered: Iterable[Entry]) -> list[Entry]:
+    """Those that may have been used, and those of which the archive would else hold only an outdated print."""
+    outdated = set(outdated_prints(plan).values_list("key", flat=True))
+    return [entry for entry in offered if entry.key in outdated or may_have_been_used(entry)]
+
+
+def _set_obsolete_aside(plan: Plan, places: set[Place]) -> None:
+    """Papers about results that were made for a bundle alone, and that would not be made now."""
+    made = filed_papers(plan, uploaded=False, letter=None, is_obsolete=False)
+    left = {
+        place_of(paper)
+        for paper in made
+        if tells_results(paper.kind) and paper.file_name.endswith(".docx") and place_of(paper) not in places
+    }
+    kept = {
+        *plan.copies_kept.values_list("paper", flat=True),
+        *UpwardReport.objects.filter(plan=plan).values_list("paper", flat=True),
+    }
+    obsolete = [paper.pk for paper in made if place_of(paper) in left and paper.file_name.endswith(".docx")]
+    Paper.objects.filter(pk__in=set(obsolete) - kept).update(is_obsolete=True)
 
 
 def file_drafts(
@@ -155,11 +179,14 @@ def _file_draft(plan: Plan, entry: Entry, known: Paper | None, by: Membership) -
 
 
 def _is_history(plan: Plan, paper: Paper) -> bool:
-    """A paper for a meeting that has begun; or one that another release worded and sealed, rectification aside."""
+    """A paper for a meeting that has begun; or one that another release sealed, unless it is outdated or goes on."""
     if _was_for_the_hall(paper):
         return True
+    if paper.copies.exclude(outdated_digest="").exists():
+        return False
     is_sealed_earlier = is_sealed(plan) and not paper.pending and paper.edition != edition()
-    return is_sealed_earlier and KINDS[paper.kind].folder != Folder.RECTIFICATION
+    goes_on = KINDS[paper.kind].folder == Folder.RECTIFICATION
+    return is_sealed_earlier and not goes_on and not (tells_results(paper.kind) and has_changed(plan))
 
 
 def _was_for_the_hall(paper: Paper) -> bool:
@@ -176,7 +203,7 @@ def drop_stale_drafts(plan: Plan, filed: Sequence[Paper]) -> None:
         if _was_for_the_hall(paper):
             continue
         entry = offered.get(place_of(paper))
-        if not (entry and may_have_been_used(entry) and make_draft(plan.congress, entry).is_in(paper)):
+        if not (entry and to_be_filed(plan, [entry]) and make_draft(plan.congress, entry).is_in(paper)):
             with transaction.atomic():
                 lock_plan(plan)
                 drop_papers(drafts().filter(pk=paper.pk))

@@ -9,14 +9,15 @@ from evaluation.archive.actions.copies import follow_final
 from evaluation.archive.actions.storing import store_paper
 from evaluation.archive.actions.supplements import file_supplement
 from evaluation.archive.comparing import compare
-from evaluation.archive.contents import title_about
 from evaluation.archive.editions import edition
 from evaluation.archive.errors import FinalIssued, NoFinalVersion, NoSuchPaper, Sealed
 from evaluation.archive.finals import current_final, lines_of_facts, stem_of, versions_of
+from evaluation.archive.index import title_about
 from evaluation.archive.letters import draft_of, letter_of
 from evaluation.archive.models import FinalVersion
 from evaluation.archive.outgoing import find_paper
 from evaluation.archive.queries import is_sealed
+from evaluation.archive.readers import check_replacing
 from evaluation.archive.register import lock_plan
 from evaluation.archive.transitions import UPLOAD_FINAL, WITHDRAW_FINAL
 from evaluation.core.transitions import Logged, action
@@ -34,10 +35,10 @@ def upload_final(
     """Make these files, each with its name, the record of a paper. No result changes; earlier versions stay.
 
     Reading and comparing take seconds, so they come before the transaction.
-    Raises NoSuchPaper, NotUnderWay and what `read_upload` does.
+    Raises NoSuchPaper, NotUnderWay, OwnCase and what `read_upload` does.
     """
     UPLOAD_FINAL.check(by, congress)
-    entry = _paper(congress, plan, key)
+    entry = _paper(congress, plan, key, by)
     upload = read_upload(files)
     comparison = compare(congress, plan, entry, upload)
     return store_final(congress=congress, plan=plan, key=key, upload=upload, comparison=comparison, by=by)
@@ -55,7 +56,7 @@ def store_final(
 ) -> Logged[FinalVersion]:
     """Keep an upload that was read; in a sealed year as a supplement. Sent twice, it is kept once."""
     plan = lock_plan(plan) if plan else None
-    entry = _paper(congress, plan, key)
+    entry = _paper(congress, plan, key, by)
     current, lines = current_final(congress, plan, key), lines_of_facts(entry)
     digests = [hashlib.sha256(data).hexdigest() for _ending, data in upload.files]
     if current and current.draft_lines == lines and digests == [paper.sha256 for paper in current.files.all()]:
@@ -96,6 +97,8 @@ def withdraw_final(
     final = current_final(congress, plan, key)
     if final is None:
         raise NoFinalVersion
+    if entry := find_paper(congress, plan, key):
+        check_replacing(by, plan, entry)
     if plan and is_sealed(plan):
         raise Sealed
     if final.files.filter(letter__isnull=False).exists():
@@ -106,10 +109,11 @@ def withdraw_final(
     return Logged(final, {"kind": final.kind, "number": final.number}, about=final.files.first())
 
 
-def _paper(congress: Congress, plan: Plan | None, key: str) -> Entry:
+def _paper(congress: Congress, plan: Plan | None, key: str, by: Membership) -> Entry:
     if plan and plan.state == PlanState.CANCELLED:
         raise NotUnderWay
     entry = find_paper(congress, plan, key)
     if entry is None or (plan and plan.congress_id != congress.pk):
         raise NoSuchPaper
+    check_replacing(by, plan, entry)
     return entry

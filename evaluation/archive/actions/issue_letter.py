@@ -7,17 +7,19 @@ from typing import Any
 
 from django.db import IntegrityError, transaction
 
+from documents.facts import KINDS
 from evaluation.archive.actions.copies import compare_copies, follow_final, keep_sent, make_way
 from evaluation.archive.actions.filing import file_paper
 from evaluation.archive.actions.storing import free_name, store_paper
 from evaluation.archive.actions.supplements import file_supplement
 from evaluation.archive.errors import GapUnexplained, LetterIssued, NotALetter, NumberTaken
 from evaluation.archive.finals import current_final, versions_of
-from evaluation.archive.letters import dispatch_sheet, framed, last_number, letter_of, sheet_name
+from evaluation.archive.letters import dispatch_sheet, framed, last_number, letter_of, other_issuer, sheet_name
 from evaluation.archive.models import Letter, LetterNumber
 from evaluation.archive.outdated import entry_of, watched
 from evaluation.archive.outgoing import find_letter
 from evaluation.archive.queries import is_sealed
+from evaluation.archive.readers import check_issuing
 from evaluation.archive.register import lock_plan
 from evaluation.archive.templating import render_own
 from evaluation.archive.transitions import ISSUE, OUT, PREPARE, WITHDRAW
@@ -34,6 +36,7 @@ def prepare_letter(
     *, congress: Congress, key: str, sheet: Sheet, by: Membership, plan: Plan | None = None
 ) -> Logged[Letter]:
     """Record who drafted, checked, countersigned and signed a letter, and when. Raises LetterIssued, NotALetter."""
+    _stand_aside(congress, plan, key, by)
     letter = _open_letter(congress, plan, key, sheet)
     return Logged(letter, {"key": key}, about=letter)
 
@@ -60,9 +63,13 @@ def issue_letter(
     entry = find_letter(congress, plan, key)
     if entry is None:
         raise NotALetter
+    _stand_aside(congress, plan, key, by)
     letter = _open_letter(congress, plan, key, sheet)
-    letter.number = _take_number(congress, code.strip(), year, number, between.strip())
+    series = LetterNumber.series_of(KINDS[entry.kind].form, code.strip())
+    wanted = LetterNumber(congress=congress, series=series, code=code.strip(), year=year, number=number)
     facts = entry.facts()
+    wanted.issuer = other_issuer(congress, facts)
+    letter.number = _take_number(wanted, between.strip())
     paper, slip = framed(congress, facts, letter), dispatch_sheet(congress, facts, letter)
     about: dict[str, Any] = (
         {"plan": plan, "assessment": entry.assessment, "meeting_code": entry.meeting_code} if plan else {}
@@ -95,6 +102,7 @@ def withdraw_letter(
 
     Its final versions are withdrawn with it. Raises NotALetter, ReasonMissing.
     """
+    _stand_aside(congress, plan, key, by)
     letter = letter_of(congress, plan, key)
     if letter is None or letter.number is None:
         raise NotALetter
@@ -110,6 +118,11 @@ def withdraw_letter(
     return Logged(letter, {"number": str(letter.number)}, about=letter)
 
 
+def _stand_aside(congress: Congress, plan: Plan | None, key: str, by: Membership) -> None:
+    if plan and (entry := find_letter(congress, plan, key)):
+        check_issuing(by, plan, entry)
+
+
 def _open_letter(congress: Congress, plan: Plan | None, key: str, sheet: Sheet) -> Letter:
     if plan and plan.state not in OUT:
         raise NotALetter
@@ -122,20 +135,19 @@ def _open_letter(congress: Congress, plan: Plan | None, key: str, sheet: Sheet) 
     return letter
 
 
-def _take_number(congress: Congress, code: str, year: int, number: int, between: str) -> LetterNumber:
+def _take_number(wanted: LetterNumber, between: str) -> LetterNumber:
     """Take a number, and those before it that this site did not give."""
-    taken = LetterNumber.objects.filter(congress=congress, code=code, year=year)
-    wanted = LetterNumber(congress=congress, code=code, year=year, number=number)
-    if known := taken.filter(number=number).first():
+    congress, series, code, year, number = wanted.congress, wanted.series, wanted.code, wanted.year, wanted.number
+    same = {"congress": congress, "series": series, "issuer": wanted.issuer, "code": code, "year": year}
+    if known := wanted.of_its_series().filter(number=number).first():
         raise NumberTaken(number=str(known), used=known.used_for or "—")
-    first = last_number(congress, code, year) + 1
+    first = last_number(congress, code, year, series, wanted.issuer) + 1
     if first < number and not between:
         raise GapUnexplained(first=first, last=number - 1)
     try:
         with transaction.atomic():  # two people may take one number at once: the database refuses the second
             LetterNumber.objects.bulk_create(
-                LetterNumber(congress=congress, code=code, year=year, number=each, used_for=between)
-                for each in range(first, number)
+                LetterNumber(**same, number=each, used_for=between) for each in range(first, number)
             )
             wanted.save()
     except IntegrityError as error:

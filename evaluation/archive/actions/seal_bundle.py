@@ -5,13 +5,14 @@ from datetime import date
 from django.utils import timezone
 
 from evaluation.archive.actions.copies import compare_copies, keep_sent, make_way
-from evaluation.archive.actions.filing import file_paper
+from evaluation.archive.actions.filing import file_paper, file_papers
 from evaluation.archive.actions.storing import free_name
-from evaluation.archive.bundling import write_to
+from evaluation.archive.bundling import is_same, write_to
 from evaluation.archive.catalogue import upward_report
-from evaluation.archive.contents import bundle_entries, index_rows
-from evaluation.archive.errors import JobRunning, NotFinished, StillRunning
+from evaluation.archive.contents import bundle_entries
+from evaluation.archive.errors import JobRunning, NotFinished, NothingToCorrect, StillRunning
 from evaluation.archive.finals import current_final
+from evaluation.archive.index import index_rows
 from evaluation.archive.letters import draft_of, letter_of
 from evaluation.archive.models import Bundle, UpwardReport
 from evaluation.archive.outdated import watched
@@ -20,6 +21,7 @@ from evaluation.archive.queries import is_running, job_label, last_job, open_fur
 from evaluation.archive.register import lock_plan
 from evaluation.archive.transitions import CORRECT, CORRECT_REPORT, REPORT, SEAL
 from evaluation.archive.unfinished import unfinished
+from evaluation.core import todos
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_clauses
 from evaluation.plan.actions.common import reason_given
@@ -68,17 +70,27 @@ def check_idle(plan: Plan, except_for: str = "") -> None:
 
 @action(CORRECT)
 def correct_bundle(*, bundle: Bundle, reason: str, by: Membership) -> Logged[Bundle]:
-    """Make the second bundle that names the first; the first stays as it is. Raises ReasonMissing, JobRunning."""
+    """Make the second bundle that names the first; the first stays as it is.
+
+    Papers about results that have changed are made anew. Raises ReasonMissing, JobRunning, NothingToCorrect.
+    """
     why = reason_given(reason)
     check_idle(bundle.plan)
+    if bundle.changed_by:
+        has_pdfs = bundle.plan.papers.filter(file_name__endswith=".pdf", uploaded=False).exists()
+        file_papers(plan=bundle.plan, by=by, pdf=has_pdfs)
     correction = _write(bundle.plan, by, corrects=bundle, reason=why)
+    todos.refresh(Bundle, [bundle.pk])
     return Logged(correction, {"corrects": bundle.sha256, "sha256": correction.sha256}, about=bundle.plan)
 
 
 def _write(plan: Plan, by: Membership, corrects: Bundle | None = None, reason: str = "") -> Bundle:
     compare_copies(watched().filter(plan=plan))
+    if corrects and is_same(corrects, bundle_entries(plan), index_rows(plan)):
+        raise NothingToCorrect
     bundle = Bundle(plan=plan, corrects=corrects, reason=reason, sealed_by=by)
-    write_to(bundle, plan, bundle_entries(plan), index_rows(plan), corrects=corrects.sha256 if corrects else None)
+    entries, rows = bundle_entries(plan, of_correction=bool(corrects)), index_rows(plan, of_correction=bool(corrects))
+    write_to(bundle, plan, entries, rows, corrects=corrects.sha256 if corrects else None)
     plan.papers.filter(pending=True).update(pending=False)
     return bundle
 

@@ -6,18 +6,19 @@ from django.db.models import Max, Model
 
 from documents.facts import KINDS
 from evaluation.archive.actions.copies import compare_copies
-from evaluation.archive.actions.filing import Progress, file_drafts, file_pdfs
+from evaluation.archive.actions.filing import Progress, file_drafts, file_pdfs, to_be_filed
 from evaluation.archive.attachments import Attachment, attachments, of_talk
 from evaluation.archive.bundling import write_to
 from evaluation.archive.catalogue import deputies_of, of_deputy, of_plan
-from evaluation.archive.contents import papers_in, supplement_entries, supplement_rows
+from evaluation.archive.contents import supplement_entries
 from evaluation.archive.errors import NothingToSupplement
+from evaluation.archive.index import supplement_rows
 from evaluation.archive.models import Paper, Supplement
-from evaluation.archive.outdated import watched
+from evaluation.archive.of_record import papers_in, stem_of
+from evaluation.archive.outdated import outdated_prints, watched
 from evaluation.archive.queries import current_bundle, is_sealed, supplements_of
 from evaluation.archive.register import filed_papers, pending_papers
 from evaluation.archive.transitions import SUPPLEMENT
-from evaluation.archive.use import may_have_been_used
 from evaluation.core import jobs
 from evaluation.core.transitions import Logged, action
 from evaluation.plan.actions.common import reason_given
@@ -92,7 +93,7 @@ def file_rectification(
 ) -> list[Paper]:
     """File a deputy's rectification papers as they stand, and the ledger with the year's last item.
 
-    Returns the last making of each, and its PDF if the year was filed with PDFs.
+    Returns the last making of each, and its PDF if the year was filed with PDFs; no outdated print that is sealed.
     """
     plan = assessment.plan
     own = of_deputy(deputies_of(plan).get(pk=assessment.pk))
@@ -100,12 +101,14 @@ def file_rectification(
     if not Item.objects.filter(assessment__plan=plan).exclude(state__in=DONE).exists():
         wanted += [entry for entry in of_plan(plan) if entry.kind == "rectify_ledger"]
     compare_copies(watched().filter(plan=plan, key__in=[entry.key for entry in wanted]))
-    file_drafts(plan, list(filter(may_have_been_used, wanted)), by, beside_finals=True)
+    file_drafts(plan, to_be_filed(plan, wanted), by, beside_finals=True)
     kinds = {"kind__in": [entry.kind for entry in wanted], "uploaded": False}
+    sealed = outdated_prints(plan).filter(paper__pending=False).select_related("paper").defer("lines")
+    outdated = {stem_of(copy.paper) for copy in sealed if copy.paper}
 
     def filed() -> list[Paper]:
         papers = [*filed_papers(plan, assessment=assessment, **kinds), *filed_papers(plan, assessment=None, **kinds)]
-        return list({paper.file_name: paper for paper in papers_in(papers)}.values())
+        return list({paper.file_name: paper for paper in papers_in(papers) if stem_of(paper) not in outdated}.values())
 
     if plan.papers.filter(file_name__endswith=".pdf", uploaded=False).exists():
         file_pdfs(plan, filed(), by, lambda done: progress(done, len(wanted) + 1))

@@ -17,12 +17,14 @@ from evaluation.archive.finals import file_of
 from evaluation.archive.forms import AcceptanceForm
 from evaluation.archive.letters import letter_of
 from evaluation.archive.models import KeptCopy
-from evaluation.archive.outdated import compare_copy, entry_of, watched
+from evaluation.archive.outdated import compare_copy, entry_of, perhaps_unused, watched
 from evaluation.archive.register import handed_out
 from evaluation.archive.transitions import ACCEPT_OUTDATED, DISCARD_COPY
 from evaluation.archive.views.papers import may_read_copy, plan_of
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer
+from evaluation.plan.states import Stage
+from evaluation.plan.steps import has_step
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
@@ -38,7 +40,8 @@ def _copy(request: MemberRequest, code: str) -> KeptCopy:
 
 def _page(by: Membership, copy: KeptCopy, form: BaseForm) -> dict[str, object]:
     is_watched = watched().filter(pk=copy.pk).exists()
-    outdated = compare_copy(copy) if is_watched else None
+    is_doubted = perhaps_unused().filter(pk=copy.pk).exists()
+    outdated = compare_copy(copy) if is_watched or is_doubted else None
     if outdated:  # also after a refusal: it is this comparison that is on the page
         form.initial["seen"] = outdated.digest
         form.data = form.data and {"reason": form.data.get("reason", ""), "seen": outdated.digest}
@@ -47,10 +50,11 @@ def _page(by: Membership, copy: KeptCopy, form: BaseForm) -> dict[str, object]:
         "copy": copy,
         "plan": copy.plan,
         "is_watched": is_watched,
+        "is_doubted": is_doubted,
         "outdated": outdated,
         "is_issued": bool(letter and letter.number),
         "was_letter": bool(copy.paper and hasattr(copy.paper, "letter")),
-        "can_be_made": bool(outdated.lines) if outdated else bool(is_watched and entry_of(copy)),
+        "can_be_made": bool(outdated.lines) if outdated else bool((is_watched or is_doubted) and entry_of(copy)),
         "decides": allowed(by, ACCEPT_OUTDATED, copy),
         "discards": allowed(by, DISCARD_COPY, copy),
         "others": copy.plan.copies_kept.filter(key=copy.key).exclude(pk=copy.pk).defer("lines").reverse(),
@@ -93,6 +97,12 @@ def take_back_acceptance(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def discard_copy(request: MemberRequest, code: str) -> HttpResponse:
     copy = _copy(request, code)
-    actions.discard_copy(copy=copy, by=request.membership)
-    messages.success(request, _("Copy removed. The document no longer counts as printed."))
+    is_doubted, replace = perhaps_unused().filter(pk=copy.pk).exists(), "replace" in request.POST
+    actions.discard_copy(copy=copy, by=request.membership, replace=replace)
+    if replace:
+        messages.success(request, _("Copy removed. The document is filed as made from the records."))
+    else:
+        messages.success(request, _("Copy removed. The document no longer counts as printed."))
+    if is_doubted and has_step(copy.plan, Stage.ARCHIVE):  # it lists the others
+        return redirect("archive", copy.plan.code)
     return redirect("list_papers", copy.plan.code)

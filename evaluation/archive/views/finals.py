@@ -15,14 +15,15 @@ from documents.finals import media_type
 from documents.forms import posted
 from evaluation.archive import actions
 from evaluation.archive.comparing import CERTIFIED, warnings_of
-from evaluation.archive.contents import KEPT_BESIDE
 from evaluation.archive.finals import file_of, versions_of
 from evaluation.archive.forms import FinalVersionForm, WithdrawalForm
 from evaluation.archive.letters import letter_of
+from evaluation.archive.of_record import KEPT_BESIDE
 from evaluation.archive.outgoing import WITHOUT_PLAN, find_paper
 from evaluation.archive.queries import is_sealed
+from evaluation.archive.readers import check_replacing
 from evaluation.archive.transitions import OUT, UPLOAD_FINAL
-from evaluation.archive.use import holder_of
+from evaluation.archive.use import holder_of, holder_of_paper
 from evaluation.archive.views.papers import plan_of
 from evaluation.core.views import answer
 from evaluation.plan.models import Plan
@@ -61,7 +62,8 @@ class PaperPage(NamedTuple):
 
 def _page(request: MemberRequest, code: str, key: str) -> PaperPage:
     by = request.membership
-    plan = None if code in WITHOUT_PLAN else plan_of(by, code)
+    plan = None if code in WITHOUT_PLAN else holder_of_paper(plan_of(by, code), key)
+    code = plan.code if plan else code
     UPLOAD_FINAL.check(by, by.congress)
     if plan and plan.rates_again and not plan.final_versions.filter(key=key).exists():
         of_review = find_paper(by.congress, holder_of(plan), key)
@@ -71,6 +73,7 @@ def _page(request: MemberRequest, code: str, key: str) -> PaperPage:
     entry = find_paper(by.congress, plan, key)
     if entry is None:
         raise Http404
+    check_replacing(by, plan, entry)
     return PaperPage(by.congress, code, plan, entry)
 
 

@@ -13,17 +13,18 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.downloads import download
+from documents.facts import KINDS, Form
 from documents.finals import media_type
 from evaluation.archive import actions
-from evaluation.archive.catalogue import Entry
 from evaluation.archive.comparing import warnings_of
-from evaluation.archive.contents import content_of
+from evaluation.archive.dating import meeting_told_of
 from evaluation.archive.finals import current_final, file_of
 from evaluation.archive.forms import NUMBER, IssueForm, LetterForm, UnsignedForm, WithdrawalForm
 from evaluation.archive.letters import (
     UPWARD,
     dispatch_sheet,
     letter_of,
+    other_issuer,
     proposed_number,
     replaced_by,
     sheet_name,
@@ -31,16 +32,20 @@ from evaluation.archive.letters import (
 )
 from evaluation.archive.models import Letter, LetterNumber, Paper, UpwardReport
 from evaluation.archive.outdated import outdated_among
-from evaluation.archive.outgoing import SHEET, SUGGESTIONS, find_letter
+from evaluation.archive.outgoing import SHEET, WITHOUT_PLAN, find_letter
+from evaluation.archive.readers import check_issuing
+from evaluation.archive.register import content_of
 from evaluation.archive.tables import LetterNumbersTable
 from evaluation.archive.templating import render_own
 from evaluation.archive.transitions import ISSUE, OUT, PREPARE, TAKE_TEMPLATE, WITHDRAW
+from evaluation.archive.use import holder_of_paper
 from evaluation.archive.views.papers import plan_of, readable_copies
 from evaluation.core.papers import send_word
 from evaluation.core.tables import render_list
 from evaluation.core.transitions import Transition
 from evaluation.core.views import answer
 from evaluation.plan.models import Plan
+from evaluation.plan.paper_registry import Entry
 from evaluation.plan.parties import upward_addressee, upward_parties
 from evaluation.roster.actions import set_office
 from evaluation.roster.models import Congress, Membership
@@ -48,12 +53,16 @@ from evaluation.roster.requests import MemberRequest
 
 
 class Draft(NamedTuple):
-    """A paper that is or becomes a letter. `code`: that of its plan, or `suggestions`."""
+    """A paper that is or becomes a letter. `code`: that of its plan, or one of `WITHOUT_PLAN`."""
 
     code: str
     plan: Plan | None
     entry: Entry
     letter: Letter
+
+    @property
+    def form(self) -> Form:
+        return KINDS[self.entry.kind].form
 
     @property
     def lacks_addressee(self) -> bool:
@@ -75,12 +84,15 @@ class Draft(NamedTuple):
 def _draft(request: MemberRequest, code: str, key: str, transition: Transition[Congress]) -> Draft:
     """What is known of the letter, else what is usual in this office; 404 for a paper that is none."""
     by, today = request.membership, timezone.localdate()
-    plan = None if code == SUGGESTIONS else plan_of(by, code)
+    plan = None if code in WITHOUT_PLAN else holder_of_paper(plan_of(by, code), key)
+    code = plan.code if plan else code
     transition.check(by, by.congress)
     entry = find_letter(by.congress, plan, key)
     if entry is None or (plan and plan.state not in OUT):
         raise Http404
-    usual = {"drafted_by": by.user.name, "drafted_on": today, "copied_to": by.congress.copied_to, "printed_on": today}
+    check_issuing(by, plan, entry)
+    usual = {"drafted_by": by.user.name, "drafted_on": today, "printed_on": today}
+    usual["copied_to"] = "" if KINDS[entry.kind].form == Form.ANNOUNCEMENT else by.congress.copied_to
     begun = letter_of(by.congress, plan, key) or Letter(congress=by.congress, plan=plan, key=key, **usual)
     if not begun.pk and (replaced := replaced_by(begun)):  # whoever got the first letter must get its correction
         begun.copied_to = replaced.copied_to
@@ -101,11 +113,15 @@ def letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
     draft = _draft(request, code, key, PREPARE)
     if request.method != "POST":
         year = timezone.localdate().year
-        proposed, number = proposed_number(request.membership.congress, year)
+        congress = request.membership.congress
+        issuer = "" if draft.letter.number else other_issuer(congress, draft.entry.facts())
+        proposed, number = proposed_number(congress, year, draft.form, issuer)
         known = {"code": proposed, "number": number, "year": year}
         known |= {name: request.GET[name] for name in NUMBER if name in request.GET}
         form = (
-            None if draft.letter.number else IssueForm(instance=draft.letter, initial=known, asks=draft.lacks_addressee)
+            None
+            if draft.letter.number
+            else IssueForm(instance=draft.letter, initial=known, asks=draft.lacks_addressee, form=draft.form)
         )
         sent = outdated_among(draft.plan, afresh=True, key=key, is_sent=True) if draft.plan else []
         outdated = readable_copies(request.membership, sent)
@@ -116,7 +132,8 @@ def letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
         _keep_addressee(draft, cleaned.get("addressee"), by)
         actions.prepare_letter(congress=by.congress, plan=draft.plan, key=key, sheet=sheet, by=by)
 
-    form = UnsignedForm(request.POST, instance=draft.letter, asks=draft.lacks_addressee)
+    form = UnsignedForm(request.POST, instance=draft.letter, asks=draft.lacks_addressee, form=draft.form)
+    form.met_on = meeting_told_of(draft.plan, draft.entry)
     # a number is taken only when the letter is issued; until then what was typed for it travels in the address
     typed = urlencode({name: request.POST[name] for name in NUMBER if request.POST.get(name)})
     page = "final_version" if "upload" in request.POST else "letter"
@@ -138,9 +155,9 @@ def issue_letter(request: MemberRequest, code: str, key: str) -> HttpResponse:
         )  # fmt: skip
 
     message = _("Letter issued. Future downloads will be the filed copy.")
-    return _answer(
-        request, issue, IssueForm(request.POST, instance=draft.letter, asks=draft.lacks_addressee), draft, message
-    )
+    form = IssueForm(request.POST, instance=draft.letter, asks=draft.lacks_addressee, form=draft.form)
+    form.met_on = meeting_told_of(draft.plan, draft.entry)
+    return _answer(request, issue, form, draft, message)
 
 
 @require_POST

@@ -15,7 +15,7 @@ from documents.finals import media_type
 from documents.libreoffice import can_make_pdf
 from evaluation.archive import actions
 from evaluation.archive.actions.copies import keep_printed
-from evaluation.archive.catalogue import Entry, deputies_of, of_deputy, of_meeting, of_plan
+from evaluation.archive.catalogue import deputies_of, of_deputy, of_meeting, of_plan
 from evaluation.archive.comparing import is_doubtful
 from evaluation.archive.finals import current_finals
 from evaluation.archive.letters import Draft, Record, draft_of, hand_out, scheme_of
@@ -23,29 +23,23 @@ from evaluation.archive.models import OF_A_FINAL, FinalVersion, KeptCopy, Kit, L
 from evaluation.archive.outdated import outdated_among
 from evaluation.archive.outgoing import INDEX, SHEET, WITHOUT_PLAN, find_paper
 from evaluation.archive.queries import last_job
+from evaluation.archive.readers import check_reading, is_evaluated_in, may_read
 from evaluation.archive.tables import DeputiesTable
 from evaluation.archive.templating import doubted_templates
 from evaluation.archive.transitions import MAKE_KIT, OUT, PREPARE, UPLOAD_FINAL
-from evaluation.archive.use import holder_of
+from evaluation.archive.use import holder_of, holder_of_paper
 from evaluation.core.papers import send_word
 from evaluation.core.tables import render_list
 from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Plan
+from evaluation.plan.paper_registry import Entry
 from evaluation.plan.queries import plans_seen_by
 from evaluation.plan.scheme_of_record import own_scheme
 from evaluation.plan.states import PlanState
-from evaluation.result.queries import with_readable_words
 from evaluation.roster.audiences import MAKE_PAPERS
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
-
-FOR_EVERYBODY = {
-    "implementation_plan",
-    "issuing_notice",
-    "mobilisation_notice",
-}  # the others of the year name results of all groups
-WITH_A_RESULT = {"feedback_letter", "objection_answer"}
 
 
 def plan_of(by: Membership, code: str) -> Plan:
@@ -55,25 +49,9 @@ def plan_of(by: Membership, code: str) -> Plan:
     return get_object_or_404(plans_seen_by(by).filter(congress_id=by.congress_id), code=code)
 
 
-def _may_read(by: Membership, entry: Entry | KeptCopy) -> bool:
-    """A leader makes the papers of the own group and its meetings, and never those about themselves."""
-    if entry.meeting_code:
-        return MAKE_KIT.open_to(by).filter(code=entry.meeting_code).exists()
-    if entry.kind in WITH_A_RESULT:
-        return with_readable_words(by).filter(assessment=entry.assessment).exists()
-    if by.role == Role.ORGANISER:
-        return True
-    if entry.assessment is None:
-        return entry.kind in FOR_EVERYBODY
-    own = entry.assessment.subject.is_reader(by)
-    return entry.assessment.group_id == by.group_id and not own
-
-
 def may_read_copy(by: Membership, copy: KeptCopy) -> bool:
     """A copy has the readers of its paper, also once its meeting is cancelled."""
-    if copy.meeting_code:
-        return Meeting.objects.filter(MAKE_KIT.who(by), ~MAKE_KIT.never(by), code=copy.meeting_code).exists()
-    return _may_read(by, copy)
+    return may_read(by, copy.plan, copy)
 
 
 def readable_copies(by: Membership, copies: Iterable[KeptCopy]) -> list[KeptCopy]:
@@ -82,7 +60,8 @@ def readable_copies(by: Membership, copies: Iterable[KeptCopy]) -> list[KeptCopy
 
 def _copies(by: Membership, plan: Plan, **about: Any) -> dict[str, object]:
     """What left the office of the papers on one page, and which of it is outdated."""
-    kept = plan.copies_kept.filter(is_replaced=False, is_form=False, **about).exclude(OF_A_FINAL).defer("lines")
+    kept = plan.copies_kept.filter(is_replaced=False, is_form=False, **about).exclude(OF_A_FINAL)
+    kept = kept.select_related("paper", "assessment").defer("lines")
     return {"copies": readable_copies(by, kept), "outdated": readable_copies(by, outdated_among(plan, **about))}
 
 
@@ -94,7 +73,7 @@ def list_papers(request: MemberRequest, code: str) -> HttpResponse:
     meetings = MAKE_KIT.open_to(by).filter(plan=plan)
     if about := request.GET.get("about"):
         assessment = get_object_or_404(deputies_of(plan), code=about)
-        facts = _facts(by, plan, [entry for entry in of_deputy(assessment) if _may_read(by, entry)])
+        facts = _facts(by, plan, [entry for entry in of_deputy(assessment) if may_read(by, plan, entry)])
         facts |= _copies(by, plan, assessment=assessment)
         return render(request, "archive/list_papers.html", {**facts, "title": assessment.subject.name})
     if meeting_code := request.GET.get("meeting"):
@@ -105,7 +84,8 @@ def list_papers(request: MemberRequest, code: str) -> HttpResponse:
     deputies = deputies_of(plan)
     if by.role == Role.GROUP_LEADER:
         deputies = deputies.filter(group=by.group).exclude(mandate__deputy_id=by.deputy_id or 0)
-    facts = _facts(by, plan, [entry for entry in of_plan(plan) if _may_read(by, entry)])
+    facts = _facts(by, plan, [entry for entry in of_plan(plan) if may_read(by, plan, entry)])
+    facts |= {"is_withheld": by.role == Role.ORGANISER and is_evaluated_in(by, plan)}
     facts |= {"meetings": meetings, **_copies(by, plan, assessment=None, meeting_code="")}
     return render_list(request, DeputiesTable(deputies), "archive/list_papers.html", facts, excel=False)
 
@@ -144,6 +124,7 @@ def _facts(by: Membership, plan: Plan, entries: Iterable[Entry]) -> dict[str, ob
         "folders": folders,
         "pdf": can_make_pdf(),
         "uploads": uploads,
+        "writes": issues,
         "doubted_templates": doubted_templates(plan.congress, {row.paper.kind for row in rows}) if uploads else [],
     }
 
@@ -156,9 +137,9 @@ def paper(request: MemberRequest, code: str, key: str) -> HttpResponse:
     `?as=pdf`: through LibreOffice, which is never given an upload. Raises LibreOfficeMissing where it is missing.
     """
     by, wanted = request.membership, request.GET.get("as")
-    plan = None if code in WITHOUT_PLAN and by.role == Role.ORGANISER else plan_of(by, code)
+    plan = None if code in WITHOUT_PLAN and by.role == Role.ORGANISER else holder_of_paper(plan_of(by, code), key)
     entry = find_paper(by.congress, plan, key)
-    if entry is None or not _may_read(by, entry):
+    if entry is None or not check_reading(by, plan, entry):
         raise Http404
     drafts: list[Draft] = []
     if wanted == "draft":

@@ -2,6 +2,7 @@
 
 from datetime import date
 
+from django.db.models import Q
 from django.forms import BaseForm
 from django.http import FileResponse, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -9,12 +10,13 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from documents.bundle import RETAINED
-from documents.bundle.index import HEADINGS
+from documents.bundle.index import FILE_HEADINGS, HEADINGS
 from documents.papers import NAMES
 from documents.vocabulary import NAME_OF_PAPER, reword
 from evaluation.archive.bundling import sealed_index
-from evaluation.archive.contents import index_rows
 from evaluation.archive.forms import CorrectionForm, DestructionForm
+from evaluation.archive.index import index_rows
+from evaluation.archive.joined import unsealed_meetings
 from evaluation.archive.letters import stale_record
 from evaluation.archive.models import Supplement, UpwardReport
 from evaluation.archive.outdated import outdated_among
@@ -32,17 +34,19 @@ from evaluation.archive.register import count_papers, filed_papers, pending_pape
 from evaluation.archive.retention import retained_material
 from evaluation.archive.tables import ArchivesTable, RetentionTable
 from evaluation.archive.transitions import FILE_PAPER, REPORT, SEAL
-from evaluation.archive.unfinished import going_on, unfinished
+from evaluation.archive.unfinished import going_on, still_heard, unfinished
 from evaluation.archive.views.papers import readable_copies
 from evaluation.core.long_lists import leave_to_worker
 from evaluation.core.tables import as_excel, render_list, rows_as_excel
 from evaluation.core.transitions import allowed
 from evaluation.core.views import only_for
 from evaluation.core.wording import join_words
+from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Plan
 from evaluation.plan.papers import vocabulary_of
 from evaluation.plan.states import PlanState, Stage
 from evaluation.plan.steps import with_step
+from evaluation.result.tally_transitions import CORRECT_TALLY
 from evaluation.roster.requests import MemberRequest
 
 
@@ -83,12 +87,14 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
         "stale": stale_record(upward),
         "supplements": supplements_of(plan).select_related("bundle", "sealed_by__user") if bundles else (),
         "pending": [paper for paper in pending_papers(plan) if paper.file_name.endswith(".docx")] if bundles else (),
-        "going_on": going_on(plan) if bundles else (),
+        "going_on": [*still_heard(plan), *going_on(plan)] if bundles else (),
+        "unsealed_meetings": unsealed_meetings(plan),
         "outdated": readable_copies(request.membership, outdated_among(plan)) if organises else (),
         "job": job,
         "work": job_label(job, plan) if job else "",
         "is_running": is_running(job),
         "filed": count_papers([plan]).total(),
+        "tallied": _tallied(request, plan) if bundles and organises else (),
         "correction": CorrectionForm(auto_id="correct_%s"),
         "destruction": DestructionForm(plan=plan, by=request.membership, auto_id="destroy_%s"),
         "destroyed": _destroyed(plan),
@@ -97,6 +103,14 @@ def archive_facts(request: MemberRequest, plan: Plan, **sent: BaseForm) -> dict[
         "reports": allowed(request.membership, REPORT, plan),
         **sent,
     }
+
+
+def _tallied(request: MemberRequest, plan: Plan) -> list[Meeting]:
+    """The meetings whose tally this reader may correct, with the further ratings of a review."""
+    meetings = CORRECT_TALLY.open_to(request.membership).filter(
+        Q(plan=plan) | Q(plan__in=plan.copies.single_meetings())
+    )
+    return list(meetings.filter(poll_code="", tallies__correction=None, tallies__withdrawn_because=""))
 
 
 def _destroyed(plan: Plan) -> list[dict[str, object]]:
@@ -162,10 +176,12 @@ def export_archive_index(request: MemberRequest, code: str) -> HttpResponse:
             row.secrecy,
             row.pages,
             row.remark,
+            row.file_name,
+            row.version,
         ]
         for number, row in enumerate(sealed_index(plan) or index_rows(plan), 1)
     ]
-    return as_excel(title, HEADINGS, rows)
+    return as_excel(title, (*HEADINGS, *FILE_HEADINGS), rows)
 
 
 @require_safe

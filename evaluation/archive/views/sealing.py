@@ -14,13 +14,14 @@ from evaluation.archive import actions
 from evaluation.archive.comparing import checks_of, doubtful_finals
 from evaluation.archive.finals import current_final
 from evaluation.archive.forms import CorrectionForm, DestructionForm, SealForm
+from evaluation.archive.joined import meetings_apart, unsealed_meetings
 from evaluation.archive.letters import letter_of, stale_record
 from evaluation.archive.models import UpwardReport
-from evaluation.archive.outdated import outdated_among
+from evaluation.archive.outdated import outdated_among, perhaps_unused
 from evaluation.archive.papers import addressee_of
 from evaluation.archive.queries import bundles_visible_to
 from evaluation.archive.transitions import ASK_TO_SEAL, CORRECT, CORRECT_REPORT, DESTROY, REPORT
-from evaluation.archive.unfinished import unfinished
+from evaluation.archive.unfinished import unfinished, without_letter
 from evaluation.archive.upward_form import UpwardEntryForm, may_be_another_paper
 from evaluation.archive.views.papers import readable_copies
 from evaluation.archive.views.reading import archive_facts, plan_of
@@ -42,6 +43,7 @@ def seal_bundle(request: MemberRequest, code: str) -> HttpResponse:
     left, outdated = unfinished(plan), outdated_among(plan, afresh=True)
     # a print is sealed beside the present text; what was signed or sent stays the record
     unanswered = any((copy.is_final or copy.is_sent) and not copy.is_accepted for copy in outdated)
+    unanswered |= perhaps_unused().filter(plan=plan).exists()
     listed = {copy.key for copy in outdated}
     return answer(
         request,
@@ -51,6 +53,8 @@ def seal_bundle(request: MemberRequest, code: str) -> HttpResponse:
         facts=lambda: {
             "plan": plan,
             "left": left,
+            "unsealed_meetings": unsealed_meetings(plan),
+            "without_letter": [] if left.first else without_letter(plan),
             "doubtful": [final for final in doubtful_finals(plan) if final.key not in listed or checks_of(final)],
             "outdated": readable_copies(request.membership, outdated),
         },
@@ -76,6 +80,9 @@ def report_upward(request: MemberRequest, code: str) -> HttpResponse:
             "plan": plan,
             "final": current_final(plan.congress, plan, "upward"),
             "doubted": may_be_another_paper(plan),
+            "apart": meetings_apart(plan),
+            "addressee": proposed["addressee"],
+            "is_issued": "document_number" in proposed,
         },
         message=_("Report to the higher level recorded."),
         then=redirect("archive", code),

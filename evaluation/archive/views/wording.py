@@ -10,11 +10,13 @@ from django.views.decorators.http import require_POST, require_safe
 
 from documents.downloads import download
 from documents.facts import PAPERS
+from documents.layout.word_file import restyled
 from documents.papers import NAMES
 from documents.templates import default_file
 from documents.templates.guide import placeholders
 from evaluation.archive import actions
 from evaluation.archive.forms import TemplateForm
+from evaluation.archive.house_style import style_of
 from evaluation.archive.previews import final_version_page, is_made_up, preview
 from evaluation.archive.tables import TemplatesTable
 from evaluation.archive.templating import (
@@ -73,7 +75,8 @@ def template(request: MemberRequest, kind: str) -> HttpResponse:
 def download_template(request: MemberRequest, kind: str) -> HttpResponse:
     _check(request, kind)
     own = own_template(request.membership.congress, kind)
-    data = bytes(own.file) if own and request.GET.get("which") != "standard" else default_file(kind)
+    standard = restyled(default_file(kind), style_of(request.membership.congress))
+    data = bytes(own.file) if own and request.GET.get("which") != "standard" else standard
     return download(data, f"{NAMES[kind]}（模板）.docx", WORD)
 
 

@@ -1,6 +1,7 @@
 """Adding and checking duty records. By default, a deputy's entry counts once two people have checked it."""
 
 from datetime import date
+from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -60,9 +61,12 @@ def add_record(
     title: str,
     quantity: int = 1,
     photos: "Sequence[File[bytes]]" = (),
+    item: str = "",
+    own_points: Decimal | None = None,
 ) -> Logged[Record]:
     """Add a duty record. A deputy's entry needs checking, even a recorded one; the office's counts immediately.
 
+    `item` is one of the office's own lines in the points table; `own_points` the deputy's own score.
     A double submission creates only one entry. Raises DayAhead, NoPhotograph.
     """
     check_event_day(day, ahead=DayAhead)
@@ -70,11 +74,12 @@ def add_record(
     claims = by.role == Role.DEPUTY or owner_of(by) is not None
     record, made = Record.objects.get_or_create(
         mandate=mandate_on(mandate, day), kind=kind, day=day, title=clean_text(title, 120), quantity=quantity,
-        state=RecordState.CLAIMED if claims else RecordState.VERIFIED,
+        item=item, state=RecordState.CLAIMED if claims else RecordState.VERIFIED,
         defaults={
             "congress": mandate.deputy.congress,
             "month": month_of(mandate.deputy.congress, day),
             "origin": Origin.SELF if claims else Origin.OFFICE,
+            "own_points": own_points,
         },
     )  # fmt: skip
     if made:

@@ -12,7 +12,7 @@ from evaluation.core.models import Notice
 from evaluation.core.notices import announce
 from evaluation.core.recording import recordings_of, withdraw_recordings
 from evaluation.core.reversals import given_reason
-from evaluation.core.taking_back import delete_images, delete_notices
+from evaluation.core.taking_back import delete_files, delete_notices
 from evaluation.core.transitions import Facts, Logged, action
 from evaluation.duty import transitions
 from evaluation.duty.errors import DeputiesReplied
@@ -85,7 +85,7 @@ def withdraw_work_plan(*, plan: WorkPlan, by: Membership, reason: str) -> Logged
 def delete_record(*, record: Record, by: Membership) -> Logged[None]:
     """Delete an entry of the office's own, with its photos. The next count takes its points back."""
     withdraw_recordings(recordings_of(record))
-    delete_images(record.photos.all())
+    delete_files(record.photos.all(), "image")
     delete_notices(record.congress_id, record.code)
     Record.objects.filter(pk=record.pk).delete()
     return Logged(None, {"mandate": record.mandate_id, "kind": record.kind, "day": record.day.isoformat()})

@@ -18,6 +18,7 @@ from evaluation.core.recording import (
 from evaluation.core.transitions import allowed, may_record
 from evaluation.duty.kinds import Kind
 from evaluation.duty.models import Attendance, Record
+from evaluation.duty.own_lines import ClaimableLine, claimable_lines
 from evaluation.duty.queries import attended_by, invitations_of, records_visible_to
 from evaluation.duty.states import THERE, Answer, RecordState
 from evaluation.duty.transitions import ADD, CHECK, OBJECT, STRIKE, VERIFY, WITHDRAW
@@ -142,6 +143,11 @@ class RecordPage:
         ]
         if record.quantity > 1:
             found.append((_("Quantity"), record.quantity))
+        choice = ClaimableLine(record.kind, record.item, "", "").choice
+        if line := claimable_lines(record.mandate.deputy.congress, record.day.year).get(choice):
+            found.append((_("In the points table"), f"{line.title}（{line.worth}）"))
+        scores = ((_("Own score"), record.own_points), (_("Checked score"), record.checked_points))
+        found += [(label, f"{points.normalize():f}") for label, points in scores if points is not None]
         return [*found, (_("Attendance taken by"), record.get_origin_display())]
 
     @cached_property

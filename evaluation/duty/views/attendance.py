@@ -14,13 +14,14 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from documents.forms import posted
 from evaluation.core.qr import qr
 from evaluation.core.tables import render_list
 from evaluation.core.transitions import Transition
-from evaluation.core.views import answer, check_form
+from evaluation.core.views import answer, check_form, only_for, year_asked
 from evaluation.duty import actions
-from evaluation.duty.forms import AnswerForm, LineForm, TableForm, WordsForm, marked
-from evaluation.duty.importers import AttendanceImporter
+from evaluation.duty.forms import AnswerForm, GridForm, LineForm, TableForm, WordsForm, marked
+from evaluation.duty.importers import AttendanceImporter, GridImporter
 from evaluation.duty.models import Activity, Attendance
 from evaluation.duty.presenters.activities import ActivityPage, InvitationPage
 from evaluation.duty.queries import deputies_here, people_of
@@ -35,9 +36,11 @@ from evaluation.duty.transitions import (
     SIGN_IN,
 )
 from evaluation.duty.views.activities import activity_of
-from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.models import Mandate, Membership, TableImport
 from evaluation.roster.requests import MemberRequest, printed_address, safe_path
 from evaluation.roster.seats import seated
+from evaluation.roster.states import Role
+from evaluation.roster.templatetags.imports import MOST_SHOWN
 from evaluation.roster.views.table_imports import receive_table
 
 ATTENDANCE = "duty/attendance.html"
@@ -121,6 +124,20 @@ def import_attendance(request: MemberRequest, code: str) -> HttpResponse:
 
     facts = partial(_sign_in_facts, activity, request.membership)
     return answer(request, receive, form, template=ATTENDANCE, facts=facts, name="table", then=lambda page: page)
+
+
+@require_http_methods(["GET", "POST"])
+@only_for(Role.ORGANISER)
+def import_attendance_grid(request: MemberRequest) -> HttpResponse:
+    by = request.membership
+    form = GridForm(posted(request), request.FILES or None, initial={"year": year_asked(request)})
+
+    def receive(*, table: UploadedFile, year: int, **_others: Any) -> HttpResponse:
+        return receive_table(request, GridImporter(by, str(year)), table.name or "", table.read())
+
+    earlier = TableImport.objects.filter(congress=by.congress_id, kind=GridImporter.kind).exclude(saved_at=None)
+    context = {"imports": earlier.defer("data").select_related("by__user")[:MOST_SHOWN]}
+    return answer(request, receive, form, template="duty/import_grid.html", facts=context, then=lambda page: page)
 
 
 @require_http_methods(["GET", "POST"])

@@ -14,6 +14,7 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms import posted
+from evaluation.core.name_order import name_key
 from evaluation.core.tables import render_list
 from evaluation.core.views import answer, check_form, do_each, year_asked
 from evaluation.duty import actions
@@ -145,7 +146,7 @@ def check_records(request: MemberRequest, month: str) -> HttpResponse:
     if not (year.isdecimal() and number.isdecimal()):
         raise Http404
     of = get_object_or_404(Month, congress=by.congress_id, first_day__year=int(year), first_day__month=int(number))
-    found = _waiting(by).filter(month=of).order_by("mandate__deputy__pinyin", "mandate", "day", "pk")
+    found = _waiting(by).filter(month=of).order_by(name_key("mandate__deputy__"), "mandate", "day", "pk")
     if request.method == "POST":
         ticked = {pk for pk in request.POST.getlist("record") if pk.isdecimal()}
         if passed := do_each(request, partial(_approve, by=by), found.filter(pk__in=ticked), chosen=len(ticked)):

@@ -2,6 +2,8 @@
 
 from evaluation.meeting.actions.add_vote import add_vote
 from evaluation.meeting.actions.attendees import (
+    admit_voter,
+    change_namesakes,
     drop_attendee,
     fill_attendees,
     invite_attendees,
@@ -39,6 +41,7 @@ from evaluation.meeting.actions.vote_steps import (
     open_vote,
     recount_paper,
 )
+from evaluation.meeting.actions.ways_back import dismiss_officer, join_sittings, remove_remark, reset_clock
 from evaluation.meeting.actions.word_host import word_host
 from evaluation.meeting.invitees import Invitee
 
@@ -51,11 +54,13 @@ __all__ = [
     "add_remark",
     "add_speech",
     "add_vote",
+    "admit_voter",
     "agree_scrutineers",
     "call_vote",
     "cancel_meeting",
     "certify_vote",
     "change_meeting",
+    "change_namesakes",
     "change_remark",
     "change_speech",
     "close_meeting",
@@ -63,6 +68,7 @@ __all__ = [
     "count_released_vote",
     "count_vote",
     "create_meeting",
+    "dismiss_officer",
     "do_step",
     "drop_attendee",
     "end_and_count",
@@ -72,14 +78,17 @@ __all__ = [
     "fill_attendees",
     "hand_out_slips",
     "invite_attendees",
+    "join_sittings",
     "make_ready",
     "open_trial",
     "open_vote",
     "pause_clock",
     "record_leave",
     "recount_paper",
+    "remove_remark",
     "remove_speech",
     "reopen_meeting",
+    "reset_clock",
     "resolve_namesakes",
     "set_agenda",
     "set_delivery",

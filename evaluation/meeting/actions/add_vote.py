@@ -5,27 +5,44 @@ from collections.abc import Sequence
 from django.utils import timezone
 
 from evaluation.core.transitions import Logged, action
+from evaluation.meeting import steps
 from evaluation.meeting.actions.attendees import invite_attendees
 from evaluation.meeting.actions.practice import expected_again
 from evaluation.meeting.actions.prepare import make_ready, missing_for
+from evaluation.meeting.actions.roll import organiser
+from evaluation.meeting.actions.run_sheet import do_step
+from evaluation.meeting.actions.vote import call_vote
+from evaluation.meeting.checks import unmet
 from evaluation.meeting.errors import NothingToAdd
 from evaluation.meeting.invitees import Invitee
 from evaluation.meeting.joint_count import group_counts, open_ties
-from evaluation.meeting.models import NUMBERED, AgendaItem, Attendee, Meeting
-from evaluation.meeting.queries import attendance_of, rated_on
-from evaluation.meeting.states import VotingBy
+from evaluation.meeting.models import DETAIL_NAMES, NUMBERED, AgendaItem, Attendee, Meeting
+from evaluation.meeting.queries import attendance_of, open_step, poll_of, rated_on
+from evaluation.meeting.run_offs import WITHIN
+from evaluation.meeting.states import MeetingState, VotingBy
 from evaluation.meeting.transitions import ADD_VOTE
 from evaluation.roster.models import Membership
+from voting.actions.enrol_officer import carry_officers
+from voting.models import Poll
 
 LONGEST_TITLE = 120
+AT_THE_DESK = ("presence", "leave_reason", "signed_in_at", "late")
+TAKEN_OVER = frozenset({steps.SIGN_IN, steps.QUORUM, steps.SCRUTINEERS})
 
 
 @action(ADD_VOTE)
 def add_vote(
-    *, meeting: Meeting, by: Membership, group: str = "", voters: int = 0, voting_by: str = VotingBy.PAPER
+    *,
+    meeting: Meeting,
+    by: Membership,
+    group: str = "",
+    voters: int = 0,
+    voting_by: str = VotingBy.PAPER,
+    within: bool = False,
 ) -> Logged[Meeting]:
     """The meeting of this group of the plan, with so many voters; without a group, the run-off for an open tie.
 
+    within  a run-off takes over attendance and officers, if the meeting is still under way
     Raises NothingToAdd.
     """
     if meeting.adds_to_id:
@@ -33,6 +50,8 @@ def add_vote(
     added = _group(meeting, group, voters, voting_by, by) if group else _run_off(meeting, by)
     if not missing_for(added):
         added = make_ready(meeting=added, by=by)
+        if within and not group and meeting.state == MeetingState.UNDER_WAY and (poll := poll_of(meeting)):
+            _go_on(meeting, poll, added, by)
     return Logged(added, {"meeting": added.code})
 
 
@@ -52,13 +71,29 @@ def _run_off(first: Meeting, by: Membership) -> Meeting:
     if tie is None:
         raise NothingToAdd
     tied = list(rated_on(first).filter(assessment__code__in=tie.codes))
-    kept = {name: getattr(first, name) for name in ("voting_by", "voters_expected", "host_name", "electorate")}
+    kept = {name: getattr(first, name) for name in ("voting_by", "voters_expected", *DETAIL_NAMES, "electorate")}
     added = _meeting(first, "再次投票", tied, run_off_seats=tie.seats, starts_at=timezone.now(), **kept)
     Attendee.objects.bulk_create(expected_again(person, added) for person in first.attendees.all())
     if not attendance_of(added).due:  # only its tally was entered
         added.voting_by = VotingBy.PAPER
         _expect(added, attendance_of(first).due, by)
     return added
+
+
+def _go_on(first: Meeting, poll: Poll, added: Meeting, by: Membership) -> None:
+    """What the hall has done once is not done again. It stops at a step that no longer holds, such as the quorum."""
+    pairs = list(zip(first.attendees.all(), added.attendees.all(), strict=True))
+    for person, again in pairs:
+        for name in AT_THE_DESK:
+            setattr(again, name, getattr(person, name))
+    Attendee.objects.bulk_update([again for _person, again in pairs], AT_THE_DESK)
+    refs = {person.ref: again.ref for person, again in pairs}
+    carry_officers(poll=call_vote(meeting=added, by=by), by=organiser(by), earlier=poll, refs=refs)
+    added.refresh_from_db()
+    while (due := open_step(added)) and due.kind in TAKEN_OVER and not unmet(added, due):
+        do_step(meeting=added, step=due.key, facts={WITHIN: first.code}, by=by)
+    added.refresh_from_db()
+    Meeting.objects.filter(pk=first.pk).update(wall_page=0)
 
 
 def _meeting(first: Meeting, name: str, agenda: Sequence[AgendaItem], **facts: object) -> Meeting:

@@ -2,16 +2,23 @@
 
 from collections.abc import Iterable
 
+from django.utils.translation import gettext as _
+
 from documents.names import distinct_names
+from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
+from evaluation.meeting.actions.desk import sign_in
+from evaluation.meeting.actions.roll import mark_attendance, organiser
 from evaluation.meeting.actions.vote import renew_vote
 from evaluation.meeting.constituencies import other_constituency
-from evaluation.meeting.errors import NamesakesResolved, OnTheAgenda
+from evaluation.meeting.errors import NamesakesResolved, NotTakenBack, OnTheAgenda, SlipsPrinted, VotesAlready
 from evaluation.meeting.invitees import LINKS, Invitee, named_by_plan, reporting
-from evaluation.meeting.models import Attendee, Meeting, on_agenda
-from evaluation.meeting.queries import unresolved_namesakes
-from evaluation.meeting.states import Presence
+from evaluation.meeting.models import NUMBERED, Attendee, Meeting, on_agenda
+from evaluation.meeting.queries import poll_of, rules_of, slips_printed, unresolved_namesakes
+from evaluation.meeting.states import HELD, MeetingState, Presence
 from evaluation.meeting.transitions import (
+    ADMIT_VOTER,
+    CHANGE_NAMESAKES,
     DROP_ATTENDEE,
     FILL_ATTENDEES,
     INVITE_ATTENDEES,
@@ -23,6 +30,9 @@ from evaluation.roster.models import Membership
 from evaluation.roster.parsing.cells import LONGEST_NAME
 from evaluation.roster.pinyin import initials_of, pinyin_of
 from evaluation.roster.transitions import RESOLVE_SAME_PERSON
+from voting.actions.after_printing import admit_to_roll
+from voting.specs import RollSpec
+from voting.states import Attendance
 
 
 @action(INVITE_ATTENDEES)
@@ -35,6 +45,40 @@ def invite_attendees(*, meeting: Meeting, people: Iterable[Invitee], by: Members
     return Logged(added, {"people": len(added)})
 
 
+@action(ADMIT_VOTER)
+def admit_voter(
+    *, meeting: Meeting, name: str, by: Membership, title: str = "", is_here: bool = True
+) -> Logged[Attendee]:
+    """One voter more, also after printing: a spare slip serves, and all others stay valid. A guest gets a vote.
+
+    Without a name it is the next numbered line. Raises VotesAlready, SlipsPrinted, and what the vote refuses.
+    """
+    listed = list(meeting.attendees.all())
+    numbers = [int(person.name.removesuffix(NUMBERED)) for person in listed if person.is_numbered]
+    name = clean_text(name, LONGEST_NAME) or f"{max(numbers, default=0) + 1}{NUMBERED}"
+    person = next((person for person in listed if person.name == name), None)
+    if person and person.votes:
+        raise VotesAlready(name=name)
+    poll = poll_of(meeting) if slips_printed(meeting) else None
+    if poll and person and person.reports:  # the slips say who leaves their own row blank
+        raise SlipsPrinted(now=_("Void this round and change the list, then prepare a new round and print again."))
+    person = person or _attendee(meeting, Invitee(name, title), order=len(listed) + 1)
+    person.votes, person.staff = True, False
+    person.save()
+    person = meeting.attendees.get(pk=person.pk)
+    if refusal := other_constituency(meeting) if meeting.poll_code else None:
+        raise refusal
+    if poll:
+        admit_to_roll(poll=poll, by=organiser(by), person=RollSpec(person.name, person.ref, person.capacity))
+    else:
+        renew_vote(meeting, by=by, voters_change=True)
+    if person.presence == Presence.PRESENT:
+        mark_attendance(person, Attendance.PRESENT, by=by)
+    elif is_here and meeting.state in HELD:
+        person = sign_in(attendee=person, by=by)
+    return Logged(person, {"name": name})
+
+
 @action(FILL_ATTENDEES)
 def fill_attendees(*, meeting: Meeting, by: Membership) -> Logged[list[Attendee]]:
     """Invite whom the plan names and who is not on the list yet. Returns those added."""
@@ -44,9 +88,11 @@ def fill_attendees(*, meeting: Meeting, by: Membership) -> Logged[list[Attendee]
 
 @action(DROP_ATTENDEE)
 def drop_attendee(*, attendee: Attendee, by: Membership) -> Logged[None]:
-    """Take somebody off the list before the meeting. Raises OnTheAgenda, or SlipsPrinted for somebody who votes."""
+    """Take somebody off the list. Raises OnTheAgenda, NotTakenBack, or SlipsPrinted for somebody who votes."""
     if attendee.reports:
         raise OnTheAgenda(name=attendee.name)
+    if attendee.meeting.state == MeetingState.UNDER_WAY and attendee.presence == Presence.PRESENT:
+        raise NotTakenBack(reason=_("This person has checked in. Take that back at the desk first."))
     attendee.delete()
     _list_changed(attendee.meeting, by, voters_change=attendee.votes)
     return Logged(None, {"name": attendee.name}, about=attendee.meeting)
@@ -77,6 +123,37 @@ def resolve_namesakes(*, attendee: Attendee, other: Attendee, same: bool, by: Me
         raise NamesakesResolved
     first, second = pair
     name = first.plain_name
+    _settle(meeting, first, second, same=same, by=by)
+    return Logged(None, {"name": name, "same": same}, about=first)
+
+
+@action(CHANGE_NAMESAKES)
+def change_namesakes(*, attendee: Attendee, by: Membership, other: Attendee | None = None) -> Logged[None]:
+    """The opposite answer: with `other` the two are one person; without, this line is a voter and somebody who reports.
+
+    Raises NamesakesResolved when that was not the answer, SlipsPrinted when who votes would change after the printing.
+    """
+    meeting, name = attendee.meeting, attendee.plain_name
+    if other is not None:
+        namesake = attendee.others.filter(pk=other.pk).first()
+        if namesake is None:
+            raise NamesakesResolved
+        first, second = sorted((attendee, namesake), key=lambda person: (person.order, person.pk))
+        _settle(meeting, first, second, same=True, by=by)
+        return Logged(None, {"name": name, "same": True}, about=meeting)
+    if not (attendee.reports and attendee.votes):
+        raise NamesakesResolved
+    links = {link: getattr(attendee, link) for link in ("deputy", "assessment")}
+    attendee.deputy, attendee.assessment, attendee.name = None, None, name
+    attendee.save(update_fields=["deputy", "assessment", "name"])
+    reporter = _attendee(meeting, Invitee(name, **links), order=meeting.attendees.count() + 1)
+    reporter.save()
+    _settle(meeting, attendee, reporter, same=False, by=by)
+    _list_changed(meeting, by, voters_change=rules_of(meeting).own_line != "filled")  # the slips know who abstains
+    return Logged(None, {"name": name, "same": False}, about=meeting)
+
+
+def _settle(meeting: Meeting, first: Attendee, second: Attendee, *, same: bool, by: Membership) -> None:
     _record_in_roster(first, second, same=same, by=by)
     if same:
         voted = first.votes
@@ -86,7 +163,6 @@ def resolve_namesakes(*, attendee: Attendee, other: Attendee, same: bool, by: Me
         _list_changed(meeting, by, voters_change=second.votes or first.votes != voted)
     else:
         first.others.add(second)
-    return Logged(None, {"name": name, "same": same}, about=first)
 
 
 def follow_agenda(meeting: Meeting, *, by: Membership) -> None:

@@ -1,5 +1,6 @@
 """Plans change: another day, place or chair, a written report, new ballots, a vote for each constituency."""
 
+from collections.abc import Mapping
 from datetime import datetime
 
 from django.utils import timezone
@@ -20,13 +21,15 @@ from evaluation.meeting.errors import (
     AlreadyBegun,
     BallotsHandedOut,
     NothingToSplit,
+    PartOfTheCount,
     RatingOutOfOrder,
     VoteCalled,
     VoteNotCalled,
     VotingBegun,
 )
-from evaluation.meeting.models import AgendaItem, Attendee, Meeting
-from evaluation.meeting.queries import agenda_of, poll_of, rated_on, vote_prepared
+from evaluation.meeting.models import DETAIL_NAMES, AgendaItem, Attendee, Details, Meeting, details_of
+from evaluation.meeting.queries import agenda_of, poll_of, rated_on, rules_of, vote_prepared
+from evaluation.meeting.quorum import statutory_quorum
 from evaluation.meeting.rating_order import out_of_order
 from evaluation.meeting.states import BEFORE, ClockState, MeetingState, Presence
 from evaluation.meeting.transitions import CHANGE, SET_DELIVERY, SETTLE_CHANGES, SPLIT, WITHDRAW_VOTE
@@ -46,18 +49,24 @@ def change_meeting(
     title: str | None = None,
     place: str | None = None,
     starts_at: datetime | None = None,
-    host_name: str | None = None,
     electorate: int | None = None,
+    **details: str | None,
 ) -> Logged[Meeting]:
-    """Move the meeting, or change its name, place or chair; None leaves a detail as it is.
+    """Move the meeting, or change its name, place or `Details`; None leaves a value as it is.
 
-    Raises AlreadyBegun, BallotsHandedOut.
+    Once it has ended, only what is `beside_the_count` changes. Raises AlreadyBegun, BallotsHandedOut, PartOfTheCount.
     """
-    given = {"title": title, "place": place, "starts_at": starts_at, "host_name": host_name, "electorate": electorate}
+    Details(**dict.fromkeys(details, ""))  # raises TypeError for any other column
+    given = {"title": title, "place": place, "starts_at": starts_at, **details, "electorate": electorate}
     changed = {name: value for name, value in given.items() if value not in {None, getattr(meeting, name)}}
     if not changed:
         return Logged(meeting, facts=None)
     other_day = starts_at is not None and timezone.localdate(starts_at) != timezone.localdate(meeting.starts_at)
+    if meeting.state == MeetingState.CLOSED:
+        if other_day or not beside_the_count(meeting, title or meeting.title).issuperset(changed):
+            raise PartOfTheCount
+        _save(meeting, changed)
+        return Logged(meeting, {"changed": " ".join(changed)})
     if starts_at is not None and other_day:
         subjects = (item.assessment for item in agenda_of(meeting))
         if reason := out_of_order(meeting.plan, subjects, timezone.localdate(starts_at)):
@@ -67,9 +76,7 @@ def change_meeting(
     if other_day and has_drawn(meeting):
         raise BallotsHandedOut
     with keeping_changes(meeting, by):
-        for name, value in changed.items():
-            setattr(meeting, name, value)
-        meeting.save(update_fields=list(changed))
+        _save(meeting, changed)
     if other_day:  # who came on the day that was called off has not come on the new one
         for person in meeting.attendees.filter(presence=Presence.PRESENT):
             expect_again(person, by=by)
@@ -77,6 +84,22 @@ def change_meeting(
     follow_plan(meeting)  # a seat may end between the two days
     meeting.refresh_from_db()
     return Logged(meeting, {"changed": " ".join(changed)})
+
+
+def beside_the_count(meeting: Meeting, title: str) -> set[str]:
+    """The columns on which no result depends; of `starts_at` only the hour.
+
+    A ballot book carries the title, and another `title` may make the meeting a session.
+    """
+    names, rules = {"place", "starts_at", *DETAIL_NAMES}, rules_of(meeting)
+    is_alike = statutory_quorum(meeting.plan, rules, meeting.title) == statutory_quorum(meeting.plan, rules, title)
+    return names | {"title"} if is_alike and not meeting.poll_code else names
+
+
+def _save(meeting: Meeting, changed: Mapping[str, object]) -> None:
+    for name, value in changed.items():
+        setattr(meeting, name, value)
+    meeting.save(update_fields=list(changed))
 
 
 @action(SETTLE_CHANGES)
@@ -155,8 +178,8 @@ def _sitting(meeting: Meeting, constituency: str, by: Membership) -> Meeting:
         place=meeting.place,
         starts_at=meeting.starts_at,
         group=meeting.group,
-        host_name=meeting.host_name,
         by=by,
+        **details_of(meeting),
     )
     sitting.hall_address = meeting.hall_address
     sitting.save(update_fields=["hall_address"])

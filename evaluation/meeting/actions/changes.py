@@ -5,10 +5,10 @@ from contextlib import contextmanager
 
 from django.utils import timezone
 
+from documents.statements.count import day_words
 from evaluation.meeting.models import Meeting, MeetingChange
 from evaluation.meeting.queries import agenda_of
 from evaluation.meeting.states import Changed
-from evaluation.plan.days import chinese_day
 from evaluation.roster.models import Membership
 
 
@@ -29,7 +29,7 @@ def _carried(meeting: Meeting) -> dict[Changed, str]:
     starts, agenda = timezone.localtime(meeting.starts_at), list(agenda_of(meeting))
     return {
         Changed.TITLE: meeting.title,
-        Changed.DAY: chinese_day(starts.date()),
+        Changed.DAY: day_words(starts.date()),
         Changed.TIME: f"{starts:%H:%M}",
         Changed.PLACE: meeting.place,
         Changed.HOST: meeting.host_name,

@@ -3,6 +3,8 @@
 Nobody calls these for their own sake: `evaluation.meeting.events` does after an action, and the sweeper as days pass.
 """
 
+from dataclasses import replace
+
 from django.db import transaction
 from django.db.models import F, Max, Q, QuerySet
 from django.utils import timezone
@@ -25,8 +27,9 @@ from evaluation.meeting.departures import (
 )
 from evaluation.meeting.invitees import missing_from
 from evaluation.meeting.models import AgendaItem, Meeting
-from evaluation.meeting.queries import deputies_without_meeting, poll_of, rated_on, rules_of, slips_printed
-from evaluation.meeting.states import BEFORE, Presence
+from evaluation.meeting.queries import agenda_of, deputies_without_meeting, poll_of, rated_on, rules_of, slips_printed
+from evaluation.meeting.states import BEFORE, NOT_OVER, Presence
+from evaluation.meeting.transitions import CHANGE, SET_AGENDA
 from evaluation.plan.actions import rejoin_round, withdraw_assessment
 from evaluation.plan.models import Assessment
 from evaluation.plan.on_paper import stages_on_paper
@@ -35,10 +38,11 @@ from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import system_membership
 from evaluation.roster.seats import not_ended
 from evaluation.roster.states import Role
+from voting.actions.after_printing import skip_subjects
 from voting.actions.begin_trial import end_trial
 from voting.actions.discard_poll import discard_poll
 from voting.models import Poll
-from voting.states import State
+from voting.states import BEFORE_CLOSING, State
 
 SEAT_ENDED = "代表资格终止"  # papers print the reason, so it is Chinese
 
@@ -147,6 +151,25 @@ def _seat_successor(meeting: Meeting, item: AgendaItem) -> None:
         AgendaItem.objects.create(meeting=meeting, assessment=successor, order=order)
 
 
+def seat_newcomer(meeting: Meeting, assessment: Assessment, *, by: Membership) -> bool:
+    """Give somebody who was added to the plan the last place on the agenda. False where that is not possible."""
+    meeting, _same = replace(CHANGE, within=NOT_OVER).lock(by, meeting)
+    if meeting.deputies.filter(assessment=assessment).exists():  # back in the place that was kept
+        return True
+    areas = {item.subject.constituency_id for item in agenda_of(meeting)} | {assessment.subject.constituency_id}
+    fits = deputies_without_meeting(meeting).filter(pk=assessment.pk).exists()
+    if not fits or slips_printed(meeting) or (len(areas) > 1 and rules_of(meeting).own_constituency_only):
+        return False
+    places = AgendaItem.with_left.filter(meeting=meeting)
+    place = {"order": _free_place(meeting, 0) if places.exists() else 1, "left_at": None}
+    with keeping_changes(meeting, by):
+        AgendaItem.with_left.update_or_create(meeting=meeting, assessment=assessment, defaults=place)
+        follow_list(meeting, by)
+    Meeting.objects.filter(pk=meeting.pk).update(lock_version=F("lock_version") + 1)
+    log_event(by, SET_AGENDA.name, meeting, deputies=meeting.deputies.count())
+    return True
+
+
 def _free_place(meeting: Meeting, wanted: int) -> int:
     """The wanted place on the agenda if nobody has it, else the last."""
     if wanted and not meeting.deputies.filter(order=wanted).exists():
@@ -155,7 +178,7 @@ def _free_place(meeting: Meeting, wanted: int) -> int:
 
 
 def follow_list(meeting: Meeting, by: Membership) -> None:
-    """After a change of the agenda: the list of people and the vote, as long as nothing is printed."""
+    """After a change of the agenda: the list of people and the vote. Once it is printed, phones skip who has left."""
     poll = poll_of(meeting)
     if poll is not None and poll.state == State.PREPARED and not rated_on(meeting).exists():
         take_back_vote(meeting, poll, reason="没有参加测评的述职代表", by=by)
@@ -167,6 +190,10 @@ def follow_list(meeting: Meeting, by: Membership) -> None:
         follow_agenda(meeting, by=by)
     else:
         renew_vote(meeting, by=by, voters_change=False)
+    if poll is not None and poll.state in BEFORE_CLOSING and slips_printed(meeting) and poll.credentials.exists():
+        on_agenda = meeting.deputies.values("assessment__code")
+        left = set(poll.questions.exclude(ref__in=on_agenda).values_list("ref", flat=True))
+        skip_subjects(poll=poll, by=organiser(by), refs=left)
 
 
 def take_back_vote(meeting: Meeting, poll: Poll, *, reason: str, by: Membership) -> None:

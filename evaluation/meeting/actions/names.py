@@ -14,19 +14,22 @@ from evaluation.meeting.spelling import names_at
 from evaluation.meeting.states import BEFORE, Changed, MeetingState
 from evaluation.meeting.transitions import CORRECT_NAME
 from evaluation.plan.actions.bare_names import rename
+from evaluation.plan.actions.choose_subjects import rename_thing
 from evaluation.plan.subjects import named_by_roster
 from evaluation.roster.actions import edit_deputy, edit_listed_person
 from evaluation.roster.models import Deputy, Membership, NameCorrection
 from evaluation.roster.parsing.cells import LONGEST_NAME
 from evaluation.roster.pinyin import initials_of, pinyin_of
 from evaluation.roster.queries import system_membership
+from evaluation.roster.standing_aside import stays_aside
 
 
 @action(CORRECT_NAME)
+@stays_aside
 def correct_name(*, meeting: Meeting, was: str, now: str, by: Membership) -> Logged[None]:
     """Correct one of `names_at(meeting)`; for somebody on the roster it is corrected there, which needs the office.
 
-    Raises UnknownName, NameInUse, NotAllowed, WrongDeputies.
+    Raises UnknownName, NameInUse, NotAllowed, WrongDeputies, WrongSubjects.
     """
     names, now = names_at(meeting), now.strip()
     if was not in names:
@@ -40,7 +43,7 @@ def correct_name(*, meeting: Meeting, was: str, now: str, by: Membership) -> Log
     on_roster = reporting.subject.roster_entry if reporting else None
     listed = (person.deputy or person.member or person.voter) if person else on_roster
     if reporting and on_roster is None:
-        rename(reporting, now)
+        (rename if reporting.subject.is_person else rename_thing)(reporting, now)
     if isinstance(listed, Deputy):
         edit_deputy(deputy=listed, lock_version=listed.lock_version, facts={"name": now}, by=by)
     elif listed is not None:
@@ -76,9 +79,10 @@ def _rename(meeting: Meeting, person: Attendee | None, *, was: str, now: str, re
         settled_at=None if before else timezone.now(),
         by=by,
     )
-    if meeting.host_name == was:
-        meeting.host_name = now
-        meeting.save(update_fields=["host_name"])
+    for post in ("host_name", "minute_taker"):
+        if getattr(meeting, post) == was:
+            setattr(meeting, post, now)
+            meeting.save(update_fields=[post])
     if person is not None:
         Attendee.objects.filter(pk=person.pk).update(name=now, pinyin=pinyin_of(now), initials=initials_of(now))
         people = list(meeting.attendees.select_related(*LISTS))

@@ -7,7 +7,7 @@ from evaluation.meeting.actions.attendees import fill_attendees
 from evaluation.meeting.actions.roll import organiser
 from evaluation.meeting.actions.vote import call_vote
 from evaluation.meeting.invitees import LINKS
-from evaluation.meeting.models import AgendaItem, Attendee, Meeting, Remark
+from evaluation.meeting.models import DETAIL_NAMES, AgendaItem, Attendee, Meeting, Remark
 from evaluation.meeting.queries import deputies_without_meeting, poll_of, rules_of
 from evaluation.meeting.states import MeetingState, Presence
 from evaluation.meeting.transitions import END_PRACTICE, START_PRACTICE
@@ -49,7 +49,7 @@ def end_practice(*, meeting: Meeting, by: Membership) -> Logged[Meeting]:
 
 
 def _copy(meeting: Meeting, by: Membership) -> Meeting:
-    fields = ("plan_id", "group_id", "title", "place", "starts_at", "host_name", "hall_address", "electorate")
+    fields = ("plan_id", "group_id", "title", "place", "starts_at", *DETAIL_NAMES, "hall_address", "electorate")
     facts = {name: getattr(meeting, name) for name in (*fields, "voter_group", "run_off_seats")}
     copy = Meeting.with_practice.create(**facts, practice_of=meeting, state=MeetingState.READY)
     placed = list(meeting.deputies.values_list("assessment", flat=True))

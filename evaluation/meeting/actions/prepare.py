@@ -22,7 +22,7 @@ from evaluation.meeting.errors import (
     VoteCalled,
     WrongAgenda,
 )
-from evaluation.meeting.models import AgendaItem, Meeting, MeetingChange, Remark
+from evaluation.meeting.models import AgendaItem, Details, Meeting, MeetingChange, Remark, details_of
 from evaluation.meeting.queries import (
     agenda_size,
     attendance_of,
@@ -60,9 +60,9 @@ def create_meeting(
     place: str,
     starts_at: datetime,
     group: DeputyGroup | None = None,
-    host_name: str = "",
     electorate: int | None = None,
     by: Membership,
+    **details: str,
 ) -> Logged[Meeting]:
     """Create a meeting of a running plan; at town level each group holds its own, and a leader creates only that."""
     if by.role == Role.GROUP_LEADER:
@@ -75,8 +75,8 @@ def create_meeting(
         place=place,
         starts_at=starts_at,
         group=group,
-        host_name=host_name,
         electorate=electorate or 0,
+        **details_of(Details(**details)),
     )
     return Logged(meeting, about=meeting)
 
@@ -192,7 +192,8 @@ def cancel_meeting(*, meeting: Meeting, reason: str, by: Membership) -> Logged[M
     if Remark.objects.filter(agenda_item__meeting=meeting).exists() or meeting.speeches.exists():
         raise HasMinutes
     agenda = meeting.deputies.values_list("assessment__code", flat=True)
-    facts = {"agenda": " ".join(agenda)}
+    places = meeting.deputies.values_list("order", flat=True)
+    facts = {"agenda": " ".join(agenda), "places": " ".join(map(str, places)), "was": meeting.state}
     AgendaItem.with_left.filter(meeting=meeting).delete()
     meeting.cancelled_reason = clean_text(reason, 200)
     meeting.save(update_fields=["cancelled_reason"])

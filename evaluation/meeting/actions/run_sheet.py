@@ -10,15 +10,19 @@ from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_clauses
 from evaluation.meeting import steps
 from evaluation.meeting.actions.clock import stop_clock
+from evaluation.meeting.beginning import about_to_begin
 from evaluation.meeting.checks import unmet
 from evaluation.meeting.errors import CannotUndo, StepOutOfTurn, StepUnknown, StepUnmet, VoteUnfinished
 from evaluation.meeting.models import Meeting, StepDone
-from evaluation.meeting.queries import agenda_of, attendance_of, open_step, speaking_item, steps_for
+from evaluation.meeting.queries import agenda_of, attendance_of, open_step, poll_of, speaking_item, steps_for
+from evaluation.meeting.run_offs import is_led_within
 from evaluation.meeting.states import MeetingState
 from evaluation.meeting.steps import Step
 from evaluation.meeting.transitions import CLOSE, DO_STEP, TURN_WALL, UNDO_STEP
 from evaluation.meeting.wording import step_label
 from evaluation.roster.models import Membership
+from voting.actions.certify_poll import delete_pins
+from voting.states import State
 
 Fact = str | int
 
@@ -50,6 +54,8 @@ def do_step(
         facts = {**facts, "planned_for": meeting.starts_at.isoformat()}
         _begin(meeting)
     done = _record_step(meeting, due.key, by, {**facts, **({"skipped": skipped} if skipped else {})})
+    if due.kind in {steps.ANNOUNCE, steps.PRIVATE} and is_led_within(meeting):  # the first vote's sheet goes on
+        close_meeting(meeting=meeting, by=by)
     return Logged(done, {"step": due.key})
 
 
@@ -75,6 +81,8 @@ def close_meeting(*, meeting: Meeting, by: Membership) -> Logged[Meeting]:
     if unmet(meeting, Step(steps.CLOSE)):
         raise VoteUnfinished
     _record_step(meeting, steps.CLOSE, by, {})
+    if (poll := poll_of(meeting)) and poll.state in {State.ANNOUNCED, State.PRIVATE}:
+        delete_pins(poll)  # a tie has kept them
     return Logged(meeting)
 
 
@@ -101,6 +109,7 @@ def _record_step(meeting: Meeting, key: str, by: Membership, facts: Mapping[str,
 
 def _begin(meeting: Meeting) -> None:
     """Papers are dated by the day on which the meeting was held, also where it was planned for another."""
+    about_to_begin.send(Meeting, meeting=meeting)
     now = timezone.now()
     if timezone.localdate(meeting.starts_at) != timezone.localdate(now):
         meeting.starts_at = now

@@ -5,6 +5,7 @@ from collections.abc import Collection, Sequence
 from django.db import transaction
 
 from evaluation.meeting import steps
+from evaluation.meeting.actions.attendees import admit_voter, drop_attendee
 from evaluation.meeting.actions.change import set_delivery
 from evaluation.meeting.actions.desk import sign_in, take_back_sign_in
 from evaluation.meeting.actions.roll import hand_out_slips, take_back_slip
@@ -17,16 +18,22 @@ from evaluation.meeting.states import Presence
 from evaluation.plan.actions import defer_assessment
 from evaluation.plan.states import Delivery
 from evaluation.roster.models import Membership
+from voting.actions.after_printing import admitted_refs
 
 CAME, IN_WRITING, LEFT_OUT = "came", "written", "left_out"
 
 
 @transaction.atomic
-def start_with(*, meeting: Meeting, present: Collection[Attendee], by: Membership) -> None:
-    """Exactly these people are here, and the meeting begins. Raises StepUnmet without a quorum."""
+def start_with(*, meeting: Meeting, present: Collection[Attendee], by: Membership, extra: int = 0) -> None:
+    """Exactly these people and `extra` voters are here, and the meeting begins. Raises StepUnmet without a quorum."""
     for person in meeting.attendees.filter(presence=Presence.PRESENT).exclude(pk__in=[here.pk for here in present]):
         take_back_sign_in(attendee=person, by=by)
+    admitted = admitted_refs(poll) if (poll := poll_of(meeting)) and meeting.steps_done.exists() else set()
+    for person in meeting.attendees.exclude(pk__in=[here.pk for here in present]):
+        if person.is_numbered and person.ref in admitted:  # an earlier head count was too high
+            drop_attendee(attendee=person, by=by)
     _sign_in(present, by)
+    _admit(meeting, extra, by)
     do_step(meeting=meeting, step=steps.SIGN_IN, by=by)
 
 
@@ -62,8 +69,9 @@ def settle_absence(*, agenda_item: AgendaItem, choice: str, by: Membership) -> N
 
 
 @transaction.atomic
-def hand_out_to(*, meeting: Meeting, people: Collection[Attendee], by: Membership) -> None:
-    """Exactly these people hold a ballot; whoever of them was not checked in has come late."""
+def hand_out_to(*, meeting: Meeting, people: Collection[Attendee], by: Membership, extra: int = 0) -> None:
+    """Exactly these people and `extra` voters hold a ballot; whoever was not checked in has come late."""
+    people = [*people, *_admit(meeting, extra, by)]
     poll = poll_of(meeting)
     drawn = set(poll.roll.filter(drawn=True).values_list("ref", flat=True)) if poll else set()
     for person in meeting.attendees.all():
@@ -72,6 +80,10 @@ def hand_out_to(*, meeting: Meeting, people: Collection[Attendee], by: Membershi
     _sign_in(people, by)
     hand_out_slips(meeting=meeting, people=[person for person in people if person.ref not in drawn], by=by)
     do_step(meeting=meeting, step=steps.SLIPS, by=by)
+
+
+def _admit(meeting: Meeting, count: int, by: Membership) -> list[Attendee]:
+    return [admit_voter(meeting=meeting, name="", by=by) for _voter in range(count)]
 
 
 def _sign_in(people: Collection[Attendee], by: Membership) -> None:

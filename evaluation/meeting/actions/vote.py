@@ -19,6 +19,7 @@ from evaluation.meeting.transitions import AGREE_SCRUTINEERS, CALL_VOTE
 from evaluation.plan.parameters import Rules
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import plain
+from voting.actions.after_printing import admitted_refs, withdraw_admissions
 from voting.actions.enrol_officer import enrol_officer
 from voting.actions.prepare_poll import new_round, prepare_poll, revise_poll
 from voting.actions.update_roll import update_roll
@@ -114,13 +115,17 @@ def agree_scrutineers(
 def renew_vote(meeting: Meeting, *, by: Membership, voters_change: bool) -> None:
     """After a change of the meeting's list: the vote gets the new one as long as nothing is printed.
 
-    Raises SlipsPrinted when who votes would change after that.
+    Raises SlipsPrinted when who votes would change after that, but for taking back `admit_voter`.
     """
     poll = poll_of(meeting)
     if poll is not None and poll.state == State.PREPARED:
         _revise_poll(meeting, poll, by)
-    elif voters_change and slips_printed(meeting):
-        raise SlipsPrinted
+    elif poll is not None and voters_change and slips_printed(meeting):
+        listed = {person.ref for person in meeting.attendees.filter(votes=True)}
+        differing = listed ^ set(poll.roll.filter(may_vote=True).values_list("ref", flat=True))
+        if not differing or not differing <= admitted_refs(poll):
+            raise SlipsPrinted
+        withdraw_admissions(poll=poll, by=organiser(by), refs=differing)
 
 
 def _prepare(meeting: Meeting, by: Membership) -> Poll:

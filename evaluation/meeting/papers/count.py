@@ -29,7 +29,7 @@ from evaluation.meeting.states import MeetingState, VotingBy
 from evaluation.plan.papers import vocabulary_of
 from evaluation.plan.wording import how_decided
 from voting.models import Poll
-from voting.queries.figures import Printing, issued_by_channel, printings
+from voting.queries.figures import Printing, issued_by_channel, printings, spares_used
 
 COUNTING_WORDS: dict[str, str] = {VotingBy.PAPER: "人工计票", VotingBy.PHONE: "电子计票", VotingBy.BOTH: "电子汇总"}
 NOT_COUNTED = Totals(due=0, present=0, issued=0, returned=0, valid=0, invalid=0)
@@ -99,12 +99,14 @@ def _printing(printing: Printing) -> str:
 
 
 def leftover_words(poll: Poll, vocabulary: str = DEPUTY) -> str:
-    """印制=发出+销毁, and how many are missing for which reason."""
+    """印制=发出+代投用去+销毁, and how many are missing for which reason."""
     paper = poll.printed_figures
     issued = sum(issued_by_channel(poll).values())
     ballot = words_of(vocabulary).ballot
     what = what_was_printed(ballot, by_phone=offers_phones(poll), on_paper=bool(poll.printed_paper))
-    words = f"共印制{what}{paper.printed}张，发出{issued}张，当众销毁{paper.destroyed}张"
+    used = spares_used(poll)
+    for_paper = f"代投纸质票用去投票码{used}张，" if used else ""
+    words = f"共印制{what}{paper.printed}张，发出{issued}张，{for_paper}当众销毁{paper.destroyed - used}张"
     return f"{words}，缺少{paper.missing}张，原因：{poll.missing_reason}。" if paper.missing else f"{words}。"
 
 

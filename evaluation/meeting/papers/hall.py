@@ -74,7 +74,7 @@ def _addressee(meeting: Meeting, facts: Round) -> str:
         return (f"{meeting.group.name}，" if meeting.group else groups) + f"各{facts.voters_called}、{rated}"
     called = (facts.voters if meeting.adds_to_id else facts.all_voters).called
     voters = f"{facts.organiser}各组成人员" if called == "组成人员" else f"各位{called}"
-    return f"{voters}，{rated}" + ("，各列席单位" if guests_words(meeting) else "")
+    return f"{voters}，{rated}" + ("，各列席人员" if guests_words(meeting) else "")
 
 
 def agenda(meeting: Meeting) -> Agenda:

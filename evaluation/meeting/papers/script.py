@@ -2,10 +2,11 @@
 
 from dataclasses import replace
 
-from documents.facts import HostScript, OutcomeRow
+from documents.facts import DecisionRules, HostScript, OutcomeRow
 from documents.speaking import in_chinese
 from evaluation.meeting.aftermath import with_aftermath
 from evaluation.meeting.boxes import joint_boxes
+from evaluation.meeting.joint_count import signed_count, undecided
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.paper_facts import deputies_note
 from evaluation.meeting.presenters.outcome import outcomes_of
@@ -34,8 +35,25 @@ def host_script(meeting: Meeting) -> HostScript:
         invalid=invalid,
         joint=joint_boxes(meeting),
         outcomes=outcome_rows(meeting),
+        is_undecided=_is_undecided(meeting),
     )
     return with_aftermath(script, meeting) if script.outcomes else script
+
+
+def decision_rules(meeting: Meeting) -> DecisionRules:
+    """票决办法: the rules that the chair's script follows."""
+    script = script_of(meeting)
+    with in_chinese():
+        rule = how_decided(rules_of(meeting))
+    return DecisionRules(
+        round=script.round, made_on=script.made_on, title=script.title, on=script.on, place=script.place,
+        projects=tuple(row.name for row in script.rated), voting=script.voting, quorum=script.quorum, rule=rule,
+    )  # fmt: skip
+
+
+def _is_undecided(meeting: Meeting) -> bool:
+    is_counted = not meeting.voter_group and signed_count(meeting) is not None
+    return is_counted and any(shortfall.kind == "turnout" for shortfall in undecided(meeting))
 
 
 def outcome_rows(meeting: Meeting) -> tuple[OutcomeRow, ...]:

@@ -22,9 +22,6 @@ from voting.states import BEFORE_OPENING
 
 # set by the archive: the kinds of a meeting's papers that were handed over and would now have another text
 to_print_again: Callable[[Meeting], list[str]] = lambda _meeting: []  # noqa: E731
-# released names of the lists that this comparison has replaced
-LETTERS = BALLOTS = WITH_DEPUTIES = WITH_NAMES = ()
-CARRIED_BY: dict[str, tuple[str, ...]] = {}
 WHEN_AND_WHERE = frozenset({Changed.DAY, Changed.TIME, Changed.PLACE})
 ON_INVITATION_CARDS = frozenset({*WHEN_AND_WHERE, *NAMES, Changed.TITLE, Changed.ADDRESS})
 
@@ -143,6 +140,11 @@ class PrintedBallots:
     misprint: Misprint
     unseated: list[str]
     unopened: bool
+    is_skipped: bool = False  # phones pass over all names too many
+
+    @property
+    def stay_valid(self) -> bool:
+        return not (self.misprint.missing or self.unseated)
 
 
 def printed_ballots(meeting: Meeting, poll: Poll | None) -> PrintedBallots | None:
@@ -152,4 +154,5 @@ def printed_ballots(meeting: Meeting, poll: Poll | None) -> PrintedBallots | Non
     unopened = poll.state in BEFORE_OPENING
     unseated = list(unseated_members(meeting).values_list("name", flat=True)) if unopened else []
     misprint = misprint_of(meeting, poll)
-    return PrintedBallots(misprint, unseated, unopened) if misprint or unseated else None
+    is_skipped = len(poll.skipped.split()) == len(misprint.extra)
+    return PrintedBallots(misprint, unseated, unopened, is_skipped) if misprint or unseated else None

@@ -13,6 +13,7 @@ from evaluation.meeting.presenters.meeting import unaccepted_words
 from evaluation.meeting.presenters.people import people_words
 from evaluation.meeting.queries import agenda_size, attendance_of, poll_of
 from evaluation.meeting.states import MeetingState
+from evaluation.plan.states import Stage
 from voting.models import Poll
 from voting.states import State
 
@@ -52,6 +53,7 @@ def checklist_of(meeting: Meeting) -> Checklist:
     printed = poll is not None and poll.state not in {State.PREPARED, State.VOID}
     slips = _("Slips for voting by phone, and paper ballots if needed")
     reports = _("%(accepted)s of %(agenda)s accepted") % {"accepted": agenda - len(late), "agenda": agenda}
+    reports = _("Stage done on paper") if Stage.REVIEW in meeting.plan.on_paper else reports
     people = join_clauses(filter(None, [people_words(attendance_of(meeting)), minimum_words(meeting)]))
     return Checklist(
         [

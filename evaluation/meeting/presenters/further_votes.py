@@ -3,9 +3,10 @@
 from django.utils.functional import cached_property
 
 from evaluation.core.wording import join_words
-from evaluation.meeting.joint_count import GroupCount, Tie, added_to, group_counts, moot_run_offs, open_ties
+from evaluation.meeting.joint_count import Tie, added_to, group_counts, moot_run_offs, open_ties
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import agenda_of, rules_of
+from evaluation.meeting.shortfalls import GroupCount
 
 
 class FurtherVotes:
@@ -18,11 +19,11 @@ class FurtherVotes:
 
     @property
     def is_waiting(self) -> bool:
-        return not all(count.is_whole for count in self.groups)
+        return not all(count.is_whole or count.is_left_out for count in self.groups)
 
     @property
     def lacking(self) -> list[str]:
-        return [count.group.name for count in self.groups if count.meeting is None]
+        return [count.group.name for count in self.groups if count.meeting is None and not count.is_left_out]
 
     @cached_property
     def run_offs(self) -> list[Meeting]:

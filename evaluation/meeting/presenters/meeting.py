@@ -6,8 +6,16 @@ from django.utils.translation import gettext as _
 from evaluation.meeting.minimum import minimum_words
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.people import people_words
-from evaluation.meeting.queries import attendance_of, fewest_present, rules_of, without_accepted_report
+from evaluation.meeting.queries import (
+    attendance_of,
+    details_as_in_minutes,
+    fewest_present,
+    rules_of,
+    without_accepted_report,
+)
 from evaluation.meeting.recorded import hour_is_known, tally_of
+from evaluation.plan.states import Stage
+from evaluation.report.states import ReportState
 
 
 def facts_of(meeting: Meeting) -> list[tuple[str, object]]:
@@ -19,7 +27,7 @@ def facts_of(meeting: Meeting) -> list[tuple[str, object]]:
         (_("Status"), meeting.get_state_display()),
         (_("Start time"), meeting.starts_at if hour_is_known(meeting) else timezone.localdate(meeting.starts_at)),
         (_("Place"), meeting.place or "—"),
-        (_("Chair"), meeting.host_name or "—"),
+        *((label, text or "—") for label, text in details_as_in_minutes(meeting)),
         (_("People"), people_words(figures)),
         (_("Quorum"), quorum),
         (_("Results"), outcome),
@@ -45,5 +53,7 @@ def unaccepted_words(meeting: Meeting) -> list[str]:
     for agenda_item in without_accepted_report(meeting):
         report = getattr(agenda_item.assessment, "report", None)
         state = report.get_state_display() if report else _("not started")
+        if Stage.DRAFTING in meeting.plan.on_paper and (report is None or report.state == ReportState.DRAFTING):
+            state = _("written on paper, review not recorded")
         words.append(_("%(name)s: %(state)s") % {"name": agenda_item.subject.name, "state": state})
     return words

@@ -3,12 +3,12 @@
 from collections.abc import Iterable
 
 from evaluation.meeting.models import Meeting
+from evaluation.meeting.recorded import OFFICES
 from evaluation.meeting.spelling import officer_names
 from evaluation.meeting.states import VotingBy
 from voting.models import Poll
 from voting.states import Role
 
-OFFICES = {Role.CHIEF: "总监票人", Role.SCRUTINEER: "监票人", Role.TELLER: "计票人"}
 USUAL = {Role.CHIEF: 1, Role.SCRUTINEER: 2, Role.TELLER: 2}  # places to sign before anybody is elected
 SCRUTINY = (Role.SCRUTINEER, Role.CHIEF)
 

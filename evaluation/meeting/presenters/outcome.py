@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from documents.speaking import in_chinese
 from documents.statements.result import votes_words
 from evaluation.core.patterns import ABSTAINED, INVALID, patterns_of
-from evaluation.meeting.joint_count import standings_at
+from evaluation.meeting.joint_count import standings_at, undecided
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import agenda_of, poll_of, rated_on, rules_of
 from evaluation.meeting.recorded import graded, tally_of
@@ -128,6 +128,8 @@ def _signed(meeting: Meeting, poll: Poll) -> list[Outcome]:
     """Under today's spelling, and without a deputy who left after the ballots were printed."""
     if not rules_of(meeting).is_plain_vote:
         return _placed(meeting)
+    if poll.state != State.ANNOUNCED and undecided(meeting):
+        return []
     names = {item.assessment.code: item.subject.name for item in agenda_of(meeting)}
     tally, titles = certified_tally(poll), dict(poll.questions.values_list("number", "subtitle"))
     return [
@@ -150,6 +152,8 @@ def recorded_outcomes(tally: RecordedTally) -> list[Outcome]:
         return []
     if not rules_of(tally.meeting).is_plain_vote:
         return _placed(tally.meeting)
+    if undecided(tally.meeting):
+        return []
     count = graded(tally)
     return [
         outcome(row.title, dict(zip(count.scale, row.grades, strict=True)), row.grade, row.abstain, row.invalid)

@@ -10,6 +10,7 @@ from evaluation.meeting.presenters.outcome import Outcome
 from evaluation.meeting.standings import Standing
 
 BESIDE_A_BAR = 4  # columns of figures that a hall can read
+CRITERIA_IN_A_ROW = 6
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,8 +43,16 @@ class PlacedRow:
     def figures(self) -> list[tuple[str, str]]:
         """For a row of the table. The score, or the votes that decide; the rest is on the subject's own page."""
         standing, figures = self.standing, words.figures(self.standing)
+        if standing.kind == "criteria" and not standing.groups and any(line.grade for line in standing.lines):
+            return figures if len(figures) <= CRITERIA_IN_A_ROW else self._worst(figures)
         if standing.score:
             return figures if standing.groups and len(figures) <= BESIDE_A_BAR else figures[-1:]
         if standing.is_election:
             return figures[: 1 if standing.kind == "choose" else len(standing.scale) + 1]
         return [(grade, str(count)) for grade, count in standing.counts.items()]
+
+    def _worst(self, figures: list[tuple[str, str]]) -> list[tuple[str, str]]:
+        """Of too many criteria for a row, the one with the lowest grade; then the score."""
+        scale = self.standing.scale
+        line = max((line for line in self.standing.lines if line.grade), key=lambda line: scale.index(line.grade))
+        return [(_("Lowest grade"), f"{line.name} {line.grade}"), *figures[-1:] * bool(self.standing.score)]

@@ -11,6 +11,7 @@ from evaluation.meeting.models import AgendaItem, Meeting
 from evaluation.meeting.presenters.clock import Clock
 from evaluation.meeting.presenters.script import sentence
 from evaluation.meeting.queries import agenda_of, done_steps, rules_of, steps_for
+from evaluation.meeting.shortfalls import low_turnout_in_hall
 from evaluation.meeting.states import HELD, NOT_OVER, ClockState
 from evaluation.meeting.steps import Step
 from evaluation.meeting.wording import WORDING, step_label
@@ -53,6 +54,11 @@ class OpenStep:
     def waits(self) -> str:
         """Not empty while officers are not asked for their PINs yet: something is to be put right elsewhere first."""
         return "yes" if self.step.kind in steps.BY_OFFICERS and any(check.missing for check in self.checks) else ""
+
+    @property
+    def desk_waits(self) -> bool:
+        """Too few have checked in: the red button leads to the desk."""
+        return self.step.kind in {steps.SIGN_IN, steps.QUORUM} and not self.ready
 
     @property
     def clock_waits(self) -> bool:
@@ -136,11 +142,14 @@ def _label(step: Step, agenda_item: AgendaItem | None) -> str:
 
 def _open_step(meeting: Meeting, step: Step, agenda_item: AgendaItem | None) -> OpenStep:
     name, written = _name(agenda_item), _is_written(step, agenda_item)
+    button = _("Written report noted: continue") if written else str(WORDING[step.kind].button) % {"name": name}
+    if step.kind == steps.QUORUM and (short := low_turnout_in_hall(meeting)) and not short.by_law:
+        button = _("Report the attendance and continue")
     return OpenStep(
         step=step,
         label=_label(step, agenda_item),
         sentence=sentence(meeting, step),
-        button=_("Written report noted: continue") if written else str(WORDING[step.kind].button) % {"name": name},
+        button=button,
         checks=checks_for(meeting, step),
         agenda_item=agenda_item,
         clock=Clock.of(agenda_item, rules_of(meeting).minutes_limit) if agenda_item else None,

@@ -27,11 +27,12 @@ from evaluation.meeting.queries import (
     rules_of,
     slips_printed,
 )
+from evaluation.meeting.run_offs import continues_meeting
+from evaluation.meeting.shortfalls import accepted, decided_at, low_turnout_in_hall
 from evaluation.meeting.spelling import officer_names
 from evaluation.meeting.states import VotingBy
 from evaluation.meeting.steps import Step
 from evaluation.plan.papers import deputy_row, vocabulary_of
-from evaluation.plan.states import Source
 from voting.states import Role, State
 
 Facts = dict[str, Any]
@@ -49,17 +50,18 @@ def script_of(meeting: Meeting) -> HostScript:
     )
     with in_chinese():
         own = own_line(meeting)
-    script = HostScript(
+    is_accepted = _is_accepted(meeting)
+    return HostScript(
         **where(meeting),  # type: ignore[arg-type]  # the fields that all papers of a meeting share
         **_way_of_voting(meeting),
         host=meeting.host_name,
         due=figures.due,
-        quorum=fewest_present(meeting, figures.due),
+        quorum=0 if is_accepted else fewest_present(meeting, figures.due),
         written=in_writing(meeting),
         silent=tuple(row for row in rows if row.name in silent),
         written_unrated=not rules_of(meeting).written_on_ballot,
         reporting=rows,
-        present=figures.present if enough_present(meeting, figures) else 0,  # else the blank, and both sentences
+        present=figures.present if is_accepted or enough_present(meeting, figures) else 0,  # else the blank
         guests=guests_words(meeting, present=bool(figures.present)),
         chief=chief,
         scrutineers=scrutineers,
@@ -72,11 +74,17 @@ def script_of(meeting: Meeting) -> HostScript:
         speeches=tuple(part for part in rules_of(meeting).sequence if part in {steps.INVESTIGATION, steps.PLEDGE}),
         sequence=rules_of(meeting).sequence,
         votes_only=bool(meeting.adds_to_id),
+        run_off_seats=meeting.run_off_seats,
+        continues=continues_meeting(meeting),
+        may_tie=bool(rules_of(meeting).ballot.seats or rules_of(meeting).ballot.last),
+        waits_for_others=bool(rules_of(meeting).voter_groups),
     )
-    if script.round.voters.hold_office or meeting.plan.parameters["quorum"]["source"] != Source.DEFAULT:
-        return script
-    # no law sets a quorum for these voters, so the chair does not call the default a rule
-    return replace(script, quorum=rules_of(meeting).fewest_voters(meeting.electorate))
+
+
+def _is_accepted(meeting: Meeting) -> bool:
+    """Whether too few are here, and the officers have decided to go on."""
+    short = low_turnout_in_hall(meeting)
+    return short is not None and not short.by_law and short.key in accepted(decided_at(meeting))
 
 
 def _way_of_voting(meeting: Meeting) -> Facts:
@@ -102,7 +110,8 @@ def sentence(meeting: Meeting, step: Step) -> str:
         return void
     script, figures, poll = script_of(meeting), attendance_of(meeting), poll_of(meeting)
     item = agenda_of(meeting).filter(order=step.order).first() if step.order else None
-    if step.kind == steps.QUORUM and not enough_present(meeting, figures):
+    opens = step.kind == (steps.SCRUTINEERS if is_short(meeting) else steps.QUORUM)
+    if opens and not (enough_present(meeting, figures) or _is_accepted(meeting)):
         return chair.too_few(script.round, figures.due, figures.present)
     if item and step.kind == steps.REPORT and is_short(meeting) and not meeting.practice and is_absent(item):
         return chair.not_here(item.subject.name)
@@ -113,6 +122,8 @@ def sentence(meeting: Meeting, step: Step) -> str:
     kinds = (
         (steps.QUORUM, step.kind, steps.BOX) if step.kind == steps.SCRUTINEERS and is_short(meeting) else [step.kind]
     )
+    if script.continues and step.kind == (steps.SLIPS if is_short(meeting) else steps.BOX):
+        kinds = [steps.QUORUM, steps.SCRUTINEERS, *dict.fromkeys((steps.BOX, step.kind))]  # not yet said
     speaker = deputy_row(item.assessment) if item else None
     return "\n".join(chair.words_at(cast("chair.StepKind", kind), script, speaker) for kind in kinds)
 

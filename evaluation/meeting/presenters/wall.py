@@ -95,6 +95,7 @@ def scene_of(meeting: Meeting, table: int = 0, *, signed_in: bool = False) -> Sc
             "" if joint else tally.way,
             _("Tally corrected") if tally.corrects_id or corrections_behind(meeting) else "",
             _("No longer counts") if is_moot else "",
+            _trimmed(meeting, tables[table % len(tables)]),
         )
         words = " · ".join(filter(None, notes))
         ballots = joint or Ballots(tally.issued, tally.returned, tally.valid, tally.invalid)
@@ -110,6 +111,19 @@ def scene_of(meeting: Meeting, table: int = 0, *, signed_in: bool = False) -> Sc
     if void := void_words(meeting, step):
         return Scene("words", void, is_chairs=True)
     return _SCENES.get(step.kind, _words)(meeting, step)
+
+
+def _trimmed(meeting: Meeting, page: ResultPage) -> str:
+    """Why a score may lie above all of its parts. A trial drops nothing."""
+    trim = 0 if meeting.practice else rules_of(meeting).ballot.trim
+    if not trim:
+        return ""
+    said = _("The %(count)s highest and %(count)s lowest are dropped") % {"count": trim}
+    standing = page.placed[0].standing if page.one else None
+    if standing is None or standing.groups:
+        return said
+    words = _("The score is the mean of %(kept)s out of %(valid)s. The parts are means of all.")
+    return f"{said} · {words % {'kept': max(standing.scored - 2 * trim, 0), 'valid': standing.scored}}"
 
 
 def _attending(meeting: Meeting) -> list[tuple[str, str]]:
@@ -161,7 +175,9 @@ def _after_the_vote(meeting: Meeting, done: Iterable[str]) -> Scene | None:
         return None
     pages = pages_of(outcomes)
     page = pages[min(meeting.wall_page or len(outcomes) + 1, len(pages)) - 1]
-    return Scene("one" if page.one else "table", result=page, ballots=ballots_of(meeting, outcomes))
+    return Scene(
+        "one" if page.one else "table", _trimmed(meeting, page), result=page, ballots=ballots_of(meeting, outcomes)
+    )
 
 
 # steps at which the wall shows more than words

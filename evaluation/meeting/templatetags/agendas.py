@@ -8,8 +8,11 @@ from evaluation.core.transitions import allowed
 from evaluation.meeting.departures import meetings_to_come, misprint_of
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.further_votes import FurtherVotes
+from evaluation.meeting.presenters.shortfalls import Shortfalls, can_fall_short
 from evaluation.meeting.queries import poll_of, rules_of, visible_to
-from evaluation.meeting.transitions import ADD_VOTE
+from evaluation.meeting.sittings import other_sittings
+from evaluation.meeting.states import MeetingState
+from evaluation.meeting.transitions import ADD_VOTE, CHANGE, JOIN_SITTINGS
 from evaluation.plan.states import Participation, PlanState
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.seats import end_of
@@ -31,11 +34,27 @@ def agendas_left(mandate: Mandate, member: Membership) -> dict[str, Any]:
 
 @register.inclusion_tag("meeting/parts/further_votes.html", takes_context=True)
 def further_votes(context: template.Context, meeting: Meeting) -> dict[str, Any]:
-    """The other halls or groups, and a tie with its run-off."""
+    """The other halls or groups, a tie with its run-off, and a shortfall with its decision."""
     is_plain = rules_of(meeting).is_plain_vote and not meeting.adds_to_id
     member = context["request"].membership
-    leads = not is_plain and allowed(member, ADD_VOTE, meeting)
-    return {"votes": FurtherVotes(meeting) if leads else None, "csrf_token": context.get("csrf_token")}
+    leads = (not is_plain or can_fall_short(meeting)) and allowed(member, ADD_VOTE, meeting)
+    return {
+        "votes": FurtherVotes(meeting) if leads and not is_plain else None,
+        "shortfalls": Shortfalls(meeting) if leads and can_fall_short(meeting) else None,
+        "csrf_token": context.get("csrf_token"),
+    }
+
+
+@register.inclusion_tag("meeting/parts/minute_taker.html", takes_context=True)
+def minute_taker_link(context: template.Context, meeting: Meeting, looks: str = "") -> dict[str, Any]:
+    """To the details of a meeting that has ended, however it voted."""
+    may = meeting.state == MeetingState.CLOSED and allowed(context["request"].membership, CHANGE, meeting)
+    return {"meeting": meeting, "may": may, "looks": looks}
+
+
+@register.simple_tag(takes_context=True)
+def may_join_sittings(context: template.Context, meeting: Meeting) -> bool:
+    return other_sittings(meeting).exists() and allowed(context["request"].membership, JOIN_SITTINGS, meeting)
 
 
 @register.simple_tag

@@ -13,7 +13,7 @@ from documents.forms import posted
 from evaluation.core.views import answer, check_form
 from evaluation.meeting import actions
 from evaluation.meeting.presenters.further_votes import FurtherVotes
-from evaluation.meeting.states import VotingBy
+from evaluation.meeting.states import MeetingState, VotingBy
 from evaluation.meeting.transitions import ADD_VOTE
 from evaluation.meeting.views.common import meeting_of
 from evaluation.roster.requests import MemberRequest
@@ -42,9 +42,9 @@ def add_vote(request: MemberRequest, code: str) -> HttpResponse:
     votes, is_run_off = FurtherVotes(meeting), "run_off" in request.POST
     return answer(
         request,
-        partial(actions.add_vote, meeting=meeting),
+        partial(actions.add_vote, meeting=meeting, within=True),
         forms.Form({}) if is_run_off else GroupForm(posted(request), votes, request.GET.get("group", "")),
         template="meeting/add_vote.html",
         facts={"meeting": meeting, "votes": votes},
-        then=lambda added: redirect("meeting", added.code),
+        then=lambda added: redirect("run_sheet" if added.state == MeetingState.UNDER_WAY else "meeting", added.code),
     )

@@ -13,10 +13,11 @@ from documents.forms import posted
 from evaluation.core.forms import ReasonForm
 from evaluation.core.views import answer, check_form
 from evaluation.meeting import actions
-from evaluation.meeting.change_forms import ChangeForm, DeliveriesForm, DeliveryForm, NameForm
+from evaluation.meeting.change_forms import AfterwardsForm, ChangeForm, DeliveriesForm, DeliveryForm, NameForm
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.queries import agenda_of, rules_of
-from evaluation.meeting.spelling import correction_note, names_at
+from evaluation.meeting.spelling import correction_note, names_at, things_at
+from evaluation.meeting.states import MeetingState
 from evaluation.meeting.transitions import CHANGE, CORRECT_NAME, SET_DELIVERY, SETTLE_CHANGES, SPLIT, WITHDRAW_VOTE
 from evaluation.meeting.views.common import meeting_of
 from evaluation.meeting.views.preparing import MEETING
@@ -29,10 +30,11 @@ from evaluation.roster.requests import MemberRequest
 def change_meeting(request: MemberRequest, code: str) -> HttpResponse:
     meeting = meeting_of(request, code)
     check_form(request, CHANGE, meeting)
+    form = AfterwardsForm if meeting.state == MeetingState.CLOSED else ChangeForm
     return answer(
         request,
         partial(actions.change_meeting, meeting=meeting),
-        ChangeForm(posted(request), meeting=meeting),
+        form(posted(request), meeting=meeting),
         template="meeting/change_meeting.html",
         facts={"meeting": meeting},
         message=_("Changes saved."),
@@ -101,7 +103,7 @@ def correct_name(request: MemberRequest, code: str) -> HttpResponse:
     return answer(
         request,
         partial(actions.correct_name, meeting=meeting),
-        NameForm(posted(request), names=names_at(meeting)),
+        NameForm(posted(request), names=names_at(meeting), things=things_at(meeting)),
         template="meeting/correct_name.html",
         facts={"meeting": meeting, "note": correction_note(meeting)},
         message=_("Name corrected."),

@@ -1,5 +1,6 @@
 """The list of a meeting: who is on it, who votes, and which lines are one person."""
 
+from collections import Counter
 from functools import partial
 
 from django.contrib import messages
@@ -17,7 +18,7 @@ from evaluation.meeting.forms import GuestForm
 from evaluation.meeting.models import Attendee, Meeting
 from evaluation.meeting.presenters.people import lines_of, missing_words, people_words
 from evaluation.meeting.queries import attendance_of, slips_printed, unresolved_namesakes
-from evaluation.meeting.states import BEFORE, NOT_OVER
+from evaluation.meeting.states import NOT_OVER
 from evaluation.meeting.tables import PeopleTable
 from evaluation.meeting.transitions import (
     DROP_ATTENDEE,
@@ -38,7 +39,6 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     offered = {
         "meeting": meeting,
         "printed": slips_printed(meeting),
-        "before": meeting.state in BEFORE,
         "over": meeting.state not in NOT_OVER,
     }
     for table in (voting, others):
@@ -50,7 +50,14 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "others": others,
         "missing": missing_words(meeting),
         "namesakes": unresolved_namesakes(meeting),
+        "told_apart": [] if offered["over"] else _told_apart([line.person for line in lines]),
     }
+
+
+def _told_apart(people: list[Attendee]) -> list[tuple[Attendee, Attendee]]:
+    names = Counter(person.plain_name for person in people)
+    alike = (person for person in people if names[person.plain_name] > 1)
+    return [(person, other) for person in alike for other in person.others.filter(pk__gt=person.pk)]
 
 
 PEOPLE = Page("attendees", "meeting/attendees.html", _facts)

@@ -17,11 +17,12 @@ from evaluation.meeting import actions
 from evaluation.meeting.constituencies import constituencies_of
 from evaluation.meeting.forms import AgendaForm, HostWordsForm, MeetingForm
 from evaluation.meeting.models import Meeting
+from evaluation.meeting.presenters.chair import rated_chair
 from evaluation.meeting.presenters.changes import changes_of, printed_ballots
 from evaluation.meeting.presenters.checklist import checklist_of, headline
 from evaluation.meeting.presenters.meeting import facts_of
 from evaluation.meeting.queries import (
-    agenda_of,
+    agenda_items,
     deputies_without_meeting,
     host_words,
     poll_of,
@@ -104,11 +105,12 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     member = request.membership
     leads = MAKE_READY.may(member, meeting)
     prints = leads and meeting.poll_code and meeting.plan.state == PlanState.RUNNING
-    stands_back = member.role in STAFF and is_evaluated(member, meeting)
+    stands_back = not leads and member.role in STAFF and is_evaluated(member, meeting)
     checklist = checklist_of(meeting) if leads and meeting.state in BEFORE and not meeting.practice else None
     poll, recorded = poll_of(meeting) if leads else None, tally_of(meeting)
     return {
         "changes": changes_of(meeting) if leads else None,
+        "rated_chair": rated_chair(meeting) if leads else "",
         "printed_ballots": printed_ballots(meeting, poll),
         "constituencies": constituencies_of(meeting) if checklist else None,
         "own_only": rules_of(meeting).own_constituency_only,
@@ -120,7 +122,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "checklist": checklist,
         "headline": headline(meeting, checklist.left) if checklist else "",
         "facts": facts_of(meeting),
-        "agenda": agenda_of(meeting).select_related(None).select_related("assessment__mandate__deputy"),
+        "agenda": agenda_items(meeting),
         "namesakes": unresolved_namesakes(meeting) if leads else [],
         "print_url": reverse("print_slips", args=[meeting.poll_code]) if prints else "",
         "leads": leads,
@@ -143,8 +145,7 @@ MEETING = Page("meeting", "meeting/meeting.html", _facts)
 def meeting(request: MemberRequest, code: str) -> HttpResponse:
     """What is prepared and what is still missing; after the meeting, what came of it."""
     shown, member = meeting_of(request, code), request.membership
-    is_single = shown.plan.is_single_meeting and not shown.practice
-    if is_single and member.role == Role.ORGANISER and MAKE_READY.may(member, shown):
+    if shown.has_one_page and member.role == Role.ORGANISER and MAKE_READY.may(member, shown):
         return redirect("single_meeting", code)
     return render(request, MEETING.template, _facts(request, shown))
 

@@ -24,8 +24,12 @@ from evaluation.meeting.models import Meeting
 from evaluation.meeting.officers_form import OfficersForm
 from evaluation.meeting.presenters.run_sheet import sheet_of
 from evaluation.meeting.queries import open_step, poll_of
+from evaluation.meeting.run_offs import is_led_within
+from evaluation.meeting.short_forms import ExtraVoterForm
 from evaluation.meeting.speech_forms import StepSpeechForm
+from evaluation.meeting.states import MeetingState
 from evaluation.meeting.transitions import (
+    ADMIT_VOTER,
     AGREE_SCRUTINEERS,
     DO_STEP,
     HAND_OUT_SLIPS,
@@ -51,7 +55,10 @@ LONGEST_NUMBER = 4  # digits of a page
 @never_cache
 @require_safe
 def run_sheet(request: MemberRequest, code: str) -> HttpResponse:
-    meeting_of(request, code, DO_STEP)
+    meeting = meeting_of(request, code, DO_STEP)
+    first = meeting.adds_to if meeting.state == MeetingState.CLOSED else None
+    if first and first.state == MeetingState.UNDER_WAY and is_led_within(meeting):
+        return redirect("run_sheet", first.code)
     return SHEET.show(request, code)
 
 
@@ -199,6 +206,16 @@ def hand_out_slips(request: MemberRequest, code: str) -> HttpResponse:
     meeting = meeting_of(request, code, HAND_OUT_SLIPS)
     people = [person_of(request, meeting)] if request.POST.get("person") else None
     return SHEET.press(request, code, partial(actions.hand_out_slips, meeting=meeting, people=people))
+
+
+@require_POST
+def admit_voter(request: MemberRequest, code: str) -> HttpResponse:
+    meeting = meeting_of(request, code, ADMIT_VOTER)
+    form = ExtraVoterForm(request.POST, meeting=meeting)
+    added = _("The voter was added and checked in. Record it when they take a slip or ballot.")
+    return SHEET.press(
+        request, code, partial(actions.admit_voter, meeting=meeting), form, message=added, extra_voter_form=form
+    )
 
 
 @require_POST

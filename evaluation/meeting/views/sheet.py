@@ -26,12 +26,13 @@ from evaluation.meeting.queries import (
     left_out_of,
     poll_of,
 )
-from evaluation.meeting.short_forms import form_for, tellers_form
+from evaluation.meeting.short_forms import ExtraVoterForm, form_for, tellers_form
 from evaluation.meeting.speech_forms import StepSpeechForm
 from evaluation.meeting.transitions import CALL_VOTE
 from evaluation.meeting.views.common import Page
 from evaluation.roster.requests import MemberRequest
 from voting.actions.close_poll import is_released
+from voting.actions.enrol_officer import dismissable
 from voting.models import Poll
 from voting.queries.figures import printings, surplus, turnout
 from voting.queries.results import QuestionLine, lines_to_confirm
@@ -50,6 +51,7 @@ BEFORE_SCRUTINEERS = frozenset({steps.SIGN_IN, steps.QUORUM})
 ON_THE_WALL = frozenset({steps.ANNOUNCE, steps.PLEDGE, steps.LEADERSHIP, steps.CLOSE})
 # somebody may still draw a ballot until the box is opened
 DRAWING_STILL = frozenset({steps.CLOSE_VOTE, steps.COUNT})
+WITH_OFFICERS = frozenset({steps.SCRUTINEERS, steps.BOX, steps.SLIPS, steps.OPEN_VOTE, steps.COUNT})
 PRACTISED_BY = {steps.OPEN_VOTE: "open_trial", steps.CLOSE_VOTE: "end_trial_vote"}
 # these belong to a later stage, which knows the results
 OUTCOME_BY = {steps.ANNOUNCE: "announce_results", steps.PRIVATE: "keep_results_private"}
@@ -93,6 +95,11 @@ def _button_url(meeting: Meeting, sheet: Sheet) -> str:
     return reverse(name, args=[meeting.code])
 
 
+def _admits(meeting: Meeting, poll: Poll | None) -> bool:
+    """Until something is printed, the list of people does that."""
+    return not meeting.practice and poll is not None and poll.state in {State.PRINTED, State.OPEN, State.ENDED}
+
+
 def _is_ahead(meeting: Meeting) -> bool:
     return timezone.localdate(meeting.starts_at) > timezone.localdate()
 
@@ -115,6 +122,7 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "absent": speaker if absent else None,
         "left_out": left_out_of(meeting) if leads and kind in {steps.REPORT, steps.SLIPS} else (),
         "short_form": short_form,
+        "extra_voter_form": ExtraVoterForm(meeting=meeting) if leads and _admits(meeting, poll) else None,
         "all_reports": speaker is not None and kind == steps.REPORT and is_short(meeting) and not is_absent(speaker),
         "waits_for_leader": waits_for_leader,
         "poll": poll,
@@ -126,6 +134,8 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
         "enrolled": list(poll.officers.all()) if poll and kind == steps.SCRUTINEERS else [],
         "scrutineer_forms": [] if is_short(meeting) else _scrutineer_forms(meeting, kind, poll),
         "tellers_form": tellers_form(meeting, poll) if leads and kind == steps.COUNT else None,
+        "dismissable": dismissable(poll) if poll and leads and kind in WITH_OFFICERS and not meeting.practice else [],
+        "is_final": kind in steps.NEVER_UNDONE - {steps.CLOSE} and not meeting.practice,
         "acting": acting_at(meeting, poll) if kind == steps.SCRUTINEERS else [],
         "remark_form": StepRemarkForm(),
         "speech_form": StepSpeechForm(initial={"kind": kind}) if kind in steps.SPEECHES else None,

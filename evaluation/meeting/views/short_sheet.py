@@ -36,9 +36,9 @@ def short_step(request: MemberRequest, code: str) -> HttpResponse:
 
     def record(by: Membership, **_typed: object) -> None:
         if due.kind == steps.SIGN_IN:
-            short_steps.start_with(meeting=meeting, present=form.people, by=by)
+            short_steps.start_with(meeting=meeting, present=form.people, extra=form.extra, by=by)
         else:
-            short_steps.hand_out_to(meeting=meeting, people=form.people, by=by)
+            short_steps.hand_out_to(meeting=meeting, people=form.people, extra=form.extra, by=by)
 
     return SHEET.press(request, code, record, form, short_form=form)
 

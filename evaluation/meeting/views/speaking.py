@@ -28,6 +28,7 @@ from evaluation.meeting.transitions import (
 from evaluation.meeting.views.common import Page, meeting_of
 from evaluation.meeting.views.running import do_step
 from evaluation.meeting.views.sheet import SHEET, pressed_there
+from evaluation.plan.states import PlanState
 from evaluation.roster.requests import MemberRequest
 
 
@@ -58,7 +59,8 @@ def _facts(request: MemberRequest, meeting: Meeting) -> dict[str, object]:
     printed = meeting.state == MeetingState.CLOSED and MAKE_READY.may(request.membership, meeting)
     speeches = [(speech, SpeechForm.of(speech)) for speech in meeting.speeches.all()]
     new_speech = SpeechForm(auto_id="speech-%s")
-    return {"meeting": meeting, "agenda": agenda, "printed": printed, "speeches": speeches, "speech_form": new_speech}
+    facts = {"meeting": meeting, "agenda": agenda, "printed": printed, "speeches": speeches, "speech_form": new_speech}
+    return facts | {"is_fixed": meeting.plan.state != PlanState.RUNNING}
 
 
 MINUTES = Page("minutes", "meeting/minutes.html", _facts)

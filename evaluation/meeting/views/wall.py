@@ -20,8 +20,11 @@ from evaluation.core.qr import qr
 from evaluation.meeting.live import timed, version_of, version_shown
 from evaluation.meeting.models import Meeting
 from evaluation.meeting.presenters.wall import heading_of, scene_of
+from evaluation.meeting.run_offs import run_off_under_way
 from evaluation.plan.papers import vocabulary_of
 from evaluation.roster.requests import name_office
+
+JOINED = "_"
 
 
 @login_not_required
@@ -41,8 +44,13 @@ def wall_now(request: HttpRequest, code: str) -> HttpResponse:
 
     Then all walls ask at once, and the first one's answer serves the others.
     """
+    version, shown = version_of(code), request.GET.get("version", "")
+    if JOINED in shown:  # a run-off stands on the wall, and `NothingNew` knows only the meeting's own version
+        version = JOINED.join((version, run_off := shown.split(JOINED)[1], version_of(run_off)))
+        if version == shown:
+            return timed(HttpResponse(status=204))
     template = "meeting/parts/speaker.html" if "speaker" in request.GET else "meeting/parts/scene.html"
-    return timed(HttpResponse(_written(template, code, _asked(request), version_of(code), get_language(), int(time()))))
+    return timed(HttpResponse(_written(template, code, _asked(request), version, get_language(), int(time()))))
 
 
 @lru_cache(maxsize=64)
@@ -74,6 +82,11 @@ def _asked(request: HttpRequest) -> tuple[int, bool]:
 
 def _scene(meeting: Meeting, asked: tuple[int, bool] = (0, False)) -> dict[str, object]:
     version = version_shown(meeting)  # first: a ballot that comes in between is shown, and asked for once more
+    if run_off := run_off_under_way(meeting):
+        return _scene(run_off) | {
+            "meeting": meeting,
+            "version": JOINED.join((version, run_off.code, version_shown(run_off))),
+        }
     table, signed_in = asked
     scene = scene_of(meeting, table, signed_in=signed_in)
     address = (

@@ -106,6 +106,7 @@ def _read(
         place=row.place,
         is_problem=row.is_problem,
         collector=by,
+        is_imported=True,
         state=OpinionState.UNREAD,
     )
 

@@ -1,10 +1,12 @@
-from evaluation.plan.actions.add_step import add_step
+from evaluation.plan.actions.add_assessment import add_assessment
+from evaluation.plan.actions.add_step import add_step, drop_step
 from evaluation.plan.actions.choose_deputies import choose_deputies
 from evaluation.plan.actions.choose_subjects import choose_subjects
 from evaluation.plan.actions.create_plan import copy_plan, create_plan
 from evaluation.plan.actions.edit_plan import amend_plan, edit_plan
 from evaluation.plan.actions.end_plan import cancel_plan, finish_plan
 from evaluation.plan.actions.hand_over import hand_over
+from evaluation.plan.actions.join_year import join_year, leave_year
 from evaluation.plan.actions.leave_round import (
     defer_assessment,
     rejoin_round,
@@ -20,8 +22,10 @@ from evaluation.plan.actions.record_paper_stages import record_paper_stages
 from evaluation.plan.actions.remove_assessment import remove_assessment
 from evaluation.plan.actions.set_delivery import set_delivery
 from evaluation.plan.actions.tie_names import tie_names, untie_name
+from evaluation.plan.actions.unpublish_plan import unpublish_plan
 
 __all__ = [
+    "add_assessment",
     "add_step",
     "amend_plan",
     "cancel_plan",
@@ -32,9 +36,12 @@ __all__ = [
     "create_meeting_plan",
     "create_plan",
     "defer_assessment",
+    "drop_step",
     "edit_plan",
     "finish_plan",
     "hand_over",
+    "join_year",
+    "leave_year",
     "name_reviewer",
     "publish_plan",
     "read_plan",
@@ -46,6 +53,7 @@ __all__ = [
     "revise_meeting_plan",
     "set_delivery",
     "tie_names",
+    "unpublish_plan",
     "untie_name",
     "withdraw_assessment",
 ]

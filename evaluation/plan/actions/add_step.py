@@ -1,16 +1,31 @@
 """Taking a step that the plan's definition offers and does not demand."""
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from evaluation.core.transitions import Logged, action
-from evaluation.plan.errors import NotItsTurn, StepNotOffered
+from evaluation.plan.errors import NotItsTurn, StepInUse, StepNotOffered
 from evaluation.plan.models import Plan, PlanStep
 from evaluation.plan.states import PlanState, Stage
-from evaluation.plan.transitions import ADD_STEP
+from evaluation.plan.transitions import ADD_STEP, DROP_STEP
 from evaluation.roster.models import Membership
 
 AFTER_SEALING = (Stage.RECTIFICATION, Stage.REPORTING)  # whatever else there is changes what was sealed
 WITH_THE_REVIEW = (Stage.ARCHIVE, Stage.REPORTING)  # a further rating has none of its own
+# the plans in which a stage has left something on record; later stages are reached by their relations only
+WORKED_ON: dict[str, tuple[Q, ...]] = {
+    Stage.FEEDBACK: (
+        Q(bundles__isnull=False),
+        Q(assessments__result__objections__isnull=False),
+        Q(letters__key__startswith="feedback_letter", letters__number__isnull=False, letters__withdrawn_because=""),
+        Q(final_versions__kind="feedback_letter", final_versions__withdrawn_because=""),
+    ),
+    Stage.RECTIFICATION: (Q(assessments__items__isnull=False),),
+    Stage.ARCHIVE: (Q(bundles__isnull=False),),
+    Stage.REPORTING: (
+        Q(upward_report__isnull=False),
+        Q(letters__key="upward", letters__number__isnull=False, letters__withdrawn_because=""),
+    ),
+}
 
 
 def offered_steps(plan: Plan) -> QuerySet[PlanStep]:
@@ -35,5 +50,24 @@ def add_step(*, plan: Plan, name: str, by: Membership) -> Logged[PlanStep]:
     if step.holds.exists():
         raise NotItsTurn
     step.is_taken = True
+    step.save(update_fields=["is_taken"])
+    return Logged(step, {"step": name})
+
+
+def is_worked_on(step: PlanStep) -> bool:
+    return any(Plan.objects.filter(rows, pk=step.plan_id).exists() for rows in WORKED_ON.get(step.stage, ()))
+
+
+@action(DROP_STEP)
+def drop_step(*, plan: Plan, name: str, by: Membership) -> Logged[PlanStep]:
+    """An optional step was taken by mistake: nobody is asked for it any more. Raises StepNotOffered, StepInUse."""
+    step = PlanStep.objects.filter(plan=plan, name=name, is_optional=True).first()
+    if step is None:
+        raise StepNotOffered
+    if not step.is_taken:
+        return Logged(step, facts=None)
+    if is_worked_on(step):
+        raise StepInUse
+    step.is_taken = False
     step.save(update_fields=["is_taken"])
     return Logged(step, {"step": name})

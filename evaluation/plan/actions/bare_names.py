@@ -6,6 +6,7 @@ from typing import NamedTuple
 from django.db.models import Max
 from django.utils.translation import gettext as _
 
+from documents.strokes import stroke_key
 from evaluation.core.texts import clean_text
 from evaluation.plan.errors import WrongDeputies
 from evaluation.plan.models import Assessment, Plan
@@ -66,4 +67,5 @@ def _names_in(plan: Plan) -> set[str]:
 def _columns(typed: str, post: str) -> dict[str, str]:
     name = read_name(typed) or ""
     post = clean_text(post, LONGEST_POST)
-    return {"name": name, "post": post, "pinyin": pinyin_of(name), "initials": initials_of(name)}
+    spelling = {"pinyin": pinyin_of(name), "initials": initials_of(name), "strokes": stroke_key(name)}
+    return {"name": name, "post": post, **spelling}

@@ -1,11 +1,13 @@
 """Choosing who reports this year. A mandate reports at most once a year; the database also enforces this."""
 
 from collections.abc import Collection, Sequence
+from operator import attrgetter
 
 from django.db import IntegrityError, transaction
 from django.utils.translation import gettext as _
 
 from evaluation.core.errors import ChangedMeanwhile
+from evaluation.core.name_order import as_listed
 from evaluation.core.transitions import Logged, action
 from evaluation.plan.errors import OtherSubjects, ReportsTwice, WrongDeputies
 from evaluation.plan.matching import reporting_elsewhere
@@ -61,13 +63,13 @@ def mandate_errors(plan: Plan, mandate: Mandate, listed: Collection[int]) -> lis
 
 
 def _save_list(plan: Plan, mandates: Sequence[Mandate], group_id: int | None) -> None:
-    """Remove who is not chosen, add who is new, and put all in the order of `mandates`."""
+    """Remove who is not chosen, add who is new, and put all in the order of `mandates` or of their strokes."""
     listed = plan.assessments.filter(group_id=group_id) if group_id else plan.assessments.all()
     listed.filter(name="").exclude(mandate__in=mandates).delete()
     known = {assessment.mandate_id: assessment for assessment in listed}
     first = plan.assessments.exclude(group_id=group_id).count() + 1 if group_id else 1
     new = []
-    for order, mandate in enumerate(mandates, first):
+    for order, mandate in enumerate(as_listed(plan.congress, mandates, attrgetter("deputy.name")), first):
         if mandate.pk in known:
             known[mandate.pk].order = order
         else:

@@ -38,12 +38,25 @@ def list_subjects(plan: Plan, names: Sequence[TypedName]) -> list[Assessment]:
     for order, (name, post) in enumerate(names, 1):
         about = known.get(name) or Assessment(plan=plan, kind=plan.subjects, name=name)
         about.post, about.order = post, order
-        about.pinyin, about.initials = pinyin_of(name)[:120], initials_of(name)[:30]
+        _name(about, name)
         unit = KINDS[plan.subjects](about).unit_name
         about.department = Department.objects.get_or_create(congress=plan.congress, name=unit)[0] if unit else None
         about.save()
         listed.append(about)
     return listed
+
+
+def rename_thing(about: Assessment, name: str) -> None:
+    """Correct the name of a unit or a matter. Raises WrongSubjects."""
+    others = about.plan.assessments.exclude(pk=about.pk).values_list("name", flat=True)
+    if errors := list(subject_errors([*map(TypedName, others), TypedName(name)])):
+        raise WrongSubjects(errors)
+    _name(about, name)
+    about.save(update_fields=["name", "pinyin", "initials"])
+
+
+def _name(about: Assessment, name: str) -> None:
+    about.name, about.pinyin, about.initials = name, pinyin_of(name)[:120], initials_of(name)[:30]
 
 
 def subject_errors(names: Sequence[TypedName]) -> Iterator[str]:

@@ -10,10 +10,10 @@ from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
 from evaluation.plan.actions.common import LONG_REASON, reason_given, replace_items, replace_schedule, with_changes
-from evaluation.plan.errors import FrozenRule, InvalidPlan, NothingAmended
+from evaluation.plan.errors import FrozenRule, InvalidPlan, NothingAmended, VoteFixesRules
 from evaluation.plan.models import Amendment, Plan
-from evaluation.plan.parameters import FROZEN
-from evaluation.plan.queries import schedule_of
+from evaluation.plan.parameters import FROZEN, OF_THE_BALLOT, PARAMETERS
+from evaluation.plan.queries import has_printed_ballots, schedule_of
 from evaluation.plan.transitions import AMEND, EDIT
 from evaluation.plan.validation import Schedule, find_errors
 from evaluation.roster.models import Membership
@@ -69,7 +69,8 @@ def amend_plan(
 ) -> Logged[Amendment]:
     """Change dates or rules that publishing did not freeze, recording the old and new values.
 
-    Raises ReasonMissing, ChangedMeanwhile, FrozenRule, InvalidPlan, NothingAmended.
+    The ballot, the grades and their rule can be changed until ballots are printed.
+    Raises ReasonMissing, ChangedMeanwhile, FrozenRule, VoteFixesRules, InvalidPlan, NothingAmended.
     """
     why = reason_given(reason, LONG_REASON)
     if plan.lock_version != lock_version:
@@ -77,8 +78,11 @@ def amend_plan(
     merged = with_changes(plan, parameters or {})
     dates = {**schedule_of(plan), **(schedule or {})}
     before, after = _difference(plan, merged, dates)
-    if frozen := sorted(FROZEN & after.get("parameters", {}).keys()):
-        raise FrozenRule(names=join_words(frozen))
+    changed = set(after.get("parameters", ()))
+    if frozen := sorted(changed & FROZEN - OF_THE_BALLOT):
+        raise FrozenRule(names=join_words(PARAMETERS[key].label for key in frozen))
+    if changed & OF_THE_BALLOT and has_printed_ballots(plan):
+        raise VoteFixesRules
     if errors := find_errors(merged, [item.text for item in plan.content_items.all()], dates, process=plan.process):
         raise InvalidPlan(errors)
     if not after:

@@ -1,5 +1,7 @@
 """Naming who reviews, informs, answers and signs off for a deputy."""
 
+from django.utils.translation import gettext as _
+
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import join_words
 from evaluation.plan.errors import NobodyReviews, UnfitReviewer
@@ -32,5 +34,13 @@ def assign_reviewers(plan: Plan, new: Assessment | None = None, others: Membersh
         Assessment.objects.filter(pk__in=[about.pk for about in reviewing.lacking]).update(reviewer=others)
         reviewing = Reviewing(plan)
     if reviewing.lacking:
-        raise NobodyReviews(names=join_words(about.subject.name for about in reviewing.lacking))
+        names = join_words(about.subject.name for about in reviewing.lacking)
+        if plan.is_single_meeting:  # it has no page on which to appoint anybody
+            raise NobodyReviews(
+                names=names,
+                what=_("The list was not saved."),
+                why=_("Every organiser of the office is on it, and nobody may run their own evaluation."),
+                now=_("No one else can do this yet. Give a colleague the organiser role."),
+            )
+        raise NobodyReviews(names=names)
     reviewing.assign([new.pk] if new else [about.pk for about in reviewing.deputies])

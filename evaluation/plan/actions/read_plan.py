@@ -1,5 +1,6 @@
 """A new plan from the text of the office's scheme, and its comparison with that text."""
 
+import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -19,7 +20,8 @@ from evaluation.plan.validation import Schedule
 from evaluation.plan.wording import default_title
 from evaluation.roster.models import Congress, Membership
 
-FEWEST_FACTS = 3  # a text with fewer is some other kind of document
+FEWEST_FACTS = 3  # a text with fewer is some other kind of document, unless it obliges deputies to report
+REPORTING_DUTY = re.compile(r"(?:每|应|须|至少|定期|任期内|届内)[^。]*(?:述职|报告[^。，]{0,6}履职)")
 
 
 @action(READ)
@@ -33,7 +35,9 @@ def read_plan(
     """
     pasted, text = "" if data else text.replace("\0", ""), clean(text)
     found = read(text)
-    if len(found.rules) + bool(found.items) < FEWEST_FACTS:
+    quoted = (each.text for fact in found.rules.values() for finding in fact.findings for each in finding.sentences)
+    has_duty = any(REPORTING_DUTY.search(sentence) for sentence in quoted)
+    if len(found.rules) + bool(found.items) < FEWEST_FACTS and not has_duty:
         raise NoScheme
     scheme = scheme_in(text, congress.level)
     basis = scheme.parameters["legal_basis"]

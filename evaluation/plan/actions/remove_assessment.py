@@ -13,6 +13,7 @@ from evaluation.core.wording import join_words
 from evaluation.plan.actions.leave_round import rejoin_round, replace_assessment
 from evaluation.plan.errors import LastDeputy, StillReferredTo
 from evaluation.plan.models import Assessment
+from evaluation.plan.reviewing import Reviewing
 from evaluation.plan.states import Participation
 from evaluation.plan.transitions import REMOVE
 from evaluation.roster.models import Mandate, Membership
@@ -28,26 +29,29 @@ def remove_assessment(*, assessment: Assessment, by: Membership, mandate: Mandat
     Raises StillReferredTo, LastDeputy, and what replacing and rejoining do.
     """
     plan, name = assessment.plan, assessment.subject.name
-    if entries := join_words(_entries_about(assessment)):
+    if entries := join_words(entries_about(assessment)):
         raise StillReferredTo(name=name, entries=entries)
     logged: Facts = {"assessment": assessment.pk, "deputy": name, "participation": assessment.participation}
-    successor = assessment.replaced_by
+    successor, unreviewed = assessment.replaced_by, Reviewing(plan).left_to_office
     if mandate:
         successor = replace_assessment(assessment=assessment, mandate=mandate, reason=REASON, by=by)
     predecessor = Assessment.objects.filter(replaced_by=assessment).first()
     Assessment.objects.filter(replaced_by=assessment).update(replaced_by=None)
     try:
-        _delete(assessment)
+        delete_assessment(assessment)
     except ProtectedError:
         raise StillReferredTo(name=name, entries=_("records of a meeting")) from None
     if predecessor:
         _restore(predecessor, successor, by)
     if not plan.assessments.exists():
         raise LastDeputy
+    if unreviewed:  # a leader who no longer reports reviews the group again
+        Reviewing(plan).assign(unreviewed)
+        todos.refresh(Assessment, unreviewed)
     return Logged(None, logged, plan)
 
 
-def _entries_about(assessment: Assessment) -> Iterator[str]:
+def entries_about(assessment: Assessment) -> Iterator[str]:
     """What somebody has entered about the deputy. Later stages are reached by their relations only."""
     entered = {
         _("a duty report"): Q(report__versions__submitted=True)
@@ -61,9 +65,15 @@ def _entries_about(assessment: Assessment) -> Iterator[str]:
     return (words for words, rows in entered.items() if this.filter(rows).exists())
 
 
-def _delete(assessment: Assessment) -> None:
-    """With what the plan's launch and the steps for all deputies made for each."""
+def delete_assessment(assessment: Assessment) -> None:
     number = assessment.pk
+    clear_assessment(assessment)
+    assessment.delete()
+    todos.refresh(Assessment, [number])
+
+
+def clear_assessment(assessment: Assessment) -> None:
+    """Delete what the plan's launch and the steps for all deputies made for each."""
     delete_files(assessment.papers.all())
     assessment.topics.all().delete()
     assessment.posters.all().delete()
@@ -76,8 +86,6 @@ def _delete(assessment: Assessment) -> None:
         report.delete()
     withdraw_recordings(recordings_of(assessment))
     delete_notices(assessment.plan.congress_id, assessment.code)
-    assessment.delete()
-    todos.refresh(Assessment, [number])
 
 
 def _restore(predecessor: Assessment, successor: Assessment | None, by: Membership) -> None:

@@ -18,9 +18,11 @@ from evaluation.plan.reviewing import Reviewing
 from evaluation.plan.states import PlanState
 from evaluation.plan.transitions import TIE_NAMES, UNTIE_NAME
 from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.standing_aside import stays_aside
 
 
 @action(TIE_NAMES)
+@stays_aside
 def tie_names(*, plan: Plan, ties: Mapping[Assessment, Mandate], by: Membership) -> Logged[list[Assessment]]:
     """Tie all of them, or none. Raises ChangedMeanwhile for a name that is tied or gone, WrongTies, ReportsTwice."""
     tied = list(bare_names(plan).filter(mandate=None, pk__in=[assessment.pk for assessment in ties]))
@@ -44,6 +46,7 @@ def tie_names(*, plan: Plan, ties: Mapping[Assessment, Mandate], by: Membership)
 
 
 @action(UNTIE_NAME)
+@stays_aside
 def untie_name(*, assessment: Assessment, by: Membership) -> Logged[Assessment]:
     """Take a tie back: the report no longer counts for that deputy, who can no longer read it."""
     mandate_id, deputy = assessment.mandate_id, str(assessment.subject.deputy)

@@ -12,13 +12,23 @@ from django.utils.translation import gettext_lazy as _
 
 from evaluation.plan.ballot_words import KIND_NAMES, is_decision
 from evaluation.plan.forms import ballot_lines as lines
+from evaluation.plan.forms.parameter_fields import ShareField, shown_share
 from evaluation.plan.forms.rules import VersionForm
 from evaluation.plan.kinds import BASES, VoterGroup
 from evaluation.plan.known_ballots import KNOWN_BALLOTS
 from evaluation.plan.parameters import PARAMETERS, Rules, with_defaults
 from evaluation.plan.states import Source, Stage
 from evaluation.plan.validation import group_errors
-from voting.kinds import CHOSEN_OR_NOT, FOR_AGAINST, KINDS, MAX_SUBJECTS, PLAIN_BALLOT, BallotSpec
+from voting.kinds import (
+    CHOSEN_OR_NOT,
+    FOR_AGAINST,
+    KINDS,
+    MAX_CRITERION_NAME,
+    MAX_SUBJECTS,
+    PLAIN_BALLOT,
+    BallotSpec,
+    Veto,
+)
 from voting.rules import Threshold
 from voting.scoring import BallotRuleError
 from voting.spec_errors import in_words
@@ -36,15 +46,19 @@ ASKED_FOR: dict[str, tuple[str, ...]] = {
     "choices": ELECTIONS,
     "majority": ELECTIONS,
     "overall": ("criteria",),
+    "veto": ("criteria",),
+    "veto_share": ("criteria",),
     "ranked": GRADED,
     "averaged": ("score",),
     "void_all_full": ("score",),
     "void_all_same": ("score",),
     "voter_groups": KINDS,
 }
+OVER_HALF = Threshold(">", Fraction(1, 2), "returned")
 _FIELD_OF_ERROR = {
     "criteria": "criteria", "maximum": "criteria", "no_seats": "seats", "places": "seats", "points": "points",
     "gap": "bands", "overlap": "bands", "empty_band": "bands", "lone_subject": "void_all_same",
+    "veto_criterion": "veto", "veto_grade": "veto",
 }  # fmt: skip
 
 
@@ -76,7 +90,11 @@ class ChosenBallot:
         """The initial values of the fields."""
         spec = self.spec
         return {
-            **{name: getattr(spec, name) or None for name in ASKED_FOR if name != "voter_groups"},
+            **{name: getattr(spec, name) or None for name in ASKED_FOR if name not in ("voter_groups", "veto_share")},
+            "veto": spec.veto.criterion if spec.veto else "",
+            "veto_share": shown_share(str(spec.veto.threshold.share))
+            if spec.veto and spec.veto.threshold != OVER_HALF
+            else "",
             "ballot_kind": spec.kind,
             "criteria": lines.typed_pairs((each.name, each.maximum) for each in spec.criteria),
             "points": "、".join(map(str, spec.points)),
@@ -103,6 +121,18 @@ class BallotFields(forms.Form):
     )
     criteria = _text(_("Criteria"), _("One a line. For scores add the maximum, such as “依法履职 25”."))
     overall = forms.BooleanField(label=_("Voters also give an overall grade"), required=False)
+    veto = forms.CharField(
+        label=_("Criterion that vetoes"),
+        help_text=_("If its worst grade gets more than half of the ballots returned, the result is the worst grade."),
+        required=False,
+        max_length=MAX_CRITERION_NAME,
+    )
+    veto_share = ShareField(
+        label=_("Share from which it vetoes"),
+        help_text=_("Only if your rules set another, such as 1/3 or 30%. Exactly that share is enough."),
+        required=False,
+        max_length=12,
+    )
     averaged = forms.BooleanField(label=_("Average the criteria instead of adding them"), required=False)
     trim = _count(_("Highest and lowest scores to drop"), _("5 drops the five highest and the five lowest."))
     void_all_full = forms.BooleanField(label=_("A ballot that gives everyone full marks is invalid"), required=False)
@@ -154,11 +184,21 @@ class BallotFields(forms.Form):
                 read[name] = readers.get(name, lambda typed: typed)(self.cleaned_data[name])
             except forms.ValidationError as error:
                 self.add_error(name, error)
+        self._read_veto(read)
         groups = read.pop("voter_groups", ())
         chosen = ChosenBallot(replace(PLAIN_BALLOT, kind=kind, **read), groups)  # type: ignore[arg-type]  # a choice
         if not self.errors.keys() & ASKED_FOR.keys():
             self._check(chosen, len(chosen.scale(scale)), subjects)
         return chosen
+
+    def _read_veto(self, read: dict[str, Any]) -> None:
+        share = read.pop("veto_share", "")
+        if share == "0":
+            self.add_error("veto_share", _("Enter a share above 0, such as 60% or 2/3."))
+        elif "veto" in read:
+            read["veto"] = Veto(read["veto"], Threshold(">=", Fraction(share), "returned") if share else OVER_HALF)
+        elif share:
+            self.add_error("veto", _("Enter the criterion that vetoes, or clear the share."))
 
     def _check(self, chosen: ChosenBallot, grades: int, subjects: int | None) -> None:
         for words in group_errors(chosen.spec, chosen.groups):

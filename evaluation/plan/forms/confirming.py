@@ -11,7 +11,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from documents.limits import WHOLE_TEXT, LongTextField, UploadField
-from evaluation.plan.forms.drawing_up import DetailsForm
+from evaluation.core.doubts import FIELD
+from evaluation.core.wording import join_clauses
+from evaluation.plan.forms.drawing_up import DetailsForm, YearForm
 from evaluation.plan.forms.writing import WithoutBasis
 from evaluation.plan.from_text import read
 from evaluation.plan.kinds import Kind
@@ -30,7 +32,7 @@ SHOWN = ("evaluators", "stages")  # shown even if absent from the text, because 
 _ELSEWHERE = {Kind.GRADING, Kind.WARNINGS}  # they have a page of their own
 
 
-class TextForm(forms.Form):
+class TextForm(YearForm):
     """The office's scheme, of this year or an earlier one: a file, or its text."""
 
     file = UploadField(
@@ -46,9 +48,13 @@ class TextForm(forms.Form):
         widget=forms.Textarea(attrs={"rows": 4}),
     )
     year = forms.IntegerField(label=gettext_lazy("Plan year"), min_value=2000, max_value=2100)
+    field_order = ("file", "text", "year")
 
     def clean(self) -> dict[str, Any]:
-        cleaned: dict[str, Any] = super().clean() or {}
+        cleaned = super().clean()
+        if FIELD in self.errors and cleaned.get("file"):
+            self.add_error("file", _("Choose the file again."))
+            return cleaned
         if not cleaned.get("file") and not (cleaned.get("text") or "").strip() and "file" not in self.errors:
             self.add_error("file", _("Choose a Word file or paste the plan text."))
         elif cleaned.get("file") and (cleaned.get("text") or "").strip():
@@ -114,8 +120,8 @@ class ConfirmForm(DetailsForm, WithoutBasis):
 
     def _answers(self, key: str, fact: Fact) -> list[tuple[str, str]]:
         choices = [(str(number), words_for(key, option.value)) for number, option in enumerate(fact.options)]
-        left = _("None of these. For now, use: %(value)s") % {"value": words_for(key, self.parameters[key]["value"])}
-        return [*choices, (DEFAULT, left)]
+        left = _("None of these: the system will not apply this rule or remind you of it. For now, use: %(value)s")
+        return [*choices, (DEFAULT, left % {"value": words_for(key, self.parameters[key]["value"])})]
 
     def changes(self) -> dict[str, Any]:
         """As `confirm_scheme` takes it. An answer has the text as its source."""
@@ -142,7 +148,16 @@ class ConfirmForm(DetailsForm, WithoutBasis):
             words = words_for(key, self.parameters[key]["value"])
             basis = fact.basis if fact and fact.is_certain else ""
             fields, unclear = [self[name] for name in names], fact is not None and not fact.is_certain
-            yield Line(str(parameter.label), words, fields, _sentences(fact), basis, unclear=unclear)
+            line = Line(str(parameter.label), words, fields, _sentences(fact), basis, unclear=unclear)
+            yield self._of_stages(line, fact) if key == "stages" else line
+
+    def _of_stages(self, line: Line, fact: Fact | None) -> Line:
+        """A stage that the text does not name is marked as a default, and no sentence is quoted for it."""
+        named = fact.value if fact and fact.is_certain else []
+        if added := [stage for stage in self.parameters["stages"]["value"] or () if stage not in named]:
+            default = _("%(stages)s (a default: not in the original)") % {"stages": words_for("stages", added)}
+            line = replace(line, words=join_clauses([words_for("stages", named), default]) if named else default)
+        return line if named else replace(line, sentences=(), basis="")
 
     def unsaid(self) -> Iterator[tuple[str, str]]:
         """The rules that the text does not mention, with their defaults."""

@@ -1,11 +1,13 @@
 """Choosing deputies, what happens to one of them, and publishing."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django import forms
 from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.core.wording import join_words
 from evaluation.plan.forms.drawing_up import Day
 from evaluation.plan.forms.paper_stages import PaperStagesFields
 from evaluation.plan.models import Assessment
@@ -71,8 +73,12 @@ class ReviewerForm(forms.Form):
         empty_label=_("The office"),
     )
 
-    def __init__(self, *args: Any, reviewers: QuerySet[Membership], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, reviewers: QuerySet[Membership], aside: Sequence[str] = (), **kwargs: Any) -> None:
+        """`aside`: the names of those who are not offered because they are evaluated too."""
         super().__init__(*args, **kwargs)
+        if aside:
+            words = _("Evaluated too, and so standing aside: %(names)s.")
+            self.fields["reviewer"].help_text = words % {"names": join_words(aside)}
         self.fields["reviewer"].queryset = reviewers  # type: ignore[attr-defined]
 
 

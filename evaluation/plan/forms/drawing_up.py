@@ -8,17 +8,38 @@ from datetime import date
 from typing import Any
 
 from django import forms
+from django.db.models import QuerySet
 from django.forms.boundfield import BoundField
+from django.urls import reverse
+from django.utils.html import format_html
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import LongTextField
+from evaluation.core.doubts import question
 from evaluation.plan.forms.rules import RulesForm, VersionForm
+from evaluation.plan.models import Plan
 from evaluation.plan.schemes import presets
-from evaluation.plan.states import Stage
+from evaluation.plan.states import PlanState, Stage
 
 
 class YearForm(forms.Form):
+    """For a new draft. `alike`: the plans of its kind; a second draft for a year has to be confirmed."""
+
     year = forms.IntegerField(label=_("Year"), min_value=2000, max_value=2100)
+
+    def __init__(self, *args: Any, alike: QuerySet[Plan] | None = None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.alike = Plan.objects.none() if alike is None else alike
+
+    def clean(self) -> dict[str, Any]:
+        if not self.errors and (
+            draft := self.alike.filter(year=self.cleaned_data["year"], state=PlanState.DRAFT).order_by("pk").last()
+        ):
+            link = format_html('<a href="{}">{}</a>', reverse("plan", args=[draft.code]), draft.title)
+            doubt = gettext("Make another draft, although this year already has one: {draft}")
+            question(self, [format_html(doubt, draft=link)])
+        return self.cleaned_data
 
 
 class CreateForm(YearForm):

@@ -2,20 +2,31 @@
 
 import re
 import unicodedata
-from collections.abc import Iterable, Iterator
+from collections import Counter
+from collections.abc import Container, Iterable, Iterator
 
 from evaluation.plan.actions.bare_names import TypedName
 from evaluation.roster.parsing.cells import read_name, squeezed
 from evaluation.roster.parsing.names import has_form_of_name, looks_like_name, names_in, person_in, without_serials
+from evaluation.roster.queries.same_person import plain
 
 _HEADING = re.compile(r"(?:序号)?(?:代表)?姓名.*|(?:序号)?被评议人员(?:(?:单位及?)?职务)?|.*名[单册][:：]?")
-_LABEL = re.compile(r"^[^:：]*(?:代表|名单|人员)[:：]")
+_LABEL = re.compile(r"^[^:：]*(?:代表|名单|人员|接龙)[:：]")
 _POST = re.compile(
     r".*(?:书记|主任|主席|法官|检察官|[长员师]|经理|负责人|[村居农渔牧]民|职工|医生|会计|社区|公司|学校|[小中]学|户)"
 )
+_UNIT = re.compile(r".*(?:公司|学校|[小中]学)")
 # posts that are short enough to pass for a name, or for the end of one
 _TITLE = re.compile(
     r"副?(?:法官|检察官|书记|主任|主席|委员|经理|医生|教师|会计|(?:检察|[局院庭科处所站校镇乡村县区市厅部队])长)"
+    r"|[农牧渔]民|司机|文书|村?支书|党员|农技员|管理员"
+)
+_JOB = re.compile(r".*(?:[医工匠]|司机|护士|保安|干部|工人|支书|文书|出纳|老板|店主|业主|个体|务农|退休|带头人)")
+# what a list from a chat group has around its names
+_CHAT_LINE = re.compile(r"[^:：]*接龙[^:：、]*[:：]?|例[:：]?(?:\s.*)?")
+_CHAT_WORDS = re.compile(
+    r"(?:^|(?<=[\s,，、:：]))(?:已?收到了?|好的|知悉|明白|已阅|准时)?(?:参加|参会|报名|已报名|确认|\+1|(?i:ok))?[。！!]?(?=$|[\s,，、\[])"
+    r"|(?<=\w\w)(?:已?收到|\+1)[。！!]?$|\[[^\]]{1,6}\]|@"
 )
 _NUMBER = re.compile(r"(\d{1,9})\s*[人名位]?")
 _NO_POST = re.compile(r"[男女]|.{1,4}族|[\d\W]*")  # other columns of a pasted table
@@ -28,10 +39,67 @@ def number_in(text: str) -> int | None:
     return int(number[1]) if number else None
 
 
-def people_in(text: str) -> list[TypedName]:
-    """What cannot be read is returned as it was typed, so that `name_errors` names it."""
-    lines = (_LABEL.sub("", line) for line in text.splitlines() if not _HEADING.fullmatch(squeezed(line)))
-    return [person for line in lines for person in _in_line(without_serials(line.strip()))]
+def people_in(text: str, *, beside: str = "") -> list[TypedName]:
+    """What cannot be read is returned as it was typed, so that `name_errors` names it.
+
+    Namesakes keep whatever stands in their brackets. `beside`: another list, on which the same people may stand.
+    """
+    lists = _people(text), _people(beside)
+    namesakes = _namesakes(lists)
+    return _people(text, namesakes) if namesakes else lists[0]
+
+
+def told_apart(people: list[TypedName]) -> list[TypedName]:
+    """Namesakes who each have a post of their own bear it in brackets."""
+    names = Counter(name for name, _post in people)
+    marked_names = [with_post(person) if names[person.name] > 1 else "" for person in people]
+    taken = Counter(marked_names) + names
+    unclear = {person.name for person, name in zip(people, marked_names, strict=True) if not name or taken[name] > 1}
+    return [
+        person if person.name in unclear else person._replace(name=name)
+        for person, name in zip(people, marked_names, strict=True)
+    ]
+
+
+def with_post(person: TypedName) -> str:
+    """王伟（委员）; empty without a post, or where that is no name."""
+    post = "".join(filter(str.isalnum, person.post))
+    return (read_name(f"{plain(person.name)}（{post}）") or "") if post else ""
+
+
+def _namesakes(lists: tuple[list[TypedName], ...]) -> set[str]:
+    """Names that stand twice on one list, or with two different units on any."""
+    counts = [Counter(plain(name) for name, _post in people) for people in lists]
+    units = {
+        name if name != plain(name) else f"{name}（{post}）"
+        for people in lists
+        for name, post in people
+        if name != plain(name) or _UNIT.fullmatch(post)
+    }
+    return {name for count in (*counts, Counter(map(plain, units))) for name in count if count[name] > 1}
+
+
+def perhaps_posts(text: str) -> Iterator[tuple[str, str]]:
+    """A line's first name, and a word after it that is read as a person but may be their post.
+
+    Such a word is unlike a name, or stands in a list that otherwise has one person a line.
+    """
+    lines = [(line, people) for line in _lines(text) if (people := _in_line(line, ()))]
+    is_one_a_line = 2 * sum(len(people) == 1 for _line, people in lines) > len(lines)
+    for line, (first, *others) in lines:
+        are_unlike = looks_like_name(first.name) and not any(looks_like_name(other.name) for other in others)
+        if "、" not in line and (are_unlike or (is_one_a_line and len(others) == 1)):
+            yield from ((first.name, other.name) for other in others)
+
+
+def _people(text: str, namesakes: Container[str] = ()) -> list[TypedName]:
+    return [person for line in _lines(text) for person in _in_line(line, namesakes)]
+
+
+def _lines(text: str) -> list[str]:
+    typed = (_CHAT_WORDS.sub("", line) for line in text.splitlines() if not _CHAT_LINE.fullmatch(line.strip()))
+    lines = (_LABEL.sub("", line) for line in typed if not _HEADING.fullmatch(squeezed(line)))
+    return [without_serials(line.strip()) for line in lines]
 
 
 def as_typed(people: Iterable[TypedName]) -> str:
@@ -39,7 +107,7 @@ def as_typed(people: Iterable[TypedName]) -> str:
     return "\n".join(f"{name}：{post}" if post else name for name, post in people)
 
 
-def _in_line(line: str) -> list[TypedName]:
+def _in_line(line: str, namesakes: Container[str]) -> list[TypedName]:
     """After a colon, or in the cells after a name, stands the post. Otherwise each word is asked what it is."""
     name, colon, post = line.replace(":", "：").partition("：")
     if colon and len(names_in(name)) == 1 and "：" not in post:
@@ -51,7 +119,7 @@ def _in_line(line: str) -> list[TypedName]:
         if people and _is_post(word):
             people[-1] = people[-1]._replace(post=f"{people[-1].post} {word}".strip())
         else:
-            people.append(_person(word))
+            people.append(_person(word, namesakes))
     return people
 
 
@@ -70,12 +138,18 @@ def _is_post(word: str) -> bool:
         return True
     if looks_like_name(word) or "·" in bare or bare.isascii():
         return False
-    return bool(_POST.fullmatch(bare)) or len(bare) > _LONGEST_HAN_NAME or not has_form_of_name(word)
+    return (
+        bool(_POST.fullmatch(bare) or _JOB.fullmatch(bare))
+        or len(bare) > _LONGEST_HAN_NAME
+        or not has_form_of_name(word)
+    )
 
 
-def _person(word: str) -> TypedName:
+def _person(word: str, namesakes: Container[str]) -> TypedName:
     """In brackets stands a post, or else what tells namesakes apart."""
     bracketed = re.fullmatch(r"([^(（]+)[(（]([^()（）]+)[)）]", word)
+    if bracketed and _name(bracketed[1]) in namesakes and _POST.fullmatch(bracketed[2]):
+        return TypedName(_name(word))
     if bracketed and _POST.fullmatch(bracketed[2]) and not bracketed[2].endswith("社区"):
         return TypedName(_name(bracketed[1]), bracketed[2])
     person = person_in(word)

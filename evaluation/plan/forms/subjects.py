@@ -16,6 +16,8 @@ from evaluation.plan.states import SubjectKind
 _SERIAL = re.compile(
     r"^(?:\d{1,3}(?:[.．](?!\d)|[、)）]|\s)|[(（](?:\d{1,3}|[一二三四五六七八九十]+)[)）]|[一二三四五六七八九十]+、)\s*"
 )
+_BEGINS_A_NAME = re.compile(r"\d+[ 　、]|[一二三四五六七八九十]+、")  # as well: 120 急救站, 一、二级公路
+_BEFORE_POST = re.compile(r"\t|(?<!\d)[:：]|[:：](?!\d)")  # not the colon of 1:500
 _HEADING = re.compile(r"(?:序号\s*)?(?:姓名|(?:单位|部门|项目|事项)?名称|被评议(?:单位|部门|人员))(?:\s.*)?")
 HELP = {
     SubjectKind.DEPARTMENT: _("One unit a line. Its head may follow a colon."),
@@ -25,10 +27,21 @@ HELP = {
 
 
 def subjects_in(text: str) -> list[TypedName]:
-    """After a colon, or in the next cells of a pasted table, stands the post. Serial numbers are dropped."""
-    lines = (line.strip() for line in text.splitlines())
-    split = (re.split(r"[:：\t]", _SERIAL.sub("", line)) for line in lines if line and not _HEADING.fullmatch(line))
+    """After a colon, or in the next cells of a pasted table, stands the post. Serial numbers are dropped.
+
+    One that may be a part of the name is dropped only where most lines have a number.
+    """
+    lines = [line for line in map(str.strip, text.splitlines()) if line and not _HEADING.fullmatch(line)]
+    is_numbered = 2 * sum(bool(_SERIAL.match(line)) for line in lines) > len(lines)
+    split = (_BEFORE_POST.split(_without_serial(line, at if is_numbered else 0)) for at, line in enumerate(lines, 1))
     return [TypedName(" ".join(name.split()), " ".join(" ".join(rest).split())) for name, *rest in split]
+
+
+def _without_serial(line: str, place: int) -> str:
+    """`place`: in a list that is numbered, else 0. It tells 4.120急救站 from 1.5万亩农田."""
+    if not place:
+        return line if _BEGINS_A_NAME.match(line) else _SERIAL.sub("", line)
+    return line.removeprefix(f"{place}.") if line.startswith(f"{place}.") else _SERIAL.sub("", line)
 
 
 def as_lines(names: Iterable[TypedName]) -> str:

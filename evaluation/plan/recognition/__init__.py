@@ -6,6 +6,7 @@ answer; what can mean several things keeps all of them, and people are asked. No
 
 from collections.abc import Mapping
 from dataclasses import dataclass
+from itertools import pairwise
 
 from evaluation.plan.recognition import (
     afterwards,
@@ -20,7 +21,7 @@ from evaluation.plan.recognition import (
 )
 from evaluation.plan.recognition.findings import Fact, Finding, Recogniser, basis_of
 from evaluation.plan.recognition.schedule import StageDays, schedule
-from evaluation.plan.recognition.text import SchemeText, Sentence, clean
+from evaluation.plan.recognition.text import SchemeText, Sentence, clean, names_scheme
 from evaluation.plan.recognition.unread import unread
 
 __all__ = ["Fact", "Finding", "Recognised", "Sentence", "StageDays", "basis_of", "clean", "recognise"]
@@ -67,6 +68,8 @@ RECOGNISERS: Mapping[str, Recogniser] = {
     "objection_days": afterwards.objection_days,
     "measures_days": afterwards.measures_days,
 }
+_ANY_YEAR, _MANY_RULES = 2025, 4
+_OF_STEPS = {"stages", "channels"}  # what a deputy reports on is no step of the office
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,6 +83,19 @@ class Recognised:
     schedule: Mapping[str, StageDays]
 
     @property
+    def schemes(self) -> tuple[str, ...]:
+        """The titles, if the text holds several schemes: each with content items or several rules of its own."""
+        lines = self.text.text.split("\n")
+        starts = [at for at, line in enumerate(lines) if names_scheme(line)]
+        titles: list[str] = []
+        for start, end in pairwise([*starts, len(lines)]) if len(starts) > 1 else ():
+            part = recognise("\n".join(lines[start:end]), self.year or _ANY_YEAR)
+            is_annex = bool(start) and lines[start - 1].startswith("附") and bool(titles)
+            if part.items or (len(part.rules) >= _MANY_RULES and not is_annex):
+                titles.append(lines[start])
+        return tuple(titles) if len(titles) > 1 else ()
+
+    @property
     def unread(self) -> tuple[Sentence, ...]:
         """The sentences for which no rule was found."""
         listed = self.items.findings[0].sentences if self.items else ()
@@ -89,12 +105,13 @@ class Recognised:
 def recognise(text: str, year: int) -> Recognised:
     """Everything that the scheme says; `text` as `clean` returns it. Its days are moved to `year`."""
     scheme = SchemeText(text)
-    found = {key: tuple(recogniser(scheme)) for key, recogniser in RECOGNISERS.items()}
     listed = tuple(items.content_items(scheme))
+    steps = SchemeText(text, frozenset(sentence.line for each in listed for sentence in each.sentences))
+    found = {key: tuple(recogniser(steps if key in _OF_STEPS else scheme)) for key, recogniser in RECOGNISERS.items()}
     return Recognised(
         text=scheme,
         year=scheme.year,
         rules={key: Fact(findings) for key, findings in found.items() if findings},
         items=Fact(listed) if listed else None,
-        schedule=schedule(scheme, year),
+        schedule=schedule(steps, year),
     )

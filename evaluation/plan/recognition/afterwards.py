@@ -8,12 +8,12 @@ from evaluation.plan.recognition.findings import Finding, Recogniser
 from evaluation.plan.recognition.quantities import NUMBER, number
 from evaluation.plan.recognition.text import SchemeText
 
-COLLECTING = r"(?:征求|征集|收集|听取)[^。；]{0,24}(?:意见|建议|评价)"
+COLLECTING = r"(?:征求|征集|收集|听取)[^。；]{0,24}(?:意见|建议|评价)(?![^。；，]{0,8}的情况)"
 TO_VOTERS = r"整改[^，。；]{0,14}(?:反馈|告知)[^，。；]*"  # of the deputies: not the feedback that they are given
 _STAGES = {
     "opinions": COLLECTING,
-    "feedback": r"反馈|告知",
-    "rectification": r"整改",
+    "feedback": r"(?<!向选民)(?<!向群众)(?:反馈|告知)(?![^，。；]{0,8}(?:时间|地点|办理|的情况))",
+    "rectification": r"整改(?![^，。；]{0,6}的情况[；。]?$)",
 }
 _CHANNELS = {
     "visit": r"走访|入户|上门",
@@ -77,4 +77,5 @@ def objection_days(text: SchemeText) -> Iterator[Finding]:
     yield from _days(r"提出", r"(?:异议|不服)的?，[^。；]{0,8}?")(text)
 
 
-measures_days = _days(r"(?:制定|提出|提交|上报|报送|形成)[^。；]{0,8}整改(?:方案|措施|计划)")
+PLANS_MEASURES = r"(?:制定|提出|提交|上报|报送|形成)[^。；]{0,8}整改(?:方案|措施|计划)"
+measures_days = _days(PLANS_MEASURES)

@@ -26,7 +26,7 @@ _LONGEST = 200  # characters of an item
 def content_items(text: SchemeText) -> Iterator[Finding]:
     """The list below the title that names the content; else the items that one of its sentences counts up."""
     for lines in _sections(text):
-        found = _listed(lines) or _counted(lines) or _after_colon(lines)
+        found = _running(text, lines) or _listed(lines) or _counted(lines) or _after_colon(lines)
         if found:
             yield Finding(
                 [_item(words) for words, _sentence in found if words.strip("；。，、 ")],
@@ -47,6 +47,34 @@ def _sections(text: SchemeText) -> Iterator[Sequence[Line]]:
             yield [line, *takewhile(partial(_is_below, max(_rank(below[0]), 1) - 1), below)]
         elif re.match(rf"[^。]{{0,10}}(?:{_TITLE.pattern})[^。]{{0,10}}：.", line.words):
             yield [line]
+
+
+def _running(text: SchemeText, lines: Sequence[Line]) -> list[tuple[str, Sentence]]:
+    """A list that begins inside a paragraph and goes on in the next ones, for as long as its numbers do."""
+    for line in lines[:2]:
+        items = _numbered(line, line.words.partition("：")[2], 0) if line.sentences else []
+        begun = len(items)
+        for following in text.lines[line.sentences[0].line + 1 :] if items else ():
+            written = "".join(sentence.text for sentence in following.sentences)
+            is_part = _rank(following) <= (line.level or 1) and not items[-1][0].endswith("；")
+            if is_part or not (more := _numbered(following, written, len(items))):
+                break
+            items += more
+        if len(items) > begun:
+            return items
+    return []
+
+
+def _numbered(line: Line, written: str, before: int) -> list[tuple[str, Sentence]]:
+    """The items of a text that begins with the number after `before`."""
+    marks: list[re.Match[str]] = []
+    for mark in _MARK.finditer(written):
+        if _number_of(mark) == before + len(marks) + 1:
+            marks.append(mark)
+    if not marks or marks[0].start():
+        return []
+    ends = [*(mark.start() for mark in marks[1:]), len(written)]
+    return [(written[mark.end() : end], line.sentences[0]) for mark, end in zip(marks, ends, strict=True)]
 
 
 def _is_below(rank: int, line: Line) -> bool:

@@ -1,12 +1,12 @@
 """Who reports, how often everybody does, who is invited who speaks, and how many voters come. Pure: no Django."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from typing import Any
 
 from evaluation.plan.recognition.findings import Finding
 from evaluation.plan.recognition.quantities import Amount, amounts, bounds, number, share
-from evaluation.plan.recognition.text import SchemeText, Sentence
+from evaluation.plan.recognition.text import Line, SchemeText, Sentence
 from evaluation.plan.recognition.vocabulary import clauses, plain
 
 _LEVELS = {"省": "province", "市": "city", "区": "district", "县": "county", "乡": "town", "镇": "town"}
@@ -147,3 +147,36 @@ def _coverage_in(words: str) -> Iterator[tuple[str, Any]]:
         others = re.search(rf"{_ORAL}|{_WRITTEN}|{ELECTORATE}(?!\w{{0,4}}述职)|选民代表|优秀|满意|称职|表彰", clause)
         if part and part <= 1 and not others and _A_YEAR.search(words) and re.search(r"代表|述职|每年安排", clause):
             yield "share_a_year", str(part)
+
+
+_LISTS = re.compile(
+    r"(?:述职|评议)的?(?:\w{0,8}代表|对象|人员|人选|名单)|(?:名|位|等|安排|确定)[^，。；]{0,40}代表[^，。；]{0,14}述职"
+)
+_OTHER_PART = re.compile(r"组长|主任|主席(?!团)|主持|负责|联系人|联络员|成员|监票|计票|邀请|列席|已于|已述职|去年|上年")
+_WITH_A_TASK = re.compile(r"领导小组|主持|负责|联系人|监票|计票|邀请|列席|已于|已述职|去年|上年")
+_A_HEADING = 20  # signs
+
+
+def named_as_reporting(text: SchemeText, names: Collection[str]) -> set[str]:
+    """Those of the names that stand in a sentence about who reports, or under such a heading."""
+    known = {"".join(name.split()): name for name in names}
+    longest_first = re.compile("|".join(map(re.escape, sorted(known, key=len, reverse=True))))
+    parts = (re.sub(r"\s", "", part) for part in _about_who_reports(text)) if known else ()
+    return {known[name] for part in parts for name in longest_first.findall(part)}
+
+
+def _about_who_reports(text: SchemeText) -> Iterator[str]:
+    heading: Line | None = None
+    for line in text.lines:
+        if heading and line.level is not None and heading.level is not None and line.level <= heading.level:
+            heading = None
+        if heading and heading.level is None and line.is_title and line.level is not None:
+            heading = None
+        if heading:
+            yield from (part for part in re.split("[，。；]", line.words) if not _WITH_A_TASK.search(part))
+        elif _LISTS.search(line.words) and len(line.words) <= _A_HEADING and not re.search("[，。]|：.", line.words):
+            heading = None if line.words == text.title else line
+        else:
+            for sentence in (each.text for each in line.sentences if _LISTS.search(each.text)):
+                parts = re.split("[，；]", re.sub("（[^）]*）", "", sentence))
+                yield from (part for part in parts if not _OTHER_PART.search(part))

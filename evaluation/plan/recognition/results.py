@@ -80,6 +80,11 @@ _TO = re.compile(
     rf"(?:主席团|主任会议|党委|[县区市]委(?!员)|{_COMMITTEE}(?!\w{{0,3}}{OFFICES}|组成|领导|主任会议)))"
 )
 _LEVEL = re.compile(rf"([省市州县区旗乡镇])）?(?:{_COMMITTEE}|(?:人大)?主席团)")
+_RANK = {sign: rank for rank, signs in enumerate(("乡镇", "县区旗", "市州", "省")) for sign in signs}
+_TO_AN_OFFICE = re.compile(
+    rf"(?:报送|上报|呈报|报告|报|向)[给至到]?(?P<body>(?:(?![报向])\w){{0,8}}?(?P<level>[省市州县区旗])"
+    rf"(?:{_COMMITTEE}|人大)\w{{0,3}}?{OFFICES})"
+)
 
 
 def _addressees(text: SchemeText) -> Iterator[tuple[str, Sentence]]:
@@ -89,6 +94,15 @@ def _addressees(text: SchemeText) -> Iterator[tuple[str, Sentence]]:
             for match in _TO.finditer(plain(sentence)):
                 if match["sent"] not in "或和及、" or match.start() == end:  # a second body directly behind the first
                     end = match.end()
+                    yield match["body"], sentence
+
+
+def _higher_offices(text: SchemeText, own: str) -> Iterator[tuple[str, Sentence]]:
+    """县人大常委会代表工委 is whom a town reports to. In a county's own scheme it only collects the papers."""
+    for sentence in text.sentences if own else ():
+        for clause in filter(_OF_THE_YEAR.search, clauses(plain(sentence))):
+            for match in _TO_AN_OFFICE.finditer(clause):
+                if _RANK[match["level"]] > _RANK[own]:
                     yield match["body"], sentence
 
 
@@ -120,11 +134,16 @@ def report_to(text: SchemeText) -> Iterator[Finding]:
     own = _own_level(text)
     for body, sentence in _addressees(text):
         yield from (Finding(reading, (sentence,)) for reading in _readings(body, own))
+    yield from (Finding("higher", (sentence,)) for _body, sentence in _higher_offices(text, own))
 
 
 def report_to_name(text: SchemeText) -> Iterator[Finding]:
     """The name of a higher body, as the text has it."""
     own, addressees = _own_level(text), list(_addressees(text))
+    offices = list(_higher_offices(text, own))
+    named = addressees + offices
     for body, sentence in addressees:
         if "higher" in _readings(body, own) and _LEVEL.search(body):
-            yield Finding(body, (sentence,), sure=all(other == body for other, _sentence in addressees))
+            yield Finding(body, (sentence,), sure=all(other == body for other, _sentence in named))
+    for body, sentence in offices:
+        yield Finding(body, (sentence,), sure=all(other == body for other, _sentence in named))

@@ -10,8 +10,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 
-from evaluation.plan.recognition.afterwards import COLLECTING, TO_VOTERS
-from evaluation.plan.recognition.dates import Span, from_meeting, same_day, spans
+from evaluation.plan.recognition.afterwards import COLLECTING, PLANS_MEASURES, TO_VOTERS
+from evaluation.plan.recognition.dates import FromMeeting, Span, from_meeting, same_day, spans
+from evaluation.plan.recognition.quantities import NUMBER
 from evaluation.plan.recognition.text import SchemeText, Sentence
 from evaluation.plan.recognition.vocabulary import OFFICES, REPORTED, plain
 
@@ -31,11 +32,11 @@ STAGES: Mapping[str, str] = {
     r"|民主测评|口头述职|述职$)|(?:述职|评议|测评)\w{0,4}阶段|(?:集中|会议)(?:述职|评议)|述职(?:评议)?(?:会议?)?时间"
     r"|(?:述职|评议|测评)\w{0,4}会议?（|向[^，。；]{0,8}选民述职|听取[^，。；]{0,10}述职|投票[^，。；]{0,6}测评"
     r"|^[（\d一二三四五六七八九十）.、]*(?:集中|会议|大会|现场)?(?:述职(?:[和与]?(?:评议|测评))*|民主(?:评议|测评)|评议测评)[（：\t]",
-    "feedback": r"反馈|告知",
+    "feedback": r"(?<!向选民)(?<!向群众)(?:反馈|告知)",
     "rectification": r"整改",
     "archive": r"归档|存档|立卷|装订|整理[^，。；]{0,10}(?:材料|资料|档案)",
     "reporting": rf"{REPORTED}{_BODY}(?!\w{{0,3}}{OFFICES})|向[^，。；]{{0,12}}{_BODY}(?:报告|汇报)"
-    r"|总结(?:阶段|上报|报告|材料|工作)|(?:形成|撰写)[^，。；]{0,8}总结",
+    r"|总结(?:阶段|上报|报告|材料|工作)|(?:形成|撰写)[^，。；]{0,8}总结|总结(?:报送?|上报)",
 }
 # a meeting about the work to be done, and what deputies report to their voters
 _OTHERS = re.compile(r"(?:召开|举行|组织)?[^，。；]{0,20}(?:动员|部署|培训|座谈|工作)(?:大?会|部署会)议?|" + TO_VOTERS)
@@ -57,6 +58,7 @@ class _Days:
     last: date
     sentence: Sentence
     own: bool  # not the phase's
+    for_measures: bool  # the day for planning rectification, which does not say when it ends
 
 
 def schedule(text: SchemeText, year: int) -> dict[str, StageDays]:
@@ -69,7 +71,8 @@ def schedule(text: SchemeText, year: int) -> dict[str, StageDays]:
     read: dict[str, StageDays] = {}
     for stage in STAGES:
         if stage in found:
-            read[stage] = _together(found[stage], read)
+            ends = [days for days in found[stage] if not days.for_measures]
+            read[stage] = _together(ends, read) if ends else replace(_together(found[stage], read), sure=False)
     return {stage: _moved(days, year - own_year) for stage, days in _with_relative(text, read).items()}
 
 
@@ -88,9 +91,11 @@ def _dated(sentence: Sentence, year: int) -> Iterator[tuple[str, _Days]]:
         if span is None or from_meeting(part):
             continue
         words = _OTHERS.sub("", part)
+        only_plans = bool(own and own.first is None) and "整改" not in re.sub(PLANS_MEASURES, "", part)
         for stage, pattern in STAGES.items():
             if re.search(pattern, words if stage in ("meeting", "feedback") else part):
-                yield stage, _Days(span.first, span.last, sentence, own is not None)
+                for_measures = only_plans and stage == "rectification"
+                yield stage, _Days(span.first, span.last, sentence, own is not None, for_measures)
 
 
 def _phase(sentence: Sentence, year: int) -> Span | None:
@@ -133,12 +138,13 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays]) -> dict[str, St
         return read
     for sentence in text.sentences:
         for part in re.split(r"；", plain(sentence)):
-            if (away := from_meeting(part)) is None:
+            if (named := from_meeting(part)) is None:
                 continue
             for stage in [
                 stage for stage, pattern in STAGES.items() if stage != "meeting" and re.search(pattern, part)
             ]:
-                if stage in read and read[stage].sentences[0] != sentence and away.side == "after":
+                away = _end_of_work(part, named) if stage == "rectification" else named
+                if away is None or (stage in read and read[stage].sentences[0] != sentence and away.side == "after"):
                     continue
                 if away.side == "before":
                     last = meeting.first - timedelta(away.days)
@@ -151,3 +157,13 @@ def _with_relative(text: SchemeText, read: dict[str, StageDays]) -> dict[str, St
                     first, last = meeting.last, meeting.last + timedelta(away.days)
                 read[stage] = StageDays(min(first, last), last, (sentence,), sure=away.sure)
     return {stage: read[stage] for stage in STAGES if stage in read}
+
+
+def _end_of_work(part: str, named: FromMeeting) -> FromMeeting | None:
+    """会后15日内提出整改措施，3个月内报告整改情况: only the later limit ends the stage."""
+    planning = re.search(rf"内[^。；]{{0,20}}?{PLANS_MEASURES}", part)
+    if planning is None or re.search("整改", re.sub(PLANS_MEASURES, "", planning[0])):
+        return named
+    later = re.search(rf"((?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内)[^，]*整改", part[planning.end() :])
+    away = from_meeting(f"会后{later[1]}") if later else None
+    return replace(away, sure=False) if away else None

@@ -64,6 +64,7 @@ class SchemeText:
     """The text of a scheme as `clean` returns it."""
 
     text: str
+    passed_over: frozenset[int] = frozenset()  # paragraphs whose sentences are not offered
 
     @cached_property
     def lines(self) -> tuple[Line, ...]:
@@ -71,7 +72,7 @@ class SchemeText:
 
     @cached_property
     def sentences(self) -> tuple[Sentence, ...]:
-        return tuple(sentence for line in self.lines for sentence in line.sentences)
+        return tuple(each for line in self.lines for each in line.sentences if each.line not in self.passed_over)
 
     @cached_property
     def title(self) -> str:
@@ -87,6 +88,12 @@ class SchemeText:
         title = next((line for line in self.text.split("\n")[:6] if re.search(_YEAR + TITLE, line)), "")
         years = re.findall(_YEAR, title or re.sub(r"《[^》]*》|（[^）]*(?:通过|修订|修正|印发)[^）]*）", "", self.text))
         return min((int(year) for year in years if int(year) >= int(max(years)) - 1), default=None)
+
+
+def names_scheme(line: str) -> bool:
+    """Whether a paragraph is the title of a scheme, not a heading inside one."""
+    is_title = re.match(TITLE, line) and _number(line)[0] is None and not re.search(r"[，；：\t]|通知$", line)
+    return bool(is_title and re.search("述职|评议", line) and len("述职评议办法") < len(line) <= 2 * _LONGEST_TITLE)
 
 
 def clean(text: str) -> str:

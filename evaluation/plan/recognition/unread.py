@@ -4,6 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 
+from evaluation.plan.recognition.dates import from_meeting
 from evaluation.plan.recognition.findings import Fact
 from evaluation.plan.recognition.quantities import NUMBER, SHARE
 from evaluation.plan.recognition.text import SchemeText, Sentence
@@ -15,14 +16,17 @@ _QUANTITIES = {
     rf"{NUMBER}分钟": {"minutes_limit"},
     SHARE: {"coverage", "oral_share", "voters_share", "quorum", "grading", "warnings", "poor_votes"},
     r"(?:\d+|[两二三四五六七八九十]+)[份件户]": set(),
+    rf"{NUMBER}月{NUMBER}日[之以]?前": {"schedule"},
 }
+_TIME_LIMIT = re.compile(rf"(?:{NUMBER}|半)(?:日|天|个工作日|周|个?月)[之以]?内")
+_TAKE_A_LIMIT = {"measures_days", "objection_days", "after_poor"}  # one each
 _SHORTEST = 8  # signs; less is a name, a date or a salutation
 
 
 def unread(
     text: SchemeText, rules: Mapping[str, Fact], items: Iterable[Sentence], dated: Iterable[Sentence]
 ) -> tuple[Sentence, ...]:
-    """Sentences that gave no rule, item or day, and those with a quantity that no rule took."""
+    """Sentences that gave no rule, item or day, and those with a quantity or time limit that no rule took."""
     read: dict[Sentence, set[str]] = defaultdict(set)
     for key in rules.keys() - _BY_A_WORD:
         for finding in rules[key].findings:
@@ -49,4 +53,7 @@ def _is_heading(sentence: Sentence, *, is_title: bool) -> bool:
 
 
 def _has_more(words: str, keys: set[str]) -> bool:
+    taken = len(keys & _TAKE_A_LIMIT) or ("schedule" in keys and from_meeting(words) is not None)
+    if len(_TIME_LIMIT.findall(words)) > taken:
+        return True
     return not keys or any(re.search(quantity, words) and not keys & takers for quantity, takers in _QUANTITIES.items())

@@ -16,8 +16,9 @@ from evaluation.plan.forms.deputies import DeliveryForm, LeaveForm, RemoveForm, 
 from evaluation.plan.models import Assessment
 from evaluation.plan.presenters import PlanPage
 from evaluation.plan.proposal import replacements
-from evaluation.plan.queries import assessments_opened_by, reviewers
-from evaluation.plan.states import Participation
+from evaluation.plan.queries import acting_reviewers, assessments_opened_by, reviewers
+from evaluation.plan.reviewing import Reviewing
+from evaluation.plan.states import Participation, PlanState
 from evaluation.plan.steps import steps_of
 from evaluation.plan.transitions import DEFER, NAME_REVIEWER, REJOIN, REMOVE, REPLACE, SET_DELIVERY, WITHDRAW
 from evaluation.roster.requests import MemberRequest
@@ -40,7 +41,9 @@ def _assessment(request: MemberRequest, code: str) -> Assessment:
     )
 
 
-def _form(name: str, about: Assessment, data: QueryDict | None = None) -> forms.Form:
+def _form(
+    name: str, about: Assessment, data: QueryDict | None = None, reviewing: Reviewing | None = None
+) -> forms.Form:
     """One of the forms on the page, with ids of its own."""
     ids = f"{name}_%s"
     if name == "replace":
@@ -49,8 +52,10 @@ def _form(name: str, about: Assessment, data: QueryDict | None = None) -> forms.
         has_place = about.participation == Participation.ACTIVE
         return RemoveForm(data, mandates=replacements(about) if has_place else None, auto_id=ids)
     if name == "reviewer":
-        people = reviewers(about.plan.congress).select_related("congress")
-        return ReviewerForm(data, reviewers=people, initial={"reviewer": about.reviewer}, auto_id=ids)
+        reviewing = reviewing or Reviewing(about.plan, only=about)
+        people = reviewers(about.plan.congress).filter(pk__in=reviewing.fit_for([about])).select_related("congress")
+        aside = reviewing.standing_aside(about)
+        return ReviewerForm(data, reviewers=people, aside=aside, initial={"reviewer": about.reviewer}, auto_id=ids)
     if name == "delivery":
         return DeliveryForm(data, initial={"delivery": about.delivery}, auto_id=ids)
     return LeaveForm(data, auto_id=ids)
@@ -62,9 +67,11 @@ def _facts(request: MemberRequest, about: Assessment, **sent: forms.Form) -> dic
     if page.is_draft:
         about.reviewer = page.reviewing.of(about)
     possible = allowed_among(request.membership, FORMS.values(), about)
-    offered = {name: _form(name, about) for name, able in FORMS.items() if able in possible}
+    reviewing = page.reviewing if page.is_draft else None
+    offered = {name: _form(name, about, reviewing=reviewing) for name, able in FORMS.items() if able in possible}
     stages = {step.stage for step in steps_of(about.plan)}
-    return {"assessment": about, "page": page, "stages": stages, "forms": {**offered, **sent}}
+    reviewer = acting_reviewers([about])[0] if about.plan.state == PlanState.RUNNING else about.reviewer
+    return {"assessment": about, "page": page, "stages": stages, "reviewer": reviewer, "forms": {**offered, **sent}}
 
 
 @require_safe

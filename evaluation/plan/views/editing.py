@@ -49,7 +49,7 @@ def create_plan(request: MemberRequest) -> HttpResponse:
     return answer(
         request,
         partial(actions.create_plan, congress=congress),
-        CreateForm(posted(request), initial=usual),
+        CreateForm(posted(request), initial=usual, alike=Plan.objects.years().filter(congress=congress)),
         template="plan/create_plan.html",
         then=lambda plan: redirect("write_plan" if "as_text" in request.POST else "edit_grading", plan.code),
     )
@@ -165,12 +165,13 @@ def publish_plan(request: MemberRequest, code: str) -> HttpResponse:
         return render(request, "plan/publish_plan.html", {"page": page, "refusal": refusal}, status=status)
     if page.lacks_approval and request.method == "GET":
         return render(request, "plan/publish_plan.html", {"page": page, "approval": approval_form(page)})
+    fit = page.reviewing.fit_for(page.reviewing.lacking)
     form = PublishForm(
         posted(request),
         seen=draft_fingerprint(page.plan),
         left_off=page.left_off is not None and page.left_off.unexcused > 0,
-        unreviewed=bool(page.reviewing.lacking),
-        reviewers=reviewers(page.plan.congress),
+        unreviewed=bool(page.reviewing.lacking and fit),
+        reviewers=reviewers(page.plan.congress).filter(pk__in=fit),
     )
     if page.has_begun:
         form.ask_about(page.plan)
@@ -240,10 +241,12 @@ def cancel_plan(request: MemberRequest, code: str) -> HttpResponse:
 def copy_plan(request: MemberRequest, code: str) -> HttpResponse:
     """Next year's plan from this one."""
     page = page_for(request, code, COPY)
+    plans = Plan.objects.filter(congress=page.plan.congress_id)
+    alike = plans.years() if page.plan.is_year else plans.filter(process=page.plan.process, scheme=page.plan.scheme)
     return answer(
         request,
         partial(actions.copy_plan, plan=page.plan),
-        YearForm(posted(request), initial={"year": page.plan.year + 1}),
+        YearForm(posted(request), initial={"year": page.plan.year + 1}, alike=alike),
         template="plan/copy_plan.html",
         facts={"page": page},
         message=_("The new plan has last year's rules and updated dates. Now choose the deputies."),

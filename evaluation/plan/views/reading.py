@@ -41,7 +41,7 @@ def list_plans(request: MemberRequest) -> HttpResponse:
 def plan(request: MemberRequest, code: str) -> HttpResponse:
     page = page_of(request, code)
     if page.plan.is_single_meeting and (
-        meeting := page.plan.meetings.filter(plan__congress=request.membership.congress_id).last()
+        meeting := page.plan.meetings.filter(plan__congress=request.membership.congress_id, adds_to=None).last()
     ):
         return redirect("meeting", meeting.code)
     return render(request, "plan/plan.html", {"page": page})

@@ -27,7 +27,8 @@ from evaluation.roster.requests import MemberRequest
 def read_plan(request: MemberRequest) -> HttpResponse:
     """Take a Word file or a pasted text; the draft that follows says what was read from which sentence."""
     READ.check(request.membership, request.membership.congress)
-    form = TextForm(posted(request), request.FILES or None, initial={"year": timezone.localdate().year})
+    alike = Plan.objects.years().filter(congress=request.membership.congress_id)
+    form = TextForm(posted(request), request.FILES or None, initial={"year": timezone.localdate().year}, alike=alike)
     return answer(
         request,
         _read,

@@ -1,5 +1,6 @@
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
 from django.views.decorators.http import require_POST
 
 from evaluation.plan import actions
@@ -14,3 +15,10 @@ def add_step(request: MemberRequest, code: str) -> HttpResponse:
     plan = get_object_or_404(plans_for(request), code=code)
     step = actions.add_step(plan=plan, name=request.POST.get("step", ""), by=request.membership)
     return redirect(page_of_step(plan, step.name))
+
+
+@require_POST
+def drop_step(request: MemberRequest, code: str) -> HttpResponse:
+    plan = get_object_or_404(plans_for(request), code=code)
+    actions.drop_step(plan=plan, name=request.POST.get("step", ""), by=request.membership)
+    return redirect(f"{reverse('plan', args=[plan.code])}#later-steps")

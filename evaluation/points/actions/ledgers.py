@@ -61,7 +61,7 @@ def import_ledger(*, congress: Congress, rows: Sequence[LedgerRow], by: Membersh
     if congress.ledger_imports.filter(counts_since=None, undone_at=None).exists():
         raise LedgerBusy
     years = sorted({int(row.day[:4]) for row in rows})
-    imported = LedgerImport.objects.create(congress=congress, rows=list(rows), years=years)
+    imported = LedgerImport.objects.create(congress=congress, rows=list(rows), years=years, by=by)
     if len(rows) <= AT_ONCE:
         enter_rows(imported)
         count_again(congress, years, imported.source)

@@ -20,6 +20,7 @@ from evaluation.points.rules import LEAST_MONTHS, ZERO, ranks_of
 from evaluation.points.sealing import seal
 from evaluation.points.terms import months_served
 from evaluation.points.transitions import ASK_TO_PUBLISH, COUNT, PUBLISH, SHOW
+from evaluation.roster.levels import one_each
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.states import Role
 from evaluation.roster.terms import terms_between
@@ -91,7 +92,7 @@ def _lines(quarter: Quarter) -> Iterator[QuarterLine]:
     new_year, first = date(quarter.year, 1, 1), date(quarter.year, quarter.number * 3 - 2, 1)
     term = next(iter(terms_between(quarter.congress_id, first, quarter.last_day, since=new_year)), None)
     serving = counted_mandates(quarter.congress, quarter.year, term).exclude(started_on__gt=quarter.last_day)
-    months = {mandate.pk: months_served(mandate, quarter.year) for mandate in serving.select_related("term")}
+    months = {mandate.pk: months_served(mandate, quarter.year) for mandate in one_each(serving).select_related("term")}
     mandates = list(months)
     counted = Entry.objects.filter(mandate__in=mandates, year=quarter.year, day__lte=quarter.last_day)
     points = dict(counted.values("mandate").annotate(sum=Sum("points")).values_list("mandate", "sum"))

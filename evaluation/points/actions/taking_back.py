@@ -1,6 +1,7 @@
 """Taking back the adoption of a points table, and the check or publication of a quarter."""
 
 from collections.abc import Sequence
+from uuid import uuid4
 
 from django.db.models import Model
 from django.urls import reverse
@@ -13,11 +14,13 @@ from evaluation.core.reversals import given_reason
 from evaluation.core.transitions import Facts, Logged, action
 from evaluation.duty.models import Record
 from evaluation.duty.transitions import DELETE_RECORD
+from evaluation.plan.models import Assessment
 from evaluation.points.actions.ledgers import count_again
 from evaluation.points.errors import DraftExists
 from evaluation.points.models import PointsTable, Quarter, YearScore
 from evaluation.points.states import TableState
 from evaluation.points.transitions import TAKE_BACK_ADOPTION, TAKE_BACK_PUBLICATION, WITHDRAW_QUARTER
+from evaluation.result.withdrawing import WITHDRAW_RESULT
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
@@ -73,6 +76,13 @@ def _tell_deputies(quarter: Quarter, once: str, reason: str) -> None:
         key=f"points:{quarter.pk}:{once}", facts={"quarter": quarter.number, "year": quarter.year, "reason": reason},
         link=f"{reverse('points')}?year={quarter.year}",
     )  # fmt: skip
+
+
+def count_without_withdrawn(by: Membership, name: str, targets: Sequence[Model]) -> None:
+    """Listens to the audit log: the points of a report whose result was withdrawn go at once."""
+    reported = [about for about in targets if isinstance(about, Assessment)] if name == WITHDRAW_RESULT else []
+    if reported and YearScore.objects.filter(mandate__in=[about.mandate_id or 0 for about in reported]).exists():
+        count_again(by.congress, [reported[0].plan.year], f"withdrawn:{uuid4().hex[:12]}")
 
 
 def count_without_deleted(by: Membership, name: str, targets: Sequence[Model]) -> None:

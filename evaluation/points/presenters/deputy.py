@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Any
 
+from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
@@ -22,6 +23,7 @@ from evaluation.points.presenters.years import YearTab, year_label
 from evaluation.points.queries import addresses_of, duty_years, scores_of, table_of
 from evaluation.points.rules import BASE, OPENING, ZERO, Table
 from evaluation.points.wording import LIMITS, number, words_of
+from evaluation.roster.levels import one_each
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import mandates_visible_to
 from evaluation.roster.states import Role
@@ -119,7 +121,8 @@ class DeputyPage:
     @cached_property
     def tabs(self) -> list[YearTab]:
         """The deputy's years in all terms that the reader may see."""
-        theirs = mandates_visible_to(self.reader).filter(deputy=self.deputy)
+        twin = Q(term=self.mandate.term_id) & ~Q(pk=self.mandate.pk)
+        theirs = one_each(mandates_visible_to(self.reader).filter(deputy=self.deputy).exclude(twin))
         scores = (
             YearScore.objects.filter(mandate__in=theirs).select_related("mandate__term").order_by("year", "mandate")
         )

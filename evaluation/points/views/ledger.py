@@ -12,6 +12,7 @@ from django.views.decorators.http import require_POST, require_safe
 from evaluation.core.tables import render_list
 from evaluation.core.views import only_for, only_who_may, year_asked
 from evaluation.points import actions
+from evaluation.points.ledger import bring_up_to_date
 from evaluation.points.presenters.deputy import DeputyPage
 from evaluation.points.presenters.years import YearTab, year_label
 from evaluation.points.queries import is_running, last_job, scores_visible_to, table_of
@@ -37,13 +38,14 @@ def points(request: MemberRequest) -> HttpResponse:
         of_year = (mandate for term in terms for mandate in own if mandate.term_id == term.pk)
         return _page(request, next(of_year, None) or own.first(), year)
     term = next((term for term in terms if str(term.number) == request.GET.get("term")), terms[0] if terms else None)
+    counted = bring_up_to_date(by.congress, year)
     scores, job = scores_visible_to(by, year), last_job(by.congress)
     facts = {
         "year": year,
+        "counted": counted,
         "tabs": list(_tabs(by.congress_id, year, term)),
         "table_in_force": table_of(by.congress, year),
         "counts": COUNT.role_may(by),
-        "reads_appraisal": by.role != Role.GROUP_LEADER,
         "job": job if is_running(job) else None,
     }
     table = ScoresTable(scores.filter(mandate__term=term) if len(terms) > 1 else scores, year)
@@ -74,8 +76,9 @@ def _seen(by: Membership) -> QuerySet[Mandate]:
 def _page(request: MemberRequest, mandate: Mandate | None, year: int) -> HttpResponse:
     if mandate is None:
         raise Http404
+    counted = bring_up_to_date(mandate.deputy.congress, year, mandate.pk)
     page = DeputyPage(mandate, year, request.membership, request.GET.get("line", ""))
-    return render(request, "points/deputy.html", {"page": page})
+    return render(request, "points/deputy.html", {"page": page, "counted": counted})
 
 
 @require_POST

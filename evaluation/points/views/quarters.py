@@ -15,10 +15,19 @@ from evaluation.core.transitions import allowed
 from evaluation.core.views import answer, only_who_may
 from evaluation.points import actions
 from evaluation.points.forms import QuarterForm
+from evaluation.points.ledger import bring_up_to_date
 from evaluation.points.models import Quarter
 from evaluation.points.papers import points_sheet
 from evaluation.points.presenters.quarters import title_of
-from evaluation.points.queries import is_running, last_job, lines_of, next_quarter, open_points, quarters_visible_to
+from evaluation.points.queries import (
+    changed_since,
+    is_running,
+    last_job,
+    lines_of,
+    next_quarter,
+    open_points,
+    quarters_visible_to,
+)
 from evaluation.points.states import QuarterState
 from evaluation.points.tables import SheetTable
 from evaluation.points.transitions import PUBLISH, SHOW
@@ -45,12 +54,15 @@ def quarters(request: MemberRequest) -> HttpResponse:
 @require_safe
 def quarter(request: MemberRequest, code: str) -> HttpResponse:
     found = _quarter(request, code)
-    job = last_job(found.congress)
+    job, is_published = last_job(found.congress), found.state == QuarterState.PUBLISHED
+    if is_published:
+        bring_up_to_date(found.congress, found.year)
     facts = {
         "quarter": found,
         "title": title_of(found),
         "publishes": allowed(request.membership, PUBLISH, found) and found.publish_from <= timezone.localdate(),
-        "open": open_points(found),
+        "open": 0 if is_published else open_points(found),
+        "changed": changed_since(found) if is_published else 0,
         "job": job if is_running(job) else None,
     }
     return render_list(request, SheetTable(lines_of(found)), "points/quarter.html", facts)

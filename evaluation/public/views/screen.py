@@ -4,6 +4,7 @@ from django.contrib.auth.decorators import login_not_required
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_safe
 
@@ -12,6 +13,7 @@ from evaluation.public import queries
 from evaluation.public.articles import blocks_of
 from evaluation.public.contacts import contact_of
 from evaluation.public.states import Part
+from evaluation.roster.models import Congress, Mandate
 from evaluation.roster.requests import name_office, phones_reach, printed_address
 from evaluation.station.models import Station
 from evaluation.station.presenters import Rota
@@ -24,7 +26,7 @@ LATEST_NEWS = 12
 @login_not_required
 @require_safe
 def station_screen(request: HttpRequest, code: str) -> HttpResponse:
-    """Open like the station's page for voters. Photos, numbers and news need the same switches as the public pages."""
+    """Open like the station's page for voters. Photos, numbers, duty and news need the public pages' switches."""
     station = get_object_or_404(Station.objects.select_related("congress__public_site"), code=code)
     congress = station.congress
     name_office(request, congress)
@@ -41,11 +43,19 @@ def station_screen(request: HttpRequest, code: str) -> HttpResponse:
         contacts = [contact_of(mandate, parts) for mandate in queries.deputies_of(congress).filter(stations=station)]
         chosen = next((each for each in contacts if str(each.mandate.pk) == request.GET.get("deputy")), None)
         context |= {"contacts": contacts, "contact": chosen}
+        if chosen and Part.DUTY in parts and Part.DEPUTIES in parts:
+            context["years"] = _duty_record(chosen.mandate, congress)
         path += f"?to={chosen.mandate.pk}" if chosen else ""
     context["code"] = qr(printed_address(request, path)) if phones_reach(request) else ""
     response = render(request, "public/screen.html", context)
     response["Refresh"] = f"{IDLE_SECONDS}; url={request.path}"
     return response
+
+
+def _duty_record(mandate: Mandate, congress: Congress) -> dict[int, dict[str, int]]:
+    """What the deputy's public page shows, for this year and the last."""
+    this_year = timezone.localdate().year
+    return {year: deeds for year in (this_year, this_year - 1) if (deeds := queries.deeds_of(mandate, congress, year))}
 
 
 def _news(request: HttpRequest, station: Station) -> dict[str, object]:

@@ -18,10 +18,12 @@ from evaluation.core.transitions import Facts, Logged, action
 from evaluation.plan.actions.closing import reopen
 from evaluation.plan.actions.common import lock_assessments
 from evaluation.rectification.days import check_after, check_day
+from evaluation.rectification.discretion import without_voters
 from evaluation.rectification.errors import (
     BadEvidence,
     DayPassed,
     StillInOffice,
+    VoterUnanswered,
     WordsNeeded,
 )
 from evaluation.rectification.evidence import is_acceptable, without_position
@@ -147,14 +149,16 @@ def _words(text: str) -> Facts:
 def return_item(*, item: Item, remarks: str, by: Membership) -> Logged[Item]:
     """Return a submitted item, saying what is still missing."""
     check_after(by, item, HAND_IN, gettext("That is the day on which sign-off was requested."))
-    return Logged(item, _words(remarks))
+    return Logged(item, _words(without_voters(remarks, item)))
 
 
 @action(SIGN_OFF)
 def sign_off_item(*, item: Item, by: Membership, remarks: str = "") -> Logged[Item]:
-    """Sign an item off (销号), which also approves its place on the list."""
+    """Sign an item off (销号), which also approves its place on the list. Raises VoterUnanswered."""
+    if item.disputes.filter(state=DisputeState.WAITING).exists():
+        raise VoterUnanswered
     check_after(by, item, HAND_IN, gettext("That is the day on which sign-off was requested."))
-    return Logged(_settled(item), _words(remarks or "销号"))
+    return Logged(_settled(item), _words(without_voters(remarks, item) if remarks else "销号"))
 
 
 @action(END)
@@ -194,6 +198,7 @@ def resume_item(*, item: Item, reason: str, by: Membership) -> Logged[Item]:
 
 def _reopened(item: Item, reason: str, by: Membership) -> Logged[Item]:
     lock_assessments(item.assessment)
+    reason = without_voters(reason, item)
     words = _words(reason)
     item.disputes.filter(state=DisputeState.UPHELD).update(state=DisputeState.ACCEPTED, reason="")
     closing = closing_of(item.assessment)

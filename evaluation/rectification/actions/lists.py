@@ -18,6 +18,7 @@ from evaluation.opinion.queries import counted_opinions
 from evaluation.plan.actions.closing import close, reopen
 from evaluation.plan.models import Assessment
 from evaluation.rectification.account import account_of
+from evaluation.rectification.actions.carrying_back import taken_back_from
 from evaluation.rectification.days import check_day
 from evaluation.rectification.errors import (
     ListClosed,
@@ -140,6 +141,8 @@ def carry_over_items(*, assessments: Sequence[Assessment], by: Membership) -> li
     coming = {one.subject.deputy_id: one for one in assessments if one.subject.deputy_id}
     left = left_open_before(assessments[0].plan, list(coming)).values("pk")
     old = list(CARRY_OVER.open_to(by).filter(pk__in=left).select_for_update(of=("self",), no_key=True))
+    staying = taken_back_from(assessments) if old else ()
+    old = [item for item in old if item.pk not in staying]
     new = [
         Item.objects.create(
             assessment=coming[item.assessment.subject.deputy_id or 0], source=ItemSource.LAST_YEAR, came_from=item,

@@ -70,6 +70,10 @@ def take_back_submission(*, report: DutyReport, by: Membership) -> Logged[DutyRe
     return Logged(report, {"version": version.number})
 
 
+def notice_key(review: ReportReview) -> str:
+    return f"report_reviewed:{review.pk}"
+
+
 def _review(version: ReportVersion, by: Membership, **decision: object) -> None:
     check_not_before(by, version.saved_at, _("That is when the report was submitted."))
     review = version.reviews.create(at=happened_at(by), by=by, recording=recording_of(by), **decision)
@@ -78,7 +82,7 @@ def _review(version: ReportVersion, by: Membership, **decision: object) -> None:
         announce(
             congress_id=assessment.plan.congress_id,
             to=set(assessment.subject.accounts.filter(ended_at=None).values_list("user_id", flat=True)),
-            key=f"report_reviewed:{review.pk}",
+            key=notice_key(review),
             text=WAS_ACCEPTED if review.accepted else WAS_RETURNED,
             link=reverse("report", args=[assessment.code]),
             outward=not review.accepted,  # good news is worth no telephone call

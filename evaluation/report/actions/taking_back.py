@@ -1,11 +1,12 @@
 """Taking back a review or an extension."""
 
+from evaluation.core.models import Notice
 from evaluation.core.recording import recordings_of, withdraw_recordings
 from evaluation.core.reversals import given_reason
 from evaluation.core.transitions import Logged, action
 from evaluation.plan.queries import due_on
 from evaluation.plan.states import Stage
-from evaluation.report.actions.reviewing import handed_in
+from evaluation.report.actions.reviewing import handed_in, notice_key
 from evaluation.report.errors import RevisedSince
 from evaluation.report.models import DutyReport
 from evaluation.report.states import ReportState
@@ -21,6 +22,7 @@ def take_back_review(*, report: DutyReport, by: Membership, reason: str) -> Logg
         raise RevisedSince
     *earlier, review = version.reviews.all()
     withdraw_recordings(recordings_of(report).filter(pk=review.recording_id or 0))
+    Notice.objects.filter(congress=by.congress_id, about=notice_key(review)).delete()
     review.delete()
     if earlier and earlier[-1].accepted:
         report.state, report.accepted, report.draft = ReportState.ACCEPTED, version, ""

@@ -1,9 +1,10 @@
 """What pages show about one report."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from itertools import pairwise
 from typing import Any
 
+from django.db.models import QuerySet
 from django.utils.formats import date_format
 from django.utils.functional import cached_property
 from django.utils.timezone import localtime
@@ -17,6 +18,7 @@ from evaluation.core.wording import join_words
 from evaluation.plan.models import ContentItem
 from evaluation.plan.on_paper import stages_on_paper
 from evaluation.plan.parameters import Rules
+from evaluation.plan.queries import acting_reviewers
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.todos import last_day
 from evaluation.report.actions.writing import questions_left, wrong_length
@@ -30,6 +32,9 @@ from evaluation.report.transitions import ACCEPT, EXTEND, RETURN, SAVE, SUBMIT, 
 from evaluation.roster.models import Membership
 from evaluation.roster.queries import memberships_of
 from evaluation.roster.states import SUBJECT_ROLES, Role
+
+# set by the results, a later stage: those about this reader that they may read
+own_results: Callable[[Membership], QuerySet[Any]] | None = None
 
 
 class ReportPage:
@@ -92,6 +97,10 @@ class ReportPage:
     @property
     def own(self) -> bool:
         return self.subject.is_reader(self.reader)
+
+    @property
+    def has_own_result(self) -> bool:
+        return bool(self.own and own_results and own_results(self.reader).filter(assessment=self.assessment).exists())
 
     @property
     def next_step(self) -> str:
@@ -249,12 +258,8 @@ class ReportPage:
         version = self.handed_in
         if version is None:
             return []
-        reviewer, until = self.assessment.reviewer, last_day(self.assessment, Stage.REVIEW)
-        who = (
-            reviewer.user
-            if reviewer and reviewer.ended_at is None
-            else self.plan.congress.staff_office or self.plan.congress.name
-        )
+        [reviewer], until = acting_reviewers([self.assessment]), last_day(self.assessment, Stage.REVIEW)
+        who = reviewer.user if reviewer else self.plan.congress.staff_office or self.plan.congress.name
         return [
             (_("Deputy"), self.subject.name),
             (_("Report"), _("Duty report %(year)s") % {"year": self.plan.year}),

@@ -8,14 +8,14 @@ from django.db.models import Q, QuerySet
 from evaluation.plan.models import Plan
 from evaluation.plan.on_paper import on_paper
 from evaluation.plan.relations import of, own, reviewer
-from evaluation.plan.states import PlanState, Stage
+from evaluation.plan.states import IN_FORCE, Stage
 from evaluation.result.models import Publication, Result, Talk
 from evaluation.result.publicity import PUBLISHES_LATER
 from evaluation.result.queries import results
 from evaluation.result.states import ResultState
 from evaluation.roster.models import Membership
 
-KEPT = (PlanState.RUNNING, PlanState.SEALED, PlanState.FINISHED)
+KEPT = IN_FORCE
 TOLD = ~Q(state=ResultState.GRADED) | on_paper(Stage.FEEDBACK, "assessment__plan")
 
 

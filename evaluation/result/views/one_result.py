@@ -26,7 +26,7 @@ from evaluation.result import actions, taking_back
 from evaluation.result.errors import ObjectionTyped
 from evaluation.result.forms import AnswerForm, FeedbackForm, ObjectionForm, ReplyForm
 from evaluation.result.models import Result
-from evaluation.result.presenters.result import ResultPage
+from evaluation.result.presenters.one_result import ResultPage
 from evaluation.result.queries import meeting_of, visible_to
 from evaluation.result.tables import figures_of
 from evaluation.result.transitions import ACKNOWLEDGE, ANSWER, FEED_BACK, OBJECT, SORT_REMARKS, WRITE_LETTER

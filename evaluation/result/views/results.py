@@ -26,15 +26,6 @@ from evaluation.result.queries import IN_PUBLIC, seen_at, visible_to
 from evaluation.result.tables import ResultSheetTable, ResultsTable, sheet_table
 from evaluation.result.tally_transitions import CORRECT_TALLY, FILE_SIGNED_TALLY, with_readable_sheet
 from evaluation.result.transitions import ANNOUNCE, KEEP_PRIVATE
-from evaluation.result.views.one_result import (  # noqa: F401 - released under this module's name
-    acknowledge_result,
-    answer_objection,
-    feed_back,
-    raise_objection,
-    result,
-    sort_remarks,
-    write_letter,
-)
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from voting.models import Poll

@@ -5,17 +5,18 @@ from functools import partial
 
 from django.conf import settings
 from django.contrib import messages
+from django.core.files.uploadedfile import UploadedFile
 from django.http import HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
+from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.forms import posted
 from documents.speaking import speak_of
 from evaluation.core.views import answer, check_form
 from evaluation.core.wording import join_words
-from evaluation.meeting.models import Meeting, line_of
+from evaluation.meeting.models import DETAIL_NAMES, Meeting, line_of
 from evaluation.meeting.own_rules import rules_at
 from evaluation.meeting.queries import agenda_of, attendance_of
 from evaluation.meeting.recorded import proposed_title, tally_of
@@ -33,17 +34,20 @@ from evaluation.plan.steps import has_step
 from evaluation.result import tally_actions
 from evaluation.result.correction_form import CorrectionForm, as_typed
 from evaluation.result.doubts import left_standing, rated_poorly
+from evaluation.result.importers import TallyImporter, figures_read, forget_figures
 from evaluation.result.signed_sheet import SignedSheet
 from evaluation.result.tally_actions import check_recordable, may_be_rated, sheet_of
 from evaluation.result.tally_cells import Cells
 from evaluation.result.tally_check import check_so_far
-from evaluation.result.tally_form import AWAY, CAME, TallyForm
+from evaluation.result.tally_form import AWAY, CAME, TallyForm, TallyUploadForm
 from evaluation.result.tally_transitions import CORRECT_TALLY, RECORD_TALLY
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
+from evaluation.roster.views.table_imports import receive_table
 
 PAGE = "result/record_tally.html"
+UPLOAD_PAGE = "result/upload_tally.html"
 CHECK_ONLY = "check_only"  # the page's script adds it to what is typed so far: nothing is saved
 UNCHOSEN = 40  # rows that are shown without asking who was rated
 OTHER_FIELDS, BESIDE_CELLS = 30, 2
@@ -102,17 +106,25 @@ def record_tally(request: MemberRequest, code: str) -> HttpResponse:
     if deputies is None:
         return _choose(request, meeting.plan, offered, {"meeting": meeting})
     begins, people = timezone.localtime(meeting.starts_at), attendance_of(meeting)
-    initial = {name: getattr(meeting, name) for name in ("title", "place", "host_name")}
+    initial = {name: getattr(meeting, name) for name in ("title", "place", *DETAIL_NAMES)}
     initial |= {"due": people.due or None, "present": people.present or None, "electorate": meeting.electorate or None}
     initial |= {"held_on": begins.date() if begins.date() <= timezone.localdate() else None, "held_at": begins.time()}
     form = TallyForm(
         posted(request), request.FILES or None, initial=initial, plan=meeting.plan, deputies=deputies,
         expected={assessment.pk for assessment in expected}, voters=_voters(meeting), meeting=meeting,
+        read=figures_read(request, code),
     )  # fmt: skip
     if CHECK_ONLY in request.POST:
         return JsonResponse(check_so_far(form))
     record = partial(tally_actions.record_tally, meeting=meeting)
-    return answer(request, record, form, template=PAGE, facts={"meeting": meeting}, then=partial(_recorded, request))
+    return answer(
+        request,
+        record,
+        form,
+        template=PAGE,
+        facts={"meeting": meeting, "upload": TallyUploadForm()},
+        then=partial(_recorded, request),
+    )
 
 
 @require_http_methods(["GET", "POST"])
@@ -129,12 +141,15 @@ def correct_tally(request: MemberRequest, code: str) -> HttpResponse:
         plan=meeting.plan,
         deputies=_rows(request, meeting.plan, expected, list(may_be_rated(meeting).order_by("order", "pk"))) or [],
         expected={assessment.pk for assessment in expected}, voters=_voters(meeting), before=sheet, meeting=meeting,
+        read=figures_read(request, code),
     )  # fmt: skip
     if CHECK_ONLY in request.POST:
         return JsonResponse(check_so_far(form))
 
     def corrected(entry: RecordedTally) -> HttpResponse:
-        messages.success(request, _("Scans saved.") if entry == tally else _("Correction recorded."))
+        forget_figures(request)
+        saved = _("Scans saved.") if form.cleaned_data["sheet"].scans else _("Saved. The tally is unchanged.")
+        messages.success(request, saved if entry == tally else _("Correction recorded."))
         again = entry.results.filter(notified_entered_at__gte=began).select_related("assessment__mandate__deputy")
         names = join_words(result.assessment.subject.name for result in again)
         if names and has_step(meeting.plan, Stage.FEEDBACK):
@@ -145,10 +160,30 @@ def correct_tally(request: MemberRequest, code: str) -> HttpResponse:
         return _results(meeting)
 
     correct = partial(tally_actions.correct_tally, meeting=meeting)
-    return answer(request, correct, form, template=PAGE, facts={"meeting": meeting, "corrects": tally}, then=corrected)
+    return answer(
+        request,
+        correct,
+        form,
+        template=PAGE,
+        facts={"meeting": meeting, "corrects": tally, "upload": TallyUploadForm()},
+        then=corrected,
+    )
+
+
+@require_POST
+def upload_tally(request: MemberRequest, code: str) -> HttpResponse:
+    """Leads to the preview, and from there back to the form."""
+    importer, form = TallyImporter(request.membership, code), TallyUploadForm(request.POST, request.FILES)
+
+    def receive(*, table: UploadedFile, by: Membership) -> HttpResponse:  # noqa: ARG001 - the importer has it
+        return receive_table(request, importer, table.name or "", table.read())
+
+    context = {"meeting": importer.meeting, "importer": importer}
+    return answer(request, receive, form, template=UPLOAD_PAGE, facts=context, name="upload", then=lambda page: page)
 
 
 def _recorded(request: MemberRequest, tally: RecordedTally) -> HttpResponse:
+    forget_figures(request)
     messages.success(request, _("Tally recorded. Deputies rated: %d") % tally.rows.count())
     return _results(tally.meeting)
 

@@ -23,6 +23,7 @@ from evaluation.roster.actions.mandates import (
     move_mandate,
     resume_mandate,
 )
+from evaluation.roster.actions.mistakes import delete_department, delete_deputy, withdraw_congress
 from evaluation.roster.actions.roles import end_role, grant_role
 from evaluation.roster.actions.same_person import resolve_same_person
 from evaluation.roster.actions.tables import answer_table, discard_table, match_column, store_table
@@ -42,6 +43,8 @@ __all__ = [
     "create_congress",
     "create_member",
     "create_user",
+    "delete_department",
+    "delete_deputy",
     "discard_table",
     "edit_deputy",
     "edit_listed_person",
@@ -69,4 +72,5 @@ __all__ = [
     "store_table",
     "take_back_term",
     "undo_import",
+    "withdraw_congress",
 ]

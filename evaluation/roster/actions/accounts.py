@@ -78,5 +78,5 @@ def erase_user(*, user: User, by: Membership) -> Logged[User]:
     user.personal_links.all().delete()
     blank = {"name": user.name, "pinyin": "", "initials": "", "trade": "", "village": "", "sex": "", "birth_month": ""}
     NameCorrection.objects.filter(voter__memberships__user=user, deputy=None).delete()
-    VoterRep.objects.filter(memberships__user=user, deputy=None).update(phone="", is_active=False, **blank)
+    VoterRep.objects.filter(memberships__user=user, deputy=None).update(phone="", strokes="", is_active=False, **blank)
     return Logged(user)

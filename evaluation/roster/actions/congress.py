@@ -5,9 +5,10 @@ from contextlib import suppress
 from datetime import date, timedelta
 from functools import partial
 from types import MappingProxyType
+from typing import Any
 
 from django.db import transaction
-from django.db.models import Max, ProtectedError, Q
+from django.db.models import Case, F, Max, ProtectedError, Q, Value, When
 from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext
@@ -18,11 +19,12 @@ from evaluation.core.errors import DayTooEarly
 from evaluation.core.transitions import Facts, Logged, action
 from evaluation.roster.errors import CodeTaken, ImportInUse, MandateEndsEarlier, TermBackwards, TermInUse, TermOpen
 from evaluation.roster.lapsing import end_roles_of, last_event_at, restore_roles_of_term, restoring_leaders
+from evaluation.roster.levels import OWN_LEVEL
 from evaluation.roster.models import Congress, Deputy, Mandate, Membership, RosterImport, Term
 from evaluation.roster.saving import mark_namesakes
 from evaluation.roster.saving.undoing import revert
 from evaluation.roster.seat_changes import changing_seats
-from evaluation.roster.seats import TERM_ENDED
+from evaluation.roster.seats import KEPT, TERM_ENDED
 from evaluation.roster.states import Level
 from evaluation.roster.terms import term_before
 from evaluation.roster.transitions import (
@@ -47,15 +49,20 @@ def create_congress(
     by: Membership,
     office: Mapping[str, str] = MappingProxyType({}),
 ) -> Logged[Congress]:
-    """Add a congress under another. `office`: what is known of its settings. Raises CodeTaken."""
-    if Congress.objects.filter(code=code).exists():
+    """Add a congress under another. `office`: what is known of its settings. Raises CodeTaken.
+
+    The code of one that was withdrawn can be used again under the same parent.
+    """
+    if Congress.objects.filter(code=code).exclude(parent=parent, withdrawn_at__isnull=False).exists():
         raise CodeTaken(congress=code)
-    congress = Congress.objects.create(code=code, name=name, level=level, parent=parent, **office)
+    congress = Congress(code=code, name=name, level=level, parent=parent, areas=[], **office)
+    congress.pk = Congress.objects.filter(code=code).values_list("pk", flat=True).first()
+    congress.save()
     return Logged(congress, {"code": code}, congress)
 
 
 @action(SET_OFFICE)
-def set_office(*, congress: Congress, by: Membership, **office: str) -> Logged[Congress]:
+def set_office(*, congress: Congress, by: Membership, **office: Any) -> Logged[Congress]:
     """Set the office's contact details and the names used on its documents and pages.
 
     With another `level` the mandates follow, if all of them are of the former one.
@@ -82,11 +89,12 @@ def open_to_phones(*, congress: Congress, opened: bool, by: Membership) -> Logge
 
 @action(OPEN_TERM)
 def open_term(
-    *, congress: Congress, number: int, started_on: date, by: Membership, closing: bool = False
+    *, congress: Congress, number: int, started_on: date, by: Membership, closing: bool = False, keeping: bool = False
 ) -> Logged[Term]:
     """Open a new term, which resets mandates and duty report coverage. The term before it lasts until the eve.
 
-    `closing`: close a term that still runs. Raises TermOpen, TermBackwards, DayTooEarly.
+    `closing`: close a term that still runs. `keeping`: its mandates of other levels go on in the new one.
+    Raises TermOpen, TermBackwards, DayTooEarly.
     """
     last = Term.objects.filter(congress=congress).order_by("-number").first()
     is_running = last is not None and last.ended_on is None
@@ -98,6 +106,8 @@ def open_term(
     with changing_seats(congress.pk):
         term = Term.objects.create(congress=congress, number=number, started_on=started_on)
         closed = _end_on_the_eve(last, term) if last else 0
+        if last and keeping:
+            closed -= _keep_other_levels(last, term)
     if last and is_running:
         log_event(by, CLOSE_TERM.name, last, number=last.number, mandates=closed)
     return Logged(term, {"number": number}, term)
@@ -187,6 +197,23 @@ def _delete_with_roster(term: Term, mandates: set[int], by: Membership) -> None:
     mark_namesakes(congress)
 
 
+def _keep_other_levels(previous: Term, term: Term) -> int:
+    """A mandate belongs to one term's roster, so each gets a row on the next. Returns how many they are."""
+    lasting = previous.mandates.filter(end_reason__in=TERM_ENDED).exclude(OWN_LEVEL)
+    same = (
+        "deputy_id",
+        "level",
+        "group_id",
+        "group_role",
+        "constituency_id",
+        "re_elected",
+        "leave_reason",
+        "leave_until",
+    )
+    Mandate.objects.bulk_create(Mandate(term=term, started_on=term.started_on, **row) for row in lasting.values(*same))
+    return lasting.update(end_reason=gettext("Continued on the next term's roster."))
+
+
 def _end_on_the_eve(previous: Term, term: Term) -> int:
     """Terms leave no gap, unless a whole term is missing between them. Raises TermBackwards, DayTooEarly."""
     eve = term.started_on - timedelta(days=1)
@@ -204,7 +231,8 @@ def _end_on_the_eve(previous: Term, term: Term) -> int:
 def _set_end(term: Term, day: date | None) -> int:
     """Give the term, and the mandates that last as long as it does, this end or none. Returns how many they are."""
     with_term = term.mandates.filter(Q(ended_on=None) | Q(ended_on=term.ended_on, end_reason__in=TERM_ENDED))
-    count = with_term.update(ended_on=day, end_reason=gettext("The term ended.") if day else "")
+    reason = Case(When(end_reason__in=KEPT, then=F("end_reason")), default=Value(gettext("The term ended.")))
+    count = with_term.update(ended_on=day, end_reason=reason if day else "")
     term.ended_on = day
     term.save(update_fields=["ended_on"])
     return count

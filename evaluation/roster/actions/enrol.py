@@ -18,8 +18,29 @@ from evaluation.roster.models import (
 )
 from evaluation.roster.pinyin import pinyin_of
 from evaluation.roster.seats import not_ended
-from evaluation.roster.states import GroupRole, Role
+from evaluation.roster.states import GUARDED_ROLES, GroupRole, Role
 from evaluation.roster.transitions import ADD_DEPARTMENTS, ENROL_DEPUTIES, ENROL_VOTERS
+
+
+def office_namesakes(congress: Congress) -> list[tuple[Deputy, User | None]]:
+    """Serving deputies without an account who are taken for somebody of the office.
+
+    With that account where the telephone numbers agree, too. A name alone gives nobody a deputy's role.
+    """
+    here = Membership.objects.filter(congress=congress, ended_at=None)
+    linked = here.exclude(deputy=None)
+    office = here.filter(role__in=GUARDED_ROLES, user__is_active=True).exclude(user__in=linked.values("user"))
+    users = {role.user for role in office.select_related("user")}
+    serving = Mandate.objects.filter(not_ended(), deputy__congress=congress).values("deputy")
+    named = Deputy.objects.filter(pk__in=serving, name__in=[user.name for user in users])
+    deputies, found = list(named.exclude(pk__in=linked.values("deputy"))), []
+    for deputy in deputies:
+        alike = [user for user in users if user.name == deputy.name]
+        same = [user for user in alike if user.phone and user.phone == deputy.phone]
+        twins = [other for other in deputies if (other.name, other.phone) == (deputy.name, deputy.phone)]
+        if same or not deputy.phone or not all(user.phone for user in alike):
+            found.append((deputy, same[0] if len(same) == len(twins) == 1 else None))
+    return found
 
 
 @action(ENROL_DEPUTIES)
@@ -28,6 +49,7 @@ def enrol_deputies(*, congress: Congress, by: Membership, group: DeputyGroup | N
 
     Whoever has them already keeps them; the accounts have no password, so that people come by their card until
     they get one. With `group`, only its deputies. Returns the new memberships.
+    Nobody gets a second account beside one of the office: see `office_namesakes`.
     """
     mandates = Mandate.objects.filter(not_ended(), deputy__congress=congress, **({"group": group} if group else {}))
     running = list(mandates.select_related("deputy", "group").order_by("pk"))
@@ -36,6 +58,12 @@ def enrol_deputies(*, congress: Congress, by: Membership, group: DeputyGroup | N
     users = {m.deputy_id: m.user for m in known if m.deputy_id is not None}
     held = {(m.deputy_id, m.role, m.group_id) for m in here}
     deputies = {mandate.deputy_id: mandate.deputy for mandate in running}
+    for deputy, user in office_namesakes(congress):
+        if user is not None:
+            users[deputy.pk] = user
+        else:
+            deputies.pop(deputy.pk, None)
+    running = [mandate for mandate in running if mandate.deputy_id in deputies]
     users |= _accounts(deputy for pk, deputy in deputies.items() if pk not in users)
     deputising = {pk for pk, role, _group in held if role == Role.DEPUTY}
     first = {mandate.deputy_id: mandate for mandate in reversed(running)}  # somebody with two mandates has one role

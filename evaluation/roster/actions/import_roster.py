@@ -10,12 +10,14 @@ from evaluation.roster.parsing import ParsedTable
 from evaluation.roster.saving import mark_namesakes, save_deputies, save_listed
 from evaluation.roster.saving.undoing import difference, rows_of
 from evaluation.roster.seat_changes import changing_seats
+from evaluation.roster.standing_aside import stays_aside
 from evaluation.roster.transitions import IMPORT
 
 UNDOABLE_IMPORTS = 5  # imports that can be undone: they hold telephone numbers, so older ones are removed
 
 
 @action(IMPORT)
+@stays_aside
 def import_roster(
     *,
     congress: Congress,

@@ -1,13 +1,16 @@
 from collections.abc import Mapping
 
+from documents.strokes import stroke_key
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.models import ListedPerson, Membership
 from evaluation.roster.pinyin import initials_of, pinyin_of
 from evaluation.roster.saving.names import record_correction
+from evaluation.roster.standing_aside import stays_aside
 from evaluation.roster.transitions import EDIT_LISTED_PERSON
 
 
 @action(EDIT_LISTED_PERSON)
+@stays_aside
 def edit_listed_person(*, person: ListedPerson, facts: Mapping[str, object], by: Membership) -> Logged[None]:
     """Change somebody on the committee's list or among the voter representatives.
 
@@ -16,7 +19,7 @@ def edit_listed_person(*, person: ListedPerson, facts: Mapping[str, object], by:
     changed = {name: value for name, value in facts.items() if getattr(person, name) != value}
     if "name" in changed:
         name = str(changed["name"])
-        changed |= {"pinyin": pinyin_of(name), "initials": initials_of(name)}
+        changed |= {"pinyin": pinyin_of(name), "initials": initials_of(name), "strokes": stroke_key(name)}
     was = person.name
     for field, value in changed.items():
         setattr(person, field, value)

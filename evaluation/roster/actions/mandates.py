@@ -8,18 +8,20 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext
 
+from documents.strokes import stroke_key
 from evaluation.core.errors import ChangedMeanwhile
 from evaluation.core.recording import check_event_day
 from evaluation.core.transitions import Logged, action
-from evaluation.roster.errors import MandateEndsEarlier, NameOnRoster, TermBackwards
+from evaluation.roster.errors import HasThatMandate, MandateEndsEarlier, NameOnRoster, NoSuchDeputy, TermBackwards
 from evaluation.roster.lapsing import end_lapsed_roles, following_leaders, restore_roles
-from evaluation.roster.models import Congress, Constituency, Deputy, DeputyGroup, Mandate, Membership
+from evaluation.roster.models import Congress, Constituency, Deputy, DeputyGroup, Mandate, Membership, Term
 from evaluation.roster.pinyin import initials_of, pinyin_of
 from evaluation.roster.queries import running_term
 from evaluation.roster.saving import mark_namesakes
 from evaluation.roster.saving.names import record_correction
 from evaluation.roster.seat_changes import changing_seats
 from evaluation.roster.seats import end_of, start_of
+from evaluation.roster.standing_aside import stays_aside
 from evaluation.roster.states import GroupRole, Level
 from evaluation.roster.terms import term_on
 from evaluation.roster.transitions import (
@@ -58,17 +60,22 @@ def add_deputy(
     by: Membership,
     started_on: date | None = None,
     namesake: bool = False,
+    same_person: bool = False,
 ) -> Logged[Mandate]:
     """Enter one deputy (a by-election) with a mandate in the newest term that had begun by then. Raises NoTerm.
 
-    Raises NameOnRoster for a name that is there, unless somebody said that this is a `namesake`.
+    Raises NameOnRoster for a name that is there, unless somebody said that this is a `namesake`, or the
+    `same_person` with a further mandate. Raises NoSuchDeputy, HasThatMandate.
     """
-    if not namesake and Deputy.objects.filter(congress=congress, name=name).exists():
+    if not namesake and not same_person and Deputy.objects.filter(congress=congress, name=name).exists():
         raise NameOnRoster(name=name)
     term = running_term(congress)
     if started_on and started_on < term.started_on and term.started_on > timezone.localdate():
         term = term_on(congress.pk, started_on) or term  # the next term was entered ahead
-    deputy = Deputy.objects.create(congress=congress, name=name, pinyin=pinyin_of(name), initials=initials_of(name))
+    if same_person:
+        deputy = _known_without(term, name, level)
+    else:
+        deputy = Deputy.objects.create(congress=congress, name=name, pinyin=pinyin_of(name), initials=initials_of(name))
     ending = {"ended_on": term.ended_on, "end_reason": gettext("The term ended.")} if term.ended_on else {}
     with changing_seats(congress.pk):
         first = started_on or term.started_on
@@ -77,7 +84,18 @@ def add_deputy(
     return Logged(mandate, {"level": level}, deputy)
 
 
+def _known_without(term: Term, name: str, level: Level) -> Deputy:
+    """The one person of this name, who has no mandate of this level in the term."""
+    people = list(Deputy.objects.filter(congress=term.congress_id, name=name))
+    if len(people) != 1:
+        raise NoSuchDeputy(name=name)
+    if term.mandates.filter(deputy=people[0], level=level).exists():
+        raise HasThatMandate(name=name)
+    return people[0]
+
+
 @action(EDIT_DEPUTY)
+@stays_aside
 def edit_deputy(*, deputy: Deputy, lock_version: int, facts: Mapping[str, str], by: Membership) -> Logged[Deputy]:
     """Change facts of a person. `lock_version` is the one that was shown.
 
@@ -86,6 +104,7 @@ def edit_deputy(*, deputy: Deputy, lock_version: int, facts: Mapping[str, str], 
     changed = {name: value for name, value in facts.items() if name in EDITABLE and getattr(deputy, name) != value}
     if "name" in changed:
         changed |= {"pinyin": pinyin_of(changed["name"]), "initials": initials_of(changed["name"])}
+        changed["strokes"] = stroke_key(changed["name"])
     saved = Deputy.objects.filter(pk=deputy.pk, lock_version=lock_version).update(
         lock_version=F("lock_version") + 1, **changed
     )

@@ -3,10 +3,12 @@ from django.db.models import QuerySet
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.errors import LinkedElsewhere, NotAllowed
 from evaluation.roster.models import Deputy, ListedPerson, Membership
+from evaluation.roster.standing_aside import stays_aside
 from evaluation.roster.transitions import RESOLVE_SAME_PERSON
 
 
 @action(RESOLVE_SAME_PERSON)
+@stays_aside
 def resolve_same_person(*, person: ListedPerson, deputy: Deputy, same: bool, by: Membership) -> Logged[None]:
     """Say whether somebody of another list and a deputy are one person. The answer can be changed.
 

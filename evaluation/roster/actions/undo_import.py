@@ -5,10 +5,12 @@ from evaluation.roster.lapsing import restoring_leaders
 from evaluation.roster.models import Membership, RosterImport
 from evaluation.roster.saving.undoing import revert
 from evaluation.roster.seat_changes import changing_seats, release_seats
+from evaluation.roster.standing_aside import stays_aside
 from evaluation.roster.transitions import UNDO_IMPORT
 
 
 @action(UNDO_IMPORT)
+@stays_aside
 def undo_import(*, done: RosterImport, by: Membership) -> Logged[None]:
     """Undo a whole import. Raises ImportInUse if other data already depends on it."""
     release_seats(done.congress_id, [int(pk) for pk in done.created.get("Mandate", ())])

@@ -41,6 +41,7 @@ class Preview:
     identified: Identified[Any, Any] = field(default_factory=lambda: Identified([]))
     absent_members: Sequence[ListedPerson] = ()  # of the committee's list
     leaving: bool = False  # whether they are taken off the list
+    asks_for_term: bool = False  # the title names a later term: the page asks, the command only warns
 
     def _with(self, outcome: str) -> list[AnyStep]:
         return [step for step in self.steps if step.outcome == outcome]
@@ -101,7 +102,9 @@ def preview_of(congress: Congress, parsed: ParsedTable, answers: Answers | None 
     if kind == "deputies":
         term = running_term(congress)
         steps, odd, who = compare(congress, term, parsed.deputies(), answers, decided)
+        asks = False
         if parsed.term not in (None, term.number) and {row.level for row in parsed.deputies()} == {congress.level}:
+            asks = (parsed.term or 0) > term.number and answers.get("term") != "yes"
             odd.append(
                 Finding(Severity.WARNING, "term_elsewhere", 0, facts={"term": parsed.term, "running": term.number})
             )
@@ -109,7 +112,8 @@ def preview_of(congress: Congress, parsed: ParsedTable, answers: Answers | None 
         there = Deputy.objects.filter(mandates__term=term, mandates__ended_on=None).distinct()
         seen = {step.person.pk for step in steps if step.person}
         absent = sum(pk not in seen for pk in there.values_list("pk", flat=True))
-        return Preview("deputies", replace(parsed, findings=tuple(findings)), steps, term, absent, who)
+        parsed = replace(parsed, findings=tuple(findings))
+        return Preview("deputies", parsed, steps, term, absent, who, asks_for_term=asks)
     model = LISTED[kind]
     rows: list[VoterRow | AttendanceRow] = [*parsed.voters(), *parsed.attendance()]
     listed, people = compare_listed(model, congress, rows, answers, decided)

@@ -12,10 +12,11 @@ R = TypeVar("R", DeputyRow, VoterRow, AttendanceRow)
 P = TypeVar("P", Deputy, VoterRep, StandingMember)
 
 # What a person answered in the preview. "votes:12" (a row) or "absent" → "yes" or "no"; "person:12" → the number of a
-# candidate, 0 for nobody; "level" → of all mandates; "cell:12:phone" → what should stand there.
+# candidate, 0 for nobody; "level" → of all mandates; "cell:12:phone" → what should stand there; "term" →
+# "yes" if a roster that names a later term belongs to the running one.
 Answers = Mapping[str, str]
 ANSWER = re.compile(
-    r"((?:votes:\d+|sheet:\d+|absent)(?==(?:yes|no)$)|person:\d+(?==\d{1,3}$)|level(?==(?:province|city|district|county|town)$)|cell:\d+:[a-z_]+)=(.{0,200})"
+    r"((?:votes:\d+|sheet:\d+|absent|term)(?==(?:yes|no)$)|person:\d+(?==\d{1,3}$)|level(?==(?:province|city|district|county|town)$)|cell:\d+:[a-z_]+)=(.{0,200})"
 )
 Value = str | int | bool | None
 

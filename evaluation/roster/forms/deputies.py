@@ -70,6 +70,16 @@ class AddDeputyForm(forms.Form):
         required=False,
         help_text=_("Only tick this if someone else on the roster has the same name."),
     )
+    same_person = forms.BooleanField(
+        label=_("Same person, with a further mandate"),
+        required=False,
+        help_text=_("For somebody on the roster who is also a deputy at another level."),
+    )
+
+    def clean(self) -> dict[str, Any]:
+        if self.cleaned_data.get("namesake") and self.cleaned_data.get("same_person"):
+            self.add_error("same_person", _("Tick only one of the two boxes."))
+        return self.cleaned_data
 
     def clean_name(self) -> str:
         return clean_name(self.cleaned_data["name"])

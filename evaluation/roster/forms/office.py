@@ -1,14 +1,17 @@
-from datetime import datetime, time, timedelta
+from datetime import date, datetime, time, timedelta
 from typing import Any
 
 from django import forms
 from django.contrib.auth.validators import UnicodeUsernameValidator
 from django.utils import timezone
+from django.utils.formats import date_format
 from django.utils.translation import gettext_lazy as _
 
-from evaluation.roster.models import Deputy, DeputyGroup, Membership
+from evaluation.core.doubts import question
+from evaluation.roster.models import Deputy, DeputyGroup, Membership, Term
 from evaluation.roster.queries import deputies_visible_to, groups_visible_to
 from evaluation.roster.relations import roles_reserved_from
+from evaluation.roster.seats import meetings_after
 from evaluation.roster.states import EXPLAINED_LEVELS, ROLE_SENTENCES, Level, Role
 
 DATE = forms.DateInput(format="%Y-%m-%d", attrs={"type": "date"})  # what browsers read, in every language
@@ -77,11 +80,34 @@ class OpenTermForm(forms.Form):
     started_on = forms.DateField(label=_("Start date"), widget=DATE)
 
 
-class CorrectTermForm(forms.Form):
+class EndsTermForm(forms.Form):
+    """`ending`: the term that `ended_on`, or the day before `started_on`, ends. It asks about later meetings."""
+
+    def __init__(self, *args: Any, ending: Term | None = None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.ending = ending
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if self.errors or self.ending is None or data.get("started_on") == date.min:
+            return data
+        last_day = data.get("ended_on") or data["started_on"] - timedelta(days=1)
+        doubt = _("The mandates end on %(last)s, although their deputies reported at “%(meeting)s” on %(day)s.")
+        question(
+            self,
+            (
+                doubt % {"last": date_format(last_day), "meeting": title, "day": date_format(day)}
+                for title, day in meetings_after(last_day, self.ending.congress_id, self.ending.number)
+            ),
+        )
+        return data
+
+
+class CorrectTermForm(EndsTermForm):
     started_on = forms.DateField(label=_("Start date"), widget=DATE)
 
 
-class CloseTermForm(forms.Form):
+class CloseTermForm(EndsTermForm):
     ended_on = forms.DateField(label=_("End date"), widget=DATE)
 
 

@@ -1,4 +1,4 @@
-"""The settings of an office: what its papers call it."""
+"""The settings of an office: what its papers call it, and the areas that it uses."""
 
 import re
 from typing import Any
@@ -6,7 +6,9 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.core.site_map import optional_areas
 from evaluation.roster.models import Congress
+from evaluation.roster.queries.areas import holding_data, is_switched_on
 from evaluation.roster.states import EXPLAINED_LEVELS, Level
 
 OF_A_CITY = (Level.CITY, Level.COUNTY)
@@ -44,6 +46,8 @@ class OfficeForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         """A city's name does not tell its level, so a wrong choice can be put right."""
         super().__init__(*args, **kwargs)
+        if "letter_code" not in self.data:  # it is set with the house style; releases took it here
+            del self.fields["letter_code"]
         if self.instance.level in OF_A_CITY and re.search("市(?:人大|人民代表大会|$)", self.instance.name):
             self.fields["level"] = forms.ChoiceField(
                 label=_("Level"),
@@ -51,3 +55,23 @@ class OfficeForm(forms.ModelForm):  # type: ignore[type-arg]  # Django's class t
                 initial=self.instance.level,
                 help_text=_("If the roster holds deputies of one level only, their level changes with it."),
             )
+
+
+class AreasForm(forms.Form):
+    """A box for each optional area. Its cleaned data are the arguments of `set_office`."""
+
+    def __init__(self, *args: Any, congress: Congress, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        areas = optional_areas()
+        in_use = holding_data(areas, congress)
+        for area in areas:
+            about = _("Holds data, so it stays in the menu.") if area in in_use else area.about
+            self.fields[area.name] = forms.BooleanField(
+                label=_("%(what)s: %(message)s") % {"what": area.label, "message": about},
+                initial=area in in_use or is_switched_on(area, congress),
+                disabled=area in in_use,
+                required=False,
+            )
+
+    def clean(self) -> dict[str, Any]:
+        return {"areas": [name for name, is_on in self.cleaned_data.items() if is_on]}

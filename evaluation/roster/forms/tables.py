@@ -1,3 +1,4 @@
+from collections.abc import Sequence
 from typing import Any
 
 from django import forms
@@ -6,6 +7,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from documents.limits import PASTED_TABLE, LongTextField, UploadField
+from evaluation.core.doubts import question
 from evaluation.roster.comparing.steps import ANSWER
 from evaluation.roster.forms.table_answers import QUESTION
 from evaluation.roster.parsing import ParsedTable
@@ -89,3 +91,15 @@ def values_in(posted: QueryDict) -> dict[str, str]:
     """What unknown values of the closed lists were said to mean."""
     asked = (key for key in posted if key.startswith("value:") and QUESTION.fullmatch(key))
     return {key: str(posted[key]) for key in asked if posted[key] in CHOICES.get(key.split(":")[1], ())}
+
+
+class UndoForm(forms.Form):
+    """Has nothing to fill in, unless there are doubts to confirm."""
+
+    def __init__(self, *args: Any, doubts: Sequence[str]) -> None:
+        super().__init__(*args)
+        self.doubts = doubts
+
+    def clean(self) -> dict[str, Any]:
+        question(self, self.doubts)
+        return {}

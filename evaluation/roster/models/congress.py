@@ -1,6 +1,7 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+from evaluation.core.name_order import NameOrder
 from evaluation.roster.states import Level, SigningBody
 
 
@@ -30,6 +31,14 @@ class Congress(models.Model):
     letter_code = models.CharField(_("Document number prefix"), max_length=20, blank=True)  # 机关代字
     copied_to = models.CharField(_("Default copy recipients"), max_length=200, blank=True)
     fonds_number = models.CharField(_("Fonds number"), max_length=20, blank=True)  # 全宗号
+    # what differs from GB/T 9704-2012 and the usual mastheads; read it through `evaluation.archive.house_style`
+    house_style = models.JSONField(default=dict, db_default={}, blank=True)
+    name_order = models.CharField(
+        _("Order of names"), max_length=10, choices=NameOrder, default=NameOrder.PINYIN, db_default=NameOrder.PINYIN
+    )
+    # the names of the optional areas that it has switched on; null: all, as in offices from before there was a choice
+    areas = models.JSONField(null=True, blank=True)
+    withdrawn_at = models.DateTimeField(null=True, blank=True)  # it was set up by mistake
 
     class Meta:
         ordering = ["code"]

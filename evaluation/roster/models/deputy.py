@@ -4,6 +4,7 @@ from django.utils.translation import gettext_lazy as _
 from documents.names import marked
 from evaluation.roster.models.congress import Congress, Constituency, DeputyGroup, Term
 from evaluation.roster.states import GroupRole, Level, Sex
+from evaluation.roster.stroke_field import StrokesField
 
 
 class Deputy(models.Model):
@@ -27,6 +28,7 @@ class Deputy(models.Model):
     # distinguishes namesakes within a congress; always shown next to the name
     mark = models.CharField(max_length=20, blank=True, editable=False)
     pinyin = models.CharField(max_length=120, blank=True, editable=False)
+    strokes = StrokesField()
     initials = models.CharField(max_length=30, blank=True, editable=False)
     lock_version = models.PositiveIntegerField(default=0)  # optimistic lock, incremented on every change
 
@@ -85,6 +87,11 @@ class Mandate(models.Model):
 
     def __str__(self) -> str:
         return f"{self.deputy} ({self.get_level_display()})"
+
+    @property
+    def term_number(self) -> int | None:
+        """None at another level than the congress's: that has terms of its own, which the roster does not know."""
+        return self.term.number if self.level == self.deputy.congress.level else None
 
 
 class PriorReport(models.Model):

@@ -6,6 +6,7 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.roster.models.congress import Congress, Constituency, DeputyGroup
 from evaluation.roster.models.deputy import Deputy
 from evaluation.roster.states import Sex
+from evaluation.roster.stroke_field import StrokesField
 
 
 class ListedPerson(models.Model):
@@ -14,6 +15,7 @@ class ListedPerson(models.Model):
     congress = models.ForeignKey(Congress, models.PROTECT, related_name="+")
     name = models.CharField(_("name"), max_length=60)
     pinyin = models.CharField(max_length=120, blank=True, editable=False)
+    strokes = StrokesField()
     initials = models.CharField(max_length=30, blank=True, editable=False)
     is_active = models.BooleanField(_("active"), default=True)
     votes = models.BooleanField(_("votes"), default=True)

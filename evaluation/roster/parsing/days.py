@@ -19,6 +19,7 @@ _YEAR_FIRST = re.compile(
     r"(\d{4}|\d\d(?=年))[年./\-,。·](\d{1,2})[月./\-,。·](\d{1,2}|[底末])[日号.]?|(\d{4})(\d\d)(\d\d)"
 )
 _YEAR_LAST = re.compile(r"(\d{1,2})[./\-](\d{1,2})[./\-](\d{4})")
+_SHORT = re.compile(r"(0?[1-9]|1[0-2])(?:[./]|-(?=\d+$))(\d{1,2})[日号]?([-—–~至到][\d./]{1,5}[日号]?)?")
 _ENGLISH = re.compile(r"(\d{1,2})?-?([a-z]{3})[a-z]*\.?-?(\d{1,2})?[,\-]?(\d{4})")
 
 
@@ -34,9 +35,16 @@ def read_first_date(value: object) -> date | None:
 
 
 def in_year(value: object, year: object) -> str | None:
-    """3月5日 as a day of that year; None for what is not a month and a day alone."""
+    """3月5日 or 3.5 as a day of that year; None for what is not a month and a day alone."""
     text = text_of(value)
+    if (short := _SHORT.fullmatch(unicodedata.normalize("NFKC", text))) and not may_lack_nought(value):
+        text = f"{short[1]}月{short[2]}日{short[3] or ''}"
     return f"{year}年{text}" if re.match(r"[\d一二三四五六七八九十]{1,2}\s*月", text) else None
+
+
+def may_lack_nought(value: object) -> bool:
+    """Whether it is a number such as 6.1, which Excel also makes of 6.10."""
+    return isinstance(value, float) and bool(re.fullmatch(r"(?!2\.3)(?:[1-9]|1[0-2])\.[123]", text_of(value)))
 
 
 def year_in(title: str) -> str:

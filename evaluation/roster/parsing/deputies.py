@@ -1,11 +1,13 @@
 """Lines of a roster of deputies."""
 
+import re
+
 from evaluation.roster.parsing import cells
 from evaluation.roster.parsing.days import read_date
 from evaluation.roster.parsing.findings import Findings
 from evaluation.roster.parsing.headers import Header
 from evaluation.roster.parsing.layouts import read_yes
-from evaluation.roster.parsing.reader import Reader
+from evaluation.roster.parsing.reader import Reader, value_question
 from evaluation.roster.parsing.remarks import as_remark, remark_of
 from evaluation.roster.parsing.rows import DeputyRow, Line
 
@@ -13,9 +15,11 @@ YES: dict[str, bool | None] = {"是": True, "连任": True, "√": True, "否": 
 YES |= {"新当选": False, "新": False, "×": False}
 
 
-def read_deputies(lines: list[Line], header: Header, findings: Findings, level: str) -> list[DeputyRow]:
+def read_deputies(
+    lines: list[Line], header: Header, findings: Findings, level: str, own_city: str = ""
+) -> list[DeputyRow]:
     """The deputies in the order of the table. `level` is theirs where no column says another."""
-    return [row for line in lines if (row := _row(Reader(line, header, findings), level)) is not None]
+    return [row for line in lines if (row := _row(Reader(line, header, findings), level, own_city)) is not None]
 
 
 def _re_elected(value: object) -> bool | None:
@@ -27,12 +31,26 @@ def _day_or_month(value: object) -> str | None:
     return day.isoformat() if day else cells.read_day(value)
 
 
-def _row(reader: Reader, level: str) -> DeputyRow | None:
+def _level(reader: Reader, usual: str, own_city: str) -> str:
+    """In a county-level city a bare 市 may mean that city or the one above it. The office says so once."""
+    text = cells.squeezed(reader.line.cells.get("level"))
+    if "县级市" in text or (own_city and own_city in text):
+        return "county"
+    if not own_city or cells.read_level(text) != "city" or re.search(r"[^\W\d本]{2}市|自治州", text):
+        return reader.parsed("level", cells.read_level, usual)
+    if answer := cells.read_level(reader.findings.answers.get(value_question("level", text))):
+        return answer
+    column = reader.header.word("level") or "代表层级"
+    reader.findings.error("level_unclear", reader.line.row, column, value=text, field="level")
+    return "city"
+
+
+def _row(reader: Reader, level: str, own_city: str) -> DeputyRow | None:
     named = reader.name()
     if named is None:
         return None
     name, marks = named
-    level = reader.parsed("level", cells.read_level, level)
+    level = _level(reader, level, own_city)
     if not level:
         reader.findings.error("level_missing", reader.line.row)
     known = {word for field, word in reader.header.columns.values() if field != "remark"}

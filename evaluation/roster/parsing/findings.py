@@ -59,9 +59,12 @@ class Findings:
         self.all: list[Finding] = []
         self.lines: dict[int, Line] = {}  # every line about a person, to be corrected in the preview
         self.sheets: list[SheetUse] = []
+        self.awaited: set[str] = set()  # names, squeezed, that are no heading or note however they begin
         self.columns: list[ColumnUse] = []
         self.skipped: list[SkippedRow] = []
         self.sheet_names: dict[int, str] = {}  # the first row of each list → the name of its sheet
+        self.continued: dict[int, int] = {}  # a row without a name → the row above it that has the name
+        self.placed: dict[str, str] = {}  # the field of a column that is read by its place → its heading
         self.this_year = 0  # by which ages are judged; 0 where it is not known
         self.answers: dict[str, str] = {}  # among them what unknown values mean
         self._warned: set[tuple[object, ...]] = set()

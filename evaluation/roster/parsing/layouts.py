@@ -2,12 +2,13 @@
 
 import re
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import KW_ONLY, dataclass
+from dataclasses import KW_ONLY, dataclass, field
 from decimal import Decimal, InvalidOperation
 from typing import TYPE_CHECKING
 
 from evaluation.roster.parsing.cells import number_of, squeezed, text_of
 from evaluation.roster.parsing.headers import Like, plain_word
+from evaluation.roster.parsing.namesakes import Namesakes
 from evaluation.roster.parsing.sheets import Cells
 
 if TYPE_CHECKING:
@@ -79,6 +80,7 @@ class Layout:
     rearrange    turns a sheet of another shape into lists, keeping the numbers of its rows
     complete     reads what depends on several cells, and changes the values of a list's records
     printed      the roster's names with marks, which are accepted whatever signs they hold
+    namesakes    what the roster knows of those who share a name
     """
 
     kind: str
@@ -94,6 +96,7 @@ class Layout:
     rearrange: Callable[[Cells], Cells] | None = None
     complete: Callable[["ListReader"], None] | None = None
     printed: tuple[str, ...] = ()
+    namesakes: Namesakes = field(default_factory=dict)
 
     def key_of(self, column: Column) -> str:
         """What headers, corrections and answers call a column. The first is always "name"."""

@@ -107,7 +107,9 @@ class Body:
                 self._add(row, {"name": rest}, [])  # 请假：石晚晴、霍知远
                 return
         is_header = word_of(name) == self._name_word
-        why = "header" if is_header else self._why_about_nobody(values, texts, squeezed(name))
+        why = "header" if is_header else ""
+        if not is_header and not self._is_awaited(values, texts, squeezed(name)):
+            why = self._why_about_nobody(values, texts, squeezed(name))
         if why and row not in self._typed:
             self._skip(row, why, texts)
             if why != "header" and self._people and looks_like_name(text_of(name)) and ":" not in texts[0]:
@@ -122,6 +124,7 @@ class Body:
         if "name" not in written and written.keys() - {"number"} and last_row == row - 1 and last.get("name"):
             written = {field: last[field] for field in self._carried if field in last} | written
             if "name" not in self._typed.get(row, {}):
+                self._findings.continued[row] = self._findings.continued.get(last_row, last_row)
                 self._findings.warn("row_continued", row, self._name_word, name=text_of(last["name"]), field="name")
         self._last = row, {**written, **self._typed.get(row, {})}
         return written
@@ -149,13 +152,19 @@ class Body:
             elif "name" in typed or not set(written) - {"number"}:  # clearing the name drops the row
                 self._skip(row, "left_out" if "name" in typed else "no_name", _texts(values))
             else:
-                self._findings.error("name_missing", row, self._name_word, field="name")
+                about = {} if self._people or "姓名" in self._name_word else {"word": self._name_word}
+                self._findings.error("name_missing", row, self._name_word, field="name", **about)
                 self._findings.lines[row] = line
 
     def _names(self, cell: object) -> list[object]:
         if not squeezed(cell):
             return []
         return list(names_in(cell)) or [cell] if self._people and isinstance(cell, str) else [cell]
+
+    def _is_awaited(self, values: list[object], texts: list[str], name: str) -> bool:
+        """Whether the row begins with a name that the reader waits for, and has more than that or its sum."""
+        leads = name in self._findings.awaited and name == next((text for text in texts if not text.isdecimal()), "")
+        return leads and len(texts) > 1 and not self._has_sum(values)
 
     def _why_about_nobody(self, values: list[object], texts: list[str], name: str) -> str:
         """Why the row is no person: a note, heading, total, signature or closing line. Empty if it is one.

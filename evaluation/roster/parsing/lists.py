@@ -17,6 +17,7 @@ from evaluation.roster.parsing.sheets import MOST_COLUMNS, Cells, Sheet
 EXPLANATION = "类别说明"  # the sheet that our own templates add
 MOST_LISTS = 50  # below each other on one sheet
 _CONFIRMED = re.compile(r"(?:确认|^|。)((?:(?!确认)[^。])+?)(?:等?\d+[人名位](?:代表|同志)?|同志)?的?代表资格有效")
+OTHER_HALL = "other_hall"  # a reader's own answer about a sheet, and why it is skipped
 _ENDING = re.compile(r"[^。]*(?:终止|罢免|辞去|辞职|无效)[^。]*")
 
 
@@ -101,8 +102,8 @@ class Lists:
                 findings.warn("remark_unread", row, words=sentence[:120])
 
     def _why_left_out(self, sheet: int) -> str:
-        if self._answers.get(f"sheet:{sheet}") == "no":
-            return "left_out"
+        if (answer := self._answers.get(f"sheet:{sheet}")) in {"no", OTHER_HALL}:
+            return "left_out" if answer == "no" else OTHER_HALL
         return "" if self._sheets[sheet].visible or self.is_chosen(sheet) else "hidden"
 
 

@@ -5,13 +5,14 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from evaluation.roster.parsing.cells import DITTO, NOTHING, is_formula, squeezed, text_of
-from evaluation.roster.parsing.days import in_year, year_in
+from evaluation.roster.parsing.days import in_year, may_lack_nought, year_in
 from evaluation.roster.parsing.findings import ColumnUse, Finding, Findings, Severity, SkippedRow
 from evaluation.roster.parsing.headers import FIELDS, find_header, plain_word
 from evaluation.roster.parsing.layouts import Column, Layout, may_be_thousands
 from evaluation.roster.parsing.lines import Body
 from evaluation.roster.parsing.lists import Lists, SheetList
 from evaluation.roster.parsing.names import as_printed, meant_by, person_in, why_no_name
+from evaluation.roster.parsing.namesakes import ROW_BY_ROW, question_about, told_apart
 from evaluation.roster.parsing.rows import FURTHER_CELL, FURTHER_NAME, SHEET, Line, in_order, typed_cells
 from evaluation.roster.parsing.sheets import Sheet, open_file
 
@@ -28,12 +29,23 @@ class Record:
 
 
 @dataclass(frozen=True, slots=True)
+class Comparison:
+    """One person's total as the file states it, beside ours. `why` explains a difference."""
+
+    name: str
+    theirs: str
+    ours: str
+    why: str = ""
+
+
+@dataclass(frozen=True, slots=True)
 class Reading:
     """What a file says. With an error, its records must not be saved. Importers add their own findings."""
 
     layout: Layout
     records: list[Record] = field(default_factory=list)
     findings: Findings = field(default_factory=Findings)
+    totals: list[Comparison] = field(default_factory=list)
 
     @property
     def errors(self) -> list[Finding]:
@@ -72,7 +84,15 @@ class Reading:
             names="、".join(similar),
             field="name",
             suggested="\n".join(similar),
+            **self.whom_to_ask(name, record.row),
         )
+
+    def whom_to_ask(self, name: str, row: int) -> dict[str, str]:
+        """The facts that make an error about a namesake a question, with one answer for all such rows of the file."""
+        people, question = self.layout.namesakes.get(name, ()), question_about(name, row, self.findings)
+        if not people or self.layout.unique == ("name",) or self.findings.answers.get(question) == ROW_BY_ROW:
+            return {}
+        return {"question": question, "choices": "\n".join([*(person.printed for person in people), ROW_BY_ROW])}
 
     def same_slips(self, key: str) -> list[str]:
         """The cells of the column that were refused for the same words as this one."""
@@ -94,7 +114,7 @@ def _is_slip(error: Finding) -> bool:
     """Namesakes, repeats and days out of order are decided row by row, and a question has its own answer for all."""
     if error.code == "refused":
         return "suggested" in error.facts
-    return error.code not in {"person_several", "repeat_differing"} and "question" not in error.facts
+    return error.code not in {"person_several", "repeat_differing", "day_unclear"} and "question" not in error.facts
 
 
 def read_records(data: bytes, layout: Layout, answers: Mapping[str, str] | None = None) -> Reading:
@@ -108,6 +128,7 @@ def read_records(data: bytes, layout: Layout, answers: Mapping[str, str] | None 
 
 def records_of(sheets: Sequence[Sheet], layout: Layout, answers: Mapping[str, str]) -> Reading:
     reading, names = Reading(layout), layout.names(answers)
+    reading.findings.answers = dict(answers)
     if layout.rearrange:
         sheets = [replace(sheet, cells=layout.rearrange(sheet.cells)) for sheet in sheets]
     needed = {key for key, column in layout.by_key.items() if column.needed} - {"name"}
@@ -154,6 +175,12 @@ def drop_repeats(reading: Reading) -> None:
     for record in reading.records:
         key = tuple(record.values[name] for name in reading.layout.unique)
         earlier = record if None in key else first.setdefault(key, record)
+        if earlier is not record and key[0] in reading.layout.namesakes:  # two people, until somebody says which
+            for each in (earlier, record):
+                reading.refuse_name(each, [person.printed for person in reading.layout.namesakes[str(key[0])]])
+                each.values["name"] = None
+            first[key] = replace(earlier, values=earlier.values | {"name": key[0]})
+            earlier = record
         about: dict[str, str | int] = {"name": str(key[0]), "first": earlier.row % SHEET}
         if earlier is not record and earlier.values == record.values:
             reading.findings.warn("repeat_identical", record.row, reading.word("name"), **about)
@@ -203,6 +230,11 @@ class ListReader:
 
     def line_of(self, record: Record) -> Line:
         return self.findings.lines[record.row]
+
+    def cell_at(self, row: int, place: int) -> object:
+        """A cell by its place in the row, as the file has it."""
+        cells = self._cells[row % SHEET - 1]
+        return cells[place] if 0 <= place < len(cells) else ""
 
     def answer(self, key: str, text: str) -> str | None:
         """What somebody said that this value means."""
@@ -322,13 +354,16 @@ class ListReader:
         if printed := as_printed(untitled, self.layout.printed):
             return printed
         if person := person_in(untitled):
-            return person[0]
+            return told_apart(person[0], line.row, self.findings, self.layout.namesakes)
         self.findings.error(why_no_name(text), line.row, self.header.word("name"), value=text[:40], field="name")
         return None
 
     def _unread(self, row: int, key: str, word: str, cell: object) -> object:
         """Report a cell that was not understood. A missing year is asked once for a column, and only for this file."""
         column, text, day = self._columns[key], text_of(cell)[:40], None
+        if column.wrong == "day_unreadable" and may_lack_nought(cell):
+            self.findings.error("day_unclear", row, word, value=text, field=key)
+            return None
         if column.wrong == "day_unreadable" and column.read(in_year(cell, LEAP_YEAR) or ""):
             if not (year := self.answer(f"{key}_year", "")):
                 self.findings.error("year_missing", row, word, value=text, field=key, question=f"value:{key}_year:")

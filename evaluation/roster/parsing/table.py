@@ -70,7 +70,7 @@ class ReadOptions:
     answers: Mapping[str, str] = field(default_factory=dict)
     name: str = ""
     this_year: int = 0  # by which ages are judged
-    own_city: str = ""  # the name of a county-level city, whose own deputies a title calls 市人大代表
+    own_city: str = ""  # the county-level city that this is or lies in; its deputies are 市人大代表 too
 
     @property
     def typed(self) -> dict[int, dict[str, str]]:
@@ -147,11 +147,11 @@ def _people(kind: Kind, cells: Cells, header: Header, findings: Findings, wanted
         return read_attendance(body, header, findings)
     named = header.titled(level_in_title)
     if named == "city" and wanted.own_city and header.titled(lambda title: wanted.own_city in title or None):
-        named = wanted.level
+        named = "county"
     level = wanted.answers.get("level") or named or wanted.level
     if "level" not in wanted.answers and level and any("level" not in line.cells for line in body.lines):
         if named is None:
             findings.warn("level_unsaid", 0, level=level)
         elif wanted.level and named != wanted.level:
             findings.warn("level_elsewhere", 0, level=level, home=wanted.level)
-    return read_deputies(body.lines, header, findings, level)
+    return read_deputies(body.lines, header, findings, level, wanted.own_city)

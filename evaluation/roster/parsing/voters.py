@@ -1,10 +1,14 @@
 """Lines of a list of voter representatives, and of a committee's list of those due (应到人员名册)."""
 
-from evaluation.roster.parsing.entitlement import entitlements
+from collections import defaultdict
+from dataclasses import replace
+
+from evaluation.roster.parsing.cells import text_of
+from evaluation.roster.parsing.entitlement import entitlements, meanings
 from evaluation.roster.parsing.findings import Findings
 from evaluation.roster.parsing.headers import Header
 from evaluation.roster.parsing.lines import Body
-from evaluation.roster.parsing.reader import Reader
+from evaluation.roster.parsing.reader import LONGEST, Reader
 from evaluation.roster.parsing.rows import AttendanceRow, Entitlement, VoterRow
 
 
@@ -18,12 +22,30 @@ def read_voters(body: Body, header: Header, findings: Findings) -> list[VoterRow
 def read_attendance(body: Body, header: Header, findings: Findings) -> list[AttendanceRow]:
     """Those due and the guests in the order of the table."""
     found: list[AttendanceRow] = []
+    beside: dict[int, list[str]] = {}
     for line, votes in zip(body.lines, entitlements(body.lines, body.notes), strict=True):
         reader = Reader(line, header, findings)
         if named := reader.name():
             title = reader.text("title") or reader.text("employer_title")
             found.append(AttendanceRow(line.row, named[0], title, votes.votes, votes))
-    return found
+            beside[line.row] = [text_of(line.cells.get(field)) for field in ("employer_title", "remark")]
+    return _told_apart(found, beside)
+
+
+def _told_apart(rows: list[AttendanceRow], beside: dict[int, list[str]]) -> list[AttendanceRow]:
+    """Lines of one name and title take their unit or remark into the title, if that is where they differ."""
+    alike: dict[tuple[str, str], list[int]] = defaultdict(list)
+    for row in rows:
+        alike[row.name, row.title].append(row.row)
+    marks: dict[int, str] = {}
+    for numbers in alike.values():
+        columns = zip(*(beside[number] for number in numbers), strict=True)
+        if telling := next((texts for texts in columns if len(set(texts)) > 1 and not any(map(meanings, texts))), ()):
+            marks |= zip(numbers, telling, strict=True)
+    return [
+        replace(row, title=f"{marks[row.row]} {row.title}".strip()[: LONGEST["title"]]) if row.row in marks else row
+        for row in rows
+    ]
 
 
 def _voter(reader: Reader, entitlement: Entitlement) -> VoterRow | None:

@@ -59,7 +59,7 @@ def parts_of(made_of: Composition) -> list[Part]:
         _part(_("Education"), made_of.education, people),
         _part(_("Category"), made_of.category, people),
         _part(_("Re-election"), made_of.re_elected, people, YES_NO, fixed=True),
-        _part(_("Level"), made_of.level, made_of.mandates, dict(Level.choices), fixed=True),
+        _part(_("Level"), made_of.level, people, dict(Level.choices), fixed=True),
         _part(_("Group"), made_of.group, people, keep=True),
         _part(_("Township"), made_of.township, people),
     ]

@@ -96,7 +96,7 @@ class PreviewPage:
                 CHOICES[field],
             )
             for error in self.preview.errors
-            if error.code == "unreadable" and (field := str(error.facts["field"])) in CHOICES
+            if error.code in {"unreadable", "level_unclear"} and (field := str(error.facts["field"])) in CHOICES
         }
         return [Question(key, label, [(word, word) for word in words]) for key, (label, words) in asked.items()]
 

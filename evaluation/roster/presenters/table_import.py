@@ -12,13 +12,14 @@ from django.utils.translation import gettext as _
 from evaluation.roster.parsing import Finding
 from evaluation.roster.parsing.headers import plain_word
 from evaluation.roster.parsing.layouts import Column
-from evaluation.roster.parsing.records import Reading
+from evaluation.roster.parsing.records import Comparison, Reading
 from evaluation.roster.parsing.rows import FURTHER_NAME, SHEET
 from evaluation.roster.presenters.account import FileAccount, Question
 from evaluation.roster.presenters.preview import SHOWN, CellLine
-from evaluation.roster.wording import reason_of, reason_on_sheet, row_label
+from evaluation.roster.wording import reason_of, reason_on_sheet, row_in_sentence, row_label
 
 MOST_SLIPS = 3  # rows with one unknown word that are still offered for correction one by one
+MOST_COLUMNS = 8  # of a wider table, optional ones that are empty throughout are not shown
 YEARS_BACK = 5  # a term
 
 
@@ -30,6 +31,7 @@ class ImportPage:
         self._columns = reading.layout.by_key
         self.labels = {key: column.words[0] for key, column in self._columns.items()}
         errors = _folded(_once(reading.errors, reading), reading.errors)
+        errors = [each for each in errors if each.row or "question" not in each.facts]
         warnings = [each for each in _once(reading.warnings, reading) if each.code != "column_unread"]
         warnings = [each for each in warnings if "question" not in each.facts]  # shown as questions
         self.errors = [self._cell_line(finding) for finding in errors[:SHOWN]]
@@ -42,7 +44,15 @@ class ImportPage:
     def digest(self) -> str:
         """Changes with anything that would be saved, and with any finding."""
         warnings = [each for each in self.reading.warnings if each.code != "column_unread"]
-        return hashlib.sha256(repr((self.reading.records, warnings)).encode()).hexdigest()
+        return hashlib.sha256(repr((self.reading.records, warnings, self.reading.totals)).encode()).hexdigest()
+
+    @property
+    def differing(self) -> list[Comparison]:
+        return [total for total in self.reading.totals if total.theirs != total.ours]
+
+    @property
+    def agreeing(self) -> list[Comparison]:
+        return [total for total in self.reading.totals if total.theirs == total.ours]
 
     @property
     def value_questions(self) -> list[Question]:
@@ -58,9 +68,10 @@ class ImportPage:
         return all(question.key.endswith(":") for question in self.value_questions)
 
     def _question(self, key: str, findings: list[Finding]) -> Question:
-        rows = "、".join(str(row_label(each.row, self.reading.findings)) for each in findings[:8])
+        rows = "、".join(str(row_in_sentence(each.row, self.reading.findings)) for each in findings[:8])
         about = {"row": rows + "…" * (len(findings) > 8), "column": findings[0].column}  # noqa: PLR2004 - a line's worth
         label = _("Row %(row)s, %(column)s: %(text)s") % {**about, "text": reason_of(findings[0])}
+        label = label if findings[0].row else reason_of(findings[0])
         own = str(findings[0].facts.get("choices", "")).splitlines()  # where only the database knows them
         if findings[0].code == "year_missing":
             own = [str(timezone.localdate().year - back) for back in (*range(YEARS_BACK + 1), -1)]
@@ -79,8 +90,9 @@ class ImportPage:
     @property
     def corrected(self) -> list[CellLine]:
         typed = [(key, *key.split(":")[1:], text) for key, text in self._answers.items() if key.startswith("cell:")]
+        labels = self.reading.findings.placed | self.labels
         return [
-            CellLine(int(row), row_label(int(row), self.reading.findings), self.labels.get(field, ""), "", key, text)
+            CellLine(int(row), row_in_sentence(int(row), self.reading.findings), labels.get(field, ""), "", key, text)
             for key, row, field, text in typed
         ]
 
@@ -94,7 +106,7 @@ class ImportPage:
             elif key.startswith("value:"):
                 _value, field, text = key.split(":", 2)
                 dated = self.labels.get(field.removesuffix("_year")) if field.endswith("_year") else ""
-                answered.append((key, text or dated or "—", answer))
+                answered.append((key, text.removesuffix(":") or dated or "—", answer))
         return answered
 
     @property
@@ -104,7 +116,13 @@ class ImportPage:
     @property
     def _shown_columns(self) -> list[Column]:
         fields = self.reading.records[0].values if self.reading.records else {}
-        return [column for column in self._columns.values() if not column.repeats or column.field in fields]
+        columns = [column for column in self._columns.values() if not column.repeats or column.field in fields]
+        if len(columns) <= MOST_COLUMNS:
+            return columns
+        filled = {
+            key for record in self.reading.records for key, value in record.values.items() if value not in {None, ""}
+        }
+        return [column for column in columns if column.needed or column.field in filled]
 
     @property
     def rows(self) -> list[tuple[int | str, list[tuple[str, str]]]]:
@@ -137,7 +155,7 @@ class ImportPage:
         return CellLine(
             finding.row, row_label(finding.row, self.reading.findings), finding.column, reason_of(finding), key,
             self.reading.cell(key) if key else "", name=name, leave=str(finding.facts.get("leave", "")),
-            is_header=finding.code == "column_unsaid",
+            is_header=finding.code == "column_unsaid" or "for_column" in finding.facts,
             suggested=tuple(str(finding.facts.get("suggested", "")).splitlines()),
         )  # fmt: skip
 
@@ -155,7 +173,7 @@ def _folded(findings: list[Finding], everywhere: list[Finding]) -> list[Finding]
     """One line for a word that many rows have. Empty cells may each mean something else, and stay apart."""
     rows: dict[object, list[int]] = {}
     for each in everywhere:
-        if "question" in each.facts and each.code != "value_blank":
+        if "question" in each.facts and each.code != "value_blank" and each.row:
             rows.setdefault(each.facts["question"], []).append(each.row)
     kept = []
     for each in findings:
@@ -171,7 +189,7 @@ def _folded(findings: list[Finding], everywhere: list[Finding]) -> list[Finding]
 
 def _shown(value: object) -> str:
     if isinstance(value, tuple):
-        return "、".join(value)
+        return "、".join(map(str, value))
     return "—" if value is None or value == "" else str(value)
 
 
@@ -196,7 +214,7 @@ def reading_data(reading: Reading) -> dict[str, Any]:
 
 def _plain(value: object) -> object:
     if isinstance(value, tuple):
-        return list(value)
+        return list(map(str, value))
     if isinstance(value, Decimal):
         return int(value) if value == value.to_integral_value() else float(value)
     return value if value is None or isinstance(value, int) else str(value) or None

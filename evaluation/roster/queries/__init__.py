@@ -2,10 +2,11 @@
 
 from evaluation.roster.queries.composition import Composition, composition_of
 from evaluation.roster.queries.coverage import coverage_candidates, report_years
-from evaluation.roster.queries.lists import empty_columns, latest_term, listed_mandates
+from evaluation.roster.queries.lists import by_person, empty_columns, latest_term, levels_by_person, listed_mandates
 from evaluation.roster.queries.people import (
     NEVER_BY_LINK,
     deputies_behind,
+    deputies_behind_within_query,
     link_behind,
     memberships_of,
     names_of_users,
@@ -38,14 +39,17 @@ __all__ = [
     "SEES_WHOLE_CONGRESS",
     "Composition",
     "Totals",
+    "by_person",
     "composition_of",
     "congresses_visible_to",
     "coverage_candidates",
     "deputies_behind",
+    "deputies_behind_within_query",
     "deputies_visible_to",
     "empty_columns",
     "groups_visible_to",
     "latest_term",
+    "levels_by_person",
     "link_behind",
     "listed_mandates",
     "mandates_visible_to",

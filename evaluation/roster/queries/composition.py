@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 
 from django.db.models import QuerySet
 
+from evaluation.roster.levels import precedence
 from evaluation.roster.models import Mandate, Term
 from evaluation.roster.re_election import with_re_election
 from evaluation.roster.seats import not_ended, seated
@@ -55,9 +56,12 @@ def composition_among(mandates: QuerySet[Mandate], *, by_seat: bool = False) -> 
             "deputy__township",
             "deputy__ethnicity",
             "deputy__education",
+            "pk",
+            "term__congress__level",
         )
     )
-    once = rows if by_seat else list({row[0]: row for row in rows}.values())
+    standing = {row[0]: row for row in sorted(rows, key=lambda row: precedence(row[5], row[10], row[11]))}
+    once = rows if by_seat else [row for row in rows if standing[row[0]] is row]
     return Composition(
         people=len(once),
         mandates=len(rows),

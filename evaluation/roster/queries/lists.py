@@ -1,9 +1,16 @@
 """Lists of the roster, ready for a page: what a line shows is fetched with it."""
 
+from collections import defaultdict
+
 from django.db.models import Count, F, Q, QuerySet
 
+from evaluation.roster.levels import further
 from evaluation.roster.models import Mandate, Membership, Term
 from evaluation.roster.queries.visible import mandates_visible_to
+from evaluation.roster.seats import TERM_ENDED
+from evaluation.roster.states import Level
+
+LASTING = Q(ended_on=None) | Q(end_reason__in=TERM_ENDED)
 
 
 def latest_term(by: Membership) -> Term | None:
@@ -17,6 +24,19 @@ def listed_mandates(by: Membership, term: Term | None, *, group: str = "") -> Qu
     if group.isdecimal():
         mandates = mandates.filter(group_id=int(group))
     return mandates.order_by(F("ended_on").asc(nulls_first=True), "group__order", "pk")
+
+
+def by_person(mandates: QuerySet[Mandate]) -> QuerySet[Mandate]:
+    """One row for a person's mandates that last as long as their term. One that ended early keeps its own row."""
+    return mandates.exclude(pk__in=further(mandates.filter(LASTING)).values("pk"))
+
+
+def levels_by_person(mandates: QuerySet[Mandate]) -> dict[int, list[str]]:
+    """Deputy ID → the levels that `by_person` leaves out."""
+    levels = defaultdict(list)
+    for deputy, level in further(mandates.filter(LASTING)).values_list("deputy", "level"):
+        levels[deputy].append(str(Level(level).label))
+    return dict(levels)
 
 
 def empty_columns(mandates: QuerySet[Mandate]) -> set[str]:

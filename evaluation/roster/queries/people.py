@@ -12,7 +12,7 @@ from evaluation.core.wording import join_words
 from evaluation.roster.errors import LinkUnknown, NoTerm
 from evaluation.roster.lapsing import in_force
 from evaluation.roster.links import digest_of
-from evaluation.roster.models import Congress, Deputy, Membership, PersonalLink, Term, User
+from evaluation.roster.models import Congress, Deputy, Membership, NameCorrection, PersonalLink, Term, User
 from evaluation.roster.states import GUARDED_ROLES, Role
 
 SYSTEM_USERNAME = "system"
@@ -44,6 +44,7 @@ def deputies_behind(user: User) -> "list[int] | QuerySet[Deputy, int]":
 
     Linked by any role that the account ever had. A second account of the same name is taken for the same person, too,
     until the telephone numbers on both sides say that these are two people. Namesakes in the rest of a city are not.
+    A name that was corrected on the roster still counts.
     """
     same = _same_person(user.pk, user.name, user.phone)
     if is_page() and hasattr(user, "roles_now"):  # the reader
@@ -51,10 +52,16 @@ def deputies_behind(user: User) -> "list[int] | QuerySet[Deputy, int]":
     return _deputies(same=same)  # about others, and in an action, it is a part of the query that checks
 
 
+def deputies_behind_within_query(user: User) -> "QuerySet[Deputy, int]":
+    """`deputies_behind` as a subquery, for a page that would otherwise not ask at all."""
+    return _deputies(same=_same_person(user.pk, user.name, user.phone))
+
+
 def _same_person(user_id: int, name: str, phone: str) -> Q:
     roles = Membership.objects.filter(user=user_id)
     linked = Q(pk__in=roles.values("deputy")) | Q(pk__in=roles.values("voter_rep__deputy"))
-    same_name = Q(name=name, phone__in=("", phone)) if phone else Q(name=name)
+    named = Q(name=name) | Q(pk__in=NameCorrection.objects.filter(was=name, deputy__isnull=False).values("deputy"))
+    same_name = named & Q(phone__in=("", phone)) if phone else named
     return Q(linked | same_name, congress__in=roles.values("congress"))
 
 

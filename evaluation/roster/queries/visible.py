@@ -28,7 +28,7 @@ def with_subordinates(congress_id: int) -> QuerySet[Congress]:
     seen = Q(pk=congress_id)
     for depth in range(1, LEVELS_BELOW + 1):
         seen |= Q(**{"__".join(["parent"] * depth): congress_id})
-    return Congress.objects.filter(seen)
+    return Congress.objects.filter(seen, withdrawn_at=None)
 
 
 def deputies_visible_to(by: Membership) -> QuerySet[Deputy]:

@@ -2,6 +2,7 @@
 
 from django.db.models import F, Q
 
+from documents.strokes import stroke_key
 from evaluation.core.audit import log_event
 from evaluation.roster.models import Deputy, ListedPerson, Membership, NameCorrection, StandingMember, User, VoterRep
 from evaluation.roster.pinyin import initials_of, pinyin_of
@@ -15,7 +16,7 @@ def record_correction(person: Deputy | ListedPerson, *, was: str, now: str, by: 
     deputy = person if isinstance(person, Deputy) else person.deputy
     member = person if isinstance(person, StandingMember) else getattr(deputy, "as_standingmember", None)
     voter = person if isinstance(person, VoterRep) else getattr(deputy, "as_voterrep", None)
-    spelling = {"name": now, "pinyin": pinyin_of(now), "initials": initials_of(now)}
+    spelling = {"name": now, "pinyin": pinyin_of(now), "initials": initials_of(now), "strokes": stroke_key(now)}
     accounts = Q(pk__in=[])
     if member:
         StandingMember.objects.filter(pk=member.pk, name=was).update(**spelling)

@@ -7,6 +7,7 @@ from typing import Any
 from django.apps import apps
 from django.core.serializers.json import DjangoJSONEncoder
 from django.db.models import ForeignObjectRel, Model, QuerySet
+from django.utils.translation import gettext as _
 
 from evaluation.roster.errors import ImportInUse
 from evaluation.roster.models import (
@@ -72,7 +73,7 @@ def revert(done: RosterImport) -> None:
         for number, fields in rows.items():
             row = now[name].get(number, {})
             if any(row.get(field) != after for field, (_before, after) in fields.items()):
-                raise ImportInUse
+                raise ImportInUse(why=_("Details that this import changed have since been changed again."))
             values = {field: before for field, (before, _after) in fields.items()}
             if COUNTER in row:
                 values[COUNTER] = row[COUNTER] + 1

@@ -4,7 +4,7 @@ from typing import Any
 
 from django import template
 
-from evaluation.core.addresses import can_be_switched
+from evaluation.core.addresses import can_be_switched, refused_address
 from evaluation.roster.requests import phones_reach
 from evaluation.roster.transitions import OPEN_TO_PHONES
 
@@ -20,3 +20,8 @@ def phones_notice(context: dict[str, Any]) -> dict[str, Any]:
         "back": request.get_full_path(),
         "csrf_token": context.get("csrf_token"),
     }
+
+
+@register.inclusion_tag("roster/phones_refused.html")
+def phones_refused() -> dict[str, str]:
+    return {"port": refused_address().rpartition(":")[2]}

@@ -19,6 +19,7 @@ from evaluation.core.tables import render_list
 from evaluation.core.views import answer, only_who_may
 from evaluation.core.wording import join_words
 from evaluation.roster import actions, queries, transitions
+from evaluation.roster.actions.enrol import office_namesakes
 from evaluation.roster.forms.office import CardsForm
 from evaluation.roster.models import DeputyGroup, Mandate, Membership, PersonalLink, User
 from evaluation.roster.presenters.cards import card_of
@@ -65,6 +66,7 @@ def _make_cards(
     """The sheet, or first the question whether cards that are still valid are to end."""
     if enrol and role in OF_DEPUTIES:
         actions.enrol_deputies(congress=by.congress, group=group, by=by)
+        _name_those_left_out(request)
     people = _people(by, role, group)
     valid = {
         link.user_id: link
@@ -158,7 +160,18 @@ def revoke_personal_link(request: MemberRequest, number: int) -> HttpResponse:
 def enrol_deputies(request: MemberRequest) -> HttpResponse:
     new = actions.enrol_deputies(congress=request.membership.congress, by=request.membership)
     messages.success(request, _("Roles granted to deputies and group leaders: %(count)s.") % {"count": len(new)})
+    _name_those_left_out(request)
     return redirect("make_personal_links")
+
+
+def _name_those_left_out(request: MemberRequest) -> None:
+    words = _(
+        "No account was made for %(name)s: an account of the office has this name. Give that account the deputy's "
+        "role, or, if these are two people, add an account for the deputy."
+    )
+    for deputy, account in office_namesakes(request.membership.congress):
+        if account is None:
+            messages.warning(request, words % {"name": deputy.distinct_name})
 
 
 @require_POST

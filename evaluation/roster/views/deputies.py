@@ -16,11 +16,13 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.forms import posted
 from evaluation.core.actions import atomic_action
+from evaluation.core.name_order import NameOrder, name_key
 from evaluation.core.tables import render_list, statistics_as_excel, wants_excel
 from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.audiences import READ_DUTY_FILES
 from evaluation.roster.forms.deputies import AddDeputyForm, DeputyForm, EndMandateForm, LeaveForm, MoveForm
+from evaluation.roster.levels import OWN_LEVEL_FIRST
 from evaluation.roster.models import Deputy, Mandate, Membership, Term
 from evaluation.roster.presenters.composition import parts_of
 from evaluation.roster.re_election import with_re_election
@@ -42,11 +44,15 @@ def deputies(request: MemberRequest) -> HttpResponse:
     group = request.GET.get("group", "")
     mandates = queries.listed_mandates(by, term, group=group)
     is_running = term and (term.ended_on or date.max) > timezone.localdate()
-    rows = (
-        with_re_election(mandates.filter(not_ended()) if is_running else mandates) if wants_excel(request) else mandates
-    )
+    if wants_excel(request):  # a row for each mandate, as an import reads it
+        rows = with_re_election(mandates.filter(not_ended()) if is_running else mandates)
+    else:
+        rows = queries.by_person(mandates)
+    if by.congress.name_order == NameOrder.STROKES:
+        rows = rows.order_by("group__order", name_key("deputy__"), "pk")
     table = DeputiesTable(rows)
     table.years = reported_years(mandates)
+    table.further = {} if wants_excel(request) else queries.levels_by_person(mandates)
     if not table.years:
         table.columns.hide("reported")
     for column in queries.empty_columns(mandates):
@@ -57,7 +63,7 @@ def deputies(request: MemberRequest) -> HttpResponse:
     facts = {
         "term": term,
         "terms": terms,
-        "left": 0 if request.GET.get("q") else mandates.filter(left_early).count(),
+        "left": 0 if request.GET.get("q") else queries.by_person(mandates).filter(left_early).count(),
         "groups": queries.groups_visible_to(by),
         "group": group,
         "may_change": transitions.IMPORT.role_may(by),
@@ -72,7 +78,7 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
     mandates = (
         queries.mandates_visible_to(request.membership)
         .filter(deputy=person)
-        .order_by(F("ended_on").asc(nulls_first=True), "-pk")
+        .order_by(F("ended_on").asc(nulls_first=True), "-term__number", OWN_LEVEL_FIRST, "pk")
     )
     known = [
         (_("Sex"), person.get_sex_display()),
@@ -85,7 +91,7 @@ def deputy(request: MemberRequest, number: int) -> HttpResponse:
         (_("Phone"), person.phone),
         (_("Email"), person.email),
     ]
-    held = list(with_re_election(mandates).select_related("term", "group", "constituency"))
+    held = list(with_re_election(mandates).select_related("deputy__congress", "term", "group", "constituency"))
     years = reported_years(held)
     facts = {
         "person": person,

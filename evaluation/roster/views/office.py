@@ -16,7 +16,7 @@ from evaluation.core.tables import render_list
 from evaluation.core.views import answer, only_for, only_who_may
 from evaluation.roster import actions, queries, transitions
 from evaluation.roster.forms.office import RoleForm, UserAndRoleForm
-from evaluation.roster.forms.settings import OfficeForm
+from evaluation.roster.forms.settings import AreasForm, OfficeForm
 from evaluation.roster.models import Membership, User
 from evaluation.roster.office import organiser_of, signature_of
 from evaluation.roster.passwords import initial_password
@@ -50,6 +50,21 @@ def set_office(request: MemberRequest) -> HttpResponse:
         facts={"organiser": organiser_of(congress), "signature": signature_of(congress)},
         message=_("Saved. New documents will use these details."),
         then=redirect("set_office"),
+    )
+
+
+@require_http_methods(["GET", "POST"])
+@only_who_may(transitions.SET_OFFICE)
+def choose_areas(request: MemberRequest) -> HttpResponse:
+    """Which areas beyond the evaluation stand in the menu."""
+    congress = request.membership.congress
+    return answer(
+        request,
+        partial(actions.set_office, congress=congress),
+        AreasForm(posted(request), congress=congress),
+        template="roster/choose_areas.html",
+        message=_("Saved. The menu has changed for everybody in your congress."),
+        then=redirect("choose_areas"),
     )
 
 

@@ -1,12 +1,14 @@
 """Views of signing in and out."""
 
 from datetime import timedelta
+from typing import Any
 
 from django.conf import settings
 from django.contrib.auth import login, logout, update_session_auth_hash
 from django.contrib.auth.decorators import login_not_required
 from django.contrib.auth.forms import AuthenticationForm
 from django.contrib.auth.views import LoginView
+from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import redirect, render
 from django.utils.decorators import method_decorator
@@ -19,11 +21,13 @@ from documents.forms import answer_form, posted
 from evaluation.core.views import answer
 from evaluation.roster import actions
 from evaluation.roster.backend import BACKEND
+from evaluation.roster.demo_accounts import PASSWORD, DemoAccount, demo_accounts
 from evaluation.roster.forms.signing import ChangePasswordForm, CodeForm, SignInForm
 from evaluation.roster.middleware import BY_LINK, CHOSEN, must_change_password
 from evaluation.roster.models import Congress, Membership
 from evaluation.roster.queries import link_behind, memberships_of, usual_role
 from evaluation.roster.requests import MemberRequest, name_office, safe_path
+from evaluation.roster.views.set_up import sits_at_this_computer
 
 OFFICE = "office"  # cookie, for the sign-in page only: the congress of whoever signed in last on this device
 
@@ -42,6 +46,18 @@ class SignIn(LoginView):
             return redirect("set_up")
         return super().get(request, *args, **kwargs)
 
+    def get_form_kwargs(self) -> dict[str, Any]:
+        """The button of a made-up account stands for its username and the public password."""
+        arguments = super().get_form_kwargs()
+        if username := self.request.POST.get("demo_account"):
+            if username not in {account.user.username for account in self._demo_accounts()}:
+                raise PermissionDenied
+            arguments["data"] = {"username": username, "password": PASSWORD}
+        return arguments
+
+    def _demo_accounts(self) -> list[DemoAccount]:
+        return demo_accounts() if sits_at_this_computer(self.request) else []
+
     def form_valid(self, form: AuthenticationForm) -> HttpResponse:
         response = super().form_valid(form)
         if role := usual_role(memberships_of(form.get_user())):
@@ -55,6 +71,7 @@ class SignIn(LoginView):
         if office := Congress.objects.filter(pk=self.request.get_signed_cookie(OFFICE, None) or 0).first():
             name_office(self.request, office)
         facts |= {"idle": self.request.GET.get("idle") == "1", "directory": settings.OIDC_RP_CLIENT_ID}
+        facts["demo_accounts"] = self._demo_accounts()
         facts["directory_failure"] = self.request.GET.get("directory", "")
         facts["unknown_there"] = facts["directory_failure"] not in {"", "unreachable", "refused"}
         return super().get_context_data(**facts)

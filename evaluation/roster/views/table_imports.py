@@ -1,5 +1,7 @@
 """The preview, confirmation and undoing of every table but the rosters, which are also compared with the lists."""
 
+from functools import partial
+
 from django.contrib import messages
 from django.db.models import Q
 from django.http import HttpResponse
@@ -12,9 +14,11 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.errors import Refusal
 from evaluation.core.models import Job
+from evaluation.core.views import answer
 from evaluation.roster.actions import table_imports as actions
 from evaluation.roster.errors import DoneBefore, PreviewGone
 from evaluation.roster.forms.table_answers import answers_given
+from evaluation.roster.forms.tables import UndoForm
 from evaluation.roster.importing import Importer, importer_of
 from evaluation.roster.models import TableImport
 from evaluation.roster.parsing.records import Reading
@@ -131,6 +135,14 @@ def _save(request: MemberRequest, importer: Importer, table: TableImport, readin
 def undo_table_import(request: MemberRequest, number: int) -> HttpResponse:
     by = request.membership
     done = get_object_or_404(TableImport, UNDO_TABLE_IMPORT.who(by), pk=number)
-    actions.undo_table_import(done=done, by=by)
-    messages.success(request, _("Import undone."))
-    return redirect(importer_of(done, by).back)
+    importer = importer_of(done, by)
+    can_be_undone = done.undo and not done.undone_at and not _obstacle(importer, done)
+    return answer(
+        request,
+        partial(actions.undo_table_import, done=done),
+        UndoForm(request.POST, doubts=importer.doubts_about_undoing(done) if can_be_undone else ()),
+        template="roster/table_imported.html",
+        facts={"table": done, "importer": importer},
+        message=_("Import undone."),
+        then=redirect(importer.back),
+    )

@@ -136,7 +136,7 @@ def _needs_a_look(before: Preview, after: Preview) -> bool:
     """Whether what was typed raises something that the person has not seen."""
     news = any(warning not in before.warnings for warning in after.warnings)
     others = [step.person for step in after.steps] != [step.person for step in before.steps]
-    return bool(after.errors or after.unanswered or news or others or after.kind != before.kind)
+    return bool(after.errors or after.unanswered or after.asks_for_term or news or others or after.kind != before.kind)
 
 
 @require_POST

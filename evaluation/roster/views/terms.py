@@ -74,7 +74,7 @@ def correct_term(request: MemberRequest, number: int) -> HttpResponse:
     return answer(
         request,
         partial(actions.correct_term, term=term),
-        CorrectTermForm(posted(request), initial={"started_on": term.started_on}),
+        CorrectTermForm(posted(request), ending=term_before(term), initial={"started_on": term.started_on}),
         template="roster/correct_term.html",
         facts={"term": term, "previous": term_before(term), "back": _list_asked(request)},
         message=_("Start date corrected. Both dates stay on record."),
@@ -122,7 +122,7 @@ def close_term(request: MemberRequest, number: int) -> HttpResponse:
     return answer(
         request,
         partial(actions.close_term, term=term),
-        CloseTermForm(posted(request)),
+        CloseTermForm(posted(request), ending=term),
         template="roster/close_term.html",
         facts={"term": term, "running": term.mandates.filter(ended_on=None).count()},
         message=_("Term closed. All its mandates have ended."),

@@ -1,4 +1,4 @@
-"""Views of the voter representatives and to those due at a committee's meeting."""
+"""Pages for the lists of voter representatives and of those expected at a committee's meeting."""
 
 from django.contrib import messages
 from django.db.models import QuerySet

@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext
 
+from evaluation.cases.deadlines import months_after
 from evaluation.core.calendar import SHANGHAI, is_working_day, working_days_from
 from evaluation.core.transitions import Logged, action
 from evaluation.duty.actions import plan_activity, record_attendance
@@ -22,7 +23,6 @@ from evaluation.station.errors import NobodyAssigned, NoReception, NothingToAnno
 from evaluation.station.models import Reception, Station
 from evaluation.station.queries import coming
 from evaluation.station.transitions import ANNOUNCE, CLOSE_DAY, PLAN_ROTA
-from evaluation.suggestion.deadlines import months_after
 
 
 class Interval(StrEnum):

@@ -13,6 +13,7 @@ from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.roster.actions import end_mandate, resume_mandate
 from evaluation.roster.models import Congress, Mandate, Membership
+from evaluation.roster.seats import runs_on
 from evaluation.succession import transitions
 from evaluation.succession.errors import (
     CaseUnderWay,
@@ -23,7 +24,7 @@ from evaluation.succession.errors import (
     WordsMissing,
 )
 from evaluation.succession.flags import flags_of
-from evaluation.succession.grounds import BY_LAW, USUAL_POOR_YEARS, Ground, Grounds
+from evaluation.succession.grounds import BY_LAW, Ground, Grounds
 from evaluation.succession.models import ExitCase, ExitStep, GroundList
 from evaluation.succession.states import ExitState
 
@@ -47,11 +48,14 @@ def set_grounds(
     congress: Congress,
     used: Collection[str],
     by: Membership,
-    poor_years: int = USUAL_POOR_YEARS,
+    poor_years: int | None = None,
     text: str = "",
     source: str = "",
 ) -> Logged[GroundList]:
-    """Keep the grounds with these keys in use, and add one if `text` is given. Open cases keep their own copy."""
+    """Keep the grounds with these keys in use, and add one if `text` is given. Open cases keep their own copy.
+
+    Without `poor_years` the list follows the rules of the appraisal.
+    """
     grounds = Grounds(congress.pk)
     added = [Ground(f"own{len(grounds.own) + 1}", text.strip(), source.strip())] if text.strip() else []
     values = {
@@ -120,7 +124,7 @@ def record_end_by_law(*, case: ExitCase, by: Membership, people: str = "", text:
 
 
 def _end(step: ExitStep, reason: str, by: Membership) -> Logged[ExitStep]:
-    step.ended_mandate = step.case.mandate.ended_on is None
+    step.ended_mandate = runs_on(step.case.mandate)
     added = _add(step, by)
     if step.ended_mandate:
         end_mandate(mandate=step.case.mandate, ended_on=step.day, reason=reason, by=in_person(by))

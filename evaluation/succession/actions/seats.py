@@ -105,9 +105,15 @@ def follow_first_days(change: SeatChange) -> None:
 
 
 @action(transitions.CHANGE_TERM)
-def change_term(*, congress: Congress, number: int, started_on: date, by: Membership) -> Logged[Term]:
-    """Open term `number`, and close the running one on the day before. Raises TermBackwards, DayTooEarly."""
-    return Logged(open_term(congress=congress, number=number, started_on=started_on, closing=True, by=by), None)
+def change_term(
+    *, congress: Congress, number: int, started_on: date, by: Membership, keeping: bool = False
+) -> Logged[Term]:
+    """Open term `number`, and close the running one on the day before. Raises TermBackwards, DayTooEarly.
+
+    `keeping`: the mandates of other levels go on.
+    """
+    term = open_term(congress=congress, number=number, started_on=started_on, closing=True, keeping=keeping, by=by)
+    return Logged(term, None)
 
 
 @action(transitions.RESTAFF)

@@ -3,20 +3,23 @@
 from dataclasses import dataclass
 from datetime import timedelta
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Count, Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
 from evaluation.appraisal.models import Appraisal, FileKit
 from evaluation.appraisal.presenters.term_change import TermChange
-from evaluation.appraisal.queries import last_job
+from evaluation.appraisal.queries import file_kits, last_job
 from evaluation.appraisal.states import AppraisalState
 from evaluation.core.models import Job
+from evaluation.meeting.queries import rated_in
 from evaluation.plan.models import Plan
+from evaluation.plan.queries import rules_of, taking_part
 from evaluation.plan.states import PlanState
 from evaluation.points.queries import is_running
 from evaluation.roster.models import Mandate, Membership, Term
+from evaluation.roster.seats import KEPT
 from evaluation.roster.states import GroupRole, Role
 from evaluation.succession.staffing import teams_of, understaffed
 
@@ -64,8 +67,10 @@ class Checklist(TermChange):
 
     @cached_property
     def plans(self) -> list[Plan]:
-        """Evaluations under way: their deputies leave them when the term closes."""
-        return list(Plan.objects.filter(congress=self.by.congress_id, state=PlanState.RUNNING))
+        """Evaluations with a deputy who is still to be rated, and leaves them when the term closes."""
+        running = Plan.objects.filter(congress=self.by.congress_id, state=PlanState.RUNNING)
+        waiting = Q(mandate__isnull=False, result=None)
+        return [plan for plan in running if taking_part(plan).filter(waiting, rated_in(rules_of(plan))).exists()]
 
     @property
     def serving(self) -> QuerySet[Mandate]:
@@ -73,8 +78,15 @@ class Checklist(TermChange):
 
     @cached_property
     def seats(self) -> dict[str, int]:
+        kept = Mandate.objects.filter(
+            deputy=OuterRef("deputy"),
+            level=OuterRef("level"),
+            term__number__lt=OuterRef("term__number"),
+            end_reason__in=KEPT,
+        )
         return self.serving.aggregate(
             people=Count("deputy", distinct=True),
+            elected=Count("pk", filter=~Q(Exists(kept))),
             grouped=Count("deputy", distinct=True, filter=Q(group__isnull=False)),
         )
 
@@ -114,7 +126,7 @@ class Checklist(TermChange):
     @cached_property
     def kit(self) -> FileKit | None:
         number = self.old.number if self.old else 0
-        return FileKit.objects.filter(congress=self.by.congress_id, term_number=number).first()
+        return file_kits(self.by.congress_id).filter(term_number=number).first()
 
     @cached_property
     def job(self) -> Job | None:
@@ -127,9 +139,9 @@ class Checklist(TermChange):
         return bool(self.new and self.new.started_on > timezone.localdate())
 
     def of_term(self) -> list[Task]:
-        has_roster = bool(self.new and self.seats["people"])
+        has_roster = bool(self.new and self.seats["elected"])
         is_final = bool(self.appraisal and self.appraisal.state == AppraisalState.FINAL)
-        is_filed = bool(self.kit and self.new)
+        is_filed = bool(self.kit and self.new) and not getattr(self.kit, "is_outdated", False)
         if self.kit and self.appraisal and self.appraisal.finalised_at:
             is_filed &= self.kit.made_at >= self.appraisal.finalised_at
         return [

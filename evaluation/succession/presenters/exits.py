@@ -11,11 +11,13 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.facts import KINDS, kind_of
 from evaluation.core.models import Recording
+from evaluation.core.name_order import name_key
 from evaluation.core.recording import recordings_of
 from evaluation.core.transitions import Transition, allowed_among
 from evaluation.result.follow_up.queries import talks_visible_to
 from evaluation.result.models import Talk
 from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.seats import runs_on
 from evaluation.succession import transitions
 from evaluation.succession.actions import exits
 from evaluation.succession.flags import Flag, flags_of
@@ -59,7 +61,7 @@ def flagged(by: Membership) -> list[tuple[Mandate, list[Flag]]]:
     taken = ExitCase.objects.filter(congress=by.congress_id).exclude(state=ExitState.CLOSED)
     mandates = Mandate.objects.filter(of_others(by)).exclude(pk__in=taken.values("mandate"))
     flags = flags_of(mandates, Grounds(by.congress_id))
-    people = Mandate.objects.filter(pk__in=flags).select_related("deputy").order_by("deputy__pinyin", "pk")
+    people = Mandate.objects.filter(pk__in=flags).select_related("deputy").order_by(name_key("deputy__"), "pk")
     return [(mandate, flags[mandate.pk]) for mandate in people]
 
 
@@ -89,6 +91,16 @@ class CasePage:
     def papers(self) -> list[tuple[str, str, Any]]:
         """Key, name and day of each."""
         return [(key, KINDS[kind_of(paper)].name, paper.made_on) for key, paper in papers_of(self.case).items()]
+
+    @property
+    def notice_kind(self) -> str:
+        """Of its 公告, once it has one."""
+        papers = papers_of(self.case)
+        return kind_of(papers.get("notice") or papers["termination"])
+
+    @property
+    def has_left(self) -> bool:
+        return not runs_on(self.mandate)
 
     @property
     def is_of_another_level(self) -> bool:

@@ -22,6 +22,7 @@ from evaluation.core.views import answer, check_form, only_for, only_who_may
 from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.queries import latest_term
 from evaluation.roster.requests import MemberRequest
+from evaluation.roster.seats import runs_on
 from evaluation.succession import transitions
 from evaluation.succession.actions import exits
 from evaluation.succession.flags import flags_of
@@ -139,7 +140,7 @@ def record_step(request: MemberRequest, code: str, kind: str) -> HttpResponse:
             "case": case,
             "title": move.label_for(case),
             "by_law": kind == ExitState.ENDED,
-            "ends": kind in ENDING and not case.mandate.ended_on,
+            "ends": kind in ENDING and runs_on(case.mandate),
         },
         message=_("Entry saved."),
         then=redirect("exit_case", code),

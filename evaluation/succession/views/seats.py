@@ -1,22 +1,28 @@
 """Pages of the change of term and of by-elections."""
 
+from datetime import date
 from functools import partial
 
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms import posted
 from evaluation.core.long_lists import leave_to_worker
+from evaluation.core.papers import send_office_paper
 from evaluation.core.tables import rows_as_excel, wants_excel
 from evaluation.core.views import answer, check_form, only_who_may
 from evaluation.roster.queries import latest_term, mandates_visible_to
 from evaluation.roster.requests import MemberRequest
+from evaluation.roster.terms import term_before, term_on
 from evaluation.succession import queries, transitions
 from evaluation.succession.actions import seats
-from evaluation.succession.forms import ByElectionForm, ChangeTermForm, TeamsForm
+from evaluation.succession.forms import ByElectionForm, ChangeTermForm, PeriodForm, TeamsForm
+from evaluation.succession.papers import changes_between
 from evaluation.succession.presenters.checklist import Checklist
 from evaluation.succession.staffing import teams_of
 
@@ -45,10 +51,11 @@ def term_change(request: MemberRequest) -> HttpResponse:
 def change_term(request: MemberRequest) -> HttpResponse:
     by = request.membership
     last = latest_term(by)
+    running = last if last and not last.ended_on else None
     return answer(
         request,
         partial(seats.change_term, congress=by.congress),
-        ChangeTermForm(posted(request), initial={"number": last.number + 1 if last else None}),
+        ChangeTermForm(posted(request), ending=running, initial={"number": last.number + 1 if last else None}),
         template="succession/change_term.html",
         facts={"page": Checklist(by)},
         message=_("Term started. Now import the new roster."),
@@ -80,6 +87,34 @@ def by_elections(request: MemberRequest) -> HttpResponse:
     tasks = page.of_people(is_ready=True) if vacant or any(not row.vacancy.term.ended_on for row in held) else []
     context = {"page": page, "vacant": vacant, "held": held, "tasks": tasks}
     return render(request, "succession/by_elections.html", context | {"next": None if vacant else page.next_of(tasks)})
+
+
+@require_safe
+@only_who_may(transitions.BY_ELECT)
+def mandates_notice(request: MemberRequest) -> HttpResponse:
+    """The 公告 about all changes of a period, to read. `?paper=notice` or `report` downloads."""
+    by, today = request.membership, timezone.localdate()
+    form = PeriodForm(request.GET if "last" in request.GET else {"first": today.replace(month=1, day=1), "last": today})
+    changes = (
+        changes_between(by.congress, **form.cleaned_data, cases=queries.visible_to(by)) if form.is_valid() else None
+    )
+    period = "{first:%Y%m%d}-{last:%Y%m%d}".format(**form.cleaned_data) if changes else ""
+    if changes and (asked := request.GET.get("paper")):
+        paper = changes.report() if asked == "report" else changes.notice()
+        return send_office_paper(request, by.congress, paper, period)
+    context: dict[str, object] = {"form": form, "notice": changes and changes.notice(), "period": period}
+    context |= _earlier_term(by.congress_id, **form.cleaned_data) if form.is_valid() else {}
+    return render(request, "succession/mandates_notice.html", context, status=422 if form.errors else 200)
+
+
+def _earlier_term(congress_id: int, first: date, last: date) -> dict[str, object]:
+    """A notice is about one term. If the period begins in an earlier one, the way to that one's notice."""
+    term = term_on(congress_id, last)
+    before = term_before(term) if term else None
+    if before is None or before.ended_on is None or before.ended_on < first:
+        return {}
+    address = reverse("mandates_notice", query={"first": first, "last": before.ended_on})
+    return {"term": term, "earlier": before, "earlier_address": address}
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -20,8 +20,6 @@ from evaluation.roster.models import Membership
 from evaluation.suggestion.actions.days import check_ahead, check_later, next_turn
 from evaluation.suggestion.actions.notifications import notify, occasion, office, signers
 from evaluation.suggestion.actions.numbering import required_reason
-from evaluation.suggestion.actions.promises import keep_promise as keep_promise  # noqa: PLC0414 - released here
-from evaluation.suggestion.actions.promises import move_promise as move_promise  # noqa: PLC0414 - released here
 from evaluation.suggestion.actions.searching import update_search_index
 from evaluation.suggestion.deadlines import reply_deadline, reply_due, restart_clock, return_due
 from evaluation.suggestion.errors import DayNeeded, TooLateToReturn

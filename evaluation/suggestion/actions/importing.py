@@ -28,10 +28,12 @@ from evaluation.core.wording import join_words
 from evaluation.duty import records
 from evaluation.duty.kinds import Kind, Part
 from evaluation.roster.models import Congress, Department, Deputy, Membership
+from evaluation.suggestion.actions.outcomes import check_outcomes_untouched, save_outcomes, undo_outcomes
 from evaluation.suggestion.actions.raisers import source
 from evaluation.suggestion.actions.undoing import worked_with
 from evaluation.suggestion.errors import NumberTaken
 from evaluation.suggestion.intake.checking import ListedSuggestion
+from evaluation.suggestion.intake.outcomes import Outcome
 from evaluation.suggestion.intake.texts import parts_of
 from evaluation.suggestion.models import Handling, IntakeFile, Signer, Suggestion
 from evaluation.suggestion.queries import word_of
@@ -44,9 +46,17 @@ Saved = list[tuple[Suggestion, ListedSuggestion]]
 
 @action(IMPORT)
 def import_list(
-    *, congress: Congress, by: Membership, series: str, rows: Sequence[ListedSuggestion]
+    *,
+    congress: Congress,
+    by: Membership,
+    series: str,
+    rows: Sequence[ListedSuggestion],
+    updates: Sequence[tuple[Suggestion, Outcome]] = (),
 ) -> Logged[dict[str, Any]]:
-    """Save checked rows, all or none. Returns what `undo_list` needs. Raises NumberTaken."""
+    """Save checked rows, all or none. Returns what `undo_list` needs. Raises NumberTaken.
+
+    `updates` are the replies and ratings of suggestions that were saved before.
+    """
     known = {unit.name: unit for unit in Department.objects.filter(congress=congress)}
     names = dict.fromkeys(name for row in rows for name in row.units if name not in known)
     added = Department.objects.bulk_create(Department(congress=congress, name=name) for name in names)
@@ -65,8 +75,11 @@ def import_list(
     CaseText.objects.bulk_create(CaseText(case=suggestion, pairs=_pairs(suggestion, row)) for suggestion, row in saved)
     last_step = _write_history(saved, by)
     todos.refresh(Suggestion, ids)
+    if outcomes := [(suggestion, row.outcome) for suggestion, row in saved if row.outcome]:
+        last_step = save_outcomes(outcomes, by)[-1]["steps"][-1]
     _tell(saved, units, by)
-    undo = {"suggestions": ids, "units": [unit.pk for unit in added], "last_step": last_step}
+    undo: dict[str, Any] = {"suggestions": ids, "units": [unit.pk for unit in added], "last_step": last_step}
+    undo["updates"] = save_outcomes(updates, by) if updates else []
     return Logged(undo, {"series": series, "count": len(ids)})
 
 
@@ -117,7 +130,7 @@ def _pairs(suggestion: Suggestion, row: ListedSuggestion) -> str:
 def _events(row: ListedSuggestion) -> Iterator[tuple[str, date, Deputy | None, str]]:
     """Action, day, for whom it is recorded, and the step's words."""
     yield from ((SIGN.name, row.raised_on, mandate.deputy, "") for mandate in row.mandates[1:])
-    yield SUBMIT.name, row.raised_on, row.mandates[0].deputy, ""
+    yield SUBMIT.name, row.raised_on, row.mandates[0].deputy, row.as_written
     yield ACCEPT.name, row.accepted_on, None, ""
     if row.handed_over_on:
         yield HAND_OVER.name, row.handed_over_on, None, join_words(row.units)
@@ -152,7 +165,9 @@ def _tell(saved: Saved, units: dict[str, Department], by: Membership) -> None:
         return
     members = Membership.objects.filter(congress=by.congress_id, ended_at=None)
     deputies = {mandate.deputy_id for _suggestion, row in saved for mandate in row.mandates}
-    assigned = {units[name] for _suggestion, row in saved if row.handed_over_on for name in row.units}
+    assigned = {
+        units[name] for _suggestion, row in saved if row.handed_over_on and not row.outcome for name in row.units
+    }
     for text, people in (
         (RECORDED_FROM_LIST, members.filter(deputy__in=deputies)),
         (ASSIGNED_FROM_LIST, members.filter(department__in=assigned)),
@@ -166,6 +181,7 @@ def _tell(saved: Saved, units: dict[str, Department], by: Membership) -> None:
 
 def check_list_untouched(undo: dict[str, Any]) -> None:
     """Raise ImportBuiltOn, naming the first suggestion that somebody has worked with."""
+    check_outcomes_untouched(undo.get("updates", ()))
     changed = Step.objects.filter(case__in=undo["suggestions"], pk__gt=undo["last_step"]).values("case")
     used = Q(pk__in=changed) | Q(approval__isnull=False) | Q(merged__isnull=False)
     if first := Suggestion.objects.filter(used, pk__in=undo["suggestions"]).order_by("number").first():
@@ -178,6 +194,9 @@ def undo_list(undo: dict[str, Any], by: Membership) -> None:
     made = Suggestion.objects.filter(pk__in=ids)
     list(made.select_for_update(of=("self",)).values_list("pk"))
     check_list_untouched(undo)
+    undo_outcomes(undo.get("updates", ()))
+    if not ids:
+        return
     records.take_back(source(signer) for signer in Signer.objects.filter(suggestion__in=ids))
     withdraw_recordings(Recording.objects.filter(about_rows(made)))
     Notice.objects.filter(congress=by.congress_id, about=f"suggestion:{ids[0]}:listed").delete()

@@ -3,10 +3,12 @@
 from datetime import date
 from typing import TYPE_CHECKING
 
+from django.utils.translation import gettext as _
+
 from evaluation.cases.models import Promise
 from evaluation.cases.photos import save_photos
 from evaluation.cases.states import Outcome
-from evaluation.core.recording import backdate, happened_on
+from evaluation.core.recording import backdate, check_event_day, happened_on
 from evaluation.core.texts import clean_text
 from evaluation.core.transitions import Logged, action
 from evaluation.core.wording import stored_day
@@ -26,11 +28,21 @@ if TYPE_CHECKING:
 
 @action(KEEP_PROMISE)
 def keep_promise(
-    *, suggestion: Suggestion, by: Membership, text: str, photos: "Sequence[File[bytes]]" = ()
+    *,
+    suggestion: Suggestion,
+    by: Membership,
+    text: str,
+    photos: "Sequence[File[bytes]]" = (),
+    done_on: date | None = None,
 ) -> Logged[Suggestion]:
-    """Mark the promise as kept and ask the signers whether the issue is resolved. Raises NoPhotograph."""
+    """Mark the promise as kept and ask the signers whether the issue is resolved. Raises NoPhotograph.
+
+    `done_on`: the work was finished on this day, before it was reported. Raises DayInFuture, DayTooEarly.
+    """
     promise = _open(suggestion)
-    _settle(promise, Outcome.KEPT, text, by)
+    if done_on:
+        check_event_day(done_on, promise.made_at, _("That is the day of the promise."))
+    _settle(promise, Outcome.KEPT, text, by, min(done_on or date.max, happened_on(by)))
     save_photos(suggestion, photos, promise)
     next_turn(suggestion, by)
     notify(suggestion, signers(suggestion), PROMISE_KEPT, once=f"kept:{suggestion.turn}")
@@ -80,7 +92,7 @@ def _open(suggestion: Suggestion) -> Promise:
     return suggestion.promises.get(outcome=Outcome.OPEN)
 
 
-def _settle(promise: Promise, outcome: Outcome, note: str, by: Membership) -> None:
+def _settle(promise: Promise, outcome: Outcome, note: str, by: Membership, day: date | None = None) -> None:
     promise.outcome, promise.note = outcome, clean_text(required_reason(note), 300)
-    promise.settled_on, promise.asked_until = happened_on(by), None
+    promise.settled_on, promise.asked_until = day or happened_on(by), None
     promise.save(update_fields=["outcome", "note", "settled_on", "asked_until"])

@@ -148,7 +148,8 @@ def source(signer: Signer) -> str:
 def rate(*, suggestion: Suggestion, by: Membership, process: str, result: str, reason: str = "") -> Logged[Suggestion]:
     """Rate the handling and result of the latest reply. A “not satisfied” rating needs a reason.
 
-    The suggestion moves to its next state once every signer has rated. Raises ReasonMissing.
+    The suggestion moves to its next state once every signer has rated, or the lead deputy where the rules say so.
+    Raises ReasonMissing.
     """
     if Satisfaction.NOT in {process, result} and not reason.strip():
         raise ReasonMissing
@@ -160,7 +161,8 @@ def rate(*, suggestion: Suggestion, by: Membership, process: str, result: str, r
         defaults={"process": process, "result": result, "reason": clean_text(reason, 300)},
     )  # fmt: skip
     backdate(rating, by)
-    if all(any(one.turn == suggestion.turn for one in each.ratings.all()) for each in signers_of(suggestion)):
+    has_rated = (any(one.turn == suggestion.turn for one in each.ratings.all()) for each in signers_of(suggestion))
+    if all(has_rated) or (signer.leads and rules_of(suggestion).lead_decides):
         go_on(suggestion)
     return Logged(suggestion, {"process": process, "result": result, "words": reason.strip()})
 

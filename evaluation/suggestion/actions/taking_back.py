@@ -9,7 +9,7 @@ from evaluation.core import todos
 from evaluation.core.models import Notice
 from evaluation.core.recording import recordings_of, withdraw_recordings
 from evaluation.core.reversals import given_reason
-from evaluation.core.taking_back import delete_images, delete_notices
+from evaluation.core.taking_back import delete_files, delete_notices
 from evaluation.core.transitions import Logged, action
 from evaluation.duty.models import Record
 from evaluation.duty.states import RecordState
@@ -83,7 +83,7 @@ def delete_suggestion(*, suggestion: Suggestion, by: Membership) -> Logged[None]
 def remove_suggestion(suggestion: Suggestion) -> None:
     """With its scans, photos, notifications and to-dos. Call in a transaction. Raises StillReferredTo."""
     withdraw_recordings(recordings_of(suggestion))
-    delete_images(suggestion.photos.all())
+    delete_files(suggestion.photos.all(), "image")
     delete_notices(suggestion.congress_id, suggestion.code)
     try:
         Suggestion.objects.filter(pk=suggestion.pk).delete()

@@ -35,6 +35,9 @@ class TextForm(MoveForm):
 
 
 class KeepPromiseForm(TextForm):
+    done_on = forms.DateField(
+        label=_("Finished on"), widget=DAY, required=False, help_text=_("If that was earlier than this report.")
+    )
     photos = PhotosField(most=MOST_PHOTOS)
 
 

@@ -19,6 +19,7 @@ LETTER = re.compile(r"([A-Za-z甲乙丙丁])[\s、.．:：]+(.+)")
 ROOM = 100
 BETWEEN = re.compile(r"[\s,，、;；]+")
 A_FIELD = 20
+SWITCHES = ("lead_decides", "delegation_motions")
 
 
 class RulesForm(PeriodsForm):
@@ -32,6 +33,10 @@ class RulesForm(PeriodsForm):
     delegation_motions = forms.BooleanField(
         label=_("Delegations can also raise motions"), required=False,
         help_text=_("The law only provides for motions co-signed by deputies."),
+    )  # fmt: skip
+    lead_decides = forms.BooleanField(
+        label=_("The lead deputy's rating closes a joint suggestion"), required=False,
+        help_text=_("Otherwise the others are awaited until the time for rating is over."),
     )  # fmt: skip
     since = forms.DateField(
         label=_("In force since"), widget=DAY, required=False,
@@ -47,9 +52,10 @@ class RulesForm(PeriodsForm):
         lines = (f"{one}{WITH_DATE if one.needs_date else ''}" for one in rules.classes)
         options["initial"] = {"name": rules.name, "classes": "\n".join(lines)}
         options["initial"] |= {"delegation_motions": rules.delegation_motions, "fields_named": "、".join(rules.fields)}
+        options["initial"]["lead_decides"] = rules.lead_decides
         super().__init__(*args, rules=rules, **options)
         self.add_periods(PERIOD_WORDS, most=60, required=["reply_months"])
-        self.order_fields(["name", *PERIODS, "delegation_motions", "classes", "fields_named", "basis", "since"])
+        self.order_fields(["name", *PERIODS, *SWITCHES, "classes", "fields_named", "basis", "since"])
 
     def clean_since(self) -> date | None:
         day: date | None = self.cleaned_data["since"]
@@ -84,6 +90,6 @@ class RulesForm(PeriodsForm):
         given = super().clean() or {}
         if self.errors:
             return given
-        values = {name: given[name] for name in (*PERIODS, "delegation_motions")} | {"classes": tuple(given["classes"])}
+        values = {name: given[name] for name in (*PERIODS, *SWITCHES)} | {"classes": tuple(given["classes"])}
         rules = Rules("own", given["name"], fields=given["fields_named"], basis=self.basis_with(values), **values)
         return {"rules": rules, "since": given["since"]}

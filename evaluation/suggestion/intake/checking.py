@@ -4,6 +4,7 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import date
 from difflib import get_close_matches
+from functools import cached_property
 from typing import cast
 
 from django.db.models.functions import Left
@@ -11,15 +12,21 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from evaluation.core.recording import event_day_error
+from evaluation.core.wording import join_clauses
 from evaluation.roster.models import Mandate
 from evaluation.roster.parsing.cells import squeezed
+from evaluation.roster.parsing.namesakes import answered, told_apart
 from evaluation.roster.parsing.records import Reading, Record
 from evaluation.roster.queries import deputies_behind
 from evaluation.roster.seats import holds_seat
+from evaluation.suggestion.intake.columns import leaves_unnamed
+from evaluation.suggestion.intake.differences import Differences
+from evaluation.suggestion.intake.outcomes import Outcome, OutcomeCheck
 from evaluation.suggestion.intake.texts import OPENING, number_of_file
 from evaluation.suggestion.intake.units import UnitNames
-from evaluation.suggestion.models import Intake, Suggestion
-from evaluation.suggestion.states import Kind
+from evaluation.suggestion.models import Intake, Signer, Suggestion
+from evaluation.suggestion.queries import RuleBook
+from evaluation.suggestion.states import Kind, State
 
 
 @dataclass(slots=True)
@@ -36,6 +43,8 @@ class ListedSuggestion:
     area: str = ""
     text: str = ""
     files: list[int] = field(default_factory=list)
+    outcome: Outcome | None = None
+    as_written: str = ""  # the raisers, where the list does not name them all: “柳承安等12人”
 
 
 class ListCheck:
@@ -50,7 +59,9 @@ class ListCheck:
         self.own = set(Mandate.objects.filter(deputy__in=deputies_behind(by.user)).values_list("pk", flat=True))
         self.units = UnitNames(reading, by.congress_id)
         same = Suggestion.objects.filter(congress=by.congress_id, kind=Kind.SUGGESTION, series=intake.series)
-        self.taken = {(term, number): title for term, number, title in same.values_list("term", "number", "title")}
+        self.taken = {(each.term_id, each.number): each for each in same.defer("situation", "proposal")}
+        self.rules, self.outcomes = RuleBook(by.congress_id), OutcomeCheck(reading)
+        self.updates: list[tuple[Suggestion, Outcome]] = []  # for suggestions that the system has already
         self.listed: list[ListedSuggestion] = []
 
     def run(self) -> list[ListedSuggestion]:
@@ -86,8 +97,8 @@ class ListCheck:
         if not mandates:
             return None
         if (earlier := self.taken.get((mandates[0].term_id, number))) is not None:
-            if squeezed(earlier) == squeezed(title):
-                self._warn(record, "name", _("This suggestion is there already, and is left as it is."))
+            if squeezed(earlier.title) == squeezed(title):
+                self._update(record, earlier)
             else:
                 self._error(record, "name", _("This session already has a suggestion with this number."))
             return None
@@ -98,8 +109,60 @@ class ListCheck:
             self._warn(record, "unit", _("No unit is named, so this suggestion awaits assignment."))
         if handed_over_on and not self._in_order(record, "handed_over_on", accepted_on, handed_over_on):
             return None
+        if not handed_over_on and self.outcomes.says_any(record):
+            reason = _(
+                "A reply needs its unit and the day of assignment. One day for all can be given with the upload."
+            )
+            self._error(record, "handed_over_on" if units else "unit", reason)
+        outcome = self.outcomes.of(record, handed_over_on, self.rules.on().classes) if handed_over_on else None
         area, text = str(values["area"] or ""), str(values["text"] or "")
-        return ListedSuggestion(number, title, mandates, raised_on, accepted_on, handed_over_on, units, area, text)
+        cells = [self.reading.cell(f"cell:{record.row}:{key}") for key in ("raisers", "co_signers")]
+        as_written = "；".join(filter(None, cells)) if any(map(leaves_unnamed, cells)) else ""
+        return ListedSuggestion(
+            number, title, mandates, raised_on, accepted_on, handed_over_on, units, area, text, outcome=outcome,
+            as_written=as_written,
+        )  # fmt: skip
+
+    def _update(self, record: Record, suggestion: Suggestion) -> None:
+        """An overview at the year's end adds a first reply, or the rating of one. Nothing is overwritten."""
+        outcome, since = None, suggestion.clock_from
+        if since and self.outcomes.says_any(record):
+            if suggestion.state in {State.HANDED_OVER, State.HANDLING} and not suggestion.turn:
+                outcome = self.outcomes.of(record, since, self.rules.on().classes)
+            elif suggestion.state == State.ANSWERED and suggestion.turn == 1 and suggestion.pk not in self.rated:
+                rating = self.outcomes.rating_of(record, since)
+                outcome = Outcome(**rating) if rating else None
+        is_compared = self.outcomes.says_any(record) and not (outcome and outcome.replied_on)
+        differing = list(self.differences.of(record, suggestion, rating_added=bool(outcome))) if is_compared else []
+        if differing:
+            reason = _(
+                "The table differs from the record (%s). This is not imported: on the suggestion's page, "
+                "record the further handling or take the wrong step back."
+            )
+            self._warn(record, "name", reason % join_clauses(differing))
+        if outcome and suggestion.pk in self.own_suggestions:
+            self._error(record, "name", _("You signed this suggestion, and cannot record its reply or rating."))
+        elif outcome:
+            self.updates.append((suggestion, outcome))
+            self._warn(
+                record, "name", _("This suggestion is there already. The reply or rating that it lacks is added.")
+            )
+        elif not differing:
+            self._warn(record, "name", _("This suggestion is there already, and is left as it is."))
+
+    @cached_property
+    def differences(self) -> Differences:
+        return Differences(self.reading, self.taken.values(), self.rules.on().classes)
+
+    @cached_property
+    def rated(self) -> set[int]:
+        """The suggestions of the session that their lead deputy has rated."""
+        leads = Signer.objects.filter(suggestion__in=self.taken.values(), leads=True, ratings__isnull=False)
+        return set(leads.values_list("suggestion", flat=True))
+
+    @cached_property
+    def own_suggestions(self) -> set[int]:
+        return set(Signer.objects.filter(mandate__in=self.own).values_list("suggestion", flat=True))
 
     def _in_order(self, record: Record, key: str, first: date, then: date) -> bool:
         if wrong := next(filter(event_day_error, (first, then)), None):
@@ -115,15 +178,27 @@ class ListCheck:
         names = cast("tuple[str, ...]", record.values["raisers"])
         mandates: dict[int, Mandate] = {}
         is_whole = True
-        for place, name in enumerate(names):
+        for place, written in enumerate(names):
+            name = self._told_apart(written, record, leads=not place)
             held = [mandate for mandate in self.mandates.get(name, ()) if holds_seat(mandate, day)]
             deputies = {mandate.deputy_id: mandate for mandate in sorted(held, key=lambda mandate: mandate.pk)}
             if reason := self._why_not(name, list(deputies.values()), day):
-                is_apart = place and name in squeezed(self.reading.cell(f"cell:{record.row}:co_signers"))
-                self._error(record, "co_signers" if is_apart else "raisers", reason)
+                is_apart = place and written in squeezed(self.reading.cell(f"cell:{record.row}:co_signers"))
+                key = "co_signers" if is_apart else "raisers"
+                asked = self.reading.whom_to_ask(name, record.row) if len(deputies) > 1 else {}
+                self.reading.findings.error(
+                    "refused", record.row, self.reading.word(key), reason=reason, field=key, **asked
+                )
                 is_whole = False
             mandates |= deputies
         return list(mandates.values()) if is_whole else []
+
+    def _told_apart(self, name: str, record: Record, *, leads: bool) -> str:
+        """The group in a row is its lead deputy's, and says nothing of a co-signer."""
+        findings, namesakes = self.reading.findings, self.reading.layout.namesakes
+        if leads or "（" in name:
+            return told_apart(name, record.row, findings, namesakes)
+        return answered(name, record.row, findings, namesakes.get(name, ())) or name
 
     def _why_not(self, name: str, held: list[Mandate], day: date) -> str:
         about = {"name": name, "day": date_format(day)}

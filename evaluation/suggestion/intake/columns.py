@@ -10,7 +10,7 @@ from evaluation.roster.parsing.days import read_date
 from evaluation.roster.parsing.headers import SEARCHED_LINES, plain_word
 from evaluation.roster.parsing.layouts import Column, Layout, read_number, read_text
 from evaluation.roster.parsing.names import as_printed, names_in, person_in
-from evaluation.roster.parsing.records import ListReader
+from evaluation.roster.parsing.records import ListReader, Record
 from evaluation.roster.parsing.sheets import Cells
 
 SERIAL = "建议序号"  # what 序号 is called where a list has no other number
@@ -42,6 +42,10 @@ def read_raisers(value: object, printed: tuple[str, ...] = ()) -> tuple[str, ...
     return tuple(dict.fromkeys(person[0] for person in people if person)) if people and all(people) else None
 
 
+def leaves_unnamed(written: str) -> bool:
+    return _OTHERS.search(written) is not None
+
+
 def _with_number_column(cells: Cells) -> Cells:
     words = [{plain_word(cell) for cell in line} for line in cells[:SEARCHED_LINES]]
     if any(word in NUMBER_WORDS or re.search(NUMBER_LIKE, word) for line in words for word in line):
@@ -52,13 +56,14 @@ def _with_number_column(cells: Cells) -> Cells:
 def _complete(reader: ListReader) -> None:
     """Add the co-signers to the raisers, and say what the list leaves open."""
     findings, word = reader.findings, reader.header.word
+    further = _further_rows(reader)
     if word("name") == SERIAL:
         reason = _("The list has no column “编号”, so its serial numbers are taken as the suggestions' numbers.")
         findings.warn("refused", reader.header.row, "序号", reason=reason)
     for record in reader.records:
         cells, raisers = reader.line_of(record).cells, record.values["raisers"]
         for key in ("raisers", "co_signers"):
-            if _OTHERS.search(text_of(cells.get(key))):
+            if leaves_unnamed(text_of(cells.get(key))):
                 reason = _("“%(value)s” does not name everybody. Only those named are recorded as signers.")
                 findings.warn("refused", record.row, word(key), reason=reason % {"value": cells[key]}, field=key)
         if isinstance(raisers, tuple) and squeezed(cells.get("co_signers")):
@@ -67,6 +72,40 @@ def _complete(reader: ListReader) -> None:
             if others is None:
                 value = text_of(cells["co_signers"])[:40]
                 findings.error("unreadable", record.row, word("co_signers"), value=value, field="co_signers")
+    _add_raisers(reader, further)
+
+
+def _add_raisers(reader: ListReader, further: list[tuple[Record, int]]) -> None:
+    findings, word = reader.findings, reader.header.word
+    for record, row in further:
+        for key in ("raisers", "co_signers"):
+            cell, known = findings.lines[row].cells.get(key), record.values["raisers"]
+            if squeezed(cell) and (names := read_raisers(cell, reader.layout.printed)) is None:
+                findings.error("unreadable", row, word(key), value=text_of(cell)[:40], field=key)
+            elif squeezed(cell) and isinstance(known, tuple):
+                record.values["raisers"] = tuple(dict.fromkeys((*known, *(names or ()))))
+
+
+def _further_rows(reader: ListReader) -> list[tuple[Record, int]]:
+    """Take out the rows that only name further raisers of the suggestion above, its other cells merged or blank."""
+    findings, records = reader.findings, {record.row: record for record in reader.records}
+    numberless = {each.row for each in findings.all if each.code == "name_missing" and each.row - 1 in findings.lines}
+    further: list[tuple[Record, int]] = []
+    above: Record | None = None
+    last_row = 0
+    for row in sorted({*records, *numberless}):
+        own = {key: squeezed(cell) for key, cell in findings.lines[row].cells.items() if squeezed(cell)}
+        first = {key: squeezed(cell) for key, cell in findings.lines[above.row].cells.items()} if above else {}
+        differing = {key for key, text in own.items() if text != first.get(key)} - {"number"}
+        if above and row == last_row + 1 and differing and differing <= {"raisers", "co_signers"}:
+            further.append((above, row))
+        else:
+            above = records.get(row)
+        last_row = row
+    rows = {row for _record, row in further}
+    reader.records[:] = [record for record in reader.records if record.row not in rows]
+    findings.all[:] = [each for each in findings.all if each.row not in rows]
+    return further
 
 
 _CO_SIGNING = "附议|联名"
@@ -107,7 +146,7 @@ WHOLE_LIST = replace(
         *SUGGESTIONS.columns,
         Column("supporting", ("会办单位", "协办单位", "会办", "协办"), like=r"(?:会办|协办)(?:单位|部门)", longest=99),
         Column("area", ("类别", "建议类别", "分类", "领域"), longest=20),
-        Column("handed_over_on", ("交办日期", "交办时间"), read=read_date, wrong="day_unreadable"),
+        Column("handed_over_on", ("交办日期", "交办时间"), read=read_date, wrong="day_unreadable", yearless=True),
         Column("text", ("建议内容", "内容", "正文", "主要内容", "内容摘要"), read=read_text, longest=20_000),
     ),
 )

@@ -51,6 +51,7 @@ def suggestions(request: MemberRequest) -> HttpResponse:
         "writes": writes and mandates_of(by).exists(),
         "has_own": writes,
         "as_deputy": None if writes else _seated_as_deputy(request),
+        "has_any": visible_to(by).exists,  # asked only for those who take steps in bulk
         "hands_over": HAND_OVER.role_may(by),
     }
     facts |= {"answers": ANSWER.role_may(by), "reports": by.role in READERS, "records": by.role == Role.ORGANISER}

@@ -14,9 +14,9 @@ from evaluation.core.tables import statistics_as_excel, wants_excel
 from evaluation.core.views import only_for
 from evaluation.roster.requests import MemberRequest
 from evaluation.suggestion.figures import SECTIONS, Figures, Line, years_of
-from evaluation.suggestion.papers import handling_report as paper_of
 from evaluation.suggestion.queries import READERS
 from evaluation.suggestion.unit_figures import HEADINGS, sum_of, unit_figures
+from evaluation.suggestion.yearly_report import handling_report as paper_of
 
 
 @require_safe

@@ -14,7 +14,7 @@ from evaluation.roster.requests import MemberRequest
 from evaluation.suggestion import actions
 from evaluation.suggestion.forms.rules import RulesForm
 from evaluation.suggestion.queries import RuleBook
-from evaluation.suggestion.rules import PERIODS
+from evaluation.suggestion.rules import PERIODS, WAITING_DAYS
 from evaluation.suggestion.schemes import presets
 from evaluation.suggestion.transitions import SET_RULES
 from evaluation.suggestion.wording import PERIOD_WORDS
@@ -37,7 +37,9 @@ def handling_rules(request: MemberRequest) -> HttpResponse:
         place = PERIODS.index("again_months")
         lines[place] = (lines[place][0], rules.reply_months, _("No rule of its own: the time to reply applies."))
     facts = {"rules": rules, "lines": lines, "versions": book.versions, "sets": SET_RULES.role_may(by)}
-    return render(request, "suggestion/rules.html", facts | {"presets": presets().values()})
+    return render(
+        request, "suggestion/rules.html", facts | {"presets": presets().values(), "waiting_days": WAITING_DAYS}
+    )
 
 
 @require_http_methods(["GET", "POST"])

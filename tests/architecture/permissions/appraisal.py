@@ -19,6 +19,7 @@ former_term_change  GET    set     404    404    404    404   404     404    404
 end_old_accounts    POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 take_earlier_years  POST   422     404    404    404    404   404     404    404    404   | 422    404   422    | in
 appraisal           GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
+appraisal_paper     GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
 take_ratings        POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 work_out_appraisal  POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 edit_appraisal_rules GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
@@ -48,6 +49,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     objection = appraisal.objections.create(mandate=people.deputy_mandate, words="漏记一次视察")
     return {
         **dict.fromkeys(names, code),
+        "appraisal_paper": code | {"kind": "appraisal_sheet"},
         **dict.fromkeys(("duty_file", "duty_file_paper"), deputy),
         **dict.fromkeys(("deputy_appraisal", "set_exemption", "object_to_appraisal"), code | deputy),
         **{name: {"number": objection.pk} for name in ("appraisal_objection", "reply_to_appraisal_objection")},

@@ -19,6 +19,8 @@ TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody
 list_papers        GET    200     200    200    404    404   404     404    404    404   | 404    404   404    | in
 paper              GET    200     200    200    404    404   404     404    404    404   | 404    404   404    | in
+write_paper        GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
+write_paper        POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 letter             GET    200     403    403    404    404   404     404    404    404   | 404    404   404    | in
 letter             POST   set     403    403    404    404   404     404    404    404   | 404    404   404    | in
 letter_sheet       GET    200     403    403    404    404   404     404    404    404   | 404    404   404    | in
@@ -36,6 +38,8 @@ discard_copy       POST   set     404    404    404    404   404     404    404 
 supplement         GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
 file_supplement    POST   409     404    404    404    404   404     404    403    404   | 404    404   404    | in
 letters            GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
+house_style        GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
+house_style        POST   422     404    404    404    404   404     404    404    422   | 422    404   422    | in
 list_archives      GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
 archive            GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
 export_filed_papers GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in
@@ -64,7 +68,7 @@ correct_bundle     POST   set     404    404    404    404   404     404    403 
 """
 
 
-BARE = {"letters", "list_archives", "retention", "list_templates"}
+BARE = {"house_style", "letters", "list_archives", "retention", "list_templates"}
 
 
 def arguments(people: People) -> dict[str, dict[str, Any]]:
@@ -90,7 +94,12 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     number = {"number": bundle.pk}
     upload_final(congress=people.town, plan=plan, key="upward", files=[("报告.pdf", b"%PDF-1.4")], by=people.insider)
     report = {"code": plan.code, "key": "upward"}
-    found |= {"final_version": report, "withdraw_final": report, "final_file": report | {"number": 1}}
+    found |= {
+        "write_paper": report,
+        "final_version": report,
+        "withdraw_final": report,
+        "final_file": report | {"number": 1},
+    }
     bundle.supplements.create(number=1, file=bundle.file.name, size=2, retention_classes=[], sealed_by=people.insider)
     keep_printed(plan, [make_draft(people.town, next(upward_report(plan)))], people.insider)
     copy = {"code": plan.copies_kept.latest("pk").code}

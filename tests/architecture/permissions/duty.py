@@ -25,6 +25,8 @@ activities         GET    200     200    200    200    200   200     200    200 
 activities_month   GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
 plan_activity      GET    200     200    200    403    403   403     403    403    403   | 200    403   200    | in
 plan_activity      POST   set     set    set    403    403   403     403    403    403   | set    403   409    | in
+import_attendance_grid GET 200    404    404    404    404   404     404    404    404   | 200    404   200    | in
+import_attendance_grid POST 422   404    404    404    404   404     404    404    404   | 422    404   422    | in
 activity           GET    200     200    200    200    200   404     404    200    200   | 404    404   404    | in
 edit_activity      GET    200     403    403    403    403   404     404    403    403   | 404    404   404    | in
 edit_activity      POST   set     403    403    403    403   404     404    403    403   | 404    404   404    | in

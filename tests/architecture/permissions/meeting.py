@@ -49,6 +49,7 @@ do_step            POST   409     409     404    403    404    404    409    403
 undo_step          POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 turn_wall          POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 agree_scrutineers  POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
+admit_voter        POST   422     422     404    403    404    404    403    403    403    | 404    404    404    | in
 officers_action    POST   set     set     404    403    404    404    set    403    403    | 404    404    404    | in
 short_step         POST   set     set     404    403    404    404    set    403    403    | 404    404    404    | in
 name_officers      POST   set     set     404    403    404    404    403    403    403    | 404    404    404    | in
@@ -70,6 +71,11 @@ stop_clock         POST   409     409     404    403    404    404    409    403
 add_remark         POST   422     422     404    403    404    404    422    403    403    | 404    404    404    | in
 add_speech         POST   422     422     404    403    404    404    422    403    403    | 404    404    404    | in
 change_speech      POST   422     422     404    403    404    404    422    403    403    | 404    404    404    | in
+remove_remark      POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
+reset_clock        POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
+dismiss_officer    POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
+change_namesakes   POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
+join_sittings      POST   409     409     404    403    404    404    403    403    403    | 404    404    404    | in
 remove_speech      POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 change_remark      POST   409     409     404    403    404    404    409    403    403    | 404    404    404    | in
 drop_attendee      POST   set     set     404    403    404    404    403    403    403    | 404    404    404    | in
@@ -95,6 +101,7 @@ NAMES = [
     "call_vote",
     "change_meeting",
     "add_vote",
+    "admit_voter",
     "settle_changes",
     "withdraw_vote",
     "split_meeting",
@@ -152,6 +159,11 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     found: dict[str, dict[str, Any]] = dict.fromkeys(NAMES, code)
     found |= dict.fromkeys(("start_clock", "pause_clock", "stop_clock", "add_remark", "set_delivery_at_turn"), order)
     return found | {
+        "remove_remark": {**order, "remark": remark.pk},
+        "reset_clock": order,
+        "dismiss_officer": {**code, "officer": 1},
+        "change_namesakes": {**code, "person": person.code},
+        "join_sittings": code,
         "change_remark": {**order, "remark": remark.pk},
         **dict.fromkeys(("change_speech", "remove_speech"), code | {"speech": speech.pk}),
         "drop_attendee": {**code, "person": person.code},

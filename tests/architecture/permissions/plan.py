@@ -49,6 +49,13 @@ untie_name         POST   409     403    404    403    404   404     404    403 
 copy_plan          GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
 copy_plan          POST   set     403    403    403    403   404     404    403    403   | 404    404   403    | in
 add_step           POST   409     403    403    403    403   404     404    403    403   | 404    404   403    | in
+drop_step          POST   409     403    403    403    403   404     404    403    403   | 404    404   403    | in
+add_assessment     GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
+add_assessment     POST   422     403    403    403    403   404     404    403    403   | 404    404   403    | in
+amend_grading      GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
+amend_grading      POST   422     403    403    403    403   404     404    403    403   | 404    404   403    | in
+amend_ballot       GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
+amend_ballot       POST   422     403    403    403    403   404     404    403    403   | 404    404   403    | in
 cancel_plan        GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
 cancel_plan        POST   set     403    403    403    403   404     404    403    403   | 404    404   403    | in
 assessment         GET    200     200    404    200    404   404     404    200    200   | 404    404   404    | in
@@ -85,6 +92,10 @@ UNDER_WAY = (
     "tie_names",
     "copy_plan",
     "add_step",
+    "drop_step",
+    "add_assessment",
+    "amend_grading",
+    "amend_ballot",
     "cancel_plan",
 )
 OF_A_DEPUTY = (

@@ -11,7 +11,7 @@ from evaluation.public.actions import approve_suggestion, save_profile, switch_p
 from evaluation.public.states import Part
 from evaluation.suggestion.actions import submit
 from tests.documents.test_photographs import photograph
-from tests.factories import hand_over, make_department, make_station, make_suggestion
+from tests.factories import hand_over, make_department, make_plan, make_station, make_suggestion
 from tests.people import People
 
 # everything is switched on; `deputy` has agreed to a photograph
@@ -19,10 +19,13 @@ TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody
 public_site        GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
 public_site        POST   set     403    403    403    403   403     403    403    403   | set    403   set    | in
+brief_as_news      POST   404     404    404    404    404   404     404    404    404   | 404    404   404    | in
 write_article      GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
 write_article      POST   set     403    403    403    403   403     403    403    403   | set    403   set    | in
 edit_article       GET    200     403    403    403    403   403     403    403    403   | 404    404   404    | in
 edit_article       POST   set     403    403    403    403   403     403    403    403   | 404    404   404    | in
+record_consents    GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
+record_consents    POST   set     403    403    403    403   403     403    403    403   | set    403   set    | in
 list_approvals     GET    200     403    403    403    403   403     403    403    403   | 200    403   200    | in
 approve_suggestion GET    200     403    403    403    403   403     403    403    403   | 404    403   404    | in
 approve_suggestion POST   set     403    403    403    403   403     403    403    403   | 404    403   404    | in
@@ -85,6 +88,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         "station_screen": {"code": make_station(by, deputy, name="大厅联络站").code},
         "approve_suggestion": {"code": suggestion.code},
         "edit_article": {"code": article.code},
+        "brief_as_news": {"code": make_plan(people.town).code, "key": "upward"},  # a report is no brief
         "public_page_of": {"number": deputy.deputy_id},
     }
 

@@ -27,10 +27,15 @@ answer_objection   POST   422     422     404    403    404    404    404    403
 results            GET    200     200     404    200    404    404    404    200    200    | 404    404    404    | in
 announce_results   POST   409     409     404    403    404    404    404    403    403    | 404    404    404    | in
 keep_results_private POST 409 409 404 403 404 404 404 403 403 | 404 404 404 | in
+joint_count_file   GET    404     404     404    404    404    404    404    404    404    | 404    404    404    | in
+decide_shortfalls  GET    200     200     404    403    404    404    404    403    403    | 404    404    404    | in
+decide_shortfalls  POST   422     422     404    403    404    404    404    403    403    | 404    404    404    | in
+awaited_decision   GET    set     set     set    set    set    set    set    set    set    | 404    404    set    | in
 record_held_meeting GET   200     200     200    403    403    403    403    403    403    | 200    403    200    | in
 record_held_meeting POST  422     422     422    403    403    403    403    403    403    | 200    403    200    | in
 record_tally       GET    200     200     404    403    404    404    404    403    403    | 404    404    404    | in
 record_tally       POST   422     422     404    403    404    404    404    403    403    | 404    404    404    | in
+upload_tally       POST   422     422     404    403    404    404    404    403    403    | 404    404    404    | in
 correct_tally      GET    set     set     404    403    404    404    404    403    403    | 404    404    404    | in
 correct_tally      POST   set     set     404    403    404    404    404    403    403    | 404    404    404    | in
 talks              GET    200     200     404    200    404    404    404    404    404    | 404    404    404    | in
@@ -85,7 +90,9 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     talk = result.talks.create(talked_by="何清", summary="已约谈", **entered)
     named |= dict.fromkeys(("correct_talk", "delete_talk"), one | {"number": talk.pk})
     named["take_back_publication"] = {"code": plan.code, "number": plan.publications.create(way="公告栏", **entered).pk}
-    of_meeting = "results", "announce_results", "keep_results_private", "record_tally", "correct_tally"
+    of_meeting = "results", "announce_results", "keep_results_private", "record_tally", "correct_tally", "upload_tally"
+    named["awaited_decision"] = {"code": plan.code}
+    named["decide_shortfalls"] = named["joint_count_file"] = all_
     return {"talks": one, "publish_results": {"code": plan.code}} | named | dict.fromkeys(of_meeting, all_)
 
 

@@ -69,6 +69,8 @@ table_import       POST   200     404    404    404    404   404     404    404 
 undo_table_import  POST   409     404    404    404    404   404     404    404    404   | 404    404   404    | in
 undo_import        POST   set     404    404    404    404   404     404    404    set   | 404    404   404    | in
 settings           GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
+choose_areas       GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
+choose_areas       POST   set     404    404    404    404   404     404    404    set   | set    404   set    | in
 set_office         GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in
 set_office         POST   set     404    404    404    404   404     404    404    set   | set    404   set    | in
 users              GET    200     404    404    404    404   404     404    404    200   | 200    404   200    | in

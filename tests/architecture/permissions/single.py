@@ -21,6 +21,8 @@ revise_meeting     GET    200     404    404    404    404   404     404    404 
 revise_meeting     POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 meeting_pack       GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 result_picture     GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
+join_year          GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
+join_year          POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 prepare_phones     POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 call_off_meeting   POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 """
@@ -39,5 +41,5 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     coming, held = (hold_meeting(congress=people.town, outline=outline, by=people.insider) for _twice in range(2))
     sheet = signed_sheet(list(held.plan.assessments.all()), announced_at_meeting=True, notified_on=timezone.localdate())
     record_tally(meeting=held, sheet=sheet, by=people.insider)
-    before = "single_meeting", "revise_meeting", "meeting_pack", "prepare_phones", "call_off_meeting"
+    before = "single_meeting", "revise_meeting", "meeting_pack", "join_year", "prepare_phones", "call_off_meeting"
     return {name: {"code": coming.code} for name in before} | {"result_picture": {"code": held.code}}

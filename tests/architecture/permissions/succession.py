@@ -16,13 +16,14 @@ change_term           POST   422     404    404    404    404   404     404    4
 restaff_stations      GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 restaff_stations      POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 by_elections          GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
+mandates_notice       GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 record_by_election    GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 record_by_election    POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 take_back_by_election POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
 exit_cases            GET    200     404    404    404    404   404     404    200    404   | 200    404   200    | in
 appraisal_flags       GET    set     404    404    404    404   404     404    set    404   | 404    404   404    | in
 set_grounds           GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
-set_grounds           POST   422     404    404    404    404   404     404    404    404   | 422    404   422    | in
+set_grounds           POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 open_exit_case        GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 open_exit_case        POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in
 exit_case             GET    200     404    404    404    404   404     404    200    404   | 404    404   404    | in

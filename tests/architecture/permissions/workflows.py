@@ -10,7 +10,11 @@ TABLE = """
 # name             method insider leader o_lead deputy o_dep collect teller presid admin | strang s_dep superi | nobody
 my_todos         GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
 subordinates       GET    200     404    404    404    404   404     404    200    200   | 200    404   200    | in
+start_year         GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
+bring_in_records   GET    200     404    404    404    404   404     404    404    404   | 200    404   200    | in
 health             GET    404     404    404    404    404   404     404    404    200   | 404    404   404    | in
+tour               GET    404     404    404    404    404   404     404    404    404   | 404    404   404    | in
+tour               POST   404     404    404    404    404   404     404    404    404   | 404    404   404    | in
 year               GET    set     set    set    404    404   404     404    set    set   | set    404   set    | in
 year_of            GET    200     200    200    404    404   404     404    200    200   | 404    404   200    | in
 year_charts        GET    200     200    200    404    404   404     404    200    200   | 404    404   200    | in

@@ -19,7 +19,7 @@ from evaluation.plan.proposal import proposed_mandates
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import PlanState
 from evaluation.points.models import YearScore
-from evaluation.rectification.actions import add_item
+from evaluation.rectification.actions import accept_dispute, add_item
 from evaluation.report.actions import open_report, save_draft
 from evaluation.result import actions as results
 from evaluation.result.follow_up.actions import record_talk
@@ -47,7 +47,7 @@ UNTOLD, TOLD, SHEET, WORDS, UNREAD, SHARED, RECORDED, TALK, REPORT, PLAN, OPINIO
     f"QZ{number}X" for number in range(10, 23)
 )
 BAND, CONFIDENTIAL, NOTE, VOTER, FINAL, SUPPLEMENT = (f"QZ{number}X" for number in range(30, 36))
-EXIT = "QZ47X"
+EXIT, DISPUTE = "QZ47X", "QZ48X"
 UNTOLD_VOTES, TOLD_VOTES, POINTS, TOTAL = "8467", "7391", "613.57", "529.43"
 DEPUTY_PHONE, VOTER_PHONE = "13977391846", "13955284617"
 MARKERS = {
@@ -64,6 +64,7 @@ MARKERS = {
     "A draft plan": (PLAN,),
     "An opinion that is not released, and the original of a reworded one": (OPINION,),
     "A rectification item": (ITEM,),
+    "A voter's note on an item, and what the office found": (DISPUTE,),
     "The final version of a feedback letter": (FINAL,),
     "A supplement to the archive": (SUPPLEMENT,),
     "A deputy's telephone number": (DEPUTY_PHONE,),
@@ -162,6 +163,7 @@ class MarkedYear:
         # as before sealing, so that the working pages are looked at together with the archive
         Plan.objects.filter(pk=self.plan.pk).update(state=PlanState.RUNNING)
         self._untold()
+        self._dispute()
         self._other_years()
         self._suggestion()
         self._concern()
@@ -208,6 +210,15 @@ class MarkedYear:
         result.update(state="graded", grade=UNTOLD, notified_at=None, notified_entered_at=None, acknowledged_at=None)
         result.get().grades.filter(order=1).update(count=UNTOLD_VOTES)
         self.plan.assessments.filter(pk=self.untold.pk).update(reviewer=self.leader)
+
+    def _dispute(self):
+        """It reopens the item and its list, so that both histories are looked at."""
+        opinion = self.subject.opinions.get(original=text(OPINION))
+        items = self.subject.items.filter(problem=text(ITEM))
+        items.update(state="closed")
+        dispute = items.get().disputes.create(opinion=opinion, note=text(DISPUTE))
+        self.subject.opinions.filter(pk=opinion.pk).update(resolved=False, resolved_note=dispute.note)
+        accept_dispute(dispute=dispute, reason=text(DISPUTE), by=self.office)
 
     def _other_years(self):
         by, today, votes = self.office, timezone.localdate(), int(TOLD_VOTES)

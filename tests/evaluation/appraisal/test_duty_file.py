@@ -3,11 +3,15 @@
 from datetime import date
 from zipfile import ZipFile
 
+import pytest
+from django.urls import reverse
 from django.utils import timezone
 
-from evaluation.appraisal.actions import ask_for_files
+from evaluation.appraisal.actions import ask_for_files, begin_appraisal, finalise_appraisal
 from evaluation.appraisal.models import FileKit, YearOutcome
+from evaluation.appraisal.papers import duty_file
 from evaluation.appraisal.presenters.duty_file import DutyFile, FileYear
+from evaluation.core.models import Job
 from evaluation.duty.models import Record
 from evaluation.duty.records import record
 from evaluation.duty.states import Origin
@@ -15,11 +19,11 @@ from evaluation.plan.states import PlanState
 from evaluation.roster.models import Mandate
 from evaluation.roster.states import Role
 from evaluation.suggestion.models import Signer, Suggestion
-from evaluation.suggestion.states import State
-from tests.evaluation.points.office import adopt
+from evaluation.suggestion.states import OVER, State
+from tests.evaluation.points.office import adopt, enter, points
 from tests.factories import make_assessment, make_plan, make_result
 from tests.golden.reading_back import lines_of
-from tests.people import People
+from tests.people import People, sign_in
 from workflows.jobs.run import run_due
 
 
@@ -76,6 +80,27 @@ def test_a_suggestion_is_done_when_it_is_solved(people: People) -> None:
     assert year_of(mandate, people, today.year).handling.state == "办成1件"
 
 
+@pytest.mark.parametrize("state", [state for state in OVER if state not in {State.SOLVED, State.MERGED}])
+def test_a_suggestion_that_is_over_is_called_as_on_its_own_page(people: People, state: State) -> None:
+    today, mandate = timezone.localdate(), people.deputy_mandate
+    suggestion = Suggestion.objects.create(
+        congress=people.town, term=mandate.term, title="修路", clock_from=today, state=state, number=1
+    )
+    Signer.objects.create(suggestion=suggestion, mandate=mandate, leads=True)
+    assert year_of(mandate, people, today.year).handling.state == state.label
+
+
+def test_page_and_paper_say_when_a_mandate_was_not_held_for_the_whole_term(people: People) -> None:
+    mandate = people.deputy_mandate
+    assert "（" not in duty_file(DutyFile(mandate, people.insider)).mandate
+    mandate.started_on, mandate.ended_on, mandate.end_reason = date(2025, 3, 4), date(2025, 9, 20), "因病"
+    mandate.save()
+    page = sign_in(people.insider).get(reverse("duty_file", args=[mandate.pk])).text
+    for text in (page, duty_file(DutyFile(mandate, people.insider)).mandate):
+        assert "2025年3月4日起任职；2025年9月20日代表资格终止" in text
+        assert "因病" not in text
+
+
 def test_all_files_come_in_one_zip_for_a_change_of_term(people: People) -> None:
     ask_for_files(congress=people.town, by=people.insider)
     run_due()
@@ -83,6 +108,33 @@ def test_all_files_come_in_one_zip_for_a_change_of_term(people: People) -> None:
         names = kit.namelist()
         assert len(names) == 4
         assert "人大代表履职档案" in "\n".join(lines_of(kit.read(names[0])))
+
+
+@pytest.mark.parametrize("since", ["points", "appraisal"])
+def test_a_zip_that_is_older_than_points_or_an_appraisal_says_so(people: People, since: str) -> None:
+    by, office = people.insider, sign_in(people.insider)
+
+    def warned() -> list[bool]:
+        return ["请重新生成" in office.get(reverse(page)).text for page in ("term_change", "appraisals")]
+
+    def make_files() -> None:
+        ask_for_files(congress=people.town, by=by, term=people.deputy_mandate.term)
+        run_due()
+
+    adopt(people, "shigu")
+    enter(people, "station_duty")
+    points(people)
+    make_files()
+    assert warned() == [False, False]
+    if since == "points":
+        enter(people, "station_duty", day=date(2025, 5, 7))
+        points(people)
+    else:
+        finalise_appraisal(appraisal=begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=by), by=by)
+    assert warned() == [True, True]
+    Job.objects.filter(kind="appraisal.files").delete()  # within one second, a second job would be the same
+    make_files()
+    assert warned() == [False, False]
 
 
 def test_a_suggestion_in_a_ledger_and_in_the_list_is_listed_once(people: People) -> None:

@@ -14,6 +14,7 @@ from evaluation.appraisal.actions import (
     ask_to_check,
     begin_appraisal,
     edit_scheme,
+    end_check,
     finalise_appraisal,
     reopen_appraisal,
     set_exemption,
@@ -22,9 +23,11 @@ from evaluation.appraisal.actions import (
 from evaluation.appraisal.errors import AppraisalExists, BuiltOn, CheckTooShort, DeputiesChecking, ObjectionsOpen
 from evaluation.appraisal.models import Appraisal, AppraisalObjection, YearOutcome
 from evaluation.appraisal.queries import deputy_appraisals
-from evaluation.appraisal.rules import is_reason_to_talk
+from evaluation.appraisal.result_papers import appraisal_sheet
+from evaluation.appraisal.rules import Source, is_reason_to_talk
 from evaluation.appraisal.scheme_form import SchemeForm
 from evaluation.appraisal.schemes import presets, raw_presets
+from evaluation.appraisal.table_files import ratings_in, ratings_layout
 from evaluation.core.errors import ReasonMissing
 from evaluation.core.models import Notice, Todo
 from evaluation.points import ledger
@@ -32,8 +35,10 @@ from evaluation.points.actions import publish_quarter
 from evaluation.points.models import Quarter
 from evaluation.points.rules import Band
 from evaluation.points.schemes import presets as tables
-from evaluation.roster.actions import close_term, open_term
+from evaluation.points.wording import number
+from evaluation.roster.actions import add_deputy, close_term, open_term
 from evaluation.roster.models import Mandate
+from evaluation.roster.parsing.records import read_records
 from tests.evaluation.points.office import adopt, as_shown, enter
 from tests.factories import make_assessment, make_plan, make_result
 from tests.people import sign_in
@@ -61,6 +66,41 @@ def row_of(people, appraisal, mandate=None):
 
 def change(people, appraisal, **rules):
     return edit_scheme(appraisal=appraisal, rules=replace(appraisal.scheme, **rules), by=people.insider)
+
+
+@pytest.mark.parametrize("shown", ["appraisal", "deputy_appraisal", "confirm_appraisal", "paper", "duty_file"])
+def test_whatever_shows_an_open_appraisal_follows_the_records(office, shown):
+    appraisal, mandate = begin(office, year=timezone.localdate().year), office.deputy_mandate
+    ask_to_check(appraisal=appraisal, check_until=timezone.localdate(), by=office.insider)
+    end_check(appraisal=appraisal, reason="全体签字", by=office.insider)
+    enter(office, "station_duty", day=timezone.localdate())
+    if shown == "paper":
+        text = str(appraisal_sheet(appraisal).rows)
+    else:
+        args = {"deputy_appraisal": [appraisal.code, mandate.pk], "duty_file": [mandate.pk]}
+        text = sign_in(office.insider).get(reverse(shown, args=args.get(shown, [appraisal.code]))).text
+    points = mandate.year_scores.get(year=appraisal.year).points
+    assert points > 51
+    assert number(points) in text
+    if shown != "duty_file":
+        assert row_of(office, appraisal).total == points
+    if shown == "confirm_appraisal":
+        assert f"有变动：{mandate.deputy.name}（51 " in text
+        assert text.count(" → ") == 1
+
+
+def test_a_newcomer_is_in_the_draft_at_once(office):
+    appraisal = begin(office, year=timezone.localdate().year)
+    add_deputy(congress=office.town, name="路新", level=office.town.level, by=office.insider)
+    assert next(row.cells[0] for row in appraisal_sheet(appraisal).rows if row.name == "路新") == "51"
+
+
+def test_the_draft_of_a_city_says_when_it_is_behind(office, monkeypatch):
+    appraisal = begin(office, year=timezone.localdate().year)
+    monkeypatch.setattr(ledger, "WHILE_WAITING", 3)
+    assert "尚未计入" not in appraisal_sheet(appraisal).note
+    enter(office, "station_duty", day=timezone.localdate())
+    assert "尚未计入" in appraisal_sheet(appraisal).note
 
 
 @pytest.mark.parametrize("is_city", [False, True])
@@ -247,3 +287,36 @@ def test_the_last_day_to_check_is_never_brought_forward(office, later):
 def test_two_poor_years_in_a_row_call_for_a_talk():
     terms = [True], [True, True], [True, True, True], [True, False, True], [False, True, True]
     assert [is_reason_to_talk(poor, 2) for poor in terms] == [False, True, True, False, True]
+
+
+@pytest.mark.parametrize("group", ["代表小组", "小组"])
+def test_the_column_of_groups_is_not_their_score(group):
+    layout = ratings_layout([Source("presidium", "小组评分", Decimal(30))])
+    reading = read_records(workbook((group, "姓名", "评分"), ("城关", "苏映荷", 90)), layout)
+    assert (list(reading.errors), [rated.points for rated in ratings_in(reading)]) == ([], [90])
+
+
+def test_converted_points_are_shown_with_the_real_ones(office):
+    Mandate.objects.filter(pk=office.deputy_mandate.pk).update(started_on=date(2025, 6, 1))
+    enter(office, "station_duty", day=date(2025, 11, 1))
+    appraisal, said = change(office, begin(office), by_service=True), "实际积分56分，按任职214天折算为全年"
+    sheet, clerk = appraisal_sheet(appraisal), sign_in(office.insider)
+    assert [row.remark for row in sheet.rows if row.remark] == [said]
+    assert "积分按任职天数折算为全年" in sheet.scoring
+    assert said in clerk.get(reverse("appraisal", args=[appraisal.code])).text
+    assert said in clerk.get(reverse("deputy_appraisal", args=[appraisal.code, office.deputy_mandate.pk])).text
+
+
+def test_points_converted_for_a_change_of_term_say_so(office):
+    enter(office, "station_duty", day=date(2025, 11, 1))
+    appraisal, clerk = change(office, begin(office), by_service=True), sign_in(office.insider)
+    finalise(office, appraisal)
+    close_term(term=office.term, ended_on=date(2025, 12, 25), by=office.insider)
+    appraisal.refresh_from_db()
+    assert not any(row.remark for row in appraisal_sheet(appraisal).rows)
+    assert "任职天数计至本届结束之日" in clerk.get(reverse("reopen_appraisal", args=[appraisal.code])).text
+    reopen_appraisal(appraisal=appraisal, reason="漏计一次视察", by=office.insider)
+    appraisal.refresh_from_db()
+    assert "实际积分56分，按换届前任职359天折算为全年" in [row.remark for row in appraisal_sheet(appraisal).rows]
+    confirming = clerk.get(reverse("confirm_appraisal", args=[appraisal.code])).text
+    assert "积分已按任职天数折算为全年：唐小溪（56 → 56.1）" in confirming

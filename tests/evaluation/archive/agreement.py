@@ -62,7 +62,7 @@ SENTENCES = {
     "述职人数": r"(\d+)名(?:[^，。、]{0,6}人大)?代表(?:向选民)?述职",
     "征求意见": r"征求意见(\d+)件|意见总数 \| (\d+)件",
     "整改事项": r"整改事项共?(\d+)项|(\d+)项整改事项",
-    "提出问题": r"(?:共梳理问题|共提出问题|类，共)(\d+)项(?:，已办结|，处理意见未记录。|。)",
+    "提出问题": r"(?:共梳理问题|共提出问题|类，共)(\d+)项(?:，已办结|，尚未明确处理意见。|。)",
     "已办结": r"已办结(\d+)项",
     "评议意见": r"意见建议共(\d+)条",
     "交稿期限": rf"述职报告于({DAY})前送|于({DAY})前将述职报告送",
@@ -99,7 +99,7 @@ def _sentences(text: Text, known: Known) -> Iterator[Saying]:
             for found in re.finditer(pattern, line):
                 yield _of(fact, YEAR if fact == "交稿期限" else text.about, known), next(filter(None, found.groups()))
         if raised := re.search(r"(?:共梳理问题|类，共)(\d+)项，已办结", line):
-            apart = re.findall(r"(?:并入其他事项|未列入整改|处理意见未记录)(\d+)项", line)
+            apart = re.findall(r"(?:并入其他事项|未列入整改|尚未明确处理意见)(\d+)项", line)
             yield ("整改事项", text.about), str(int(raised[1]) - sum(map(int, apart)))
         if text.about in known.meetings:
             yield from ((("会议日期", text.about), day) for day in re.findall(DAY, line))

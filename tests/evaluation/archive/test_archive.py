@@ -126,23 +126,27 @@ def test_open_rectification_is_named_as_going_on_and_holds_up_nothing(
     add_item(assessment=finished, source="question", problem="路灯何时能修好？", by=people.insider)
     Result.objects.update(state="announced", notified_at=timezone.now())
     left = unfinished(finished.plan)
-    assert (left.first, left.going_on) == ([], ["未办结的整改事项1项：唐小溪", "列出问题，制定整改措施：唐小溪"])
-    assert [line[:9] for line in left.running] == ["确认结果或提出异议"]
+    objecting, *rectifying = left.going_on
+    assert (left.first, rectifying) == ([], ["未办结的整改事项1项：唐小溪", "列出问题，制定整改措施：唐小溪"])
+    assert objecting.startswith("仍可对结果提出异议")
+    assert left.running == []
     page = signed_in(people.insider).get(reverse("seal_bundle", args=[finished.plan.code])).content.decode()
-    assert page.index("确认结果或提出异议") < page.index("封存后继续办理的事项") < page.index("未办结的整改事项1项")
+    assert page.index("封存后继续办理的事项") < page.index("仍可对结果提出异议") < page.index("未办结的整改事项1项")
     assert "路灯何时能修好" in presidium_report(finished.plan).main_problems, "the paper puts a semicolon behind it"
     assert seal_bundle(plan=finished.plan, by=people.insider, cut_off=True)
 
 
 @pytest.mark.slow
-def test_sealing_asks_before_it_cuts_off_a_running_objection_period(
+def test_sealing_names_a_running_objection_period_and_does_not_cut_it_off(
     finished: Assessment, people: People, signed_in: SignIn
 ) -> None:
     Result.objects.update(state="announced", notified_at=timezone.now())
     browser, page = signed_in(people.insider), reverse("seal_bundle", args=[finished.plan.code])
     asked = browser.get(page).content.decode()
-    assert "确认结果或提出异议" in asked
+    assert "仍可对结果提出异议" in asked
     assert "唐小溪" in asked
+    assert "cut_off" not in asked
+    finished.plan.meetings.create(title="未闭会的会议", starts_at=timezone.now(), state="under_way")
     assert browser.post(page).status_code == 422
     with pytest.raises(StillRunning):
         seal_bundle(plan=finished.plan, by=people.insider)
@@ -207,7 +211,7 @@ def test_the_pages(finished: Assessment, people: People, signed_in: SignIn) -> N
     assert download.getvalue().startswith(b"PK")
     for close in download._resource_closers:  # type: ignore[attr-defined]  # response.close() would close the test's database too
         close()
-    assert browser.post(reverse("correct_bundle", args=[bundle.pk]), {"reason": "补正"}).status_code == 302
+    assert browser.post(reverse("correct_bundle", args=[bundle.pk]), {"reason": "补正"}).status_code == 409
     page = reverse("archive", args=[plan.code])
     assert reverse("report_upward", args=[plan.code]) in browser.get(page).content.decode()
     assert (

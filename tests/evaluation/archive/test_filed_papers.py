@@ -14,8 +14,12 @@ from evaluation.archive.actions import (
     file_papers,
     store_kit,
 )
-from evaluation.archive.contents import index_rows, papers
+from evaluation.archive.actions.copies import keep_printed
+from evaluation.archive.catalogue import entries
+from evaluation.archive.index import index_rows
+from evaluation.archive.letters import make_draft
 from evaluation.archive.models import Kit
+from evaluation.archive.of_record import papers
 from evaluation.core.models import Job
 from evaluation.meeting.actions import create_meeting, set_agenda
 from evaluation.meeting.models import Meeting
@@ -46,7 +50,6 @@ def test_all_papers_of_the_year_are_kept_with_progress(
         "implementation_plan",
         "duty_report",
         "feedback_letter",
-        "presidium_report",
     }
     assert heard[-1][0] == heard[-1][1] == len(made)
     assert file_papers(plan=finished.plan, by=people.insider, pdf=False) == []
@@ -74,7 +77,8 @@ def test_meetings_of_one_title_each_keep_their_papers(meeting: Meeting, people: 
             plan=meeting.plan, title=meeting.title, place="村委会", starts_at=meeting.starts_at, group=group,
             by=people.insider,
         )  # fmt: skip
-    file_papers(plan=meeting.plan, by=people.insider, pdf=False)
+    printed = [make_draft(people.town, entry) for entry in entries(meeting.plan) if entry.kind == "agenda"]
+    keep_printed(meeting.plan, printed, people.insider)
     agendas = [paper for paper in papers(meeting.plan) if paper.kind == "agenda"]
     assert {paper.meeting_code for paper in agendas} == set(meeting.plan.meetings.values_list("code", flat=True))
     assert len({row.title for row in index_rows(meeting.plan) if "议程" in row.title}) == len(agendas) == 3

@@ -11,9 +11,10 @@ from django.urls import reverse
 
 from documents.finals import lines_of_draft
 from evaluation.archive import actions
-from evaluation.archive.contents import index_rows, papers
 from evaluation.archive.data_tables import attendance_table
+from evaluation.archive.index import index_rows
 from evaluation.archive.models import FinalVersion, KeptCopy, Kit, Paper
+from evaluation.archive.of_record import papers
 from evaluation.archive.register import content_of
 from evaluation.archive.upgrading import follow_release
 from evaluation.core.models import Job, Todo
@@ -26,6 +27,7 @@ from tests.evaluation.ballots.counted import codes, record
 from tests.evaluation.single.typed import confirming, day, hold, pack, paper, revise
 from workflows.jobs.run import run
 
+pytestmark = pytest.mark.pages
 NAMES = "柳承安、石晚晴"
 MADE = "无留存件，归档时据记录补制"
 
@@ -100,7 +102,7 @@ def test_the_archive_holds_the_pack_as_it_was_printed(clerk, meeting, people):
 def test_without_a_copy_the_archive_makes_one_says_so_and_invents_nothing(clerk, meeting, people):
     count(clerk, meeting, second_came=False)
     texts, index = sealed(people.insider)
-    assert remarks(index, "的通知") == [MADE]
+    assert (remarks(index, "的通知"), remarks(index, "记录")) == ([], [MADE])
     assert not [name for name in texts if any(form in name for form in ("审批表", "邀请函", "签到册"))]
     assert not [name for name, text in texts.items() if "会后补录" in text or "列席人员" in text]
     rows = list(csv.reader(io.StringIO(b"".join(attendance_table(meeting.plan)).decode("utf-8-sig"))))

@@ -5,13 +5,13 @@ import io
 import docx
 import pytest
 
+from documents.statements.count import day_words
 from documents.templates import default_file
 from evaluation.archive.actions import take_template
 from evaluation.archive.letters import framed
 from evaluation.archive.models import Letter
 from evaluation.archive.templating import render_own
 from evaluation.core.recording import recording
-from evaluation.plan.days import chinese_day
 from evaluation.result.actions import feed_back
 from evaluation.result.papers import feedback_letter
 from evaluation.result.queries import last_day_to_object
@@ -33,7 +33,7 @@ def signed(result, day):
 
 
 def test_a_letter_signed_before_the_entry_gives_the_days_to_object(result):
-    last_day, rule = f"于{chinese_day(last_day_to_object(result))}前", "得知结果之日起5日内"
+    last_day, rule = f"于{day_words(last_day_to_object(result))}前", "得知结果之日起5日内"
     letters = [signed(result, days_ago(days)) for days in (40, 1, 0)]
     assert [(last_day in words, rule in words) for words in letters] == [(False, True), (False, True), (True, True)]
 
@@ -48,4 +48,4 @@ def test_an_own_template_that_knows_only_a_last_day_keeps_the_right_to_object(re
         congress=people.town, kind="feedback_letter", file_name="反馈.docx", data=file.getvalue(), by=people.insider
     )
     assert "可以于得知结果之日起5日期满前书面提出" in signed(result, days_ago(40))
-    assert f"可以于{chinese_day(last_day_to_object(result))}前" in signed(result, days_ago(0))
+    assert f"可以于{day_words(last_day_to_object(result))}前" in signed(result, days_ago(0))

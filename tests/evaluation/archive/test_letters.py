@@ -9,9 +9,11 @@ from django.test import Client
 from django.urls import reverse
 
 from documents.errors import Refusal
+from documents.facts import Form
 from evaluation.archive.actions import file_papers, issue_letter, withdraw_letter
-from evaluation.archive.contents import index_rows
 from evaluation.archive.errors import GapUnexplained, LetterIssued, NumberTaken
+from evaluation.archive.index import index_rows
+from evaluation.archive.letters import proposed_number
 from evaluation.archive.models import LetterNumber, Paper
 from evaluation.plan.models import Plan
 from evaluation.suggestion import actions as suggestions
@@ -65,7 +67,7 @@ def test_an_issued_letter_bears_its_number_and_stays_as_it_was(plan: Plan, peopl
     lines = lines_of(issued)
     assert lines[:2] == ["青禾镇人大主席团文件", "青人发〔2026〕1号"]
     assert "2026年8月5日" in lines, "dated by the day on which it was signed"
-    assert lines[-2:] == ["\u3000抄送：镇党委办公室。", "\u3000青禾镇人大\t\u30002026年8月6日印发"]
+    assert lines[-2:] == ["\u3000抄送：镇党委办公室。", "\u3000青禾镇人大主席团\t\u30002026年8月6日印发"]
     people.town.staff_office = "青禾镇人大办公室"
     people.town.save()
     assert word(office, plan) == issued
@@ -132,3 +134,16 @@ def test_letters_about_suggestions_need_no_plan_and_take_the_same_numbers(people
         for kind in ("paper", "letter_sheet"):
             lines = lines_of(office.get(reverse(kind, args=["suggestions", key])).content)
             assert any(f"青人发〔2026〕{number}号" in line for line in lines), "as it went out, whatever came since"
+
+
+def test_each_issuer_counts_its_own_announcements(people: People) -> None:
+    session = "青禾镇第五届人民代表大会第三次会议主席团"
+    LetterNumber.objects.create(congress=people.town, series=Form.ANNOUNCEMENT, issuer=session, year=2026, number=1)
+    proposed = [proposed_number(people.town, 2026, Form.ANNOUNCEMENT, issuer) for issuer in ("", session)]
+    assert proposed == [("", 1), ("", 2)]
+    LetterNumber.objects.create(congress=people.town, series=Form.ANNOUNCEMENT, year=2026, number=1)
+    people.town.letter_code = "青人发"
+    assert [proposed_number(people.town, 2026, issuer=issuer)[0] for issuer in ("", "青禾镇人大办公室")] == [
+        "青人发",
+        "",
+    ]

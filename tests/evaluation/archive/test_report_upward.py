@@ -2,6 +2,8 @@
 
 from datetime import date
 
+import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from documents.papers import render
@@ -20,6 +22,7 @@ from evaluation.result.models import Result
 from evaluation.result.tally_actions import record_held_meeting
 from tests.evaluation.archive.signed import JPEG, download, files_in
 from tests.evaluation.result.sheets import signed_sheet
+from tests.evaluation.single.typed import confirming
 from tests.factories import make_assessment, make_result
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in
@@ -44,7 +47,7 @@ def test_nothing_is_said_without_its_row(finished, people):
     Plan.objects.update(on_paper={"opinions": "2026-11-20"})
     rule(Plan.objects.get(), report_to_name="临江市人大常委会")
     text = said()
-    assert ("反馈" in text, "未提出" in text, "环节以纸质方式办理" in text) == (False, False, True)
+    assert ("反馈" in text, "未提出" in text, "的情况另见书面材料" in text) == (False, False, False)
     assert "临江市人大常委会：" in text
 
 
@@ -78,7 +81,7 @@ def test_the_report_tells_open_rectification_and_stays_as_it_was_sent(finished, 
     file_papers(plan=plan, by=people.insider, pdf=False)
     for state in ("closed", "ended", "carried_over", "under_way"):
         Item.objects.create(assessment=finished, problem=state, source="self", state=state, due_on=date(2027, 3, 31))
-    assert [paper.kind for paper in file_papers(plan=plan, by=people.insider, pdf=False)].count("presidium_report") == 1
+    assert "presidium_report" not in [paper.kind for paper in file_papers(plan=plan, by=people.insider, pdf=False)]
     report_upward(plan=plan, by=people.insider, addressee="青禾镇党委")
     Item.objects.update(state="closed")
     file_papers(plan=plan, by=people.insider, pdf=False)
@@ -114,9 +117,40 @@ def test_a_recorded_tally_is_named_as_such_and_its_signed_sheet_is_filed(plan, p
         sheet = signed_sheet([make_assessment(plan, mandate)], scans=(ScannedFile("计票单.jpg", JPEG),))
         record_held_meeting(plan=plan, sheet=sheet, by=people.insider)
     text = said()
-    assert ("测评为人工计票，以签字的计票单为准" in text, "发出测评票62张" in text) == (True, True)
+    assert ("测评为人工计票。" in text, "发出测评票62张" in text) == (True, True)
     assert [words for words in ("无记名", "口头", "审核", "未提出") if words in text] == []
     files = {entry.path: b"".join(entry.content()) for entry in bundle_entries(plan)}
     assert [data for path, data in files.items() if path.startswith("05-民主测评/签字计票单")] == [JPEG, JPEG]
     assert "人工计票" in files["10-数据表/测评结果.csv"].decode()
     assert not [path for path in files if path.startswith("06-")]
+
+
+@pytest.mark.parametrize("announce", ["private", "on_the_spot"])
+def test_another_body_is_not_told_why_somebody_did_not_speak(finished, people, announce):
+    other = make_assessment(finished.plan, people.other_mandate)
+    name = other.mandate.deputy.name
+    Assessment.objects.filter(pk=finished.pk).update(delivery="written", delivery_reason="住院陪护")
+    for participation in ("deferred", "withdrawn", "replaced"):
+        Assessment.objects.filter(pk=other.pk).update(participation=participation, participation_reason="住院手术")
+        rule(finished.plan, announce=announce, report_to_name="青禾镇人大主席团")
+        assert ("（住院手术）" in said(), "（住院陪护）" in said()) == (True, True)
+        rule(finished.plan, report_to_name="临江市人大常委会")
+        assert (f"的有：{name}。" in said(), "住院" in said()) == (True, False)
+    assert "住院" not in said(result_bulletin)
+
+
+@pytest.mark.parametrize("change", ["nothing", "addressee", "facts"])
+def test_the_clerk_is_asked_before_another_report_is_filed_than_the_one_downloaded(finished, people, change):
+    plan, clerk = finished.plan, sign_in(people.insider)
+    address = reverse("report_upward", args=[plan.code])
+    assert "此处下载的报告主送青禾镇人大主席团" in clerk.get(address).text
+    download(clerk, plan.code, "upward")
+    if change == "facts":
+        Result.objects.get().objections.create(text="票数有误。", raised_by=people.deputy)
+    addressee = "临江市人大常委会" if change == "addressee" else "青禾镇人大主席团"
+    typed = {"addressee": addressee, "reported_on": timezone.localdate()}
+    page = clerk.post(address, typed)
+    assert (page.status_code, "与此前下载的不同" in page.text) == ((302, False) if change == "nothing" else (422, True))
+    if change != "nothing":
+        confirming(clerk, address, typed)
+    assert f"{addressee}：" in lines_of(download(clerk, plan.code, "upward"))

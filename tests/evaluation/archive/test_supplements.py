@@ -123,3 +123,16 @@ def test_scans_final_versions_and_supplements_are_filed_and_destroyed(plan, peop
     assert [Path(path).exists() for path in (*doomed, kept.file.path)] == [False] * 4 + [True]
     assert ([final.key for final in FinalVersion.objects.all()], Scan.objects.count()) == (["upward"], 1)
     assert office.get(reverse("supplement", args=[notice.bundle_id, 1])).status_code == 404
+
+
+@pytest.mark.parametrize("reported", [False, True])
+def test_the_closing_supplement_holds_the_closed_ledger_though_one_was_printed(finished, people, reported):
+    plan, office, item = finished.plan, sign_in(people.insider), planned(finished, people, "走访偏少")
+    office.get(reverse("paper", args=[plan.code, "ledger"]))
+    if reported:
+        report_upward(plan=plan, by=people.insider)
+    seal_bundle(plan=plan, by=people.insider)
+    settle(item, people)
+    ledgers = [data for name, data in files_in(Supplement.objects.get()).items() if name.startswith("整改台账")]
+    assert ["已办结1项" in "".join(lines_of(data)) for data in ledgers] == [True]
+    assert [copy.key for copy in office.get(reverse("archive", args=[plan.code])).context["outdated"]] == ["ledger"]

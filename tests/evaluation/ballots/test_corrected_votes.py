@@ -97,7 +97,7 @@ def test_the_last_day_to_object_is_explained_where_it_is_not_counted_from_the_te
     meeting = hold(clerk, reporting="柳承安", day=day(-20))
     record(clerk, meeting, 20, (17, 3), held_on=day(-20))
     (letter,) = letters(meeting)
-    assert all(part in letter for part in ("得知结果之日起5日内", "补录，受理期限从该日起算"))
+    assert all(part in letter for part in ("得知结果之日起5日内", "前书面提出的均予受理"))
     correct(clerk, meeting, **{f"{codes(meeting)[0]}-0": 16, f"{codes(meeting)[0]}-1": 4})
     (letter,) = letters(meeting)
     assert "更正，受理期限从该日起算" in letter

@@ -13,7 +13,7 @@ from evaluation.archive.papers import presidium_report
 from evaluation.plan.papers import implementation_plan
 from evaluation.result.papers import feedback_letter
 from evaluation.result.queries import results_of
-from evaluation.single.forms import _usual_title
+from evaluation.single.forms import usual_title
 from tests.evaluation.ballots.counted import page_text, record
 from tests.evaluation.single.typed import day, hold, pack, paper
 from tests.golden.reading_back import lines_of
@@ -22,7 +22,7 @@ RATING = re.compile(r".{0,8}(?<!“投出)测评.{0,8}")  # the script quotes th
 
 
 def projects(clerk, reporting="修路\n养老\n托育", **typed):
-    return hold(clerk, title=_usual_title(), reporting=reporting, day=day(0), subjects="matter", **typed)
+    return hold(clerk, title=usual_title(), reporting=reporting, day=day(0), subjects="matter", **typed)
 
 
 def ratings_in(plan):

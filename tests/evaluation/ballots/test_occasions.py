@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from documents.papers import render
-from evaluation.archive.contents import index_rows
+from evaluation.archive.index import index_rows
 from evaluation.archive.papers import presidium_report
 from evaluation.meeting.papers import host_script, meeting_notice
 from evaluation.plan.actions import revise_meeting_plan
@@ -103,6 +103,12 @@ def test_the_share_of_the_best_grade_is_not_cut_off(clerk):
     assert "54.5%" in votes_sentence(list(results_of(meeting)))
 
 
+def test_the_headline_has_the_base_of_the_rows_below_it(clerk):
+    meeting = hold(clerk, reporting="柳承安、石晚晴", day=day(0), rule="share", share="70%", share_base="present")
+    record(clerk, meeting, 29, (21, 8), (20, 9), present=30, due=30)
+    assert "68.3%" in votes_sentence(list(results_of(meeting)))
+
+
 def test_a_further_rating_hears_no_investigation_report(people):
     plan = running_review(people.insider, days=3)
     rate(plan, people.insider, 3, days=3)
@@ -143,17 +149,15 @@ def test_the_printed_script_follows_the_sequence(clerk, people):
     assert headings(further)[2:] == ["三、民主测评", "四、说明结果反馈办法", "五、结束"]
 
 
-@pytest.mark.parametrize(("present", "is_short"), [(35, True), (36, False)])
-def test_a_session_needs_two_thirds_of_its_deputies(clerk, present, is_short):
+def test_a_session_needs_two_thirds_of_its_deputies(clerk):
     meeting = projects(clerk, voters="54")
-    page = clerk.post(reverse("record_tally", args=[meeting.code]), totals(meeting, present, (30,), (5,), due=54))
-    assert (page.status_code, "三分之二" in page.text) == (422 if is_short else 302, is_short)
-    if is_short:
-        record(clerk, meeting, present, (30,), (5,), due=54)
+    page = clerk.post(reverse("record_tally", args=[meeting.code]), totals(meeting, 35, (30,), (5,), due=54))
+    assert (page.status_code, "按法定人数要求，实到应不少于36人" in page.text) == (422, True)
+    record(clerk, meeting, 36, (30,), (5,), due=54)
     sheet, report = paper(clerk, meeting, "result_sheet"), said(presidium_report(meeting.plan))
-    assert ("票决有效" in sheet, "三分之二" in sheet, "三分之二" in report) == (not is_short, is_short, is_short)
-    assert f"人大代表54人，实到{present}人" in report
-    assert "计算办法：" in report
+    assert ("票决有效" in sheet, "三分之二" in sheet + report) == (True, False)
+    assert "人大代表54人，实到36人" in report
+    assert "票决办法：" in report
 
 
 @pytest.mark.parametrize(

@@ -10,15 +10,15 @@ from evaluation.archive.errors import StillRunning
 from evaluation.archive.papers import presidium_report
 from evaluation.archive.unfinished import unfinished
 from evaluation.plan.actions import add_step
-from evaluation.single.forms import _usual_title
+from evaluation.single.forms import usual_title
 from tests.evaluation.ballots.counted import add_vote, page_text, record
-from tests.evaluation.single.typed import day, hold, pack, paper
+from tests.evaluation.single.typed import answers, day, hold, pack, paper
 from tests.golden.reading_back import lines_of
 
 
 def tied_projects(clerk):
     typed = {"subjects": "matter", "ballot_kind": "choose", "seats": 2, "evaluators": "committee"}
-    meeting = hold(clerk, title=_usual_title(), reporting="修路\n养老\n托育", day=day(0), **typed)
+    meeting = hold(clerk, title=usual_title(), reporting="修路\n养老\n托育", day=day(0), **typed)
     assert "表决票" in pack(clerk, meeting).splitlines()
     record(clerk, meeting, 30, (25,), (15,), (15,))
     return meeting
@@ -48,3 +48,27 @@ def test_sealing_warns_of_an_open_tie(clerk, people):
 
 def test_units_are_not_counted_as_people():
     assert reword("口头述职%(oral)s名，书面述职%(written)s名。", "department").count("s个") == 2
+
+
+def test_the_announcement_waits_for_the_run_off_and_names_only_what_was_chosen(clerk):
+    meeting = tied_projects(clerk)
+    assert "票决结果公告" not in page_text(clerk, "single_meeting", meeting.code)
+    record(clerk, add_vote(clerk, meeting, run_off="yes"), 30, (13,), (17,))
+    assert "票决结果公告" in page_text(clerk, "single_meeting", meeting.code)
+    assert "确定下列项目：\n1.修路\n2.托育\n现予公告。" in paper(clerk, meeting, "decision_notice")
+    assert {"decision_rules", "decision_notice"} <= set(meeting.plan.copies_kept.values_list("kind", flat=True))
+
+
+def test_a_vote_on_projects_asks_who_holds_it_and_is_named_for_the_year_of_its_day(clerk):
+    address = reverse("hold_meeting", query={"for": "projects"})
+    form = clerk.get(address).context["form"]
+    assert [box.data["value"] for box in form["held_by"]] == ["session", "organiser"]
+    assert "held_by" not in [field.name for field in form.folded]
+    next_year = day(0).replace(year=day(0).year + 1, month=1, day=1)
+    typed = answers(subjects="matter", ballot_kind="choose", seats=2, evaluators="", day=next_year)
+    typed |= {"title": form["title"].value(), "reporting": "修路\n养老\n托育"}
+    asked = clerk.post(reverse("hold_meeting"), typed).context["form"]
+    assert list(asked.errors) == ["confirmed"], asked.errors
+    assert "不按人民代表大会会议" in str(asked["confirmed"])
+    page = clerk.post(address, typed | {"held_by": "session"}, follow=True)
+    assert page.context["meeting"].title == f"{next_year.year}年民生实事项目票决会"

@@ -29,6 +29,8 @@ from tests.golden.reading_back import lines_of
 from voting.kinds import BallotSpec, Criterion
 from voting.outcomes import ScoreCount
 
+pytestmark = pytest.mark.pages
+
 
 def correct(clerk, meeting, **changed):
     address = reverse("correct_tally", args=[meeting.code])
@@ -79,7 +81,7 @@ def test_d_ranks_inside_a_grade(clerk):
     placed = record(clerk, meeting, 40, *rows)
     assert sorted(each.grade for each in placed) == ["很满意"] * 3 + ["满意"] * 4
     assert [each.rank for each in placed] == [4, 3, 7, 1, 5, 2, 5]
-    assert "并列第5名" in paper(clerk, meeting, "meeting_record")
+    assert paper(clerk, meeting, "meeting_record").count(" | 5 | 满意") == 2
 
 
 def table_of(*ballots, heading="票号,对象,政治素质,业务能力,工作实绩,廉洁自律"):
@@ -103,7 +105,10 @@ def test_f_reads_a_table_voids_full_and_equal_marks_and_drops_five_at_each_end(c
         ("60.00", 48, 3),
     ]
     assert tally_of(meeting).invalid == 2
-    correct(clerk, meeting, place="另一处")
+    for kind in ("result_sheet", "meeting_summary"):
+        assert all(part in paper(clerk, meeting, kind) for part in ("47份（计入37份）", "48份（计入38份）", "分项分数"))
+    assert "去掉5个最高分" in clerk.get(reverse("wall", args=[meeting.code]), {"table": 1}).text
+    correct(clerk, meeting, tellers="文华")
     assert standings(meeting) == placed
     assert "更正前" in page_text(clerk, "results", meeting.code)
     result = results_of(meeting)[0]
@@ -187,7 +192,8 @@ def test_criteria_are_typed_line_by_line_or_ballot_by_ballot(clerk, overall):
     assert [(line.counts, line.grade) for line in placed.lines[:2]] == [([4, 0, 0], "满意"), ([0, 1, 3], "不满意")]
     assert placed.grade == ("基本满意" if overall else "")
     assert "测评项目" in paper(clerk, meeting, "tally_sheet")
-    assert "能：满意0票、基本满意1票、不满意3票、无效1票" in paper(clerk, meeting, "meeting_record")
+    for kind in ("meeting_record", "result_sheet"):
+        assert "能 | 0 | 1 | 3 | 0 | 1" in paper(clerk, meeting, kind)
 
 
 def test_a_unit_in_the_last_place_is_rated_again_without_places(clerk, people):

@@ -19,7 +19,7 @@ from evaluation.result.actions import announce_results
 from evaluation.result.models import RemarkState
 from evaluation.result.papers import feedback_letter, result_sheet, tally_sheet
 from evaluation.result.queries import results_of
-from evaluation.single.forms import _usual_title
+from evaluation.single.forms import usual_title
 from tests.evaluation.ballots.counted import add_vote, hold_with, page_text, record
 from tests.evaluation.ballots.test_by_phone import SCORED, SCORES, certified, made
 from tests.evaluation.review.test_reviews import again, failed_review
@@ -49,9 +49,9 @@ def test_the_minutes_of_two_halls_give_the_ballots_of_both(clerk):
     record(clerk, second, 6, (4, 2))
     for kind in ("meeting_summary", "meeting_record"):
         minutes = paper(clerk, first, kind)
-        assert "各会场合计发出测评票25张，收回25张" in minutes
+        assert "合计发出测评票25张，收回25张" in minutes
         assert "主会场19张、分会场6张" in minutes
-        assert "满意20票" in minutes
+        assert " | 20 | 5 | " in minutes
 
 
 def test_papers_of_a_joint_count_name_each_way_of_counting(hall, clerk):
@@ -104,7 +104,7 @@ def test_the_printed_script_has_the_words_of_the_run_sheet_and_the_offices_own(h
 @pytest.mark.parametrize("ballot", [{"ballot_kind": "choose", "seats": 2}, {"ballot_kind": "for_against"}])
 def test_a_vote_on_projects_speaks_of_neither_rating_nor_improvement(clerk, people, ballot):
     word_host(congress=people.town, words={"close": "希望各位代表改进不足。"}, by=people.insider)
-    meeting = hold(clerk, title=_usual_title(), reporting="修路\n养老\n托育", day=day(0), subjects="matter", **ballot)
+    meeting = hold(clerk, title=usual_title(), reporting="修路\n养老\n托育", day=day(0), subjects="matter", **ballot)
     texts = [paper(clerk, meeting, kind) for kind in ("agenda", "host_script", "ballot", "blank_result_sheet")]
     assert "对3个候选项目进行票决" in texts[1]
     texts += [sentence(meeting, Step(kind, 1)) for kind in ("report", "questions")]

@@ -91,3 +91,25 @@ def test_new_year_reaches_back_to_24_december(first):
         assert min(read_notice(f"元旦：12月{first}日至1月1日放假。", 2027).arrangement.days_off) == date(
             2026, 12, first
         )
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "10月8日（周日）不上班",
+        "10月8日无需补班",
+        "3月8日妇女放假半天",
+        "3月8日下午放假",
+        "10月8日上午上班",
+        "3月8日不放假",
+    ],
+)
+def test_a_negation_or_a_half_day_changes_no_day(sentence):
+    plain, reading = read_notice("10月1日至7日放假。", 2028), read_notice(f"10月1日至7日放假。{sentence}。", 2028)
+    assert reading.arrangement == plain.arrangement
+    assert bool(reading.unused) == ("半天" in sentence or "午" in sentence)
+
+
+def test_a_day_that_is_excepted_from_a_period_is_not_off():
+    days = read_notice("10月1日至7日放假，其中10月6日不放假。", 2028).arrangement.days_off
+    assert sorted(day.day for day in days) == [1, 2, 3, 4, 5, 7]

@@ -19,9 +19,10 @@ from evaluation.meeting.actions import (
 )
 from evaluation.meeting.errors import NamesakesOpen, NotReady, OnTheAgenda, SlipsPrinted
 from evaluation.meeting.models import Attendee
+from evaluation.meeting.paper_facts import guests_words
 from evaluation.meeting.queries import attendance_of, unresolved_namesakes
 from evaluation.roster.actions import resolve_same_person
-from evaluation.roster.models import StandingMember, VoterRep
+from evaluation.roster.models import Constituency, Mandate, StandingMember, VoterRep
 from tests.evaluation.meeting.hall import Hall
 from tests.evaluation.meeting.views import SignedIn, address
 
@@ -125,6 +126,23 @@ def test_two_lines_of_one_list_are_two_people(hall: Make) -> None:
     here.prepare()
     names = here.meeting.attendees.filter(name__startswith="张伟", votes=True).values_list("name", flat=True)
     assert list(names) == ["张伟（石桥村）", "张伟（柳湾村）"]
+
+
+def test_a_voter_without_a_group_goes_with_the_deputies_of_their_constituency(hall: Make) -> None:
+    here = hall("town")
+    town = here.people.town
+    near, far = (Constituency.objects.create(congress=town, name=name) for name in ("桥东选区", "桥西选区"))
+    Mandate.objects.filter(group=here.people.first_group).update(constituency=near)
+    for name, area in (("柏青山", near), ("柏绿水", far), ("柏白云", None)):
+        VoterRep.objects.create(congress=town, name=name, constituency=area)
+    here.prepare()
+    assert [one.name for one in here.voters if one.name.startswith("柏")] == ["柏青山"]
+
+
+def test_a_voters_representative_without_a_vote_is_called_that(hall: Make) -> None:
+    here = hall("town")
+    VoterRep.objects.create(congress=here.people.town, group=here.people.first_group, name="柏青山", votes=False)
+    assert guests_words(here.prepare().meeting) == "选民代表1人"
 
 
 def test_the_page_says_why_somebody_on_the_voters_list_does_not_vote(hall: Make, signed_in: SignedIn) -> None:

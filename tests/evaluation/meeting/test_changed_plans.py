@@ -13,8 +13,8 @@ from django.utils import timezone
 from documents.papers import render
 from evaluation.archive.actions.copies import keep_printed
 from evaluation.archive.catalogue import meeting_name, of_meeting
-from evaluation.archive.contents import papers as filed_papers
 from evaluation.archive.letters import make_draft
+from evaluation.archive.of_record import papers as filed_papers
 from evaluation.archive.outdated import outdated_among
 from evaluation.archive.paper_ballot import paper_ballot
 from evaluation.archive.register import content_of
@@ -40,6 +40,7 @@ from voting.actions.enrol_officer import identify_officer
 from voting.actions.void_poll import void_poll
 from voting.models import Poll
 
+pytestmark = pytest.mark.pages
 DAY = timedelta(days=1)
 HALL_PAPERS = ("meeting_notice", "agenda", "host_script", "sign_in_sheet", "ballot", "tally_sheet")
 
@@ -200,7 +201,7 @@ def test_a_deputy_who_leaves_during_the_vote_gets_no_result_and_a_later_end_chan
     actions.close_meeting(meeting=here.meeting, by=here.by)
     record = papers(here, "meeting_record")["meeting_record"]
     assert f"听取了{leaving}、{staying}的述职报告" in record
-    assert f"{leaving}：" not in record
+    assert f"| {leaving} |" not in record
 
 
 def test_exactly_the_papers_that_carry_a_change_are_named(hall):
@@ -300,14 +301,12 @@ def test_the_minutes_say_only_what_happened(hall, client):
     here.hand_out().do("slips").vote(*["00"] * 6).certify()
     announce_results(meeting=here.meeting, by=here.by)
     here.do("leadership", skipped="领导外出").do("close")
-    for text in papers(here, "meeting_record", "meeting_summary").values():
-        said = (
-            f"{writer}（在外学习）以书面形式述职",
-            f"{ill}（突发疾病）未在会上述职",
-            "领导讲话（领导外出）",
-            "另有会议",
-        )
-        assert all(words in text for words in (*said, "材料写得实在")), text
+    record, summary = (papers(here, kind)[kind] for kind in ("meeting_record", "meeting_summary"))
+    said = (f"{writer}（在外学习）以书面形式述职", f"{ill}（突发疾病）未在会上述职", "领导讲话（领导外出）", "另有会议")
+    assert all(words in record for words in (*said, "材料写得实在")), record
+    assert all(words in summary for words in (f"{writer}以书面形式述职", f"{ill}未在会上述职")), summary
+    assert not re.search("在外学习|突发疾病|领导外出|另有会议|材料写得实在", summary)
+    for text in (record, summary):
         assert not re.search("听取|依次述职|作了回答|作了讲话", text)
 
 

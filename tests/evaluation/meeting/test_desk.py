@@ -97,8 +97,8 @@ def test_the_code_of_the_invitation_finds_a_person(hall: Make) -> None:
 
 
 def test_half_is_not_more_than_half(hall: Make) -> None:
-    """House default of the quorum: more than half of those due."""
-    here = hall("town", voters=8).prepare().call().arrive(missing=4).do("sign_in")
+    """A committee's quorum: more than half of those due."""
+    here = hall("county", voters=8).prepare().call().arrive(missing=4).do("sign_in")
     with pytest.raises(StepUnmet):
         here.do("quorum")
     sign_in(attendee=here.voters[0], by=here.by)

@@ -6,9 +6,16 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from evaluation.archive.year_results import year_results
 from evaluation.meeting.actions import open_vote
+from evaluation.meeting.actions.vote_steps import PaperCount, count_vote, end_vote
+from evaluation.meeting.minutes import meeting_record
 from evaluation.meeting.models import Meeting
+from evaluation.result.actions import announce_results
+from evaluation.result.models import Result
+from evaluation.result.papers import feedback_letter, result_sheet, tally_sheet
 from evaluation.roster.models import Membership
+from tests.evaluation.ballots.test_corrected_votes import said
 from tests.evaluation.meeting.hall import PIN, Hall
 from voting.models.ballot import Ballot, Envelope
 from voting.states import State
@@ -43,15 +50,44 @@ def test_two_scrutineers_are_led_through_casting_the_few(here: Hall, signed_in: 
     answer = browser.post(end, {"issued": 2, "returned": 2, "moved": 0, "cast": 0, **officers(here)})
     assert (answer.status_code, here.open_kind) == (409, "close_vote")
     assert "请用无人领取的投票码代投2张纸质测评票" in answer.content.decode()
+    assert "?tablet&amp;copy" in answer.content.decode()
     asked = {name: answer.context["officers_form"][name].value() for name in ("issued", "returned", "moved", "cast")}
     early = browser.post(end, {**asked, **officers(here, two=True)})
     assert "还有2张纸质测评票没有用投票码投出" in early.content.decode()
     here.cast("11", "11", after=6)
     assert browser.post(end, {**asked, **officers(here, two=True)}).status_code == 302
+    unused = here.poll.printed_figures.printed - 8 - 2
+    sheet = browser.get(address("run_sheet", here.meeting)).text
+    assert f"当众销毁0张，代投纸质票用去投票码2张；还有{unused}张没有去向" in sheet
+    for name in ("print_slips", "reconciliation"):
+        assert "代投纸质票用去的投票码" in browser.get(reverse(name, args=[here.poll.code])).text
     here.destroy_the_rest()
     assert browser.post(end, officers(here, two=True)).status_code == 302
     assert here.certify().poll.state == State.CERTIFIED
     assert [(c.channel, c.issued, c.returned) for c in here.poll.channels.all()] == [("slip", 8, 8), ("paper", 0, 0)]
+
+
+def test_papers_tell_of_paper_ballots_that_were_cast_with_slips(hall: Make) -> None:
+    here = hall("county", voters=8).to_speeches().print_paper(6).speak().hand_out().do("slips")
+    open_vote(meeting=here.meeting, first=here.keys[0], second=here.keys[1], by=here.by)
+    here.cast(*["00"] * 8)
+    paper = PaperCount(issued=6, returned=6, moved=6, cast=8)
+    end_vote(meeting=here.meeting, first=here.keys[0], second=here.keys[1], paper=paper, by=here.by)
+    here.destroy_the_rest()
+    count_vote(meeting=here.meeting, first=here.keys[0], second=here.keys[1], by=here.by)
+    here.certify()
+    announce_results(meeting=here.meeting, by=here.by)
+    meeting, results = here.fresh(), Result.objects.all()
+    sheet, tally = said(result_sheet(meeting)), said(tally_sheet(meeting))
+    assert "收回票中，纸质票6张，手机票2张。" in sheet
+    unused = here.poll.printed_figures.printed - 8 - 6
+    assert f"发出8张，代投纸质票用去投票码6张，当众销毁{unused}张。" in sheet
+    assert "手机票及代投的纸质票" in tally
+    for text in (sheet, tally):
+        assert "为保密，6张纸质票由两名监票人用多余投票码代投" in text
+    way = year_results(meeting.plan, results)["way"]
+    for text in (sheet, said(meeting_record(meeting)), said(feedback_letter(results[0])), way):
+        assert "手机扫码和纸质投票" in text
 
 
 def test_a_page_that_was_lost_asks_for_no_ballot_that_is_cast_already(here: Hall, signed_in: SignIn) -> None:
@@ -106,3 +142,10 @@ def test_the_desk_leads_few_people_who_want_paper_to_the_tablet(hall: Make, sign
     page = signed_in(here.people.insider).get(address("run_sheet", here.meeting)).content.decode()
     assert "至少5人需要时才发纸质测评票" in page
     assert f"{reverse('vote', args=[here.poll.code])}?tablet" in page
+
+
+def test_the_fewest_phone_ballots_are_named_before_printing_and_handing_out(hall: Make, signed_in: SignIn) -> None:
+    here = hall().to_speeches().print_paper(5).speak()
+    browser = signed_in(here.people.insider)
+    for page in (f"{reverse('print_slips', args=[here.poll.code])}?by=both", address("run_sheet", here.meeting)):
+        assert "手机票不足5张的" in browser.get(page).text

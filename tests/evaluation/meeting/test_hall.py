@@ -45,6 +45,8 @@ def test_the_certificate_is_for_the_addresses_of_the_hall(settings: LazySettings
     names = made.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     assert names.get_values_for_type(x509.IPAddress) == [ipaddress.ip_address("192.168.1.5")]
     assert names.get_values_for_type(x509.DNSName) == ["huichang.local"]
+    usage = made.extensions.get_extension_for_class(x509.ExtendedKeyUsage).value
+    assert list(usage) == [x509.ExtendedKeyUsageOID.SERVER_AUTH], "iOS 13 and later ask for it"
     assert (tmp_path / "hall.key").stat().st_mode & 0o077 == 0
     assert "CERTIFICATE=" in said.getvalue()
 
@@ -79,6 +81,10 @@ def test_the_site_opens_to_phones_by_a_button(
 
     settings.LISTENS_ON = "127.0.0.1"
     assert button in browser.get(page).content.decode()
+    monkeypatch.setattr(addresses, "PHONES_REFUSED", tmp_path / "phones-refused")
+    assert "未能开放" not in browser.get(page).content.decode()
+    addresses.PHONES_REFUSED.write_text("192.168.1.5:8000")
+    assert "未能开放：8000端口" in browser.get(page).content.decode()
     with django_capture_on_commit_callbacks(execute=True):
         assert page in browser.post(reverse("open_to_phones"), {"opened": "yes", "next": page}).content.decode()
     assert addresses.OPEN_TO_PHONES.exists()

@@ -125,7 +125,7 @@ def test_a_deputy_who_cannot_speak_is_passed_over_with_a_reason(hall: Make) -> N
 
 
 def test_the_quorum_cannot_be_skipped(hall: Make) -> None:
-    here = hall().prepare().call().arrive(missing=6).do("sign_in")
+    here = hall("county").prepare().call().arrive(missing=6).do("sign_in")
     with pytest.raises(StepUnmet):
         here.do("quorum", skipped="算了")
 

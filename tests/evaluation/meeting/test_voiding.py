@@ -12,6 +12,7 @@ from evaluation.meeting.steps import SCRUTINEERS, Step
 from evaluation.plan.actions import cancel_plan
 from evaluation.plan.errors import VoteOpen
 from evaluation.result.actions import announce_results
+from evaluation.result.models import Result
 from tests.evaluation.meeting.hall import PIN, Hall
 from tests.evaluation.meeting.views import Make, SignedIn
 from voting.actions.begin_trial import begin_trial
@@ -29,7 +30,9 @@ def void(here: Hall) -> None:
     void_poll(poll=here.poll, by=chief.actor, second=SecondOfficer(second.pk, PIN), reason="停电")
 
 
-def test_a_certified_round_is_not_voided_after_the_meeting_is_closed(hall: Make, signed_in: SignedIn) -> None:
+def test_two_officers_void_a_certified_count_after_the_meeting_and_its_results_go(
+    hall: Make, signed_in: SignedIn
+) -> None:
     here = hall("county").to_certified(*BALLOTS)
     announce_results(meeting=here.meeting, by=here.by)
     browser, page = signed_in(here.by), reverse("void_poll", args=[here.poll.code])
@@ -37,10 +40,19 @@ def test_a_certified_round_is_not_voided_after_the_meeting_is_closed(hall: Make,
     here.do("leadership", "close")
     chief, second = here.poll.officers.all()
     form = {"first": chief.pk, "first_pin": PIN, "second": second.pk, "second_pin": PIN, "reason": "停电"}
+    assert page in browser.get(reverse("meeting", args=[here.meeting.code])).text
+    assert browser.post(page, form).status_code != 302
+    renewing = reverse("officers", args=[here.poll.code])
+    assert renewing in browser.get(page).text
+    for officer in (chief, second):
+        browser.post(renewing, {"officer": officer.pk, "pin": PIN})
+    assert browser.post(page, form | {"second": chief.pk}).status_code != 302
+    assert (here.poll.state, Result.objects.exists()) == ("announced", True)
+    shown = browser.post(page, form, follow=True).text
+    assert (here.poll.state, Result.objects.exists()) == ("void", False)
+    assert all(text in shown for text in ("已确认的计票已作废", "停电", "收回", "/tally/"))
     answer = browser.post(page, form)
-    assert (answer.status_code, here.poll.state) == (409, "announced")
-    assert "会议已经结束" in answer.content.decode()
-    assert page not in browser.get(reverse("reconciliation", args=[here.poll.code])).content.decode()
+    assert (answer.status_code, "会议已经结束" in answer.text) == (409, True)
 
 
 def test_a_plan_is_not_cancelled_while_phones_can_vote(hall: Make) -> None:

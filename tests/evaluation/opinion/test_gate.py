@@ -109,3 +109,21 @@ def test_a_long_text_on_the_form_is_neither_cut_off_nor_lost(about: Assessment, 
     assert answer.status_code == 422
     assert "长话" * 1001 in answer.text
     assert "maxlength" not in answer.text
+
+
+@pytest.mark.parametrize(
+    ("channel", "text", "place", "printed"),
+    [
+        ("visit", "我住幸福小区3栋502，路灯不亮", "幸福小区3栋", "×××"),
+        ("visit", "我住3栋502，路灯不亮", "幸福小区", "×××"),
+        ("forum", "我家住柳树湾桥头，路灯不亮", "柳树湾活动室", "×××活动室"),
+        ("forum", "我住3栋502，路灯不亮", "社区活动室", "社区活动室"),
+        ("visit", "幸福小区路灯不亮，电话13912345678", "幸福小区", "幸福小区"),
+    ],
+)
+def test_the_place_does_not_give_back_an_address_that_was_masked(about, people, channel, text, place, printed) -> None:
+    by = people.insider
+    opinion = actions.add_opinion(assessment=about, channel=channel, heard_on=DAY, text=text, place=place, by=by)
+    actions.keep_opinion(opinion=opinion, by=by)
+    [record] = [*visit_records(about), *forum_records(about.plan)]
+    assert record.place == printed

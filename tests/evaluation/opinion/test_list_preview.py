@@ -9,6 +9,9 @@ from django.utils import timezone
 
 from evaluation.opinion.collation import Collation
 from evaluation.opinion.importers import OpinionsImporter
+from evaluation.plan.models import Plan
+from evaluation.plan.queries import schedule_of
+from evaluation.plan.states import Stage
 from evaluation.roster.forms.table_answers import answers_given
 from evaluation.roster.models import Deputy
 from evaluation.roster.presenters.table_import import ImportPage
@@ -33,7 +36,9 @@ def read(people):
 
 
 def test_a_day_to_come_is_refused_and_one_long_ago_is_doubted(read):
-    days = [*(timezone.localdate() + timedelta(days=days) for days in (-1, 0, 1)), "2025-01-01", "2024-12-31"]
+    begins = min(schedule_of(Plan.objects.get())[Stage.OPINIONS][0], timezone.localdate())
+    days = [timezone.localdate() + timedelta(days=days) for days in (-1, 0, 1)]
+    days += [begins - timedelta(days=days) for days in (183, 365)]
     reading = read(";".join([HEAD, *(f"本人|走访|{day}|路灯{day}" for day in days)]))
     assert [(error.row, error.facts["field"]) for error in reading.errors] == [(4, "day")]
     assert [(warning.row, warning.code) for warning in reading.warnings] == [(6, "day_early")]

@@ -85,3 +85,17 @@ def test_whoever_closes_a_list_is_told_what_waits_and_what_still_comes_in(
         assert "待审核意见1条" in page.text
         assert "海报仍在接收意见" in page.text
     assert "待审核意见" not in signed_in(people.deputy).get(address).text
+
+
+@pytest.mark.parametrize("state", ["running", "sealed"])
+def test_one_about_a_deputy_who_left_the_list_is_named_asked_for_and_answered(
+    about: Assessment, people: People, signed_in: SignedIn, state: str
+) -> None:
+    number = post(about, people).opinion.pk
+    Assessment.objects.update(participation="deferred")
+    assert any("待审核意见1条" in line for line in unfinished(about.plan).going_on)
+    Plan.objects.update(state=state)
+    screen = Screen(signed_in(people.insider), about)
+    assert screen.address in [ask.url for ask in asked_of(people.insider)]
+    screen.press(f"refer:{number}", typed={f"note-{number}": "镇城建办"})
+    assert Opinion.objects.get().referred_to == "镇城建办"

@@ -42,13 +42,13 @@ def test_a_rule_that_is_not_frozen_can_be_amended(plan: Plan, people: People) ->
     assert plan.parameters["word_limit"]["source"] == "local"
 
 
-def test_the_scale_and_the_rule_stay_as_published(plan: Plan, people: People) -> None:
+def test_how_results_are_shared_stays_as_published(plan: Plan, people: People) -> None:
     with pytest.raises(FrozenRule):
         amend_plan(
             plan=plan,
             lock_version=plan.lock_version,
             reason="更严",
-            parameters={"blank_is": {"value": "invalid"}},
+            parameters={"announce": {"value": "on_the_spot" if plan.scheme == "town" else "private"}},
             by=people.insider,
         )
 

@@ -189,8 +189,8 @@ def test_a_plan_that_chooses_projects_has_deputies_vote_and_nothing_to_improve(p
 
 
 def test_a_plan_that_retells_the_offices_scheme_adds_none_of_our_defaults(people):
-    plan, ours = make_plan(people.town), ("方可举行会议", "日内提出", "视为弃权")
+    plan, ours = make_plan(people.town), ("日内提出", "视为弃权")
     assert all(words in text_of(implementation_plan(plan)) for words in ours)
     SchemeText.objects.create(plan=plan, text="代表述职方案", is_of_record=True)
     retold = text_of(implementation_plan(Plan.objects.get(pk=plan.pk)))
-    assert [words for words in ours if words in retold] == []
+    assert [words for words in (*ours, "方可举行会议") if words in retold] == []

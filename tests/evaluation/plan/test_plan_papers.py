@@ -5,7 +5,7 @@ import time_machine
 
 from documents.papers import render
 from evaluation.archive.catalogue import entries
-from evaluation.opinion.actions import add_opinion, gather_topic
+from evaluation.opinion.actions import OpinionRow, add_opinion, gather_topic, import_opinions
 from evaluation.opinion.papers import forum_records, opinion_form, opinion_summary, visit_records
 from evaluation.plan.days import span_words
 from evaluation.plan.models import Assessment
@@ -84,7 +84,7 @@ def test_papers_name_the_office_where_a_leader_is_evaluated(people: People) -> N
     Assessment.objects.filter(pk=deputy.pk).update(reviewer=people.colleague)
     Assessment.objects.filter(pk=leader.pk).update(reviewer=None)
     told = [round_of(plan, about).notified_by for about in ([deputy], [leader], None)]
-    assert told == ["代表小组组长", "青禾镇人大", "代表小组组长、青禾镇人大"]
+    assert told == ["代表小组组长", "青禾镇人大主席团", "代表小组组长、青禾镇人大主席团"]
 
 
 @pytest.mark.parametrize("scheme", ["county", "town"])
@@ -93,7 +93,9 @@ def test_the_papers_of_the_opening_render(people: People, scheme: str) -> None:
     assessment = make_assessment(plan, people.deputy_mandate)
     facts = implementation_plan(plan)
     assert facts.deputy_count == 1
-    assert facts.quorum == "应到人员过半数到会，方可举行会议。"
+    assert facts.quorum == "应到人员过半数到会，方可举行会议。" * (
+        plan.parameters["evaluators"]["value"] == "committee"
+    )
     assert facts.rule.endswith("。")
     for paper in (facts, mobilisation_notice(plan), deferral(assessment)):
         assert render(paper).startswith(b"PK")
@@ -165,6 +167,16 @@ def test_a_forum_has_its_record_about_all_of_whom_people_spoke(people: People) -
     assert [entry.file_name(entry.facts()) for entry in kept] == ["座谈会记录1.docx", "座谈会记录2.docx"]
 
 
+def test_whoever_typed_or_imported_an_opinion_is_not_said_to_have_heard_it(people: People) -> None:
+    about, day = make_assessment(make_plan(people.town), people.deputy_mandate), date(2026, 11, 8)
+    for channel in ("visit", "forum"):
+        released(add_opinion(assessment=about, channel=channel, heard_on=day, text="常来", by=people.insider))
+        row = OpinionRow(2, about.subject.name, channel, day, f"路灯{channel}")
+        released(*import_opinions(plan=about.plan, rows=[row], by=people.collector))
+    assert [visit.collector for visit in visit_records(about)] == ["", ""]
+    assert [forum.recorder for forum in forum_records(about.plan)] == ["", ""]
+
+
 def test_votes_in_words_name_all_the_ballots() -> None:
     assert votes_words({"满意": 17, "不满意": 3}) == "“满意”17票、“不满意”3票"
     assert votes_words({"满意": 17}, abstained=2, invalid=1) == "“满意”17票、弃权2票、无效1票"
@@ -186,7 +198,7 @@ def test_a_notice_does_not_ask_for_plan_and_report_on_the_same_day(people: Peopl
         item = add_item(assessment=assessment, source="question", problem="走访偏少", by=people.insider)
     notice = rectify_notice(assessment)
     assert notice.report_due is None
-    assert notice.plan_due is not None
-    item.due_on = notice.plan_due + timedelta(days=60)
+    assert (notice.plan_due, notice.finish_by) == (None, notice.stage_ends), "the plan has no day of its own"
+    item.due_on = notice.stage_ends + timedelta(days=60)
     item.save()
     assert rectify_notice(assessment).report_due == item.due_on

@@ -10,7 +10,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from evaluation.plan.actions import choose_deputies
+from evaluation.plan.actions import choose_deputies, create_plan
 from evaluation.plan.actions.publish_plan import check_complete
 from evaluation.plan.errors import NotConfirmed
 from evaluation.plan.from_text import in_year
@@ -20,6 +20,7 @@ from evaluation.plan.sources import days_with_source, items_with_source
 from evaluation.plan.states import Source
 from evaluation.roster.models import Membership
 from tests.documents.wordfiles import docx, paragraph
+from tests.factories import make_plan
 from tests.people import People
 
 SignedIn = Callable[[Membership], Client]
@@ -57,6 +58,25 @@ def clerk(people: People, signed_in: SignedIn) -> Client:
 def upload(clerk: Client, name: str) -> Any:
     sent = {"file": word_file(scheme(name)["text"]), "year": 2026}
     return clerk.post("/plans/read/", sent, follow=True)
+
+
+@pytest.mark.parametrize("way", ["new", "read", "copy"])
+def test_a_second_draft_for_a_year_is_confirmed_first(clerk: Client, people: People, way: str) -> None:
+    first = create_plan(congress=people.town, scheme="town", year=2026, by=people.insider)
+    last_year = make_plan(people.town, year=2025)
+    address = f"/plans/{last_year.code}/copy/" if way == "copy" else f"/plans/{way}/"
+
+    def send(**more: object) -> Any:
+        return clerk.post(
+            address, {"scheme": "town", "file": word_file(scheme("table_of_days")["text"]), "year": 2026, **more}
+        )
+
+    asked = send()
+    assert f'已有草稿“<a href="/plans/{first.code}/">' in asked.content.decode()
+    assert ("请重新选择文件" in asked.content.decode()) == (way == "read")
+    assert Plan.objects.filter(year=2026).get() == first
+    assert send(year=2027).status_code == 302
+    assert send(confirmed=asked.context["form"].fields["confirmed"].choices[0][0]).status_code == 302
 
 
 def test_a_word_file_becomes_a_draft_with_what_it_says(clerk: Client) -> None:

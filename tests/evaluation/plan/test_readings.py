@@ -7,6 +7,7 @@ from evaluation.plan.recognition import clean, recognise
 ASKED, SILENT = "asked", "silent"
 SCALE = "测评分称职、基本称职、不称职三个等次。"
 COUNTY = "述职由县人大常委会组织。"
+TOWN = "述职由镇人大主席团组织。"
 
 
 def covers(years=0, share="", *, once=False):
@@ -67,6 +68,10 @@ READINGS = [
     ("选民只对本选区的代表进行测评。", {"own_constituency_only": True}),
     (COUNTY + "测评结果报市人大常委会。", {"report_to": "higher", "report_to_name": "市人大常委会"}),
     (COUNTY + "测评情况向临江市人大常委会报告。", {"report_to": "higher", "report_to_name": "临江市人大常委会"}),
+    (TOWN + "工作总结报县人大常委会代表工委。", {"report_to": "higher", "report_to_name": "县人大常委会代表工委"}),
+    (TOWN + "述职情况报县人大代表工委。", {"report_to": "higher", "report_to_name": "县人大代表工委"}),
+    (COUNTY + "测评结果报县人大常委会代表工委。", {"report_to": SILENT}),
+    (TOWN + "述职材料存入履职档案，工作总结报县人大常委会代表工委。", {"reviewed_by": SILENT}),
     (COUNTY + "测评结果报县人大常委会。", {"report_to": "committee", "report_to_name": SILENT}),
     ("测评结果报市人大常委会。", {"report_to": ASKED}),
     (COUNTY + "测评结果报县人大常委会或镇人大主席团。", {"report_to": ASKED}),
@@ -108,3 +113,36 @@ def test_the_check_lists_the_sentences_that_gave_no_rule(people, signed_in):
     page = signed_in(people.insider).post("/plans/read/", {"text": text, "year": 2026}, follow=True)
     assert [sentence.text for sentence in page.context["form"].found.unread] == unread
     assert f"<li>{unread[1]}" in page.content.decode()
+
+
+@pytest.mark.parametrize(
+    ("sentence", "is_listed"),
+    [
+        ("代表应在15日内提出整改措施。", False),
+        ("代表应在15日内提出整改措施，1个月内向选民说明情况。", True),
+        ("测评结果当场宣布，12月25日前报县委组织部门。", True),
+        ("12月25日前将工作总结报县人大常委会代表工委。", False),
+    ],
+)
+def test_a_time_limit_is_read_or_listed(sentence, is_listed):
+    found = recognise(clean(f"代表述职方案\n一、工作要求\n{TOWN}{sentence}"), 2026)
+    assert (sentence in [each.text for each in found.unread]) == is_listed
+    if "工作总结" in sentence:
+        assert f"{found.schedule['reporting'].last}" == "2026-12-25"
+
+
+@pytest.mark.parametrize(
+    ("sentence", "last"),
+    [
+        ("代表应在会后15日内提出整改措施，3个月内报告整改情况。", "2027-01-23?"),
+        ("会后10日内制定整改方案，并在60日内完成整改。", "2026-12-24?"),
+        ("会后30日内完成整改。", "2026-11-24"),
+        ("代表应在会后15日内提出整改措施。", None),
+        ("代表于11月10日前报送整改方案。", "2026-11-10?"),
+        ("代表于11月10日前报送整改方案，12月20日前完成整改。", "2026-12-20"),
+    ],
+)
+def test_the_day_for_planning_measures_is_not_the_end_of_rectification(sentence, last):
+    found = recognise(clean(f"代表述职方案\n一、时间安排\n10月20日至10月25日召开述职评议会。\n{sentence}"), 2026)
+    stage = found.schedule.get("rectification")
+    assert (stage and f"{stage.last}{'' if stage.sure else '?'}") == last  # "?": the office is asked

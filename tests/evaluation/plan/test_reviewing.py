@@ -5,6 +5,7 @@ from collections.abc import Callable
 
 import pytest
 from django.test import Client
+from django.utils import timezone
 
 from evaluation.plan.actions import (
     cancel_plan,
@@ -100,3 +101,27 @@ def test_a_leader_who_comes_in_later_gives_the_colleagues_up(people: People) -> 
     name_reviewer(assessment=plan.assessments.all()[0], reviewer=people.colleague, by=people.insider)
     rejoin_round(assessment=leader, reason="已出院", by=people.insider)
     assert reviewers_of(plan) == [None, None]
+
+
+def test_a_leader_who_reports_is_not_offered_and_the_pages_say_why(people: People, signed_in: SignedIn) -> None:
+    plan = publish(plan=draft_of(people, people.deputy_mandate, people.leader_mandate), by=people.insider)
+    office, about = signed_in(people.insider), plan.assessments.get(mandate=people.deputy_mandate)
+    page = office.get(f"/reporting/{about.code}/")
+    offered = page.context["forms"]["reviewer"].fields["reviewer"].queryset
+    assert people.colleague not in offered
+    assert people.other_leader in offered
+    assert f"本人也接受评议、须回避的：{people.colleague.user.name}" in page.text
+    assert "小组没有可以审阅的组长时" in office.get(f"/plans/{plan.code}/").text
+
+
+def test_publishing_offers_no_reviewer_who_would_be_refused(people: People, signed_in: SignedIn) -> None:
+    join(people.insider.user, people.town, Role.DEPUTY, people.other_mandate)
+    plan = draft_of(people, people.other_mandate, reviewed_by="person", approved_by="nobody")
+    office, address = signed_in(people.insider), f"/plans/{plan.code}/publish/"
+    offered = office.get(address).context["form"].fields["reviewer"].queryset
+    assert people.insider not in offered
+    assert people.colleague in offered
+    Membership.objects.filter(role=Role.GROUP_LEADER).update(ended_at=timezone.now())
+    page = office.get(address)
+    assert "reviewer" not in page.context["form"].fields
+    assert "请先给一位同事开设经办人身份" in page.text

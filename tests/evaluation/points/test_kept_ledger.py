@@ -7,14 +7,17 @@ import pytest
 from django.urls import reverse
 
 from evaluation.appraisal.actions import begin_appraisal, finalise_appraisal
+from evaluation.duty.actions import delete_record
 from evaluation.duty.models import Record
 from evaluation.points import entering
-from evaluation.points.actions import ledgers
+from evaluation.points.actions import ledgers, publish_quarter
 from evaluation.points.models import Entry, LedgerImport, YearScore
 from evaluation.points.schemes import presets
 from evaluation.points.sealing import broken_seal, seal
+from evaluation.roster.actions import end_mandate, resume_mandate
 from evaluation.roster.models import TableImport
 from tests.evaluation.points.office import adopt, confirm, enter, points, upload
+from tests.evaluation.points.test_quarters import show
 from tests.people import sign_in
 from workflows.jobs.run import run_due
 
@@ -90,8 +93,8 @@ def test_what_the_product_knows_too_counts_once_whichever_came_first(people, cle
 
 def test_points_that_differ_from_the_table_are_pointed_out(clerk):
     preview = upload(clerk, (*HEADING, "得分"), (*receptions(1)[0], 8))
-    (warning,) = clerk.get(preview).context["page"].warnings
-    assert "台账记8分，按积分表为5分" in warning.reason
+    (total,) = clerk.get(preview).context["page"].differing
+    assert (total.theirs, total.ours, total.why) == ("8", "5", "积分表的分值不同（行号：2）−3分")
 
 
 def test_a_long_ledger_counts_only_once_a_job_has_entered_all_of_it(people, clerk, monkeypatch):
@@ -132,8 +135,117 @@ def test_an_opening_balance_is_added_or_stands_for_all_up_to_its_day(people, unt
     assert "期初积分" in sign_in(people.deputy).get(reverse("points"), {"year": 2025}).text
 
 
+@pytest.mark.parametrize("earlier", [None, "", "2025-05-01"])
+@pytest.mark.parametrize(("until", "after"), [("", "100"), ("2025-05-02", "90"), ("2025-05-03", "85")])
+def test_the_preview_of_balances_shows_the_points_after_the_import(people, clerk, earlier, until, after):
+    for day in (1, 2, 3):
+        enter(people, "station_duty", day=date(2025, 5, day))
+    if earlier is not None:
+        confirm(clerk, upload(clerk, ("姓名", "积分"), ("唐小溪", 40), page="import_balances", until=earlier))
+    preview = upload(clerk, ("姓名", "积分"), ("唐小溪", 85), page="import_balances", until=until)
+    page = clerk.get(preview)
+    [total] = page.context["page"].reading.totals
+    assert (total.theirs, "系统中已有" in page.text) == ("85", after != "85")
+    confirm(clerk, preview)
+    assert points(people) == int(total.ours)
+    assert total.ours == after
+
+
 def test_a_balance_that_could_be_two_numbers_is_not_read(clerk):
     preview = upload(clerk, ("姓名", "积分"), ("唐小溪", "1.030"), ("苏映荷", "1.03"), page="import_balances")
     assert [(error.row, error.code) for error in clerk.get(preview).context["page"].reading.errors] == [
         (2, "number_unclear")
     ]
+
+
+def balances(clerk, *rows):
+    return clerk.get(upload(clerk, *rows, page="import_balances")).context["page"].reading
+
+
+@pytest.mark.parametrize(
+    ("rows", "taken"),
+    [
+        ([("姓名", "积分", "扣分", "核定"), ("唐小溪", 80, 5, 72)], "核定"),
+        ([("姓名", "得分", "扣分", "实得"), ("唐小溪", 80, 5, 72)], "实得"),
+        (
+            [
+                ("姓名", "出席会议（30分）", None, "扣分", "合计", None),
+                (None, "自评", "核定", None, "自评", "核定"),
+                ("唐小溪", 26, 25, 5, 80, 72),
+            ],
+            "合计核定",
+        ),
+    ],
+)
+def test_the_checked_total_is_the_balance(clerk, rows, taken):
+    reading = balances(clerk, *rows)
+    assert (reading.errors, reading.records[0].values["points"], reading.word("points")) == ([], 72, taken)
+    assert any(taken in warning.facts.get("reason", "") for warning in reading.warnings)
+
+
+@pytest.mark.parametrize("head", [("核定", "核定"), ("积分", "总分"), ("核定", "合计")])
+def test_two_columns_that_may_be_the_balance_are_a_question(clerk, head):
+    assert [error.column for error in balances(clerk, ("姓名", *head), ("唐小溪", 25, 72)).errors] == [head[1]]
+
+
+def test_a_month_and_day_with_a_point_is_read_unless_a_nought_may_be_lost(clerk):
+    rows = [("唐小溪", day, "进站接待") for day in ("3.5", "6.10", "6.1", 3.25, 4.5, 6.1)]
+    reading = clerk.get(upload(clerk, HEADING, *rows)).context["page"].reading
+    days = [f"{day:%m-%d}" for record in reading.records if (day := record.values["day"])]
+    assert days == ["03-05", "06-10", "06-01", "03-25", "04-05"]
+    assert [(error.row, error.code) for error in reading.errors] == [(7, "day_unclear")]
+
+
+@pytest.mark.parametrize(("first", "second"), [(None, 0), (None, 9), (9, 8), (0, 9), (9, 9), (0, 0)])
+def test_a_row_that_comes_again_with_another_score_is_named(people, first, second):
+    """None: as the table scores it."""
+    line = adopt(people).rules.counting("station_duty")
+    clerk, name = sign_in(people.insider), people.deputy_mandate.deputy.name
+
+    def preview(score):
+        return upload(clerk, ("姓名", "日期", "项目", "核定分"), (name, "2025-05-06", line.title, score))
+
+    address = preview(float(line.points) if first is None else first)
+    if first:
+        clerk.post(address, {"value:figures:分值:": "以台账为准"})
+    confirm(clerk, address)
+    assert (f"第2行{name}" in clerk.get(preview(second)).text) == (first != second)
+
+
+@pytest.mark.parametrize(("left_on", "expected"), [(9, 5), (10, 10), (11, 10)])
+def test_a_row_after_a_resignation_that_was_recorded_later_does_not_count(people, clerk, left_on, expected):
+    confirm(clerk, upload(clerk, HEADING, *receptions(1, 10)))
+    end_mandate(mandate=people.deputy_mandate, ended_on=date(2025, 5, left_on), reason="辞职", by=people.insider)
+    assert YearScore.objects.get(mandate=people.deputy_mandate, year=2025).points == expected
+    resume_mandate(mandate=people.deputy_mandate, by=people.insider)
+    assert points(people) == 10
+
+
+def test_the_advice_on_correcting_a_score_works_where_the_import_cannot_be_undone(people, clerk):
+    def scored(score):
+        preview = upload(clerk, (*HEADING, "核定分"), (*receptions(1)[0], score))
+        clerk.post(preview, {"value:figures:分值:": "以台账为准"})
+        return preview
+
+    confirm(clerk, scored(5))
+    done = TableImport.objects.get()
+    appraisal = begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=people.insider)
+    finalise_appraisal(appraisal=appraisal, by=people.insider)
+    assert "“删除记录”" in clerk.get(reverse("table_import", args=[done.pk])).text
+    assert "“删除记录”" in clerk.get(scored(3)).text
+    delete_record(record=Record.objects.get(), by=people.insider)
+    confirm(clerk, scored(3))
+    assert points(people) == 3
+
+
+def test_undoing_a_ledger_under_a_published_quarter_is_questioned_and_shows_there(people, clerk):
+    confirm(clerk, upload(clerk, HEADING, *receptions(1)))
+    first, second = (publish_quarter(quarter=show(people, number), by=people.insider) for number in (1, 2))
+    assert "积分有变动" not in clerk.get(reverse("quarter", args=[second.code])).text
+    asked = undo(clerk)
+    assert (asked.status_code, points(people)) == (422, 5)
+    [(tick, _doubt)] = asked.context["form"].fields["confirmed"].choices
+    clerk.post(reverse("undo_table_import", args=[TableImport.objects.get().pk]), {"confirmed": tick})
+    assert points(people) == 0
+    assert "1名代表的积分有变动" in clerk.get(reverse("quarter", args=[second.code])).text
+    assert "积分有变动" not in clerk.get(reverse("quarter", args=[first.code])).text

@@ -5,10 +5,10 @@ from decimal import Decimal
 from random import Random
 
 import pytest
-from django.db import DatabaseError, connection, transaction
+from django.db import DatabaseError, transaction
 from django.db.models import Sum
 
-from evaluation.core.append_only import statements
+from evaluation.core.append_only import unprotected
 from evaluation.duty.models import Decision, Record
 from evaluation.duty.records import record
 from evaluation.duty.states import Reason, RecordState
@@ -101,18 +101,15 @@ def test_a_seal_shows_what_was_changed_under_it(people: People) -> None:
         assert seal(people.town)
     assert broken_seal(people.town) is None
     second = people.town.points_seals.all()[1]
-    Entry.objects.filter(pk=second.last_entry).update(points=50)
+    with unprotected("points_entry"):
+        Entry.objects.filter(pk=second.last_entry).update(points=50)
     assert broken_seal(people.town) == second
 
 
 def test_the_database_refuses_to_change_an_entry(people: People) -> None:
-    """The tables of tests are made without migrations: here the step of the migration is done by hand."""
     adopt(people)
     did(people, "station_duty", 1)
     count_year(people.town, 2026)
-    with connection.cursor() as cursor:
-        for statement in statements("points_entry", connection.vendor):
-            cursor.execute(statement)
     for change in (lambda: Entry.objects.update(points=50), lambda: Entry.objects.all().delete()):
         with pytest.raises(DatabaseError, match="never changed"), transaction.atomic():
             change()

@@ -6,10 +6,12 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
+from django.utils import timezone
 
+from evaluation.duty.actions import add_record
 from evaluation.public.actions import save_profile, switch_parts, withdraw_profile
 from evaluation.public.articles import blocks_of
-from evaluation.public.models import Article, Picture
+from evaluation.public.models import Article, Picture, Profile
 from evaluation.public.states import Part
 from evaluation.roster.models import Congress, Deputy
 from tests.documents.test_photographs import photograph
@@ -115,3 +117,28 @@ def test_news_has_pictures_and_columns_and_leaves_as_one_file(people, django_cap
     with django_capture_on_commit_callbacks(execute=True):
         clerk.post(edit, typed | {"is_public": "on", "removed": 1})
     assert (reader.get(picture).status_code, stored.storage.exists(stored.name)) == (404, False)
+
+
+def test_the_screen_shows_a_deputy_s_duty_record_only_where_it_is_public(people):
+    address = reverse("station_screen", args=[make_station(people.insider, people.deputy_mandate).code])
+    for kind in ("help_schooling", "breach"):
+        add_record(mandate=people.deputy_mandate, by=people.insider, kind=kind, day=timezone.localdate(), title="某事")
+    for parts, shown in (([Part.DEPUTIES], False), ([Part.DEPUTIES, Part.DUTY], True)):
+        switch(people, *parts)
+        text = Client().get(address, {"deputy": people.deputy_mandate.pk}).text
+        assert ("助学" in text, "通报" in text, "某事" in text) == (shown, False, False)
+
+
+def test_consents_of_many_are_entered_at_once_and_overwrite_nothing_else(people):
+    clerk, address = sign_in(people.insider), reverse("record_consents")
+    first, second = people.deputy_mandate.deputy_id, people.leader_mandate.deputy_id
+    assert f'name="initial-{first}-phone"' in clerk.get(address).text
+    agree(people)  # while the page is open
+    before = Profile.objects.values().get()
+    sent = {f"{second}-shows_post": "on", f"{people.other_mandate.deputy_id}-phone": "问我"}
+    assert (clerk.post(address, sent).status_code, Profile.objects.count()) == (422, 1)
+    clerk.post(address, sent | {f"{people.other_mandate.deputy_id}-phone": "0710-5550102"})
+    assert Profile.objects.values().get(deputy=first) == before
+    assert set(Profile.objects.exclude(deputy=first).values_list("shows_post", "phone", "agreed_by")) == {
+        (True, "", people.insider.pk), (False, "0710-5550102", people.insider.pk),
+    }  # fmt: skip

@@ -169,7 +169,7 @@ def test_not_resolved_comes_before_the_office_and_the_deputy_reads_only_what_it_
     assert ("坡下还积水" in office.get(page).text, "坡下还积水" in deputy.get(page).text) == (True, False)
     assert (account_of(assessment).counts.solved, rectify_report(assessment).closed_count) == (0, 0)
     ruling = reverse("rule_on_disputes", args=[item.code])
-    assert "王桂兰" not in office.get(ruling).context["form"][f"note{dispute.pk}"].value()
+    assert not office.get(ruling).context["form"][f"note{dispute.pk}"].value()
     assert office.post(ruling, {f"note{dispute.pk}": "坡下还积水", "uphold": "yes"}).status_code == 422
     office.post(ruling, {f"note{dispute.pk}": "坡下还积水", "reason": "现场已无积水", "uphold": "yes"})
     assert "现场已无积水" in looked_up(ROAD)
@@ -228,7 +228,7 @@ def test_a_list_that_an_earlier_release_closed_says_only_what_is_known(assessmen
     refresh(Assessment, [assessment.pk])
     page = sign_in(people.insider).get(reverse("list_of_items", args=[assessment.code]))
     assert (page.status_code, "保存处理意见" in page.text, asked("organiser")) == (200, False, set())
-    assert "共梳理问题5项，已办结1项，处理意见未记录4项。" in upward()
+    assert "共梳理问题5项，已办结1项，尚未明确处理意见4项。" in upward()
     assert "没有相应的整改记录" in looked_up(WATER)
 
 

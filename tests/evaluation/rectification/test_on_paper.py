@@ -10,6 +10,7 @@ from django.urls import reverse
 from documents.facts import DISCONTINUED
 from evaluation.core.models import Recording, Scan
 from evaluation.plan.models import Plan
+from evaluation.rectification.actions import add_item
 from evaluation.rectification.catalogue import rectification
 from evaluation.rectification.models import Item, ListClosing
 from evaluation.rectification.papers import rectify_ledger, rectify_notice, rectify_plan, rectify_report
@@ -100,3 +101,11 @@ def test_a_discontinued_item_is_neither_rectified_nor_open(assessment, item, cle
     report = rectify_report(assessment)
     assert (report.closed_count, report.open_count, report.items[0].state) == (0, 0, DISCONTINUED)
     assert rectify_ledger(assessment.plan).closed_count == 0
+
+
+def test_the_ledger_is_no_older_than_its_newest_problem(assessment, item, people, clerk):
+    typed = {**row(f"item{item.pk}", lock_version=0), "planned_on": "2026-12-05", "recorded_for": 0}
+    assert clerk.post(reverse("record_ledger", args=[assessment.code]), typed).status_code == 302
+    assert rectify_ledger(assessment.plan).made_on == date(2026, 12, 21)
+    add_item(assessment=assessment, problem="未联系选民", by=people.insider)
+    assert rectify_ledger(assessment.plan).made_on == date(2027, 3, 10)

@@ -30,8 +30,8 @@ def test_a_demand_needs_no_number_and_a_decimal_is_none():
 def test_the_sentence_adds_up():
     counts = total_of([ProblemCounts(solved=2, disputed=1, upheld=1), ProblemCounts(not_taken_up=1, undecided=1)])
     assert problems_accounted(counts) == (
-        "共梳理问题5项，已办结2项，销号后群众有异议1项（其中经核实维持销号1项），未列入整改1项，处理意见未记录1项。"
+        "共梳理问题5项，已办结2项，销号后群众有异议1项（其中经核实维持销号1项），未列入整改1项，尚未明确处理意见1项。"
     )
     assert problems_accounted(total_of([])) == ""
-    assert problems_accounted(ProblemCounts(undecided=2)) == "评议中共提出问题2项，处理意见未记录。"
+    assert problems_accounted(ProblemCounts(undecided=2)) == "评议中共提出问题2项，尚未明确处理意见。"
     assert problems_accounted(ProblemCounts(undecided=2), has_list=False) == "评议中共提出问题2项。"

@@ -1,10 +1,14 @@
 """What the papers say of problems, and of those whom they concern, leaves no false impression."""
 
+from dataclasses import replace
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
 from documents.papers import render
+from evaluation.archive.catalogue import entries
 from evaluation.archive.papers import presidium_report
 from evaluation.meeting.minutes import meeting_record, meeting_summary
 from evaluation.meeting.models import AgendaItem, Meeting
@@ -12,12 +16,25 @@ from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Assessment
 from evaluation.plan.papers import round_of
 from evaluation.rectification import actions
+from evaluation.rectification.errors import VoterUnanswered
 from evaluation.rectification.models import Decision, Dispute
 from evaluation.rectification.papers import rectify_ledger, rectify_notice, rectify_report
 from evaluation.result.models import Result
-from evaluation.result.papers import feedback_letter
+from evaluation.result.papers import comment_summary, feedback_letter
 from evaluation.roster.models import Deputy
-from tests.evaluation.rectification.five import CLINIC, CODES, EXIT, LAMPS, ROAD, WATER, handed_in, raise_five, solved
+from tests.evaluation.rectification.five import (
+    CLINIC,
+    CODES,
+    EXIT,
+    LAMPS,
+    ROAD,
+    WATER,
+    handed_in,
+    listed,
+    planned,
+    raise_five,
+    solved,
+)
 from tests.factories import make_assessment, make_plan, make_result
 from tests.golden.reading_back import lines_of
 from tests.people import sign_in
@@ -67,10 +84,20 @@ def test_a_claim_that_was_rejected_is_not_reported_as_progress(assessment, five,
     actions.confirm_resolved(code=CODES[ROAD], resolved=False, note="我家门口还积水", by=by)
     actions.accept_dispute(dispute=Dispute.objects.get(), reason="属实", by=by)
     report = text_of(rectify_report(assessment))
-    assert "整改情况：销号后群众提出异议，已恢复整改（整改中）" in report
+    assert "整改情况：销号后群众提出异议，已恢复整改。办理结果：正在整改" in report
     assert [words for words in ("已办好", "我家门口") if words in report] == []
     actions.return_item(item=handed_in(item, by, "已清沟"), remarks="还差一段", by=by)
-    assert "已恢复整改；已清沟；申请销号后被退回（继续整改）" in text_of(rectify_report(assessment))
+    assert "已恢复整改；已清沟；申请销号后被退回。办理结果：继续整改" in text_of(rectify_report(assessment))
+
+
+def test_a_voter_who_objects_before_the_sign_off_is_answered_before_it(five, people):
+    by = people.insider
+    item = handed_in(listed(five[ROAD], by), by)
+    actions.confirm_resolved(code=CODES[ROAD], resolved=False, by=by)
+    with pytest.raises(VoterUnanswered):
+        actions.sign_off_item(item=item, by=by)
+    actions.accept_dispute(dispute=Dispute.objects.get(), reason="已再次清沟", by=by)
+    assert actions.sign_off_item(item=item, by=by).state == "closed"
 
 
 def test_a_leader_who_comments_on_one_deputy_is_named(assessment, people):
@@ -105,3 +132,47 @@ def test_without_rectification_the_office_still_finds_where_it_decides_problems(
     key = f"opinion-{five[ROAD].pk}"
     office.post(reverse("add_item", args=[assessment.code]), {f"{key}-wording": "道路积水", f"{key}-reason": "已转"})
     assert Decision.objects.get().problem == "道路积水"
+
+
+def test_a_returned_claim_gives_way_to_the_next_and_the_ledger_says_what_was_done(assessment, five, people):
+    by = people.insider
+    item = actions.return_item(item=handed_in(listed(five[ROAD], by), by), remarks="还没动工", by=by)
+    first = item.steps.get(action="rectification.hand_in_item").words.rstrip("。")
+    actions.sign_off_item(item=actions.hand_in_item(item=item, text="边沟已疏通。", by=by), by=by)
+    item.evidence.create(name="边沟.jpg", file="evidence/边沟.jpg")
+    report, ledger = text_of(rectify_report(assessment)), text_of(rectify_ledger(assessment.plan))
+    assert (first in report, "照片1张" in report, "边沟已疏通（已销号）" in ledger) == (False, True, True)
+
+
+@pytest.mark.parametrize("participation", ["deferred", "replaced", "withdrawn"])
+def test_what_is_counted_of_a_deputy_who_left_the_list_can_be_found(assessment, five, people, participation):
+    other = make_assessment(assessment.plan, people.leader_mandate)
+    Opinion.objects.filter(text__in=[LAMPS, EXIT]).update(assessment=other)
+    Assessment.objects.filter(pk=other.pk).update(participation=participation)
+    annex = text_of(presidium_report(assessment.plan)).partition("办结数")[2]
+    assert f"问题总数中另有2项未列入本表：{other.subject.name}2项。" in annex
+    (summary,) = (entry for entry in entries(assessment.plan) if entry.key == f"opinion_summary-{other.code}")
+    assert LAMPS in text_of(summary.facts())
+
+
+def test_the_table_of_comments_quotes_a_ballot_whatever_became_of_its_problem(assessment, five, people):
+    meeting = Meeting.objects.create(plan=assessment.plan, title="评议会", starts_at=timezone.now())
+    AgendaItem.objects.create(meeting=meeting, assessment=assessment, order=1)
+    remark = assessment.voter_remarks.create(text="平时联系太少，要改", state="passed_on", is_problem=True)
+    item = actions.add_item(assessment=assessment, problem="服务群众不够", raised=five[ROAD], by=people.insider)
+    actions.decide_problem(assessment=assessment, raised=remark, problem=remark.text, part_of=item, by=people.insider)
+    table = text_of(comment_summary(meeting))
+    assert (remark.text in table, item.problem in table, "经过整理" in table) == (True, False, False)
+    assessment.voter_remarks.update(original="从来见不到人")
+    assert "表中1条意见的文字经过整理" in text_of(comment_summary(meeting))
+
+
+@pytest.mark.parametrize(("days", "asks_for_plan"), [(9, False), (10, False), (11, True)])
+def test_no_letter_asks_for_the_plan_when_the_work_is_due(assessment, five, people, days, asks_for_plan):
+    today = timezone.localdate()
+    plan_due, work_due = today + timedelta(days=10), today + timedelta(days=days)
+    planned(listed(five[ROAD], people.insider), people.insider, days)
+    notice = replace(rectify_notice(assessment), measures_due=plan_due, stage_ends=today + timedelta(days=60))
+    letter = replace(feedback_letter(Result.objects.get()), measures_due=plan_due, stage_ends=work_due)
+    for signed in (notice.as_signed_on(today), letter.as_signed_on(today)):
+        assert (signed.plan_due, signed.finish_by) == ((plan_due, None) if asks_for_plan else (None, work_due))

@@ -2,7 +2,7 @@ from datetime import date
 
 import pytest
 
-from evaluation.core.models import AuditEvent
+from evaluation.core.models import AuditEvent, Notice
 from evaluation.report.actions import (
     accept_report,
     extend_report,
@@ -11,6 +11,7 @@ from evaluation.report.actions import (
     save_draft,
     save_version,
     submit_report,
+    take_back_review,
     withdraw_report,
 )
 from evaluation.report.errors import (
@@ -196,3 +197,11 @@ def test_who_sees_a_draft(report: DutyReport, people: People) -> None:
     accept_report(report=submit_report(report=written(report, people), by=people.deputy), by=people.insider)
     assert visible_to(people.presidium).exists()
     assert not visible_to(people.superior).exists()
+
+
+def test_a_review_that_is_taken_back_leaves_no_notification(report: DutyReport, people: People) -> None:
+    submit_report(report=written(report, people), covered=[1], by=people.deputy)
+    accept_report(report=report, by=people.insider)
+    assert Notice.objects.filter(user=people.deputy.user).exists()
+    take_back_review(report=report, by=people.insider, reason="点错了")
+    assert not Notice.objects.filter(user=people.deputy.user).exists()

@@ -1,5 +1,6 @@
 """A meeting that was counted by hand is entered from its signed sheet, and corrected."""
 
+import re
 from dataclasses import replace
 from datetime import timedelta
 from types import SimpleNamespace
@@ -20,6 +21,7 @@ from evaluation.meeting.models import Meeting
 from evaluation.meeting.recorded import tally_of
 from evaluation.plan.errors import NotUnderWay
 from evaluation.plan.models import Plan
+from evaluation.report.models import DutyReport
 from evaluation.result.actions import acknowledge_result, announce_results, raise_objection
 from evaluation.result.models import Result
 from evaluation.result.papers import result_sheet, tally_sheet
@@ -90,7 +92,6 @@ def test_what_is_wrong_is_said_in_its_cell_and_nothing_typed_is_lost(trio, peopl
         ({"held_on": days_ago(-1)}, "held_on", "还未到"),
         ({"held_on": "2025-11-20"}, "held_on", "核对年份"),
         ({"present": 33}, "present", "多于应到"),
-        ({"due": 62}, "present", "重新召开"),
         ({"issued": 32}, "issued", "签到册"),
         ({"issued": 29}, "returned", "重新测评"),
         ({f"{ours.code}-1": 14}, f"{ours.code}-0", "本行合计31票"),
@@ -126,9 +127,10 @@ def test_the_action_itself_refuses_the_rated_a_second_sheet_and_a_sealed_year(tr
     correction = {"meeting": tally.meeting, "corrects": tally.pk, "sheet": signed_sheet([ours]), "reason": "误录"}
     with pytest.raises(BeingEvaluated):
         correct_tally(**correction, by=people.colleague)
-    Plan.objects.update(state="sealed")
+    Plan.objects.update(state="cancelled")
     with pytest.raises(NotUnderWay):
         correct_tally(**correction, by=by)
+    Plan.objects.update(state="sealed")
     with pytest.raises(NotUnderWay):
         record_held_meeting(plan=plan, sheet=signed_sheet([trio[1]]), by=by)
 
@@ -249,10 +251,9 @@ def test_the_wall_needs_a_sign_in_after_the_day(trio, people, signed_in, client)
 
 
 def test_a_written_report_needs_no_row_where_the_plan_has_no_vote_on_it(people, signed_in):
-    plan = make_plan(people.town, written_on_ballot=False, voters_minimum=31)
+    plan = make_plan(people.town, written_on_ballot=False)
     ours, other = (make_assessment(plan, mandate) for mandate in (people.deputy_mandate, people.leader_mandate))
     clerk, sheet = signed_in(people.insider), typed({ours: (29,)}, **{f"{other.code}-row": "written"})
-    assert list(clerk.post(HELD, sheet | {"present": 30, "issued": 30}).context["form"].errors) == ["present"]
     clerk.post(HELD, sheet)
     tally = tally_of(Meeting.objects.get())
     assert (Result.objects.get().assessment, sheet_of(tally).unrated) == (ours, (other,))
@@ -290,3 +291,19 @@ def test_deputies_are_told_between_the_meeting_and_today(people, held, told, wro
         held_on=today + timedelta(held), notified_on=notified_on, announced_at_meeting=False, deputies=()
     )
     assert [mistake.field for mistake in _in_days(days, make_plan(people.town, year=2025))] == wrong
+
+
+def test_a_deputys_report_and_rectification_link_to_their_own_result_once_it_is_told(trio, people, signed_in):
+    ours = trio[0]
+    DutyReport.objects.get_or_create(assessment=ours, defaults={"due_on": days_ago(30)})
+    tally = record_held_meeting(plan=ours.plan, sheet=signed_sheet(trio, held_on=days_ago(3)), by=people.insider)
+    deputy, own = signed_in(people.deputy), reverse("result", args=[ours.code])
+    pages = reverse("report", args=[ours.code]), reverse("list_items"), reverse("list_of_items", args=[ours.code])
+
+    def linked():
+        return [re.findall(r'href="(/results/\w+/)"', deputy.get(page).text) for page in pages]
+
+    assert linked() == [[], [], []]
+    announce_results(meeting=tally.meeting, by=people.insider)
+    assert linked() == [[own]] * 3
+    assert deputy.get(own).status_code == 200

@@ -20,7 +20,7 @@ from tests.evaluation.meeting.hall import Hall
 from tests.golden.reading_back import lines_of
 
 pytestmark = pytest.mark.django_db(transaction=True)
-NOTHING = "没有对您个人的评议意见记录"
+NOTHING = "没有其他意见向您反馈"
 
 
 def told(hall: Hall, *remarks: str) -> Result:

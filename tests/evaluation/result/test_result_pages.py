@@ -52,7 +52,7 @@ def test_the_wall_names_the_office_too_where_it_tells_a_result(hall: Make, signe
     here.assessments[0].save()
     signed_in(here.people.insider).post(reverse("keep_results_private", args=[here.meeting.code]))
     wall = Client().get(reverse("wall", args=[here.meeting.code])).content.decode()
-    assert "会后由代表小组组长、青禾镇人大向代表本人反馈" in wall
+    assert "会后由代表小组组长、青禾镇人大主席团向代表本人反馈" in wall
 
 
 def test_a_result_is_given_disputed_answered_and_acknowledged(hall: Make, signed_in: SignedIn) -> None:
@@ -67,7 +67,7 @@ def test_a_result_is_given_disputed_answered_and_acknowledged(hall: Make, signed
     told = deputy.get(page).content.decode()
     assert "履职认真" in told
     deputy.cookies["django_language"] = "en"
-    assert "Grading rule: </strong>votes for “优秀” make up more than half" in deputy.get(page).content.decode()
+    assert "Grading rule: </strong>votes for “优秀 (excellent)” make up more" in deputy.get(page).content.decode()
     deputy.cookies["django_language"] = "zh-hans"
     assert "<td></td>" not in told  # a dash under the shares stands at the right edge like them
     deputy.post(reverse("raise_objection", args=[code]), {"text": "请复核。"})

@@ -7,18 +7,24 @@ import pytest
 from django.urls import reverse
 
 from documents.papers import render
+from documents.statements.count import day_words
 from evaluation.archive.actions import issue_letter
+from evaluation.archive.catalogue import find
 from evaluation.archive.data_tables import attendance_table, results_table
-from evaluation.archive.letters import framed
+from evaluation.archive.index import index_rows
+from evaluation.archive.letters import dispatch_sheet, framed
 from evaluation.archive.models import Letter
 from evaluation.archive.upward_form import UpwardEntryForm
 from evaluation.core.recording import recording
-from evaluation.plan.days import chinese_day
+from evaluation.plan.queries import due_on
+from evaluation.rectification.actions import add_item
 from evaluation.report.actions import submit_report
 from evaluation.result.papers import feedback_letter
 from evaluation.result.queries import last_day_to_object, measures_due
-from evaluation.result.tally_actions import record_tally
+from evaluation.result.tally_actions import correct_tally, record_tally
+from evaluation.review.actions import record_step
 from evaluation.review.models import RecordedStep
+from evaluation.roster.models import Congress
 from tests.evaluation.ballots.counted import page_text
 from tests.evaluation.result.sheets import days_ago
 from tests.evaluation.review.reviews import UNITS, announced, rate, running_review
@@ -37,11 +43,67 @@ def test_a_letter_gives_the_deadlines_of_the_day_on_which_it_was_signed(insider)
     def signed(day):
         return "".join(lines_of(render(framed(plan.congress, facts, Letter(signed_on=day)))))
 
-    last_day, rule = f"于{chinese_day(last_day_to_object(result))}前书面提出", "得知结果之日起5日内"
+    last_day, rule = f"于{day_words(last_day_to_object(result))}前书面提出", "得知结果之日起5日内"
     letters = [signed(days_ago(days)) for days in (1, 0, -1)]
     assert [(last_day in words, rule in words) for words in letters] == [(False, True), (True, True), (True, True)]
-    asks = f"制定整改方案，于{chinese_day(due)}前"
+    asks = f"制定整改方案，于{day_words(due)}前"
     assert [asks in signed(due + timedelta(days=by)) for by in (-1, 0, 1)] == [True, True, False]
+
+
+LETTERS = ("feedback_letter", "cover_letter", "rectify_notice")
+
+
+def test_each_letter_names_the_first_deadline_that_has_not_passed(insider):
+    plan = running_review(insider, names=UNITS[:1], days=60)
+    rate(plan, insider, best=16, days=60)
+    about = plan.assessments.get()
+    add_item(assessment=about, problem="渠道失修", by=insider)
+    due, end = measures_due(plan, days_ago(60)), due_on(plan, "rectification")
+
+    def named(facts):
+        words = "".join(lines_of(render(facts)))
+        return [day for day in (due, end) if f"于{day_words(day)}前" in words]
+
+    for kind in LETTERS:
+        facts = find(plan, f"{kind}-{about.code}").facts()
+        assert named(facts) == [end], kind
+        days = [day + timedelta(days=by) for day in (due, end) for by in (-1, 0, 1)]
+        signed = [named(framed(plan.congress, facts, Letter(signed_on=day))) for day in days]
+        assert signed == [[due], [due], [end], [end], [end], []], kind
+    record_step(assessment=about, step="letter", day=days_ago(55), by=insider)
+    assert [named(find(plan, f"{kind}-{about.code}").facts()) for kind in LETTERS[:2]] == [[due], [due]]
+
+
+def test_a_letter_with_corrected_figures_bears_the_day_of_the_correction(insider):
+    plan, about = failed_review(insider)
+    meeting = again(plan, insider, 2)
+    record_tally(meeting=meeting, sheet=announced(meeting.plan.assessments.all(), 17, 2), by=insider)
+    tally = about.result.tally
+    correct_tally(meeting=tally.meeting, corrects=tally.pk, sheet=announced([about], 15, 9), reason="录错", by=insider)
+    assert find(plan, f"feedback_letter-{about.code}").facts().made_on == days_ago(0)
+
+
+@pytest.mark.parametrize(
+    ("level", "name", "signer", "cover"),
+    [
+        ("county", "样例县人大", "样例县人大常委会", "样例县人大常委会办公室"),
+        ("town", "样例镇人大", *["样例镇人大主席团"] * 2),
+    ],
+)
+def test_the_office_of_a_committee_signs_the_cover_letter(insider, level, name, signer, cover):
+    unset = dict.fromkeys(("short_name", "seal_name", "signed_by", "staff_office"), "")
+    Congress.objects.filter(pk=insider.congress_id).update(name=name, level=level, **unset)
+    insider.congress.refresh_from_db()
+    plan = running_review(insider, names=UNITS[:1], days=9)
+    rate(plan, insider, best=16, days=9)
+    keys = [f"{kind}-{plan.assessments.get().code}" for kind in LETTERS[:2]]
+    opinion, letter = (framed(plan.congress, find(plan, key).facts(), Letter()) for key in keys)
+    assert (opinion.round.issuer, lines_of(render(letter))[-2], letter.letter.masthead) == (signer, cover, cover)
+    sheet = {"signed_by": "尚书远", "signed_on": days_ago(8), "printed_on": days_ago(8)}
+    number = {"code": "样人办函", "year": days_ago(8).year, "number": 1}
+    issued = issue_letter(congress=plan.congress, plan=plan, key=keys[1], **number, sheet=sheet, by=insider)
+    assert [row.author for row in index_rows(plan) if "交办" in row.title] == [cover]
+    assert dispatch_sheet(plan.congress, letter, issued).round.organiser == cover
 
 
 @pytest.mark.slow

@@ -7,12 +7,13 @@ from django.urls import reverse
 from documents.vocabulary import DEPUTY
 from evaluation.archive import actions
 from evaluation.archive.catalogue import find
-from evaluation.archive.contents import bundle_entries, index_rows
+from evaluation.archive.contents import bundle_entries
+from evaluation.archive.index import index_rows
 from evaluation.archive.upgrading import follow_release
 from evaluation.core.recording import recording
 from evaluation.core.scans import ScannedFile
 from evaluation.plan.actions import add_step, record_paper_stages
-from evaluation.plan.errors import NotUnderWay, StepNotOffered
+from evaluation.plan.errors import StepNotOffered
 from evaluation.plan.models import Plan
 from evaluation.rectification.actions import add_item, plan_item
 from evaluation.rectification.papers import rectify_notice
@@ -23,6 +24,8 @@ from tests.evaluation.archive.signed import PDF, files_in
 from tests.evaluation.result.sheets import days_ago
 from tests.evaluation.review.reviews import UNITS, announced, rate, running_review
 from tests.evaluation.review.test_reviews import again, asked, failed_review
+
+pytestmark = pytest.mark.pages
 
 
 @pytest.fixture(autouse=True)
@@ -56,12 +59,13 @@ def test_a_further_rating_is_sealed_with_its_review(insider, signed_in, by_earli
     if by_earlier_release:
         Plan.objects.filter(pk=meeting.plan_id).update(state="running")
         follow_release()
-    sheet = announced(meeting.plan.assessments.all(), 3, 2)
-    with pytest.raises(NotUnderWay):
-        correct_tally(meeting=meeting, corrects=tally.pk, sheet=sheet, reason="录错", by=insider)
     assert asked(meeting.plan) == set()
     page = clerk.get(reverse("single_meeting", args=[meeting.code])).text
     assert ("一并封存" in page, reverse("archive", args=[plan.code]) in page) == (True, True)
+    sheet, first = announced(meeting.plan.assessments.all(), 16, 2), plan.bundles.get()
+    correct_tally(meeting=meeting, corrects=tally.pk, sheet=sheet, reason="录错", by=insider)
+    second = actions.correct_bundle(bundle=first, reason="再次测评的票数录错", by=insider)
+    assert (second.corrects, second.sha256 == first.sha256) == (first, False)
 
 
 def test_open_rectification_holds_up_no_review(insider, signed_in):

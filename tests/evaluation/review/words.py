@@ -14,5 +14,7 @@ def about_deputies(text, words="代表|述职"):
 
 
 def main_of(page):
+    """Without the home page's offers of other work, which name the deputies' year."""
+    page = re.sub(r"<summary>办理其他工作</summary>.*?</details>", "", page, flags=re.DOTALL)
     main = re.search(r"<main.*</main>", page, re.DOTALL)
     return html.unescape(re.sub(r"<[^>]*>|\s+", " ", main[0] if main else page))

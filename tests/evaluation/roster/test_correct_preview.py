@@ -124,6 +124,18 @@ def test_deputies_of_another_congress_are_named_before_they_are_taken_over(clien
     assert Mandate.objects.get(deputy__name="新来人").level == "town"
 
 
+@pytest.mark.parametrize("ahead", [-1, 0, 1])
+def test_a_roster_of_a_later_term_is_asked_about(client: Client, people: People, ahead: int) -> None:
+    desk = Desk(client, PERSON, title=f"青禾镇第{people.deputy_mandate.term.number + ahead}届人大代表名册")
+    assert ("导入1名" in desk.page, "先办理换届" in desk.page) == (ahead < 1, ahead == 1)
+    if ahead == 1:
+        client.post(f"{desk.address}confirm/", {"kind": "deputies"})
+        assert not Deputy.objects.filter(name="新来人").exists()
+        assert "导入1名" in desk.answers(answer="term=yes").page
+    desk.confirms()
+    assert Mandate.objects.get(deputy__name="新来人").term == people.deputy_mandate.term
+
+
 def test_whom_a_table_lists_is_asked_when_it_does_not_say(client: Client) -> None:
     file = SimpleUploadedFile("list.xlsx", workbook(("姓名", "电话"), ("新来人", "13900000077")))
     address = client.post("/tables/", {"table": file}).headers["Location"]

@@ -164,6 +164,17 @@ def test_namesakes_on_the_committees_list_keep_their_own_vote(people: People) ->
     assert set(StandingMember.objects.values_list("title", "votes")) == {("委员", True), ("县医院院长", False)}
 
 
+@pytest.mark.parametrize("column", ["单位", "备注"])
+def test_namesakes_with_one_title_are_told_apart_by_the_next_column(people: People, column: str) -> None:
+    rows = (1, "王伟", "委员", "县教育局"), (2, "王伟", "委员", "县医院"), (3, "郝桂", "委员", "县医院")
+    table = workbook(("应到人员名册",), ("序号", "姓名", "职务", column), *rows)
+    with pytest.raises(OpenQuestions):
+        take(people, table)
+    assert counts(take(people, table, person_4="0")) == (3, 0, 0)
+    assert counts(take(people, table)) == (0, 0, 3)
+    assert [member.title for member in StandingMember.objects.all()] == ["县教育局 委员", "县医院 委员", "委员"]
+
+
 def test_an_ended_mandate_stays_ended(people: People) -> None:
     people.deputy_mandate.ended_on = people.term.started_on
     people.deputy_mandate.save()

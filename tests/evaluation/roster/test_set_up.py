@@ -75,7 +75,7 @@ def test_a_meeting_needs_no_term_and_the_name_tells_the_level(db: None, here: Cl
     )
     assert list(Congress.objects.values_list("level", flat=True)) == ([level] if level else [])
     assert page.request["PATH_INFO"] == ("/hold/" if level else "/set-up/")
-    assert not level or "/terms/" in here.get("/").content.decode()
+    assert not level or "/terms/" in here.get("/start/year/").content.decode()
 
 
 def test_half_a_term_is_refused(db: None, here: Client) -> None:

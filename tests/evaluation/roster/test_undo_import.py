@@ -32,7 +32,7 @@ def test_an_import_is_undone_as_a_whole(people: People) -> None:
     assert facts_of(people) != before
     undo_import(done=RosterImport.objects.get(), by=people.insider)
     assert facts_of(people) == before
-    with pytest.raises(ImportInUse):
+    with pytest.raises(ImportInUse, match="已经撤销"):
         undo_import(done=RosterImport.objects.get(), by=people.insider)
 
 
@@ -40,9 +40,16 @@ def test_an_import_on_which_something_rests_is_not_undone(people: People) -> Non
     take(people, roster(TANG, NEW))
     make_assessment(make_plan(people.town), Mandate.objects.get(deputy__name="新来人"))
     before = facts_of(people)
-    with pytest.raises(ImportInUse):
+    with pytest.raises(ImportInUse, match="已有其他记录"):
         undo_import(done=RosterImport.objects.get(), by=people.insider)
     assert facts_of(people) == before
+
+
+def test_an_import_whose_changes_were_changed_again_is_not_undone(people: People) -> None:
+    for phone in ("13900000008", "13900000009"):
+        take(people, roster((*TANG[:7], phone, None)))
+    with pytest.raises(ImportInUse, match="又有改动"):
+        undo_import(done=RosterImport.objects.earliest("pk"), by=people.insider)
 
 
 def test_an_import_whose_people_are_due_at_a_meeting_is_not_undone(people: People) -> None:

@@ -16,7 +16,7 @@ from evaluation.meeting.models import Meeting
 from evaluation.meeting.papers import name_cards, sign_in_sheet
 from evaluation.meeting.queries import poll_of
 from evaluation.plan.models import Plan
-from evaluation.single.forms import answers_like
+from evaluation.single.answers import answers_like
 from evaluation.single.outline import outline_of
 from tests.evaluation.single.typed import NAMES, answers, day, hold, pack, revise
 from voting.models import Poll
@@ -37,17 +37,17 @@ def test_the_pack_has_every_paper_and_claims_nothing_that_the_office_never_had(c
         for title in ("的通知", "会议程", "主持词", "签到册", BALLOT, "计票统计表", "民主测评结果报告单")
     ]
     assert places == sorted(places)
-    assert words.count(BALLOT) == 30
+    assert words.count(BALLOT) == 33
     assert all(words.count(name) > 35 for name in NAMES)
     assert "应到选民代表30人" in words
     for claim in ("方案", "代表小组", "规定的", "规定人数", "投票码", "测评结果为", "认定", "名镇人大代表", "整改"):
         assert claim not in words
     file = clerk.get(reverse("meeting_pack", args=[meeting.code])).content
     document = docx.Document(io.BytesIO(file))
-    assert len(document.sections) == 36
+    assert len(document.sections) == 39
     notice, agenda = (list(part.iter_inner_content()) for part in document.sections[:2])
     assert (notice[-1].text.strip()[-1], agenda[0].text[-2:]) == ("日", "议程")
-    assert [bool(part.footer.paragraphs[0].text) for part in document.sections] == [True] * 4 + [False] * 30 + [
+    assert [bool(part.footer.paragraphs[0].text) for part in document.sections] == [True] * 4 + [False] * 33 + [
         True
     ] * 2
     assert len(document.tables[1].rows) == 1 + 30 + 6 + 3  # of the sign-in sheet, with its spare lines
@@ -57,7 +57,7 @@ def test_the_pack_has_every_paper_and_claims_nothing_that_the_office_never_had(c
 def test_naming_one_of_thirty_voters_leaves_thirty(clerk, people):
     meeting = hold(clerk)
     invite_attendees(meeting=meeting, people=[Invitee("简票", votes=True)], by=people.insider)
-    assert pack(clerk, meeting).count(BALLOT) == 30
+    assert pack(clerk, meeting).count(BALLOT) == 33
     assert len(sign_in_sheet(meeting).people) == 36 + 3
 
 
@@ -119,7 +119,7 @@ def test_everything_can_be_changed(clerk):
     ]
     assert (meeting.plan.assessments.count(), meeting.plan.year, poll_of(meeting)) == (3, day(400).year, None)
     words = pack(clerk, meeting)
-    assert words.count(BALLOT) == 5
+    assert words.count(BALLOT) == 7
     assert "文化站" in words
     assert "石晚晴" not in words
     shown = clerk.get(reverse("revise_meeting", args=[meeting.code])).context["form"].initial
@@ -132,11 +132,11 @@ def test_printed_slips_outlive_a_new_place_and_are_given_up_only_when_the_clerk_
     Poll.objects.update(state="printed")
     meeting = revise(clerk, meeting, voting_by="phone", place="文化站")
     assert (poll_of(meeting).state, page_of(clerk, meeting).next.key) == ("printed", "run")
-    asked = clerk.post(reverse("revise_meeting", args=[meeting.code]), answers(voting_by="phone", voters="31"))
+    asked = clerk.post(reverse("revise_meeting", args=[meeting.code]), answers(voting_by="phone", voters="29"))
     assert "已印制的投票码" in asked.content.decode()
     assert Poll.objects.get().state == "printed"
-    meeting = revise(clerk, meeting, voting_by="phone", voters="31")
-    assert (Poll.objects.get().state, meeting.attendees.filter(votes=True).count()) == ("void", 31)
+    meeting = revise(clerk, meeting, voting_by="phone", voters="29")
+    assert (Poll.objects.get().state, meeting.attendees.filter(votes=True).count()) == ("void", 29)
     assert "重新印制投票码" in clerk.get(reverse("single_meeting", args=[meeting.code])).text
 
 

@@ -25,7 +25,7 @@ def test_totals_give_the_result_sheet_the_minutes_and_the_picture(clerk, meeting
     assert [result.grade for result in page.results] == ["满意", "基本满意"]
     for kind in ("result_sheet", "meeting_record", "meeting_summary", "tally_sheet"):
         words = paper(clerk, meeting, kind)
-        assert "人工计票，以签字的计票单为准" in words
+        assert ("人工计票，以签字的计票单为准" if kind.endswith("sheet") else "人工计票。") in words
         assert not [claim for claim in ("方案", "代表小组", "校验码", "系统") if claim in words]
     assert "人工计票" in clerk.get(reverse("result_picture", args=[meeting.code])).content.decode()
 
@@ -57,7 +57,7 @@ def test_cells_are_checked_while_they_are_typed_and_nothing_is_saved(clerk, meet
 
 @pytest.mark.parametrize(("again", "way"), [("", "登记一次后汇总"), (BALLOTS, "登记两次，核对一致")])
 def test_typed_ballots_are_added_up_and_the_papers_say_so(clerk, meeting, again, way):
-    assert "逐张录入" in send(clerk, meeting, ballots=BALLOTS, ballots_again=again, **FIVE).content.decode()
+    assert "逐张登记" in send(clerk, meeting, ballots=BALLOTS, ballots_again=again, **FIVE).content.decode()
     tally = RecordedTally.objects.get()
     assert (tally.returned, tally.invalid) == (5, 1)
     assert [(row.counts, row.abstained, row.invalid) for row in tally.rows.all()] == [
@@ -70,7 +70,7 @@ def test_typed_ballots_are_added_up_and_the_papers_say_so(clerk, meeting, again,
         assert "计票单" not in words
     address = reverse("correct_tally", args=[meeting.code])
     typed = {name: "" if value is None else value for name, value in clerk.get(address).context["form"].initial.items()}
-    clerk.post(address, typed | {"place": "文化站", "reason": "地点有误"})
+    clerk.post(address, typed | {"tellers": "文华", "reason": "漏录计票人"})
     assert [entry.times_typed for entry in RecordedTally.objects.all()] == [tally.times_typed] * 2
 
 

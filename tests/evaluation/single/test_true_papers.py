@@ -23,6 +23,8 @@ from tests.evaluation.single.typed import confirming, day, hold, pack, paper, sh
 from tests.factories import make_plan
 from tests.golden.reading_back import lines_of
 
+pytestmark = pytest.mark.pages
+
 
 def said(facts):
     return "\n".join(lines_of(render(facts))).replace("\u3000", "")
@@ -98,7 +100,7 @@ def test_typed_ballots_of_a_deputy_on_the_roster(clerk, people):
     duty_file = page_text(clerk, "duty_file", mandate.pk)
     assert "没有要改的问题" not in duty_file
     for words in (duty_file, said(presidium_report(meeting.plan)), said(result_bulletin(meeting.plan))):
-        assert ("逐张录入一次" if words is duty_file else "逐张登记一次") in words
+        assert "逐张登记一次" in words
         assert "人工计票" not in words
     assert f"<dt>已述职年度</dt><dd>{meeting.plan.year}</dd>" in page_text(clerk, "deputy", mandate.deputy_id)
     assert "已述职年度" in page_text(clerk, "deputies")

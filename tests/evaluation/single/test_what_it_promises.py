@@ -2,11 +2,11 @@
 
 from django.urls import reverse
 
-from evaluation.plan.actions import add_step
+from evaluation.plan.actions import add_step, create_plan
 from evaluation.plan.actions.bare_names import add_name
 from evaluation.plan.relations import cases_of
 from evaluation.result.models import Result
-from evaluation.result.presenters.result import ResultPage
+from evaluation.result.presenters.one_result import ResultPage
 from tests.evaluation.single.typed import day, hold
 from tests.workflows.test_single_meeting_flow import held, set_up
 
@@ -19,6 +19,17 @@ def test_a_deputy_who_reports_elsewhere_is_not_left_unlinked_in_silence(clerk, p
     [reason] = second.context["page"].untied
     assert name in reason
     assert reason in second.text
+
+
+def test_names_that_the_roster_knows_and_that_are_not_linked_are_all_named(clerk, people):
+    name = people.deputy.deputy.name
+    meeting = hold(clerk, reporting=f"{name}、林新雨", day=day(0), from_roster="")
+    [reason] = clerk.get(reverse("single_meeting", args=[meeting.code])).context["page"].untied
+    assert name in reason
+    year = create_plan(congress=people.town, scheme="town", year=meeting.plan.year, by=people.insider)
+    assert (
+        reverse("tie_names", args=[meeting.plan.code]) in clerk.get(reverse("choose_deputies", args=[year.code])).text
+    )
 
 
 def test_a_bare_name_is_not_said_to_see_the_result(clerk, people):

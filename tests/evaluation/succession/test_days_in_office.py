@@ -1,9 +1,13 @@
 """Every list of deputies is that of its own day, also after a first day or a change of term was put right."""
 
+from dataclasses import replace
 from datetime import date, datetime, time, timedelta
+from decimal import Decimal
+from functools import partial
 
 import pytest
 import time_machine
+from django.db import DatabaseError, transaction
 from django.urls import reverse
 from django.utils import timezone
 
@@ -18,9 +22,11 @@ from evaluation.figures.statistics import all_parts
 from evaluation.plan.actions import choose_deputies, create_plan
 from evaluation.plan.proposal import eligible
 from evaluation.points.actions import adopt_table, draw_up_table
+from evaluation.points.errors import PointsSealed
 from evaluation.points.ledger import count_year
 from evaluation.points.models import Entry, YearScore
 from evaluation.points.schemes import presets
+from evaluation.points.sealing import seal
 from evaluation.public.queries import deputies_of
 from evaluation.roster import actions
 from evaluation.roster.errors import MandateEnded, TableErrors, TermInUse, TermNotLast
@@ -127,11 +133,15 @@ def test_a_list_stored_with_the_wrong_term_is_put_right_by_saving_the_start_date
     assert (listed(activity), DutyYear.objects.get(mandate=people.deputy_mandate, year=2026).came) == (OLD, 1)
 
 
+def count_with_base(people):
+    by, rules = people.insider, replace(presets()["shigu"], base=Decimal(50))
+    adopt_table(table=draw_up_table(congress=people.town, rules=rules, by=by), year=2026, basis="会议", by=by)
+    count_year(people.town, 2027)
+
+
 def test_points_that_were_only_counted_do_not_hold_a_term(people):
     by = people.insider
-    adopt_table(
-        table=draw_up_table(congress=people.town, rules=presets()["shigu"], by=by), year=2026, basis="会议", by=by
-    )
+    count_with_base(people)
     activity_on(people, date(2027, 1, 10), "present")
     count_year(people.town, 2027)
     before = list(YearScore.objects.order_by("mandate").values_list("mandate", "points"))
@@ -140,6 +150,30 @@ def test_points_that_were_only_counted_do_not_hold_a_term(people):
     assert Entry.objects.filter(mandate__term=new).exists()
     actions.take_back_term(term=new, by=by)
     assert list(YearScore.objects.order_by("mandate").values_list("mandate", "points")) == before
+    with pytest.raises(DatabaseError, match="never changed"), transaction.atomic():
+        Entry.objects.all().delete()
+
+
+@pytest.mark.parametrize("way_back", ["term", "import", "deputy"])
+def test_what_was_only_calculated_holds_no_mandate_until_it_is_sealed(people, way_back):
+    by = people.insider
+    count_with_base(people)
+    new = change(people, date(2027, 1, 8))
+    count_year(people.town, 2027)
+    if way_back != "term":
+        begin_appraisal(congress=people.town, year=2027, scheme="halves", term=new, by=by)
+    take_back = {
+        "term": partial(actions.take_back_term, term=new),
+        "import": partial(actions.undo_import, done=RosterImport.objects.latest("pk")),
+        "deputy": partial(actions.delete_deputy, deputy=Deputy.objects.get(name="路新"), reason="误录"),
+    }[way_back]
+    with transaction.atomic():
+        seal(people.town)
+        with pytest.raises(PointsSealed, match="路新"):
+            take_back(by=by)
+        transaction.set_rollback(True)
+    take_back(by=by)
+    assert not Mandate.objects.filter(deputy__name="路新").exists()
 
 
 def test_a_day_before_any_term_has_nobody_to_invite(people):

@@ -1,10 +1,13 @@
 """From a flag to an accepted resignation. People decide each step, and each can be taken back."""
 
 from datetime import date, datetime, timedelta
+from importlib import import_module
 
 import pytest
 import time_machine
+from django.apps import apps
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.db import connection
 from django.urls import reverse
 
 from documents.papers import render
@@ -22,7 +25,7 @@ from evaluation.roster.models import Congress, Mandate, Term
 from evaluation.roster.states import Role
 from evaluation.succession import errors
 from evaluation.succession.actions import exits
-from evaluation.succession.actions.seats import record_by_election
+from evaluation.succession.actions.seats import change_term, record_by_election
 from evaluation.succession.grounds import BY_LAW, Grounds
 from evaluation.succession.models import ExitCase
 from evaluation.succession.papers import papers_of, seat_in_words
@@ -100,13 +103,35 @@ def test_an_answered_flag_returns_only_on_a_new_occasion(people):
 
 def test_an_office_has_its_own_list(people, signed_in):
     poor(people, 2025, 2026)
-    office, sent = signed_in(people.insider), {"used": ["poor_years"], "poor_years": 3, "text": "两年未述职"}
+    Appraisal.objects.create(congress=people.town, year=2026, data={"poor_years": 3})
+    office, sent = signed_in(people.insider), {"used": ["poor_years"], "text": "两年未述职"}
+    assert "poor_years" not in office.get(reverse("set_grounds")).context["form"].fields
     assert office.post(reverse("set_grounds"), sent).status_code == 422  # no source
     office.post(reverse("set_grounds"), sent | {"source": "本镇办法第九条"})
     assert [ground.text for ground in Grounds(people.town.pk).used.values()] == ["届内连续3年考核不合格", "两年未述职"]
     assert flags(people) == []
     with pytest.raises(errors.NoGround):
         exits.open_case(mandate=people.deputy_mandate, grounds=["health"], by=people.insider)
+
+
+def test_an_office_without_an_appraisal_sets_the_years_in_its_list(people, signed_in):
+    for sent, stored in ((3, 3), (2, None)):
+        signed_in(people.insider).post(reverse("set_grounds"), {"used": ["poor_years"], "poor_years": sent})
+        assert (Grounds(people.town.pk).poor_years, Grounds(people.town.pk).own_years) == (sent, stored)
+
+
+@pytest.mark.parametrize(("stored", "kept"), [(2, None), (3, 3)])
+def test_a_list_keeps_another_number_of_years_until_it_is_given_up(people, signed_in, stored, kept):
+    listed = exits.set_grounds(congress=people.town, used=["poor_years"], poor_years=stored, by=people.insider)
+    upgrade = import_module("evaluation.succession.migrations.0004_years_of_the_appraisal")
+    upgrade.follow_the_appraisal(apps, connection.schema_editor())
+    listed.refresh_from_db()
+    assert listed.poor_years == kept
+    Appraisal.objects.create(congress=people.town, year=2026, data={"poor_years": 4})
+    office = signed_in(people.insider)
+    for sent, years in ((kept or "", kept or 4), ("", 4)):
+        assert office.post(reverse("set_grounds"), {"used": ["poor_years"], "poor_years": sent}).status_code == 302
+        assert Grounds(people.town.pk).poor_years == years
 
 
 def test_a_final_appraisal_asks_the_office_until_a_case_is_opened(people):
@@ -180,6 +205,17 @@ def test_steps_keep_their_order_and_their_days(people):
         exits.take_back_step(step=talk, by=people.insider)
 
 
+def test_a_resignation_ends_the_mandate_although_the_next_term_was_entered_ahead(people, signed_in):
+    by, mandate = people.insider, people.deputy_mandate
+    case = resigned(people, mandate)
+    change_term(congress=people.town, number=16, started_on=date(2027, 2, 1), by=by)
+    assert "2027" not in signed_in(by).get(reverse("exit_case", args=[case.code])).content.decode()
+    accepted = exits.accept_resignation(case=case, people="人代会", by=on(people, 20))
+    assert Mandate.objects.get(pk=mandate.pk).ended_on == date(2026, 12, 20)
+    exits.take_back_step(step=accepted, by=by)
+    assert Mandate.objects.get(pk=mandate.pk).ended_on == date(2027, 1, 31)
+
+
 def test_taking_back_an_acceptance_restores_seat_and_role_unless_the_seat_is_filled(people):
     by, mandate = people.insider, people.leader_mandate
     case = resigned(people, mandate)
@@ -227,9 +263,10 @@ def test_where_the_law_ends_a_mandate_nobody_is_advised_or_left_in_office(people
     assert office.post(reverse("record_exit_step", args=[case.code, "ended"]), {DAY: "2026-12-20"}).status_code == 302
     assert Mandate.objects.get(pk=case.mandate_id).ended_on == date(2026, 12, 20)
     report, notice = text_of(case, "report"), text_of(case, "termination")
+    assert f"现实有代表{people.term.mandates.filter(level='town', ended_on=None).count()}名" in notice
     assert all(words in report for words in ("青禾镇人大：", BY_LAW[ground], "青禾镇人大代表资格审查委员会"))
     assert (BY_LAW[ground] in notice, "主席团" in notice, "身体" in report) == (
-        ground in {"moved", "died"},
+        ground in {"moved", "transferred", "died"},
         False,
         False,
     )

@@ -18,7 +18,8 @@ from evaluation.core.models import Job, Notice, Recording, Scan, Todo
 from evaluation.core.recording import recording, recordings_of
 from evaluation.duty.models import Record
 from evaluation.roster.models import Department, TableImport
-from evaluation.suggestion import actions
+from evaluation.suggestion import actions, particulars
+from evaluation.suggestion.figures import JOINTLY
 from evaluation.suggestion.importers import SuggestionsImporter
 from evaluation.suggestion.intake.columns import read_raisers, read_suggestion_number
 from evaluation.suggestion.intake.files import READ_FILES
@@ -306,3 +307,12 @@ def test_a_long_list_is_saved_by_a_worker_unless_it_no_longer_fits(people, clerk
     assert ("撤销导入" in clerk.get(address).text, Suggestion.objects.count()) == (True, 2)
     confirm(clerk, upload(clerk, (3, 14, *BUS[2:])))
     assert (jobs.count(), Suggestion.objects.count()) == (2, 3)
+
+
+@pytest.mark.parametrize(("written", "signers"), [("苏映荷等3人", 3), ("苏映荷等", None), ("苏映荷", 1)])
+def test_a_lead_with_unnamed_others_did_not_propose_alone(clerk, written, signers):
+    confirm(clerk, upload(clerk, (*BUS[:4], written, *BUS[5:])))
+    assert Suggestion.objects.filter(JOINTLY).exists() == (signers != 1)
+    told = {Suggestion.objects.get().pk: {}}
+    particulars._add_signers(told)
+    assert [values["signer_count"] for values in told.values()] == [signers]

@@ -2,17 +2,32 @@
 
 import pytest
 
+from documents.papers import render
 from evaluation.core.models import Notice
 from evaluation.duty.queries import verified
 from evaluation.suggestion import actions
 from evaluation.suggestion.errors import NotNow, NotTogether
 from evaluation.suggestion.models import Suggestion
-from evaluation.suggestion.papers import suggestion_reply
+from evaluation.suggestion.papers import suggestion_reply, suggestion_sheet
 from evaluation.suggestion.queries import visible_to
 from evaluation.suggestion.states import State
 from evaluation.suggestion.wording import CONFINED
 from tests.factories import hand_over, make_department, make_suggestion
+from tests.golden.reading_back import lines_of
 from tests.people import People
+
+
+def test_a_paper_says_when_its_text_was_not_entered(people: People) -> None:
+    roads = make_department(people.insider)
+    suggestion = actions.submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+    suggestion = hand_over(suggestion, people.insider, roads, number=1)
+    suggestion = actions.answer(suggestion=suggestion, by=roads, text="已换。", contact="路平", answer_class="solved")
+    suggestion.replies.update(text="", contact="")  # as a list of suggestions leaves them
+    suggestion.situation = suggestion.proposal = ""
+    for paper in (suggestion_reply(suggestion), suggestion_sheet(suggestion)):
+        text = "".join(lines_of(render(paper)))
+        assert "正文未录入" in text
+        assert "联系人和电话" not in text
 
 
 def test_whoever_signed_a_merged_suggestion_is_answered_and_rates(people: People) -> None:

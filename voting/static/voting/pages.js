@@ -9,9 +9,11 @@
     const [pager, previous, next, skip] = ["pager", "previous", "next", "skip"].map((id) => document.getElementById(id));
     const extras = [pager, ...form.querySelectorAll("[data-extra]")];
     const replaced = form.querySelectorAll(".cast > button, .cast > p");
-    let current = Math.max(0, questions.findIndex((_question, index) => marks.isOpen(index)));
+    const rated = questions.map((_question, index) => index).filter((index) => !questions[index].disabled);
+    let current = [...rated.filter(marks.isOpen), ...rated][0];
+    const beside = (step) => rated[rated.indexOf(current) + step];
     let hasSeenAll = false; // who comes from the review to change one subject returns to it
-    const isLast = () => hasSeenAll || current === questions.length - 1;
+    const isLast = () => hasSeenAll || beside(1) === undefined;
 
     function draw() {
       if (pager.hidden) return;
@@ -20,7 +22,7 @@
       questions.forEach((question, index) => { question.hidden = index !== current; });
       next.textContent = left ? next.dataset.left.replace("{n}", left) : next.dataset[isLast() ? "last" : "next"];
       next.classList.toggle("primary", !left);
-      previous.disabled = !current;
+      previous.disabled = current === rated[0];
       skip.disabled = !left;
       if (sum) sum.textContent = left || marks.mistakeOf(current, false) ? "—" : marks.total(current);
     }
@@ -44,7 +46,7 @@
 
     function goOn() {
       if (!mayLeave(true)) return;
-      if (!isLast()) return show(current + 1);
+      if (!isLast()) return show(beside(1));
       hasSeenAll = true;
       finish();
     }
@@ -70,7 +72,7 @@
       event.preventDefault();
       fillOrGoOn();
     });
-    previous.addEventListener("click", () => { if (mayLeave(false)) show(current - 1); });
+    previous.addEventListener("click", () => { if (mayLeave(false)) show(beside(-1)); });
     next.addEventListener("click", fillOrGoOn);
     skip.addEventListener("click", goOn);
     for (const extra of extras) extra.hidden = false;
@@ -85,7 +87,7 @@
       stop: () => {
         for (const extra of extras) extra.hidden = true;
         for (const part of replaced) part.hidden = false;
-        for (const question of questions) question.hidden = false;
+        for (const question of questions) question.hidden = question.disabled;
         form.classList.remove("paged");
       },
     };

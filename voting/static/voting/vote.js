@@ -52,7 +52,7 @@
     state.remarks = questions.map((_question, index) => (remark(index) ? remark(index).value.trim() : ""));
     remember();
     const missing = part("missing");
-    open = questions.map((_question, index) => marks.isOpen(index));
+    open = questions.map((question, index) => !question.disabled && marks.isOpen(index));
     if (open.includes(true)) missing.textContent = missing.dataset.name.replace("{name}", name(nextMissing(0)));
   };
   // from that name on, and then from the top; -1: nobody
@@ -72,6 +72,7 @@
       history.replaceState(null, "", location.pathname + location.search); // neither history nor a shared link keeps it
     }
     marks.restore(state.marks);
+    for (const input of form.querySelectorAll("[disabled] input")) input[input.type === "number" ? "value" : "checked"] = "";
     state.remarks.forEach((text, index) => {
       if (questions[index] && remark(index)) remark(index).value = text;
     });
@@ -140,8 +141,8 @@
       if (details) row.append(element("span", details, "tracker details"));
       if (state.remarks[index]) row.append(element("span", state.remarks[index], "tracker"));
       return row;
-    }));
-    const left = questions.filter((_question, index) => marks.isBlank(index)).length;
+    }).filter((_row, index) => !questions[index].disabled));
+    const left = questions.filter((question, index) => !question.disabled && marks.isBlank(index)).length;
     const title = part("review-title");
     title.textContent = left ? title.dataset.some.replace("{n}", left) : title.dataset.whole;
     if (part("blank-note")) part("blank-note").hidden = !left;

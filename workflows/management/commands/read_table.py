@@ -4,10 +4,12 @@ from pathlib import Path
 from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from evaluation.appraisal import schemes
 from evaluation.appraisal.table_files import EARLIER_RESULTS, ratings_layout
+from evaluation.duty.attendance_grid import grid_layout
 from evaluation.duty.attendance_sheet import ATTENDANCE
 from evaluation.opinion.sheet import OPINIONS, read_with_topics
 from evaluation.points.ledger_file import ledger_layout
@@ -22,7 +24,7 @@ from evaluation.roster.presenters.table_import import reading_data
 from evaluation.suggestion.intake.columns import SUGGESTIONS
 from evaluation.suggestion.sheet import replies_layout
 
-KINDS = ("attendance", "ledger", "opinions", "replies", "earlier-results", "ratings", "suggestions")
+KINDS = ("attendance", "ledger", "opinions", "replies", "earlier-results", "ratings", "suggestions", "attendance-grid")
 
 
 def layout_of(kind: str, rules: str | None = None) -> Layout:
@@ -30,7 +32,7 @@ def layout_of(kind: str, rules: str | None = None) -> Layout:
     sources = {source.key: source for scheme in schemes.presets().values() for source in scheme.handed_in}
     layouts = (
         ATTENDANCE, ledger_layout(presets()[rules] if rules else None), OPINIONS, replies_layout(None),
-        EARLIER_RESULTS, ratings_layout(sources.values()), SUGGESTIONS,
+        EARLIER_RESULTS, ratings_layout(sources.values()), SUGGESTIONS, grid_layout(timezone.localdate().year),
     )  # fmt: skip
     return next(layout for layout in layouts if layout.kind == kind)
 

@@ -1,22 +1,21 @@
 """A certificate for a hall: nobody vouches for it, so phones warn once; what they send is encrypted all the same."""
 
 import ipaddress
-import os
 import sys
 from argparse import ArgumentParser
 from datetime import timedelta
-from pathlib import Path
 from typing import Any
 
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
-from cryptography.x509.oid import NameOID
+from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 from django.conf import settings
 from django.core.management.base import BaseCommand
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from documents.portable import write_whole
 from evaluation.core.addresses import own_addresses
 
 DAYS = 90
@@ -32,8 +31,8 @@ class Command(BaseCommand):
         names = options["address"] or [*own_addresses(), "127.0.0.1"]
         key = ec.generate_private_key(ec.SECP256R1())
         certificate, secret = settings.DATA_DIR / "hall.pem", settings.DATA_DIR / "hall.key"
-        _write(secret, _key_bytes(key))
-        _write(certificate, _certificate(key, names).public_bytes(serialization.Encoding.PEM))
+        write_whole(secret, _key_bytes(key))
+        write_whole(certificate, _certificate(key, names).public_bytes(serialization.Encoding.PEM))
         facts = {"names": ", ".join(names), "days": DAYS}
         self.stdout.write(
             _("Certificate created for %(names)s, valid for %(days)s days. Start the site with it:") % facts
@@ -63,6 +62,7 @@ def _certificate(key: ec.EllipticCurvePrivateKey, names: list[str]) -> x509.Cert
         .not_valid_after(now + timedelta(days=DAYS))
         .add_extension(x509.SubjectAlternativeName([_as_name(text) for text in names]), critical=False)
         .add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
+        .add_extension(x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH]), critical=False)  # for iOS
         .sign(key, hashes.SHA256())
     )
 
@@ -72,10 +72,3 @@ def _as_name(text: str) -> x509.GeneralName:
         return x509.IPAddress(ipaddress.ip_address(text))
     except ValueError:
         return x509.DNSName(text)
-
-
-def _write(path: Path, content: bytes) -> None:
-    """Readable by nobody else, from the first byte on."""
-    path.unlink(missing_ok=True)
-    with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
-        file.write(content)

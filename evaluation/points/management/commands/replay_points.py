@@ -10,11 +10,12 @@ from django.utils.translation import gettext as _
 from evaluation.points.ledger_file import ledger_layout, ledger_of
 from evaluation.points.replay import Outcome, replay
 from evaluation.points.schemes import presets
-from evaluation.points.wording import limits_of, reason_with_cell
+from evaluation.points.wording import limits_of
 from evaluation.roster.errors import UnreadableTable
 from evaluation.roster.forms.table_answers import answer_argument
 from evaluation.roster.parsing.records import read_records
 from evaluation.roster.parsing.sheets import UnreadableFile
+from evaluation.roster.wording import reason_with_cell
 
 
 class Command(BaseCommand):

@@ -7,6 +7,7 @@ from django.db import connection
 from django.utils.translation import gettext as _
 
 from documents.errors import Refusal
+from evaluation.core.demonstration import advice_for_an_office, is_demonstration
 from evaluation.roster.models import Congress
 from evaluation.roster.passwords import initial_password
 from evaluation.roster.setting_up import set_up_congress
@@ -44,6 +45,8 @@ class Command(BaseCommand):
             raise CommandError(
                 _("There is no data yet. First start the site once with the same DATA_DIR and DATABASE_URL.")
             )
+        if is_demonstration():
+            self.stderr.write(advice_for_an_office())
         password = initial_password()
         try:
             user, made = set_up_congress(

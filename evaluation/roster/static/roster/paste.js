@@ -2,10 +2,12 @@
 const area = document.getElementById("id_pasted");
 const markup = document.getElementById("id_markup");
 let pasted = "";
-area.addEventListener("paste", (event) => {
-  const table = event.clipboardData.getData("text/html");
-  pasted = table.includes("<table") ? table.slice(table.indexOf("<")) : "";
-});
-area.addEventListener("input", (event) => {
-  markup.value = event.inputType === "insertFromPaste" ? pasted : "";
-});
+if (area) { // a page may have nothing to import into yet
+  area.addEventListener("paste", (event) => {
+    const table = event.clipboardData.getData("text/html");
+    pasted = table.includes("<table") ? table.slice(table.indexOf("<")) : "";
+  });
+  area.addEventListener("input", (event) => {
+    markup.value = event.inputType === "insertFromPaste" ? pasted : "";
+  });
+}

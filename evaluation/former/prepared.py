@@ -1,4 +1,4 @@
-"""Names that release 2 offered to modules. The product itself uses ordinary querysets."""
+"""Names that 0.2.0 offered to modules. The product itself uses ordinary querysets."""
 
 from collections.abc import Callable
 from functools import wraps

@@ -1,0 +1,5 @@
+"""What earlier releases offered and today's code does not use. `config/__init__.py` gives it its old names."""
+
+from evaluation.core.site_map import search_kinds
+
+KINDS = tuple((kind.label, kind.list_name, kind.rows, kind.hit) for kind in search_kinds)

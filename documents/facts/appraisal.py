@@ -1,0 +1,68 @@
+"""Facts of the papers of a year's appraisal: 考核结果表, 考核结果通报."""
+
+from dataclasses import dataclass
+from typing import Annotated
+
+from documents.facts.base import P, Paper
+from documents.statements.appraisal import how_scored, overview
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class OfAppraisal(Paper):
+    term: Annotated[str, P("届次", "the term (第五届), in a year that had two; otherwise empty")] = ""
+    sources: tuple[tuple[str, str], ...]  # title and share
+    bands: tuple[tuple[str, int], ...]  # title and number of deputies
+    left_out: int = 0
+    exceptions: str = ""  # how those without a score of one source were appraised
+    correction: Annotated[str, P("更正说明", "note on corrections and run-offs; may be empty")] = ""
+
+    @property
+    def scoring(self) -> Annotated[str, P("计分办法", "how the total is made, as a sentence")]:
+        return how_scored(self.sources) + self.exceptions
+
+    @property
+    def outcome(self) -> Annotated[str, P("考核概况", "how many deputies reached each band, as a sentence")]:
+        return overview(self.bands, self.left_out)
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class AppraisedRow:
+    """One deputy in the table of an appraisal."""
+
+    name: Annotated[str, P("姓名", "name")]
+    cells: Annotated[tuple[str, ...], P("各格", "this row's other cells")]
+    band: Annotated[str, P("考核等次", "annual appraisal band; may be empty")]
+    remark: Annotated[str, P("考核备注", "why a talk is due, or a score is missing; may be empty")] = ""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class AppraisalSheet(OfAppraisal):
+    """履职考核结果表: everybody's scores, for those who decide. A draft until the appraisal is final."""
+
+    headings: Annotated[tuple[str, ...], P("得分栏", "a heading for each score, the total and the rank")]
+    rows: Annotated[tuple[AppraisedRow, ...], P("考核代表", "the deputies in that order")]
+    note: Annotated[str, P("考核说明", "when a talk is due, and the office's own note")] = ""
+
+    @property
+    def is_draft(self) -> Annotated[bool, P("尚未确定", "the appraisal is not final yet")]:
+        return self.made_on is None
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class AppraisalBulletin(OfAppraisal):
+    """履职考核结果通报. It names those of the highest band, and gives nobody's score."""
+
+    commended: tuple[str, ...]
+    some_left: Annotated[bool, P("有人离任", "some of the highest band have left, and are not named")] = False
+
+    @property
+    def best_band(self) -> Annotated[str, P("最高等次", "the highest band")]:
+        return self.bands[0][0]
+
+    @property
+    def commended_names(self) -> Annotated[str, P("表扬名单", "the deputies who are commended; may be empty")]:
+        return "、".join(self.commended)
+
+    @property
+    def commended_count(self) -> Annotated[int, P("表扬人数", "number of deputies who are commended")]:
+        return len(self.commended)

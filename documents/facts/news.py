@@ -1,0 +1,62 @@
+"""Facts of the 信息 that an office sends out after a meeting."""
+
+import re
+from dataclasses import dataclass
+from typing import Annotated
+
+from documents.facts.base import P
+from documents.facts.meeting import OfMeeting
+from documents.facts.sections import Section
+from documents.statements import news
+from documents.statements.parts import paragraphs
+from documents.statements.speeches import SpeechRow
+
+OF_VOTES = r"[\d一二三四五六七八九十全][票分](?!钟)|第[\d一二三四五六七八九十]+名|末位|入选"
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class NewsBrief(OfMeeting):
+    """会议信息. It counts people who were rated and names none: a list without one name would point at that one."""
+
+    host: str = ""
+    present: Annotated[int, P("实到人数", "voters present")]
+    heard: int = 0  # subjects whose report was heard
+    rated: int = 0
+    remarks: int = 0  # questions and comments
+    answered: bool = False
+    grades: tuple[tuple[str, int], ...] = ()  # how many got each; only if all results are public and none is poor
+    chosen: tuple[str, ...] = ()  # projects, once that is public
+    units: tuple[tuple[str, str], ...] = ()  # rated units or matters, each with its grade if that is public
+    speeches: tuple[SpeechRow, ...] = ()
+    names: tuple[str, ...] = ()  # of all subjects
+    poor: tuple[str, ...] = ()  # people who may not be named
+    private: tuple[str, ...] = ()  # may be named, but not with a result
+    result_words: tuple[str, ...] = ()  # the grades that such a result may have
+
+    def sections(self) -> tuple[Section, ...]:
+        return (
+            Section("headline", "标题", news.headline(self), is_line=True),
+            Section("highlights", "会议亮点和群众关切", news.discussion(self)),
+            Section("demands", "领导要求", news.demands(self)),
+            Section("next_steps", "下一步打算"),
+        )
+
+    def names_barred_in(self, text: str) -> tuple[str, ...]:
+        of_a_result = "|".join((*map(re.escape, self.result_words), OF_VOTES))
+        said = "".join(text.split(" ")).replace("\u3000", "")
+        telling = "".join(sentence for sentence in re.split("[。\n]", said) if re.search(of_a_result, sentence))
+        barred = (*(name for name in self.poor if name in said), *(name for name in self.private if name in telling))
+        return tuple(dict.fromkeys(barred))
+
+    def _fit_to_print(self, key: str) -> str:
+        """A correction may turn a result poor after the text was typed."""
+        return paragraphs(*(line for line in self.text_of(key).split("\n") if not self.names_barred_in(line)))
+
+    @property
+    def headline(self) -> Annotated[str, P("信息标题", "headline of the news brief")]:
+        return self._fit_to_print("headline") or news.headline(self)
+
+    @property
+    def text(self) -> Annotated[str, P("信息正文", "text of the news brief, with what the office typed")]:
+        highlights, demands, next_steps = map(self._fit_to_print, ("highlights", "demands", "next_steps"))
+        return paragraphs(news.lead(self), highlights, news.outcome(self), demands, next_steps)

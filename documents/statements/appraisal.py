@@ -1,0 +1,31 @@
+"""What the papers of a year's appraisal say: how it was scored, and how it came out."""
+
+from collections.abc import Sequence
+
+NOT_ALL_COUNTED = "最近录入的履职记录尚未计入本表。"
+BY_SERVICE = "任职不满全年的，积分按任职天数折算为全年。"
+
+
+def how_scored(sources: Sequence[tuple[str, str]]) -> str:
+    """`sources`: the title of each, and its share of the total."""
+    if len(sources) == 1:
+        return f"考核得分按{sources[0][0]}计算。"
+    return f"考核得分由{'、'.join(f'{title}（占{share}）' for title, share in sources)}加权计算。"
+
+
+def without_result(source: str, *, averaged: int, by_the_rest: int) -> str:
+    """How those were scored who had no result of their own from `source`."""
+    average = f"{averaged}名代表当年没有{source}结果，该项按其他代表的平均分计。" if averaged else ""
+    return average + (f"{by_the_rest}名代表当年没有{source}结果，按其余项目计算得分。" if by_the_rest else "")
+
+
+def not_held(source: str) -> str:
+    return f"当年没有{source}结果，其权重按比例计入其余项目。"
+
+
+def overview(bands: Sequence[tuple[str, int]], left_out: int) -> str:
+    """`bands`: how many deputies each has. `left_out`: those who were not appraised."""
+    reached = "，".join(f"“{title}”{count}名" for title, count in bands if count)
+    appraised = sum(count for _title, count in bands)
+    said = f"共有{appraised}名代表参加考核，考核等次为{reached}。" if appraised else ""
+    return said + (f"另有{left_out}名代表不参加考核。" if left_out else "")

@@ -1,0 +1,56 @@
+"""What a 公告 and the credentials committee's report say of mandates that ended or began during a term."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from itertools import groupby
+
+from documents.statements.count import day_words
+
+LAW = "《中华人民共和国全国人民代表大会和地方各级人民代表大会代表法》"
+
+
+@dataclass(frozen=True, slots=True)
+class Departure:
+    """`ground` is empty where it is not known, or not for this paper to tell."""
+
+    name: str
+    constituency: str = ""
+    ground: str = ""
+    has_died: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Arrival:
+    name: str
+    elected_on: date
+    constituency: str = ""
+
+
+def ended(departures: Sequence[Departure], seat: str) -> str:
+    """A paragraph for each ground. `seat`: 青禾镇第十五届人民代表大会代表."""
+    paragraphs: list[str] = []
+    by_ground = sorted(departures, key=lambda departure: (not departure.ground, departure.has_died, departure.ground))
+    for (ground, has_died), group in groupby(by_ground, lambda departure: (departure.ground, departure.has_died)):
+        people = list(group)
+        title = seat if len(people) == 1 else ""
+        who = "、".join(f"{each.constituency}选出的" * bool(each.constituency) + title + each.name for each in people)
+        names, law = "、".join(each.name for each in people), f"依照{'代表法' if paragraphs else LAW}的有关规定，"
+        if has_died:
+            paragraphs.append(f"{who}去世。{law}{names}的代表资格自然终止。")
+        else:
+            paragraphs.append(
+                f"{who}，{ground}。{law}{names}的代表资格终止。" if ground else f"{law}{who}的代表资格终止。"
+            )
+    return "\n".join(paragraphs)
+
+
+def by_elected(arrivals: Sequence[Arrival], seat: str) -> str:
+    elections = "；".join(
+        f"{day_words(each.elected_on)}，{each.constituency}补选{each.name}为{seat}" for each in arrivals
+    )
+    return f"{elections}。" if arrivals else ""
+
+
+def strength(seat: str, remaining: int | None) -> str:
+    return "" if remaining is None else f"{seat.removesuffix('代表')}现实有代表{remaining}名。"

@@ -1,0 +1,51 @@
+"""Typing the sections of a paper that need judgement."""
+
+from collections.abc import Mapping
+
+from documents.characters import printable
+from documents.limits import LONG_TEXT
+from evaluation.archive.catalogue import find
+from evaluation.archive.errors import NamesBarred, NoSuchSection
+from evaluation.archive.readers import check_replacing
+from evaluation.archive.sections import owner_of, typed_in
+from evaluation.archive.transitions import TYPE_SECTIONS
+from evaluation.core.texts import clean_text
+from evaluation.core.transitions import Logged, action
+from evaluation.core.wording import join_words
+from evaluation.plan.models import Plan
+from evaluation.roster.models import Membership
+
+
+@action(TYPE_SECTIONS)
+def type_sections(*, plan: Plan, key: str, texts: Mapping[str, str | None], by: Membership) -> Logged[Plan]:
+    """Save these sections of a paper. With None, or its draft unchanged, a section follows the facts again.
+
+    Raises NoSuchSection, OwnCase, NamesBarred, TextTooLong.
+    """
+    entry = find(plan, key)
+    if entry is None:
+        raise NoSuchSection
+    check_replacing(by, plan, entry)
+    paper, stored = entry.facts(), typed_in(plan, entry)
+    sections = {section.key: section for section in paper.sections()}
+    if not texts.keys() <= sections.keys():
+        raise NoSuchSection
+    for name, typed in texts.items():
+        section = sections[name]
+        text = section.draft if typed is None else _tidied(typed, is_line=section.is_line)
+        if typed is None or text == _tidied(section.draft, is_line=section.is_line):
+            stored.filter(section=name).delete()
+            continue
+        if names := paper.names_barred_in(text):
+            raise NamesBarred(section=section.name, names=join_words(names))
+        stored.update_or_create(
+            plan=owner_of(plan, entry), key=key, section=name,
+            defaults={"kind": entry.kind, "text": text, "draft": section.draft},
+        )  # fmt: skip
+    return Logged(plan, {"kind": entry.kind})
+
+
+def _tidied(text: str, *, is_line: bool) -> str:
+    """The paper indents and spaces its paragraphs itself."""
+    lines = (line.strip() for line in printable(text).split("\n"))
+    return clean_text((" " if is_line else "\n").join(filter(None, lines)), LONG_TEXT)

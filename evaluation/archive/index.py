@@ -1,0 +1,269 @@
+"""归档目录: a line for each paper and attachment of a bundle or a supplement."""
+
+from collections import Counter
+from collections.abc import Callable, Container, Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+
+from django.utils.timezone import localdate
+
+from documents.bundle import IndexRow, archive_code
+from documents.bundle.pdf import pages_of
+from documents.facts import KINDS, ArchiveIndex, ArchiveRow
+from documents.papers import title_of
+from evaluation.archive.attachments import Attachment, attachments, review_remarks
+from evaluation.archive.catalogue import meeting_name
+from evaluation.archive.finals import current_finals, superseded_prints
+from evaluation.archive.models import DeletedPlan, FinalVersion, KeptCopy, Paper, UpwardReport
+from evaluation.archive.of_record import (
+    Place,
+    meetings_in,
+    name_in_bundle,
+    named_files,
+    papers,
+    place_of,
+    stem_of,
+    superseded_in,
+)
+from evaluation.archive.register import content_of
+from evaluation.archive.retention import classes_of
+from evaluation.archive.use import DELIVERED, SENT_AHEAD
+from evaluation.plan.models import Plan
+from evaluation.plan.papers import round_of
+from evaluation.plan.parties import covering_body, session_presidium, upward_parties
+from evaluation.plan.queries import approval_of, rules_of
+from evaluation.rectification.models import Item
+from evaluation.roster.office import signature_of
+
+OF_ITEMS = frozenset({"rectify_plan", "rectify_report"})
+BY_THE_DEPUTY = OF_ITEMS | {"duty_report"}
+FROM_PAPER = "据代录内容生成，非本人原件"
+PHOTOS = (".jpg", ".png", ".bmp", ".webp", ".heic")  # one page each
+BODY = "RD"  # 机构代码 in a 档号. Added with a number: H single meeting, P review, B supplement, G correction
+MADE_AFTERWARDS = "无留存件，归档时据记录补制"
+MADE_AS_IT_STANDS = "归档时据变动后的记录补制"
+FINAL_COUNTS = "以定稿为准"
+
+
+def _versions(plan: Plan) -> dict[int, str]:
+    """By the key of each Word file that was made here: its place among the kept texts of its paper."""
+    seen, versions = Counter[Place](), {}
+    made = plan.papers.filter(uploaded=False, final=None, file_name__endswith=".docx")
+    for paper in made.only("plan", "kind", "assessment", "meeting_code", "file_name", "final"):
+        seen[place := place_of(paper)] += 1
+        versions[paper.pk] = f"第{seen[place]}版"
+    return versions
+
+
+def index_rows(plan: Plan, *, of_correction: bool = False) -> Iterator[IndexRow]:
+    """归档目录: one line a paper (its PDF is not another), numbered through each retention period.
+
+    `of_correction`: for one that is about to be sealed. Earlier bundles are kept, so each has 档号 of its own.
+    """
+    filed, number = papers(plan), plan.bundles.exclude(corrects=None).count() + of_correction
+    body = f"{_body(plan)}G{number}" if number else _body(plan)
+    return _numbered(plan, filed, attachments(plan), body, superseded_in(plan, filed))
+
+
+def supplement_rows(
+    plan: Plan, filed: Sequence[Paper], attached: Sequence[Attachment], number: int
+) -> Iterator[IndexRow]:
+    return _numbered(plan, filed, attached, f"{_body(plan)}B{number}")
+
+
+def _body(plan: Plan) -> str:
+    """A year may hold several single meetings and reviews beside its plan, and no two papers share a 档号."""
+    if plan.is_year:
+        return BODY
+    alike = {"process": plan.process, "congress": plan.congress_id, "year": plan.year}
+    so_far = Plan.objects.filter(**alike, pk__lte=plan.pk).count()
+    so_far += DeletedPlan.objects.filter(**alike, number__lte=plan.pk).count()
+    return f"{BODY}{'P' if plan.is_review else 'H'}{so_far}"
+
+
+def _numbered(
+    plan: Plan, filed: Sequence[Paper], attached: Sequence[Attachment], body: str, old: Container[tuple[str, str]] = ()
+) -> Iterator[IndexRow]:
+    rows, issuer = [*_paper_rows(plan, filed, old)], signature_of(plan.congress)
+    rows += [
+        (
+            each.kind,
+            IndexRow(
+                "", "", each.author or issuer, each.title, _digits(each.on, plan), remark=each.remark, file_name=name
+            ),
+        )
+        for each, name in named_files(attached)
+    ]
+    kinds, classes, numbers = list(KINDS), classes_of(plan), Counter[str]()
+    for kind, row in sorted(rows, key=lambda pair: kinds.index(pair[0])):
+        period = classes[KINDS[kind].retention].code
+        numbers[period] += 1
+        code = archive_code(fonds=fonds_of(plan), year=plan.year, period=period, body=body, item=numbers[period])
+        yield replace(row, code=code)
+
+
+def _paper_rows(plan: Plan, filed: Sequence[Paper], old: Container[tuple[str, str]]) -> Iterator[tuple[str, IndexRow]]:
+    """Each with its kind, and without its 档号. The index does not list itself."""
+    meetings, sent = _meeting_names(plan), UpwardReport.objects.filter(plan=plan).first()
+    recorded = Item.objects.filter(assessment__plan=plan, steps__recording__isnull=False)
+    from_paper = set(recorded.values_list("assessment", flat=True))
+    printed = {(paper.kind, paper.file_name): paper for paper in filed if paper.file_name.endswith(".pdf")}
+    author_of, finals = _authors(plan, sent), current_finals(plan)
+    issued = plan.letters.filter(number__isnull=False, withdrawn_because="").select_related("number")
+    letters = {letter.key: letter for letter in issued}
+    versions, unreviewed = _versions(plan), review_remarks(plan)
+    files_of, listed = Counter(paper.final_id for paper in filed), set[int]()
+    copies = {copy.paper_id: copy for copy in plan.copies_kept.filter(is_form=False).defer("lines")}
+    signed = [copies[paper.pk] for paper in filed if paper.final_id and paper.pk in copies]
+    overtaken = {copy.key for copy in signed if copy.outdated_digest and not copy.is_replaced}
+    beside_final = {copy.pk: FINAL_COUNTS for copy in copies.values() if _gives_way(copy, finals, overtaken)}
+    beside_final |= {
+        copy.pk: f"印出后情况有变，{FINAL_COUNTS}" for copy in superseded_prints(plan) if copy.pk in beside_final
+    }
+    left = {
+        place_of(paper)
+        for paper in filed
+        if paper.pk in copies and (not paper.final_id or copies[paper.pk].key in overtaken)
+    }
+    for paper in filed:
+        final, letter = paper.final, getattr(paper, "letter", None)
+        about = paper.assessment.subject.name if paper.assessment else ""
+        day, number = paper.written_on, ""
+        if paper.kind == "archive_index" or paper.final_id in listed:
+            continue
+        if final:
+            listed.add(final.pk)
+            letter = letter or (letters.get(final.key) if final == finals.get(final.key) else None)
+            title, remark = final.title, _final_remark(final, paper, finals.get(final.key))
+            pages = files_of[final.pk] if paper.file_name.endswith(PHOTOS) else None
+        elif paper.uploaded:
+            title, remark, pages = plan.title, "上传原件", None
+            day = approval.decided_on if (approval := approval_of(plan)) else day
+        elif paper.file_name.endswith(".docx"):
+            beside = printed.get((paper.kind, f"{stem_of(paper)}.pdf"))
+            title = title_about(paper.kind, content_of(paper), about or meetings.get(paper.meeting_code, ""))
+            pages = pages_of(content_of(beside)) if beside else None
+            has_left = letter or paper.pk in copies or paper.kind == "dispatch_sheet" or (sent and sent.paper == paper)
+            remark = "" if has_left else MADE_AS_IT_STANDS if place_of(paper) in left else MADE_AFTERWARDS
+            remark = FROM_PAPER if paper.kind in OF_ITEMS and paper.assessment_id in from_paper else remark
+        else:
+            continue
+        copy = copies.get(paper.pk)
+        of_review = unreviewed.get(paper.assessment_id, "") if paper.kind == "duty_report" and not final else ""
+        of_copy = beside_final.get(copy.pk) if copy and not final else None
+        remark = "；".join(filter(None, (remark, of_review, of_copy or _copy_remark(copy, paper, overtaken))))
+        if sent and paper.kind == "presidium_report":
+            day, number = day or sent.reported_on, sent.document_number
+        yield (
+            paper.kind,
+            IndexRow(
+                code="",
+                document_number=str(letter.number) if letter else number,
+                author=about if paper.kind in BY_THE_DEPUTY else author_of(paper),
+                title=title,
+                date=_digits(day, plan),
+                pages=pages,
+                remark=f"已撤回：{letter.withdrawn_because}" if letter and letter.withdrawn_because else remark,
+                file_name=name_in_bundle(paper, old),
+                version=f"定稿第{final.number}版" if final else versions.get(paper.pk, ""),
+            ),
+        )
+
+
+def _authors(plan: Plan, sent: UpwardReport | None) -> Callable[[Paper], str]:
+    """责任者: the body whose name stands under a paper. A 发文稿纸 is that of its letter."""
+    shared = round_of(plan)
+    reporter = upward_parties(plan, sent.addressee if sent else "").sender
+    by_kind = {"presidium_report": reporter, "investigation_report": f"{shared.organiser}调查组"}
+    by_kind["cover_letter"] = covering_body(plan.congress)
+    upward = plan.letters.filter(key="upward", number__isnull=False).select_related("number")
+    sheets = {f"发文稿纸（{letter.number}）" for letter in upward}
+    rules, titles = rules_of(plan), meetings_in(plan).values_list("code", "title")
+    presidiums = {code: session_presidium(plan.congress, rules, title) for code, title in titles}
+    if plan.is_single_meeting and len(signers := set(presidiums.values())) == 1 and (presidium := signers.pop()):
+        by_kind |= dict.fromkeys(("result_bulletin", "feedback_letter", "cover_letter"), presidium)
+
+    def author_of(paper: Paper) -> str:
+        calls_it = paper.kind in {*SENT_AHEAD, "reply_slip"}
+        issuer = ("" if calls_it else presidiums.get(paper.meeting_code)) or shared.issuer
+        of_report = paper.final.key == "sheet-upward" if paper.final else stem_of(paper) in sheets
+        return reporter if of_report else by_kind.get(paper.kind, issuer)
+
+    return author_of
+
+
+def _gives_way(copy: KeptCopy, finals: Container[str], overtaken: set[str]) -> bool:
+    """Whether it was only printed, and its paper has a final version that is still right."""
+    return copy.key in finals and copy.key not in overtaken and not (copy.is_sent or copy.is_replaced)
+
+
+def _copy_remark(copy: KeptCopy | None, paper: Paper, overtaken: set[str]) -> str:
+    """`overtaken`: the keys of outdated final versions. What was printed before one of them is outdated too."""
+    if copy is None:
+        return ""
+    if copy.is_replaced:
+        return _replaced_remark(copy, paper) if copy.is_sent else ""
+    if copy.is_accepted:
+        return f"发出后情况有变，不另更正：{copy.accepted_because}"
+    if copy.is_sent:
+        return "发出后情况有变，尚未更正" if copy.outdated_digest else ""
+    if not (copy.outdated_digest or copy.key in overtaken):
+        return ""
+    return "定稿后情况有变，与现有记录不符" if paper.final_id else "印出后情况有变"
+
+
+def _replaced_remark(sent: KeptCopy, paper: Paper) -> str:
+    if sent.kind in DELIVERED and not (paper.final_id or hasattr(paper, "letter")):
+        return "登记交办时的印件"
+    return "已另报更正件" if sent.outdated_digest else ""
+
+
+def _meeting_names(plan: Plan) -> dict[str, str]:
+    """By code: the title alone, which its papers bear, unless another meeting has the same."""
+    meetings = list(meetings_in(plan).select_related("plan", "group"))
+    titles = Counter(meeting.title for meeting in meetings)
+    return {meeting.code: meeting_name(meeting) if titles[meeting.title] > 1 else meeting.title for meeting in meetings}
+
+
+def _final_remark(final: FinalVersion, first: Paper, current: FinalVersion | None) -> str:
+    form = "定稿扫描件" if first.file_name.endswith((*PHOTOS, ".tif")) else "定稿"
+    return form if final == current else f"{form}，已另有新稿"
+
+
+def _digits(day: date | None, plan: Plan) -> str:
+    return f"{day:%Y%m%d}" if day else f"{plan.year}0000"  # no day is known
+
+
+def title_about(kind: str, word: bytes, about: str) -> str:
+    """题名: the title that a generated paper bears, and whom or which meeting it is about unless the title says so."""
+    title = title_of(word) or KINDS[kind].name
+    return title if not about or about in title else f"{title}（{about}）"
+
+
+def archive_index(plan: Plan, *, of_correction: bool = False) -> ArchiveIndex:
+    """归档文件目录 as a paper: the same lines as the table."""
+    rows = tuple(
+        ArchiveRow(
+            reference=row.code,
+            number=row.document_number,
+            responsible=row.author,
+            title=row.title,
+            on=row.date,
+            secrecy=row.secrecy,
+            pages=row.pages or 0,
+            note=row.remark,
+            file_name=row.file_name,
+            version=row.version,
+        )
+        for row in index_rows(plan, of_correction=of_correction)
+    )
+    classes = classes_of(plan)
+    kinds = {paper.kind for paper in papers(plan)} | {attachment.kind for attachment in attachments(plan)}
+    years = sorted({classes[KINDS[kind].retention].years for kind in kinds}, key=lambda n: (n > 0, -n))
+    periods = "、".join(f"{count}年" if count else "永久" for count in years)
+    return ArchiveIndex(round=round_of(plan), made_on=localdate(), retention=periods, rows=rows)
+
+
+def fonds_of(plan: Plan) -> str:
+    """全宗号: the congress's code until the archives bureau has given one."""
+    return plan.congress.fonds_number or plan.congress.code.replace("-", "")

@@ -1,0 +1,121 @@
+"""Who reads which paper, and who may not touch one because it is about themselves (`relations.oneself`)."""
+
+from django.utils.translation import gettext as _
+
+from documents.bundle import Folder
+from documents.facts import KINDS
+from evaluation.archive.errors import OwnCase
+from evaluation.archive.models import KeptCopy
+from evaluation.archive.transitions import MAKE_KIT
+from evaluation.archive.use import ABOUT_A_RESULT
+from evaluation.core.per_page import once_per_page
+from evaluation.core.wording import join_words
+from evaluation.meeting.models import Meeting
+from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.paper_registry import Entry
+from evaluation.plan.relations import oneself
+from evaluation.result.queries import own_untold, with_readable_words
+from evaluation.roster.lapsing import in_force
+from evaluation.roster.models import Mandate, Membership
+from evaluation.roster.queries import deputies_behind
+from evaluation.roster.states import Role
+
+# any other paper about a whole plan may give results or opinions of all groups
+FOR_EVERYBODY = {"implementation_plan", "issuing_notice", "mobilisation_notice"}
+
+
+def may_read(by: Membership, plan: Plan | None, entry: Entry | KeptCopy) -> bool:
+    """The office reads all papers, a leader those of the own group and its meetings; nobody those about themselves.
+
+    A letter about one's result, and a paper with everybody's results, are read once that result is told.
+    """
+    if entry.meeting_code:
+        return _reads_meeting((by, entry.meeting_code))
+    if entry.kind in ABOUT_A_RESULT:
+        return _reads_result((by, entry.assessment))
+    if entry.assessment:
+        in_charge = by.role == Role.ORGANISER or entry.assessment.group_id == by.group_id
+        return in_charge and entry.assessment.pk not in _cases_of(by)
+    if entry.kind in FOR_EVERYBODY:
+        return True
+    if by.role != Role.ORGANISER or plan is None:
+        return by.role == Role.ORGANISER
+    return _is_disinterested(by, plan, entry.kind)
+
+
+@once_per_page
+def _reads_meeting(asked: tuple[Membership, str]) -> bool:
+    by, code = asked
+    return Meeting.objects.filter(MAKE_KIT.who(by), ~MAKE_KIT.never(by), code=code).exists()
+
+
+@once_per_page
+def _reads_result(asked: tuple[Membership, Assessment | None]) -> bool:
+    by, assessment = asked
+    return with_readable_words(by).filter(assessment=assessment).exists()
+
+
+def _is_disinterested(by: Membership, plan: Plan, kind: str) -> bool:
+    own = _own_cases(by, plan)
+    if KINDS[kind].folder == Folder.OPINION:
+        return not own
+    return not own or not own_untold(by).filter(assessment__in=own).exists()
+
+
+def is_about(by: Membership, plan: Plan | None, entry: Entry) -> bool:
+    """Whether the paper tells of this person's own case, be it among others."""
+    if entry.meeting_code:
+        return Meeting.objects.filter(MAKE_KIT.never(by), code=entry.meeting_code).exists()
+    if entry.assessment:
+        return entry.assessment.pk in _cases_of(by)
+    if plan is None:
+        own = Mandate.objects.filter(deputy__in=deputies_behind(by.user)).values_list("pk", flat=True)
+        return entry.kind == "duty_file" and entry.key in {f"duty_file-{pk}" for pk in own}
+    return entry.kind not in FOR_EVERYBODY and bool(_own_cases(by, plan))
+
+
+def check_reading(by: Membership, plan: Plan | None, entry: Entry) -> bool:
+    """`may_read`, but an organiser from whom their own case is kept is told so. Raises OwnCase."""
+    readable = may_read(by, plan, entry)
+    if not readable and by.role == Role.ORGANISER:
+        raise _own_case(by, plan, entry)
+    return readable
+
+
+def check_replacing(by: Membership, plan: Plan | None, entry: Entry) -> None:
+    """Before a paper's text is changed, or it is given a final version. Raises OwnCase."""
+    if by.role != Role.SYSTEM and is_about(by, plan, entry):
+        raise _own_case(by, plan, entry)
+
+
+def check_issuing(by: Membership, plan: Plan | None, entry: Entry) -> None:
+    """A number changes no text, so whoever may read a paper about a whole plan may issue it. Raises OwnCase."""
+    if entry.assessment or entry.meeting_code:
+        check_replacing(by, plan, entry)
+    else:
+        check_reading(by, plan, entry)
+
+
+@once_per_page
+def _cases_of(by: Membership) -> dict[int, tuple[int, int | None]]:
+    """Each assessment of this person: its plan, and that of the rating which it repeats."""
+    own = Assessment.objects.filter(oneself(by, in_one_query=True), plan__congress=by.congress_id)
+    return {pk: (plan, first) for pk, plan, first in own.values_list("pk", "plan", "repeats__plan")}
+
+
+def is_evaluated_in(by: Membership, plan: Plan) -> bool:
+    return bool(_own_cases(by, plan))
+
+
+def _own_cases(by: Membership, plan: Plan) -> list[int]:
+    return [pk for pk, plans in _cases_of(by).items() if plan.pk in plans]
+
+
+def _own_case(by: Membership, plan: Plan | None, entry: Entry) -> OwnCase:
+    colleagues = in_force().filter(congress=by.congress_id, role=Role.ORGANISER, user__is_active=True)
+    names = [each.user.name for each in colleagues.select_related("user") if not is_about(each, plan, entry)]
+    stays = _("The documents of a meeting that rates you stay with a colleague, also after you are told your result.")
+    why = stays if entry.meeting_code else OwnCase.why
+    if names:
+        return OwnCase(why=why, others=join_words(dict.fromkeys(names)))
+    return OwnCase(why=why, now=_("No one else can do this yet. Give a colleague the organiser role."))

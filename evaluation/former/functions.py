@@ -1,0 +1,56 @@
+"""Functions, classes and lists that nothing of today needs."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from django.db.models import Model, QuerySet
+
+from documents.statements import count
+from evaluation.archive.models import LetterNumber
+from evaluation.archive.stale_drafts import ask_for_comparison
+from evaluation.meeting.models import Remark
+from evaluation.meeting.queries import remarks_about
+from evaluation.plan.models import Assessment
+from evaluation.plan.paper_registry import Entry
+from evaluation.result.models import Result
+from evaluation.result.transitions import FEED_BACK
+from evaluation.roster.importing import ISSUED_SINCE
+from evaluation.roster.models import Membership, TableImport
+
+# Lists said which event outdates which kinds of paper. Papers are now compared with the facts.
+NO_KINDS: tuple[str, ...] = ()
+NO_KINDS_BY_EVENT: dict[str, tuple[str, ...]] = {}
+AS_THINGS_STAND: frozenset[str] = frozenset()
+
+
+class Line(NamedTuple):
+    """One paper on the list. `number`: that of the issued letter; `can_be_issued`: by this person."""
+
+    paper: Entry
+    number: LetterNumber | None
+    can_be_issued: bool
+
+
+def discard_stale_drafts(_by: Membership, event: str, targets: Sequence[Model]) -> None:
+    """The released name of `ask_for_comparison`."""
+    ask_for_comparison(_by, event, targets)
+
+
+def system_way(*, by_phone: int, by_paper: int) -> str:
+    """How a poll went, by its ballots."""
+    return count.way(count.counting_of(by_phone=by_phone, by_paper=by_paper))
+
+
+def remarks_at_meetings(assessment: Assessment) -> QuerySet[Remark]:
+    """Questions and comments about the deputy that may become items, excluding the leadership's remarks."""
+    return remarks_about(assessment).exclude(kind="leadership")
+
+
+def is_built_on(done: TableImport, year: int) -> bool:
+    """Whether anything issued since the import rests on that year's records."""
+    return any(issued(done, year) for issued in ISSUED_SINCE)
+
+
+def permit_informer(by: Membership, act: str, result: Result) -> None:  # noqa: ARG001 - one rule for every action now
+    """Raises a Refusal unless `by` is who gives this result to its deputy."""
+    FEED_BACK.permit(by, result)

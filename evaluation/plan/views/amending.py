@@ -1,0 +1,84 @@
+"""The drafting pages for the ballot and the grades, as amendments of a published plan."""
+
+from typing import Any
+
+from django import forms
+from django.http import HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from documents.forms import posted
+from evaluation.core.views import answer
+from evaluation.plan import actions
+from evaluation.plan.errors import VoteFixesRules
+from evaluation.plan.forms.ballot import BallotForm
+from evaluation.plan.grading import GradingPage
+from evaluation.plan.presenters import PlanPage
+from evaluation.plan.queries import has_printed_ballots
+from evaluation.plan.transitions import AMEND
+from evaluation.plan.views.common import page_for
+from evaluation.roster.models import Membership
+from evaluation.roster.requests import MemberRequest
+
+
+def _page(request: MemberRequest, code: str) -> PlanPage:
+    page = page_for(request, code, AMEND)
+    if request.method == "GET" and has_printed_ballots(page.plan):
+        raise VoteFixesRules
+    return page
+
+
+def _reason() -> forms.CharField:
+    return forms.CharField(label=_("Reason"), max_length=200)
+
+
+def _amended() -> str:
+    return _("Amendment recorded. If you have printed blank ballots or tally sheets, print them again.")
+
+
+@require_http_methods(["GET", "POST"])
+def amend_grading(request: MemberRequest, code: str) -> HttpResponse:
+    page, tries = _page(request, code), "try" in request.POST
+    grading = GradingPage(page.plan, posted(request), tries=tries, reason=_reason())
+    context = {"page": page, "grading": grading, "tries": tries}
+    if tries:
+        return render(request, "plan/grading_live.html" if request.htmx else "plan/edit_grading.html", context)
+
+    def amend(by: Membership, reason: str, **_typed: Any) -> None:
+        actions.amend_plan(plan=page.plan, reason=reason, by=by, **grading.form.changes())
+
+    return answer(
+        request,
+        amend,
+        grading.form,
+        template="plan/edit_grading.html",
+        facts=context,
+        message=_amended(),
+        then=redirect("plan", code),
+    )
+
+
+@require_http_methods(["GET", "POST"])
+def amend_ballot(request: MemberRequest, code: str) -> HttpResponse:
+    page = _page(request, code)
+    plan = page.plan
+    form = BallotForm(
+        posted(request), parameters=plan.parameters, lock_version=plan.lock_version, subjects=plan.subjects
+    )
+    form.fields["reason"] = _reason()
+
+    def amend(by: Membership, parameters: dict[str, Any], lock_version: int) -> None:
+        of_ballot = {key: entry for key, entry in parameters.items() if key != "evaluators"}  # who votes is frozen
+        reason = request.POST["reason"]
+        actions.amend_plan(plan=plan, lock_version=lock_version, parameters=of_ballot, reason=reason, by=by)
+
+    return answer(
+        request,
+        amend,
+        form,
+        template="plan/edit_ballot.html",
+        facts={"page": page},
+        message=_amended(),
+        then=redirect("plan", code),
+    )

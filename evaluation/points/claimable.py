@@ -1,0 +1,23 @@
+"""The lines of the table in force that a deputy can claim."""
+
+from evaluation.duty.kinds import CLAIMS
+from evaluation.duty.own_lines import ClaimableLine
+from evaluation.points.entering import meaning_of
+from evaluation.points.queries import table_of
+from evaluation.points.wording import words_of
+from evaluation.roster.models import Congress
+
+
+def lines_to_claim(congress: Congress, year: int) -> list[ClaimableLine]:
+    """Those that score the usual kinds, and the office's own. Not deductions, nor a line for one role."""
+    if (table := table_of(congress, year)) is None:
+        return []
+    rules = table.rules
+    lines = [
+        ClaimableLine(kind.value, "", line.title, words_of(line)) for kind in CLAIMS if (line := rules.counting(kind))
+    ]
+    for line in rules.lines:
+        kind, item, role = meaning_of(rules, line)
+        if item and kind in CLAIMS and line.points > 0 and not (role or line.granted or line.veto or line.empties):
+            lines.append(ClaimableLine(kind, item, line.title, words_of(line)))
+    return lines

@@ -1,0 +1,144 @@
+"""A ledger's own totals beside the points that each deputy will have once it is imported, and why they differ."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+
+from django.utils.translation import gettext as _
+
+from evaluation.core.wording import join_clauses
+from evaluation.duty.queries import Fact
+from evaluation.points.counting import Award, count
+from evaluation.points.entering import LedgerRow
+from evaluation.points.facts import done_in
+from evaluation.points.ledger import AT_ONCE
+from evaluation.points.presenters.deputy import signed
+from evaluation.points.rules import ZERO, Table
+from evaluation.points.wording import LIMITS, number
+from evaluation.roster.models import Congress
+from evaluation.roster.parsing.findings import Findings
+from evaluation.roster.parsing.records import Comparison
+from evaluation.roster.parsing.rows import SHEET
+from evaluation.roster.wording import row_label
+
+MOST_ROWS = 6  # named in one reason
+
+
+@dataclass(frozen=True, slots=True)
+class Stored:
+    """The record that an earlier import made of a row: its `Fact.key`, and the ledger's score if that counted."""
+
+    key: str
+    checked: Decimal | None
+
+
+@dataclass(slots=True)
+class ScoredRow:
+    """A row of the file with the score and the person's total that it states."""
+
+    place: int
+    name: str
+    row: LedgerRow
+    points: Decimal | None = None
+    total: Decimal | None = None
+    is_new: bool = True
+    is_count_inferred: bool = False
+    stored: Stored | None = None
+
+    @property
+    def fact(self) -> Fact:
+        columns = self.row.columns
+        del columns["own_points"]
+        return Fact(f"row:{self.place:020}", **columns)
+
+
+class OwnTotals:
+    """Counts a preview as the saved rows would be counted. `differing`: new rows that the table scores otherwise.
+
+    `changed`: words for each row that was imported before and states other points than it has.
+    """
+
+    def __init__(self, congress: Congress, rules: Table, rows: Sequence[ScoredRow], findings: Findings) -> None:
+        self.findings, self.differing = findings, 0
+        self.totals: list[Comparison] = []
+        self.changed: list[str] = []
+        years: dict[int, dict[int, list[ScoredRow]]] = defaultdict(lambda: defaultdict(list))
+        for scored in rows:
+            years[int(scored.row.day[:4])][scored.row.mandate].append(scored)
+        for year, people in years.items():
+            mandates = list(people)
+            for start in range(0, len(mandates), AT_ONCE):
+                batch = mandates[start : start + AT_ONCE]
+                unsaved = (each.fact for pk in batch for each in people[pk] if each.is_new and not each.row.refused)
+                for mandate, done in done_in(congress, year, batch, rules, unsaved).items():
+                    name = people[mandate][0].name + (f" {year}" if len(years) > 1 else "")
+                    awards = count(rules, done.entries).awards
+                    self._compare(name, people[mandate], awards)
+                    self.changed += self._changed(people[mandate], awards)
+
+    def _changed(self, rows: Sequence[ScoredRow], awards: Sequence[Award]) -> Iterator[str]:
+        """A row that a limit cuts is the same if it states what it would get without."""
+        by_key = {award.entry.key: award for award in awards if award.entry}
+        for each in rows:
+            stated = ZERO if each.row.refused else each.points
+            if each.stored is None or stated is None:
+                continue
+            award, checked = by_key.get(each.stored.key), each.stored.checked
+            has = award.points if award else ZERO
+            uncut = award.claimed if award and award.limited_by else has
+            if stated not in {has, uncut if checked is None else checked}:
+                yield _("row %(row)s, %(name)s (%(has)s here, %(stated)s in your ledger)") % {
+                    "row": row_label(each.place, self.findings), "name": each.name, "has": number(has),
+                    "stated": number(stated),
+                }  # fmt: skip
+
+    def _compare(self, name: str, rows: Sequence[ScoredRow], awards: Sequence[Award]) -> None:
+        stated = list(
+            {(each.place // SHEET, each.total): each.total for each in rows if each.total is not None}.values()
+        )
+        is_scored = any(each.points is not None for each in rows)
+        if not stated and not is_scored:
+            return
+        ours, summed = sum((award.points for award in awards), ZERO), sum((each.points or ZERO for each in rows), ZERO)
+        # several are either the subtotals of quarters, or a running total
+        theirs = summed if not stated or sum(stated) == summed else stated[-1]
+        reasons = list(self._reasons(rows, awards)) if is_scored else []
+        if not is_scored:
+            reasons = [
+                _("The rows have no scores, so the table's count. To keep your totals, import “Totals only” too")
+            ]
+        elif theirs != summed:
+            reasons.insert(0, _("Your rows add up to %(points)s") % {"points": number(summed)})
+        self.totals.append(
+            Comparison(name, number(theirs), number(ours), join_clauses(reasons) if theirs != ours else "")
+        )
+
+    def _reasons(self, rows: Sequence[ScoredRow], awards: Sequence[Award]) -> Iterator[str]:
+        """Their amounts add up to the difference between our total and the sum of the rows."""
+        by_key = {award.entry.key: award for award in awards if award.entry}
+        causes: dict[str, list[tuple[int, Decimal]]] = defaultdict(list)
+        elsewhere = ZERO
+        for each in rows:
+            award = by_key.pop(each.fact.key, None)
+            difference = (award.points if award else ZERO) - (each.points or ZERO)
+            if award is None or award.limited_by in {"twice", "opening"}:
+                elsewhere += difference
+                self.differing += bool(award and each.points is not None and award.claimed != each.points)
+            elif difference:
+                self.differing += each.points is not None
+                cause = LIMITS[award.limited_by] if award.limited_by else _("Scored otherwise by the points table")
+                causes[_("No score in the ledger") if each.points is None else str(cause)].append(
+                    (each.place, difference)
+                )
+        for cause, differences in causes.items():
+            places = "、".join(str(row_label(place, self.findings)) for place, _points in differences[:MOST_ROWS])
+            yield _("%(cause)s (row %(rows)s): %(points)s") % {
+                "cause": cause, "rows": places + "…" * (len(differences) > MOST_ROWS),
+                "points": signed(sum((points for _place, points in differences), ZERO)),
+            }  # fmt: skip
+        if start := sum((award.points for award in awards if award.entry is None), ZERO):
+            yield _("What the points table begins the year with: %(points)s") % {"points": signed(start)}
+        if elsewhere := elsewhere + sum(award.points for award in by_key.values()):
+            words = _("Attendance, entries and earlier imports that the system already has: %(points)s")
+            yield words % {"points": signed(elsewhere)}

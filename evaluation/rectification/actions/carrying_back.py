@@ -1,0 +1,58 @@
+"""An item that was carried over goes back to the year that it came from."""
+
+from collections.abc import Sequence
+
+from evaluation.cases.models import Step
+from evaluation.core.models import AuditEvent
+from evaluation.core.reversals import given_reason
+from evaluation.core.todos import refresh
+from evaluation.core.transitions import Logged, action
+from evaluation.plan.models import Assessment
+from evaluation.rectification import transitions
+from evaluation.rectification.actions.mistakes import discard
+from evaluation.rectification.models import Item
+from evaluation.rectification.states import ItemState
+from evaluation.roster.models import Membership
+
+LEADS_TO = {
+    step.name: step.to for step in (transitions.HAND_IN, transitions.RETURN, transitions.REOPEN, transitions.RESUME)
+}
+
+
+@action(transitions.TAKE_BACK_CARRY_OVER)
+def take_back_carry_over(*, item: Item, reason: str, by: Membership) -> Logged[Item]:
+    """`item`: the one in the later year. It goes, and what was entered on it moves to the earlier one.
+
+    Raises ReasonMissing.
+    """
+    why, about, earlier = given_reason(reason), item.assessment, Item.objects.get(went_to=item)
+    earlier.steps.filter(action=transitions.CARRY_OVER.name).delete()
+    if item.steps.filter(action=transitions.PLAN.name).exists():
+        earlier.measure, earlier.responsible, earlier.due_on = item.measure, item.responsible, item.due_on
+    Step.objects.filter(case=item).update(case=earlier)
+    item.evidence.update(item=earlier)
+    item.disputes.update(item=earlier)
+    earlier.state, earlier.lock_version = _state_of(earlier), earlier.lock_version + 1
+    earlier.save()
+    discard(item)
+    refresh(Assessment, [earlier.assessment_id])
+    return Logged(earlier, {"item": earlier.pk, "reason": why}, about)
+
+
+def _state_of(item: Item) -> str:
+    """Where its steps have led it."""
+    state: str = ItemState.UNDER_WAY if item.measure and item.due_on else ItemState.OPEN
+    for name in item.steps.values_list("action", flat=True):
+        is_planned = name == transitions.PLAN.name and state == ItemState.OPEN
+        state = LEADS_TO.get(name) or (ItemState.UNDER_WAY if is_planned else state)
+    return state
+
+
+def taken_back_from(assessments: Sequence[Assessment]) -> set[int]:
+    """The items that are not carried over to these again when their year's process starts anew."""
+    events = AuditEvent.objects.filter(
+        action=transitions.TAKE_BACK_CARRY_OVER.name,
+        target_type="plan.assessment",
+        target_id__in=[about.pk for about in assessments],
+    )
+    return {event.facts["item"] for event in events}

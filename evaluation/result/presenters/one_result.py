@@ -1,0 +1,262 @@
+"""The page of one result: what its reader sees of it, and may do next."""
+
+from dataclasses import dataclass
+from datetime import date, datetime
+from typing import Any
+
+from django.utils import timezone
+from django.utils.functional import cached_property
+from django.utils.translation import gettext as _
+
+from evaluation.core.models import Recording
+from evaluation.core.recording import recordings_of
+from evaluation.core.transitions import allowed, may_record
+from evaluation.core.wording import labelled
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.standing_words import StandingsTable, counts_table
+from evaluation.plan.parameters import Rules
+from evaluation.plan.relations import oneself, stands_to
+from evaluation.plan.states import Stage
+from evaluation.plan.steps import has_step
+from evaluation.result.follow_up.presenters import FollowUp, follow_up_of
+from evaluation.result.models import Objection, RemarkState, Result, VoterRemark
+from evaluation.result.poor import is_poor_result
+from evaluation.result.presenters.remarks import RemarkRow, remark_rows
+from evaluation.result.presenters.result import Row, base_of, chart_of, rule_of, totals_of
+from evaluation.result.presenters.standings import named_standings
+from evaluation.result.presenters.tally import TallyNote, note_for
+from evaluation.result.queries import (
+    last_day_to_object,
+    problems_raised,
+    remarks_visible_to,
+    with_readable_words,
+)
+from evaluation.result.transitions import (
+    ACKNOWLEDGE,
+    ANSWER,
+    FEED_BACK,
+    OBJECT,
+    SORT_REMARKS,
+    TAKE_BACK_ACKNOWLEDGEMENT,
+    TAKE_BACK_FEEDBACK,
+    TAKE_BACK_OBJECTION,
+    WRITE_LETTER,
+)
+from evaluation.roster.audiences import MAKE_PAPERS
+from evaluation.roster.models import Membership
+
+
+@dataclass(frozen=True)
+class ResultPage:
+    """One result, read by one membership."""
+
+    result: Result
+    member: Membership
+    meeting: Meeting | None
+
+    @cached_property
+    def row(self) -> Row:
+        return Row(self.result)
+
+    @cached_property
+    def rules(self) -> Rules:
+        return Rules.of(self.result.assessment.plan.parameters)
+
+    @property
+    def rule(self) -> str:
+        return rule_of(self.result)
+
+    @property
+    def base(self) -> str:
+        return base_of([self.result])
+
+    @property
+    def totals(self) -> list[tuple[str, int]]:
+        return totals_of(self.result)
+
+    @cached_property
+    def chart(self) -> dict[str, Any] | None:
+        return chart_of([self.result])
+
+    @property
+    def counted(self) -> StandingsTable | None:
+        return counts_table(named) if (named := named_standings([self.result])) else None
+
+    @cached_property
+    def tally_note(self) -> TallyNote | None:
+        return note_for([self.result])
+
+    @cached_property
+    def own(self) -> bool:
+        """Whether the reader is the deputy, in whichever role."""
+        return stands_to(self.result.assessment, oneself(self.member))
+
+    @cached_property
+    def has_reader(self) -> bool:
+        """Whether whoever the result is about can sign in and read it."""
+        return self.result.assessment.subject.accounts.filter(ended_at=None).exists()
+
+    @property
+    def is_poor(self) -> bool:
+        return is_poor_result(self.result, self.rules)
+
+    @cached_property
+    def follow_up(self) -> FollowUp:
+        return follow_up_of(self.result, self.rules, self.member)
+
+    @cached_property
+    def objections(self) -> list[Objection]:
+        return list(self.result.objections.select_related("raised_by__user", "answered_by__user"))
+
+    @cached_property
+    def reads_words(self) -> bool:
+        return with_readable_words(self.member).filter(pk=self.result.pk).exists()
+
+    @cached_property
+    def remarks(self) -> list[VoterRemark]:
+        """What voters wrote on the ballot: all of it for whoever sorts it, else what the deputy is told."""
+        written = remarks_visible_to(self.member).filter(assessment=self.result.assessment_id)
+        return list(written if self.sorts_remarks else written.filter(state=RemarkState.PASSED_ON))
+
+    @cached_property
+    def sorts_remarks(self) -> bool:
+        return self.result.assessment.voter_remarks.exists() and allowed(self.member, SORT_REMARKS, self.result)
+
+    @property
+    def ticks(self) -> tuple[set[int], set[int]]:
+        """The remarks that are passed on, and those that name a problem."""
+        passed_on = {remark.pk for remark in self.remarks if remark.state == RemarkState.PASSED_ON}
+        return passed_on, {remark.pk for remark in self.remarks if remark.is_problem}
+
+    @cached_property
+    def decides_problems(self) -> bool:
+        """Where no rectification stage leads to them."""
+        about = self.result.assessment
+        if has_step(about.plan, Stage.RECTIFICATION) or not allowed(self.member, SORT_REMARKS, self.result):
+            return False
+        return about.plan.is_review or bool(problems_raised([about])[about.pk])
+
+    @cached_property
+    def remark_rows(self) -> list[RemarkRow]:
+        return remark_rows(self.result.assessment, self.remarks) if self.sorts_remarks else []
+
+    def is_reworded(self, wordings: dict[int, str]) -> bool:
+        return any(wordings.get(row.remark.pk, row.wording).split() != row.wording.split() for row in self.remark_rows)
+
+    def show_wordings(self, wordings: dict[int, str]) -> None:
+        """Show what was typed in a form that came back."""
+        for row in self.remark_rows:
+            row.wording = wordings.get(row.remark.pk, row.wording)
+
+    def show_ticks(self, passed_on: set[int], problems: set[int]) -> None:
+        """Show the remarks as they were ticked in a form that came back. Nothing is saved."""
+        for remark in self.remarks if self.sorts_remarks else ():
+            unticked = RemarkState.WITHHELD if remark.state == RemarkState.PASSED_ON else remark.state
+            remark.state = RemarkState.PASSED_ON if remark.pk in passed_on else unticked
+            remark.is_problem = remark.pk in problems
+
+    @cached_property
+    def may_record_reply(self) -> bool:
+        return any(may_record(self.member, step, self.result) for step in (ACKNOWLEDGE, OBJECT))
+
+    @cached_property
+    def take_back(self) -> dict[str, str] | None:
+        """The recorded step that this reader may take back: the name of its address, and its button."""
+        buttons = (
+            (TAKE_BACK_ACKNOWLEDGEMENT, _("Take back the recorded acknowledgement")),
+            (TAKE_BACK_OBJECTION, _("Take back the recorded objection, with its answer and scans")),
+            (TAKE_BACK_FEEDBACK, _("Take back the recorded feedback")),
+        )
+        offered = ((step, words) for step, words in buttons if allowed(self.member, step, self.result))
+        return next(({"url": step.name.partition(".")[2], "words": words} for step, words in offered), None)
+
+    @property
+    def letters(self) -> list[tuple[str, str]]:
+        """For those who make papers: the link text and key of each letter to this deputy."""
+        makes_papers = self.member.role in MAKE_PAPERS
+        if not (makes_papers and self.result.notified_at and self.reads_words) or self.own:
+            return []
+        if not has_step(self.result.assessment.plan, Stage.FEEDBACK):  # the letters come with that step
+            return []
+        code = self.result.assessment.code
+        answered = range(1, sum(bool(objection.answered_at) for objection in self.objections) + 1)
+        answers = [f"objection_answer-{code}" + (f"-{number}" if number > 1 else "") for number in answered]
+        feedback = _("Download feedback letter"), f"feedback_letter-{code}"
+        return [feedback, *((_("Download answer to the objection"), key) for key in answers)]
+
+    @cached_property
+    def _recordings(self) -> dict[tuple[str, date], Recording]:
+        rows = recordings_of(self.result) if self.reads_words else ()
+        return {(row.action, row.happened_on): row for row in rows}
+
+    def _step(self, what: str, at: datetime, action: str, **more: str) -> dict[str, Any]:
+        return {"at": at, "what": what, "recording": self._recordings.get((action, timezone.localdate(at))), **more}
+
+    @property
+    def objection_recording(self) -> Recording | None:
+        """Of the objection that waits for an answer: it holds the scans."""
+        return (
+            self._recordings.get((OBJECT.name, timezone.localdate(self.to_answer.raised_at)))
+            if self.to_answer
+            else None
+        )
+
+    @cached_property
+    def may_feed_back(self) -> bool:
+        return allowed(self.member, FEED_BACK, self.result)
+
+    @cached_property
+    def may_write_letter(self) -> bool:
+        return allowed(self.member, WRITE_LETTER, self.result)
+
+    @cached_property
+    def may_acknowledge(self) -> bool:
+        return allowed(self.member, ACKNOWLEDGE, self.result)
+
+    @cached_property
+    def may_object(self) -> bool:
+        return not self.late and allowed(self.member, OBJECT, self.result)
+
+    @cached_property
+    def last_day(self) -> date | None:
+        """Until when the deputy may object; None where the plan sets no day."""
+        return last_day_to_object(self.result)
+
+    @property
+    def late(self) -> bool:
+        """The day has passed: the result stands."""
+        return self.last_day is not None and timezone.localdate() > self.last_day
+
+    @cached_property
+    def to_answer(self) -> Objection | None:
+        """The objection that waits for this reader's answer."""
+        waiting = allowed(self.member, ANSWER, self.result)
+        return next((objection for objection in self.objections if not objection.answer), None) if waiting else None
+
+    @property
+    def history(self) -> list[dict[str, Any]]:
+        """What happened, for the timeline."""
+        steps: list[dict[str, Any]] = [{"at": self.result.made_at, "what": _("Counted and graded")}]
+        if self.tally_note:
+            steps = self.tally_note.history(self.result)
+        elif self.result.notified_at:
+            notified = _("Announced at the meeting") if self.rules.announce == "on_the_spot" else _("Shared privately")
+            who = str(self.result.notified_by.user) if self.result.notified_by else ""
+            steps.append(self._step(notified, self.result.notified_at, FEED_BACK.name, who=who))
+        for objection in self.objections if self.reads_words else ():
+            steps.append(self._step(_("Objection raised"), objection.raised_at, OBJECT.name, note=objection.text))
+            steps += [
+                {
+                    "at": datetime.fromisoformat(former["at"]),
+                    "what": labelled(_("Answer withdrawn"), former["reason"]),
+                    "note": former["answer"],
+                }
+                for former in objection.withdrawn_answers
+            ]
+            if objection.answered_at:
+                steps.append(
+                    self._step(_("Objection answered"), objection.answered_at, ANSWER.name, note=objection.answer)
+                )
+        if self.result.acknowledged_at:
+            steps.append(self._step(_("Acknowledged by the deputy"), self.result.acknowledged_at, ACKNOWLEDGE.name))
+        return steps

@@ -1,0 +1,48 @@
+"""The ways back on a result's page."""
+
+from django.urls import reverse
+from django.utils.translation import gettext_lazy as _
+
+from evaluation.core.reversals import Reversal, register
+from evaluation.result import taking_back
+from evaluation.result.models import Result
+
+
+def _page(result: Result) -> str:
+    return reverse("result", args=[result.assessment.code])
+
+
+def _name(result: Result) -> str:
+    return result.assessment.subject.name
+
+
+register(
+    Reversal(
+        taking_back.withdraw_acknowledgement,
+        _("Take back my acknowledgement"),
+        _("The result waits for your reply again. The last day to object stays the same."),
+        page=_page,
+        about=_name,
+    ),
+    Reversal(
+        taking_back.withdraw_objection,
+        _("Withdraw my objection"),
+        _("Your objection is deleted. You can object again until the last day."),
+        page=_page,
+        about=_name,
+    ),
+    Reversal(
+        taking_back.withdraw_feedback,
+        _("Withdraw the feedback"),
+        _("The result counts as not yet given, and the person concerned is notified. Your text is kept."),
+        page=_page,
+        about=_name,
+    ),
+    Reversal(
+        taking_back.withdraw_answer,
+        _("Withdraw the answer"),
+        _("The objection waits for a new answer, and the person concerned is notified. The history keeps this one."),
+        page=_page,
+        about=_name,
+    ),
+)

@@ -1,0 +1,61 @@
+"""Who the names that were typed for a meeting are in its year."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.utils.translation import gettext as _
+
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.queries import deputies_without_meeting
+from evaluation.plan.actions.bare_names import TypedName
+from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.proposal import eligible
+from evaluation.plan.states import MAY_RETURN, Participation
+from evaluation.roster.models import Mandate
+
+
+@dataclass(frozen=True, slots=True)
+class Speaker:
+    """On the year's list already; else a deputy of the roster, or only a name, who is to be added to it."""
+
+    typed: TypedName
+    assessment: Assessment | None = None
+    mandate: Mandate | None = None
+    error: str = ""
+
+
+def as_known(people: Sequence[TypedName], known: Iterable[str]) -> tuple[TypedName, ...]:
+    """张伟（村会计） is read as a name and a post. Where a known namesake is marked by that post, it is this person."""
+    marked = {_letters(name): name for name in known if "（" in name}
+    found = (marked.get(_letters(person.name + person.post)) if person.post else None for person in people)
+    typed = {person.name for person in people}
+    return tuple(
+        TypedName(name) if name and name not in typed else person for person, name in zip(people, found, strict=True)
+    )
+
+
+def _letters(text: str) -> str:
+    return "".join(filter(str.isalnum, text))
+
+
+def speakers_in(year: Plan, names: Sequence[TypedName], meeting: Meeting | None = None) -> list[Speaker]:
+    """`meeting`: the one that is being changed."""
+    listed = {about.subject.name: about for about in year.assessments.select_related("mandate__deputy", "group")}
+    seated = {mandate.deputy.distinct_name: mandate for mandate in eligible(year)}
+    unplaced = deputies_without_meeting(Meeting(pk=meeting.pk if meeting else 0, plan=year), date.min)
+    free = set(unplaced.values_list("pk", flat=True))
+    speakers = []
+    for typed in as_known(names, [*seated, *listed]):
+        about, error = listed.get(typed.name), ""
+        alike = [name for name in {*listed, *seated} if name != typed.name and name.partition("（")[0] == typed.name]
+        if about and about.participation in MAY_RETURN:
+            speakers.append(Speaker(typed, mandate=about.mandate if not about.name else None))
+            continue
+        if about and (about.participation != Participation.ACTIVE or about.pk not in free):
+            error = _("%(name)s has already reported this year, or is on the agenda of another meeting.")
+        elif alike and not about:
+            error = _("Several deputies are called %(name)s. Enter one of: %(names)s.")
+        error = error and error % {"name": typed.name, "names": "、".join(sorted(alike))}
+        speakers.append(Speaker(typed, about, None if about else seated.get(typed.name), error))
+    return speakers

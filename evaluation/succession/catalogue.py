@@ -1,0 +1,27 @@
+"""The 公告 about mandates, which go out with a number: of one case by its code, or of a period by its days."""
+
+import re
+from datetime import date
+from functools import partial
+
+from documents.facts import Paper, kind_of
+from evaluation.core.papers import office_papers
+from evaluation.roster.models import Congress
+from evaluation.succession.models import ExitCase
+from evaluation.succession.papers import changes_between, papers_of
+
+
+def _notice(kind: str, congress: Congress, reference: str) -> Paper | None:
+    cases = ExitCase.objects.filter(congress=congress)
+    if kind == "termination_notice" and re.fullmatch("[0-9]{8}-[0-9]{8}", reference):
+        try:
+            first, last = map(date.fromisoformat, reference.split("-"))
+        except ValueError:
+            return None
+        changes = changes_between(congress, first=first, last=last, cases=cases)
+        return changes.notice() if changes else None
+    case = cases.filter(code=reference).first()
+    return next((paper for paper in papers_of(case).values() if kind_of(paper) == kind), None) if case else None
+
+
+office_papers.update({kind: partial(_notice, kind) for kind in ("acceptance_notice", "termination_notice")})

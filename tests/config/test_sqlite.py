@@ -1,0 +1,144 @@
+"""A laptop's database: checkpoints without the WAL-reset fault, checked backups, and the copy of an upgrade."""
+
+import sqlite3
+import subprocess
+import sys
+from contextlib import closing
+from pathlib import Path
+from types import SimpleNamespace
+
+import environ
+import pytest
+from django.core.management import CommandError
+from django.db.backends.sqlite3.base import DatabaseWrapper
+from django.db.utils import ConnectionHandler
+
+from config import backup, upgrading
+from config.databases import database
+from documents.errors import Refusal
+from voting import database as maintenance
+from workflows import health
+from workflows.jobs import sweeper
+
+MEGABYTE = "INSERT INTO t VALUES (zeroblob(1024 * 1024))"
+
+
+@pytest.fixture
+def shipped(tmp_path, settings, monkeypatch, django_db_blocker):
+    """A connection with the product's options, to a database of its own."""
+    monkeypatch.delenv("DATABASE_URL", raising=False)
+    settings.DATA_DIR = tmp_path
+    connection = DatabaseWrapper(ConnectionHandler({"default": database(environ.Env(), tmp_path)}).settings["default"])
+    for module in (maintenance, backup):
+        monkeypatch.setattr(module, "connection", connection)
+    with django_db_blocker.unblock(), closing(connection):
+        connection.cursor().execute("CREATE TABLE t (n)")
+        yield connection
+
+
+def size(connection, ending=""):
+    return Path(f"{connection.settings_dict['NAME']}{ending}").stat().st_size
+
+
+def test_no_commit_starts_a_checkpoint_and_the_sweeper_empties_a_long_log(shipped):
+    for _ in range(6):
+        shipped.cursor().execute(MEGABYTE)
+    assert size(shipped) < 1024**2
+    assert maintenance.shorten_log in sweeper._functions
+    maintenance.shorten_log()
+    assert (size(shipped, "-wal"), size(shipped) > 6 * 1024**2) == (0, True)
+    assert shipped.cursor().execute("PRAGMA busy_timeout").fetchone() == (20_000,)
+
+
+def test_a_checkpoint_never_begins_on_a_log_that_a_writer_could_reset(shipped):
+    """The fault needs a log that is copied whole. The wal-index holds its frames at byte 16, the copied ones at 96."""
+    shipped.cursor().execute("PRAGMA wal_checkpoint(PASSIVE)")
+    uncopied = []
+
+    def look(execute, sql, *rest):
+        if "wal_checkpoint" in sql:  # another process reads: closing the file here would drop SQLite's locks
+            index = subprocess.check_output(["cat", f"{shipped.settings_dict['NAME']}-shm"])
+            uncopied.append(int.from_bytes(index[16:20], sys.byteorder) - int.from_bytes(index[96:100], sys.byteorder))
+        return execute(sql, *rest)
+
+    with shipped.execute_wrapper(look):
+        maintenance.scrub()
+        maintenance.scrub()
+    assert uncopied == [1, 1]
+    assert size(shipped, "-wal") == 0
+
+
+def test_a_reader_only_puts_off_the_checkpoint(shipped):
+    with closing(sqlite3.connect(shipped.settings_dict["NAME"], isolation_level=None)) as reader:
+        reader.execute("BEGIN").execute("SELECT * FROM t").fetchall()
+        for _ in range(5):
+            shipped.cursor().execute(MEGABYTE)
+        maintenance.shorten_log()
+        assert size(shipped, "-wal") > 0
+    maintenance.shorten_log()
+    assert size(shipped, "-wal") == 0
+
+
+def test_a_damaged_database_is_not_saved_as_a_backup(shipped, tmp_path):
+    cursor = shipped.cursor()
+    cursor.execute("INSERT INTO t VALUES ('before')")
+    cursor.execute("CREATE INDEX i ON t (n)")
+    (tmp_path / "sound").mkdir()
+    assert backup._save_database(tmp_path / "sound").exists()
+    shipped.close()
+    file = tmp_path / "db.sqlite3"
+    file.write_bytes(file.read_bytes().replace(b"before", b"behind", 1))  # in the table, not in its index
+    (tmp_path / "damaged").mkdir()
+    with pytest.raises(Refusal) as refused:
+        backup._save_database(tmp_path / "damaged")
+    assert refused.value.code == "backup.database_damaged"
+
+
+def test_system_status_names_the_versions(db, settings):
+    (sign,) = (sign for sign in health.further_signs() if sign.name == "versions")
+    assert settings.RELEASE in sign.words
+    assert f"SQLite {sqlite3.sqlite_version}" in sign.words or "PostgreSQL 1" in sign.words
+
+
+@pytest.fixture
+def laptop(settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    with closing(sqlite3.connect(tmp_path / "db.sqlite3", isolation_level=None)) as rows:
+        rows.executescript("CREATE TABLE django_migrations (app, name); INSERT INTO django_migrations VALUES ('a', 1)")
+        yield SimpleNamespace(settings_dict={"NAME": tmp_path / "db.sqlite3"}, close=lambda: None, run=rows.execute)
+
+
+@pytest.fixture
+def true_copy(laptop):
+    """Of an upgrade that was killed after one step: its block is never left."""
+    upgrade = upgrading.copy_kept(laptop)
+    copy = upgrade.__enter__()
+    laptop.run("INSERT INTO django_migrations VALUES ('a', 2)")
+    yield copy
+    next(upgrade.gen, None)
+
+
+def test_an_interrupted_upgrade_goes_on_with_its_first_copy(laptop, true_copy):
+    with upgrading.copy_kept(laptop) as copy:
+        assert copy == true_copy
+    assert list(copy.parent.iterdir()) == [true_copy]
+    with upgrading.copy_kept(laptop) as copy:
+        assert copy != true_copy, "the next upgrade has its own"
+
+
+def test_a_resumed_upgrade_that_fails_names_the_true_copy_and_loses_nothing(laptop, true_copy):
+    def fail():
+        with upgrading.copy_kept(laptop):
+            laptop.run("DELETE FROM django_migrations")
+            raise ValueError
+
+    for _ in range(2):
+        with pytest.raises(CommandError, match=true_copy.name):
+            fail()
+        assert laptop.run("SELECT count(*) FROM django_migrations").fetchone() == (2,)
+
+
+def test_whoever_went_back_and_worked_on_gets_a_new_copy(laptop, true_copy):
+    laptop.run("DELETE FROM django_migrations WHERE name = 2")
+    with upgrading.copy_kept(laptop) as copy:
+        assert copy != true_copy

@@ -1,0 +1,63 @@
+"""The reader of schemes: lists over paragraphs, report items, quotations, levels, and two schemes in a file."""
+
+import pytest
+from django.urls import reverse
+
+from evaluation.plan.actions import read_plan
+from evaluation.plan.errors import NoScheme
+from evaluation.plan.forms.confirming import ConfirmForm
+from evaluation.plan.from_text import read, scheme_in
+from evaluation.plan.recognition import clean
+
+FIRST = """青禾镇代表述职工作实施方案
+一、述职内容
+1.学习法律的情况；
+2.出席会议的情况；
+3.收集居民意见，督促整改。
+二、时间安排
+代表向选民述职，每人不超过10分钟。"""
+SECOND = FIRST.replace("青禾镇", "云岭镇")
+
+
+@pytest.mark.parametrize(
+    "listed",
+    [
+        "述职内容：（一）学法情况；（二）出席情况；\n（三）走访情况。",
+        "第三条 述职的主要内容：1.学法情况；\n2.出席情况；3.走访情况。",
+        "一、述职内容\n主要包括：一是学法情况；二是出席情况；\n三是走访情况。",
+    ],
+)
+def test_a_list_that_runs_over_paragraphs_is_kept_whole(listed):
+    text = clean(f"代表述职办法\n{listed}\n四、其他事项\n另行通知。")
+    assert read(text).items.value == ["学法情况", "出席情况", "走访情况"]
+
+
+def test_a_report_item_is_no_stage_and_a_default_stage_has_no_quotation(people):
+    assert read(clean(FIRST)).rules["stages"].value == []
+    plan = read_plan(congress=people.town, text=FIRST, year=2026, by=people.insider)
+    [line] = [line for line in ConfirmForm(plan=plan).stated() if line.fields and line.fields[0].name == "stages"]
+    assert (line.sentences, line.basis) == ((), "")
+
+
+def test_an_open_level_falls_back_to_one_that_the_text_names():
+    text = clean("县人大代表向选民述职。\n镇人大代表向选民述职。")
+    assert scheme_in(text, "town").parameters["reporting_level"]["value"] == ["town"]
+    assert scheme_in(text, "district").parameters["reporting_level"]["value"] == ["county"]
+
+
+def test_one_rule_about_reporting_among_other_duties_is_a_scheme(people):
+    duties = "代表履职管理办法\n第一条 代表应当按时出席会议。\n"
+    with pytest.raises(NoScheme):
+        read_plan(congress=people.town, text=duties, year=2026, by=people.insider)
+    plan = read_plan(
+        congress=people.town, text=f"{duties}第二条 代表在任期内至少述职一次。", year=2026, by=people.insider
+    )
+    assert plan.parameters["coverage"]["value"]["once_a_term"]
+
+
+def test_the_page_says_when_a_file_holds_two_schemes(people, signed_in):
+    assert read(clean(FIRST)).schemes == ()
+    plan = read_plan(congress=people.town, text=f"{FIRST}\n{SECOND}", year=2026, by=people.insider)
+    page = signed_in(people.insider).get(reverse("confirm_scheme", args=[plan.code])).text
+    assert "不止一个方案" in page
+    assert "<li>云岭镇代表述职工作实施方案</li>" in page

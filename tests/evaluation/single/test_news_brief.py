@@ -1,0 +1,51 @@
+"""The 信息 after a meeting, and its way to the news."""
+
+import pytest
+from django.urls import reverse
+
+from evaluation.archive.models import KeptCopy
+from evaluation.public.models import Article
+from tests.evaluation.single.typed import NAMES, confirming, day, hold, sheet
+from tests.people import sign_in
+
+GOOD, POOR = NAMES[:2]
+
+
+@pytest.fixture
+def clerk(people, settings, tmp_path):
+    settings.MEDIA_ROOT = tmp_path
+    return sign_in(people.insider)
+
+
+def brief_page(clerk, **changed):
+    meeting = hold(clerk, reporting=f"{GOOD}、{POOR}", rule="majority", day=day(0), hour="00:00", **changed)
+    told = {"notified": "not_yet"} if changed else {}
+    confirming(clerk, reverse("record_tally", args=[meeting.code]), sheet(meeting, (24, 3, 1), (2, 3, 23), **told))
+    page = reverse("write_paper", args=[meeting.plan.code, f"news_brief-{meeting.code}"])
+    assert page in clerk.get(reverse("single_meeting", args=[meeting.code])).text
+    return page
+
+
+def test_one_button_makes_a_draft_news_item_that_names_nobody(clerk):
+    page = brief_page(clerk)
+    for _click in range(2):
+        opened = clerk.post(page, {"highlights": "选民最关心村道照明。", "news": ""}, follow=True)
+    article = Article.objects.get()
+    assert opened.redirect_chain[-1][0] == reverse("edit_article", args=[article.code])
+    assert (article.published_at, KeptCopy.objects.get().kind) == (None, "news_brief")
+    assert "选民最关心村道照明。\n会议对2名代表进行民主测评。" in article.text
+    assert [word for word in (GOOD, POOR, "满意") if word in article.text] == []
+
+
+def test_a_poorly_rated_deputy_cannot_be_typed_in(clerk):
+    page = brief_page(clerk)
+    refused = clerk.post(page, {"highlights": f"{POOR}谈了养老。", "news": ""})
+    assert (refused.context["refusal"].code, f"{POOR}谈了养老。" in refused.text) == ("archive.names_barred", True)
+    assert not Article.objects.exists()
+    assert clerk.post(page, {"highlights": f"{GOOD}获评满意。"}).status_code == 302
+
+
+def test_a_private_result_cannot_be_typed_in(clerk):
+    page = brief_page(clerk, announce="private")
+    assert clerk.post(page, {"highlights": f"{GOOD}获评满意。"}).context["refusal"].code == "archive.names_barred"
+    assert clerk.post(page, {"highlights": f"{GOOD}谈了养老。"}).status_code == 302

@@ -1,0 +1,93 @@
+"""One 公告 tells of all who left or came between two meetings, and of how many remain."""
+
+from datetime import date
+
+import pytest
+import time_machine
+from django.urls import reverse
+
+from evaluation.core.recording import recording
+from evaluation.roster.actions import end_mandate, open_term
+from evaluation.roster.models import Mandate
+from evaluation.roster.seats import seated
+from evaluation.succession.actions import exits
+from evaluation.succession.actions.seats import record_by_election
+from evaluation.succession.models import ExitCase
+from evaluation.succession.papers import papers_of
+from tests.golden.reading_back import lines_of
+from tests.people import make_deputy, sign_in
+
+
+@pytest.fixture
+def changed(people):
+    term, by = people.deputy_mandate.term, people.insider
+    with time_machine.travel("2026-12-26T10:00:00+08:00"):
+        leaving = {"甲一": "工作调离", "乙二": "因病去世", "丙三": "调离本镇", "丁四": "另有原因", "戊五": "辞职"}
+        seats = {name: make_deputy(people.town, term, name) for name in (*leaving, "己六")}
+        for month, (name, reason) in zip((5, 6, 7, 8, 2), leaving.items(), strict=True):
+            end_mandate(mandate=seats[name], ended_on=date(2026, month, 1), reason=reason, by=by)
+        case = exits.open_case(mandate=seats["己六"], grounds=["absent"], by=by)
+        exits.record_end_by_law(case=case, by=recording(by, on=date(2026, 9, 1)))
+        vacancy = Mandate.objects.get(pk=seats["乙二"].pk)
+        record_by_election(mandate=vacancy, name="庚七", elected_on=date(2026, 10, 9), by=by)
+        yield people
+
+
+def text(people, paper, last="2026-12-20"):
+    asked = {"first": "2026-03-01", "last": last, "paper": paper}
+    return "".join(lines_of(sign_in(people.insider).get(reverse("mandates_notice"), asked).content))
+
+
+def test_the_notice_groups_by_ground_and_counts_those_who_remain(changed):
+    notice = text(changed, "notice")
+    remaining = Mandate.objects.filter(term__congress=changed.town, level="town", ended_on=None).count()
+    assert "甲一、丙三，调离本行政区域。" in notice
+    assert "乙二的代表资格自然终止" in notice
+    assert "丁四、己六的代表资格终止" in notice
+    assert "2026年10月9日，补选庚七" in notice
+    assert f"现实有代表{remaining}名" in notice
+    assert "戊五" not in notice  # before the period
+    assert f"现实有代表{remaining - 1}名" in text(changed, "notice", last="2026-10-08")
+
+
+def test_only_the_report_tells_of_misconduct(changed):
+    assert "未经批准" in text(changed, "report")
+    assert "未经批准" not in text(changed, "notice")
+    assert "因病" not in text(changed, "notice")
+
+
+def test_a_period_without_changes_says_so(changed):
+    asked = {"first": "2026-11-01", "last": "2026-12-01", "paper": "notice"}
+    assert "请核对起止日期" in sign_in(changed.insider).get(reverse("mandates_notice"), asked).text
+
+
+def test_after_a_change_of_term_the_page_leads_to_the_old_one(changed):
+    open_term(congress=changed.town, number=16, started_on=date(2026, 12, 15), closing=True, by=changed.insider)
+    page = sign_in(changed.insider).get(reverse("mandates_notice"), {"first": "2026-01-01", "last": "2026-12-20"}).text
+    assert "只包括第16届" in page
+    assert "请核对起止日期" not in page
+    assert "?first=2026-01-01&amp;last=2026-12-14" in page
+    assert "甲一" in text(changed, "notice", last="2026-12-14")
+
+
+def test_the_notice_goes_out_with_a_number_and_stays_as_it_was(changed):
+    clerk, address = sign_in(changed.insider), ["office", "termination_notice-20260301-20261220"]
+    page = clerk.get(reverse("mandates_notice"), {"first": "2026-03-01", "last": "2026-12-20"})
+    assert reverse("letter", args=address) in page.text
+    sheet = {"year": 2026, "number": 1, "signed_by": "周明远", "signed_on": "2026-12-20", "printed_on": "2026-12-21"}
+    assert clerk.post(reverse("issue_letter", args=address), sheet, follow=True).status_code == 200
+    issued = text(changed, "notice")
+    assert "公告2026年第1号" in issued
+    end_mandate(mandate=changed.deputy_mandate, ended_on=date(2026, 12, 1), reason="调离", by=changed.insider)
+    assert text(changed, "notice") == issued
+    assert clerk.get(reverse("letter", args=["office", "termination_notice-20269999-20261220"])).status_code == 404
+
+
+def test_the_report_of_a_case_keeps_the_head_count_of_its_day(changed):
+    def remaining():
+        return papers_of(ExitCase.objects.get())["report"].remaining
+
+    on_its_day = Mandate.objects.filter(seated(date(2026, 9, 1)), term=changed.term, level="town").count()
+    assert remaining() == on_its_day
+    end_mandate(mandate=changed.deputy_mandate, ended_on=date(2026, 11, 2), reason="辞职", by=changed.insider)
+    assert remaining() == on_its_day

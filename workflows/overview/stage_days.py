@@ -1,0 +1,77 @@
+"""The day on which each stage of a plan was last worked on, from the rows that say so."""
+
+from functools import cache
+from typing import Any
+
+from django.db.models import Case, DateField, Exists, F, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models.functions import TruncDate
+
+from evaluation.archive.models import Bundle, UpwardReport
+from evaluation.meeting.models import Meeting
+from evaluation.meeting.states import MeetingState
+from evaluation.opinion.models import CollectionClosing
+from evaluation.opinion.outstanding import with_open_poster
+from evaluation.plan.models import Assessment, Plan
+from evaluation.plan.states import Participation, Stage
+from evaluation.rectification.models import ListClosing
+from evaluation.report.models import ReportReview, ReportVersion
+from evaluation.result.models import Result
+from evaluation.review.models import RecordedStep
+from evaluation.review.states import Step
+
+PLAN = OuterRef("plan")
+
+
+def _latest(rows: QuerySet[Any], field: str) -> Subquery:
+    return Subquery(rows.filter(**{f"{field}__isnull": False}).order_by(f"-{field}").values(field)[:1])
+
+
+def _last_day(rows: QuerySet[Any], field: str) -> Subquery:
+    dated = rows.filter(**{f"{field}__isnull": False}).annotate(local_day=TruncDate(F(field)))
+    return Subquery(dated.order_by(f"-{field}").values("local_day")[:1])
+
+
+def _recorded(step: Step) -> Subquery:
+    return _latest(RecordedStep.objects.filter(assessment__plan=PLAN, step=step), "day")
+
+
+@cache  # slow to build
+def done_on() -> Case:
+    """For a query of steps. Empty where nothing is on record; the last day so far while the stage goes on."""
+    held = Meeting.objects.filter(state=MeetingState.CLOSED)
+    days = {
+        Stage.DEPLOYMENT: _last_day(Plan.objects.filter(pk=PLAN), "published_at"),
+        Stage.INVESTIGATION: _recorded(Step.INVESTIGATION),
+        Stage.DRAFTING: _last_day(
+            ReportVersion.objects.filter(report__assessment__plan=PLAN, submitted=True), "saved_at"
+        ),
+        Stage.REVIEW: _last_day(
+            ReportReview.objects.filter(version__report__assessment__plan=PLAN, accepted=True), "at"
+        ),
+        Stage.OPINIONS: _last_day(
+            CollectionClosing.objects.filter(assessment__plan=PLAN, reopened_at=None), "closed_at"
+        ),
+        Stage.CIRCULATION: _recorded(Step.CIRCULATION),
+        Stage.MEETING: _last_day(held.filter(Q(plan=PLAN) | Q(plan__part_of=PLAN)), "starts_at"),
+        Stage.FEEDBACK: _last_day(Result.objects.filter(assessment__plan=PLAN), "notified_at"),
+        Stage.RECTIFICATION: _last_day(
+            ListClosing.objects.filter(assessment__plan=PLAN, reopened_at=None), "closed_at"
+        ),
+        Stage.RATING_AGAIN: _last_day(held.filter(plan__copied_from=PLAN, plan__process="meeting"), "starts_at"),
+        Stage.ARCHIVE: _last_day(Bundle.objects.filter(plan=PLAN, corrects=None), "sealed_at"),
+        Stage.REPORTING: _latest(UpwardReport.objects.filter(plan=PLAN), "reported_on"),
+    }
+    in_review = Q(plan__process="review")
+    return Case(
+        When(in_review, stage=Stage.OPINIONS, then=_recorded(Step.OPINIONS)),
+        When(in_review, stage=Stage.FEEDBACK, then=_recorded(Step.LETTER)),
+        *(When(stage=stage, then=day) for stage, day in days.items()),
+        output_field=DateField(),
+    )
+
+
+@cache
+def still_collects() -> Case:
+    """For a query of steps: it is that of the opinions, and a poster still takes some."""
+    listed = Assessment.objects.filter(plan=PLAN, participation=Participation.ACTIVE)
+    return Case(When(Exists(with_open_poster(listed)), stage=Stage.OPINIONS, then=True), default=False)

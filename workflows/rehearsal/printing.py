@@ -1,0 +1,17 @@
+"""The papers that the rehearsed office prints. The archive holds no letter or script that nobody printed."""
+
+from collections.abc import Iterable
+from typing import TYPE_CHECKING
+
+from evaluation.archive.actions.copies import keep_printed
+from evaluation.archive.letters import make_draft
+from evaluation.plan.paper_registry import Entry
+from workflows.rehearsal.world import World
+
+if TYPE_CHECKING:
+    from evaluation.plan.models import Plan
+
+
+def print_papers(world: World, plan: "Plan", offered: Iterable[Entry], *kinds: str) -> None:
+    drafts = [make_draft(world.congress, entry) for entry in offered if entry.kind in kinds]
+    keep_printed(plan, drafts, world.organiser)

@@ -121,7 +121,13 @@ def draws_up_and_publishes(clerk: Visitor) -> Plan:
     for stage in ("deployment", "drafting", "review", "meeting", "rectification"):
         clerk.page.locator(f"#id_{stage}__first").fill(today.isoformat())
         clerk.page.locator(f"#id_{stage}__last").fill((today + timedelta(days=30)).isoformat())
-    clerk.presses("保存，下一步确定代表").sees("沈清和").presses("保存名单")
+    clerk.presses("保存，下一步确定代表").sees("沈清和")
+    proposed = [box.input_value() for box in clerk.page.locator("[name=mandate]:checked").all()]
+    clerk.presses("取消本页全部勾选")
+    assert (clerk.page.locator(":checked").count(), clerk.page.locator("[data-ticked]").inner_text()) == (0, "0")
+    for mandate in proposed:
+        clerk.page.locator(f"[name=mandate][value='{mandate}']").check()
+    clerk.presses("保存名单")
     clerk.writes("会议日期", today.isoformat()).presses("登记审议情况").sees("主任会议")
     clerk.presses("发布方案").sees("方案已发布").sees("程映荷")
     return Plan.objects.get()

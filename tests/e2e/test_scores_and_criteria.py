@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from tests.e2e.test_old_phones import old
 from tests.e2e.test_voter import _clean, is_counted, scans  # noqa: F401 - a fixture
 from tests.voting.hall import ORGANISER, Hall, make_poll
-from tests.voting.kinds import RULES
+from tests.voting.kinds import ON_PAPER, RULES
 from voting import keys
 from voting.actions.after_printing import skip_subjects
 from voting.box import envelope_layout
@@ -15,6 +15,12 @@ from voting.models.ballot import Envelope
 from voting.sealing import open_box
 
 pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def in_the_box(poll):
+    sealed = map(bytes, Envelope.objects.filter(poll=poll).values_list("sealed", flat=True))
+    [ballot] = open_box(keys.box_key(poll.code), envelope_layout(poll), keys.slips(poll.code), sealed).ballots.values()
+    return ballot.marks
 
 
 def test_mistakes_are_caught_on_the_phone_and_the_box_holds_what_was_marked(phone, live_server) -> None:
@@ -31,11 +37,7 @@ def test_mistakes_are_caught_on_the_phone_and_the_box_holds_what_was_marked(phon
     def cast(poll):
         is_counted(voter.presses("投出测评票"))
         assert page.locator("#trackers code").count() == poll.questions.count()
-        sealed = map(bytes, Envelope.objects.filter(poll=poll).values_list("sealed", flat=True))
-        [ballot] = open_box(
-            keys.box_key(poll.code), envelope_layout(poll), keys.slips(poll.code), sealed
-        ).ballots.values()
-        return ballot.marks
+        return in_the_box(poll)
 
     poll = begin("criteria")
     expect(page.locator(".question:visible")).to_have_count(1)
@@ -79,3 +81,22 @@ def test_mistakes_are_caught_on_the_phone_and_the_box_holds_what_was_marked(phon
         page.locator("#next").click()
     expect(page.locator("#chosen li")).to_have_count(2)
     assert cast(poll) == "000---000"
+
+
+@pytest.mark.parametrize("kind", ["ranked", "score"])
+def test_scrutineers_copy_a_spoilt_paper_ballot_with_its_mistakes(phone, live_server, kind) -> None:
+    room = Hall(make_poll(voters=6, **RULES[kind])).enrol().print(6).hand_out(6).open()
+    teller = phone().opens(f"/v/{room.poll.code}/?lang=zh-hans&tablet&copy")
+    page = teller.page
+    if kind == "score":
+        for field, score in zip(page.locator("[id$=-score]").all(), ("61", "40", "50", "/", "30", "20"), strict=True):
+            field.fill(score)
+    else:
+        for number, mark in enumerate(ON_PAPER[kind], start=1):
+            page.locator(f"#q{number} label:has([value='{mark}'])").click()
+    page.locator("#go").click()
+    teller.sees("无效").looks()
+    page.locator("#slip").fill(room.slips[0])
+    is_counted(teller.presses("投出测评票"))
+    rules = room.poll.vote_rules
+    assert rules.judge(in_the_box(room.poll)).codes == rules.judge(ON_PAPER[kind]).codes

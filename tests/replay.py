@@ -6,17 +6,21 @@ a statement than a database takes to run it.
     def certified(hall): ...
 
 Each test still has rows and objects of its own. This suits a fixture that depends on nothing but the database and the
-time, and leaves nothing but rows, keys of votes and its result. On PostgreSQL it always runs.
+time, and leaves nothing but rows, keys of votes and its result.
 """
 
 import pickle
 import time
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cache, partial, wraps
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any, ParamSpec, TypeVar, cast
+from unittest.mock import patch
 
+import psycopg
 from django.conf import settings
 from django.db import connection, transaction
 
@@ -28,7 +32,7 @@ from voting.views.booth import _cached_pages
 P = ParamSpec("P")
 R = TypeVar("R")
 Write = tuple[str, Any, bool]  # the statement, its values, and whether these are many rows
-WRITING = ("INSERT", "UPDATE", "DELETE")
+WRITING = ("INSERT", "UPDATE", "DELETE", "WITH")
 
 
 @dataclass
@@ -43,7 +47,12 @@ class Recording:
     def replay(self) -> None:
         with transaction.atomic(), connection.cursor() as cursor:
             for sql, values, many in self.writes:
-                (cursor.executemany if many else cursor.execute)(sql, values)
+                if sql.startswith("COPY"):
+                    with cursor.copy(sql) as copy:
+                        for row in values:
+                            copy.write_row(row)
+                else:
+                    (cursor.executemany if many else cursor.execute)(sql, values)
         for name, content in self.keys.items():
             key_folder.store(name, content)
         assert self.is_proved or _all_rows() == self.rows, "this fixture cannot be replayed"
@@ -67,8 +76,6 @@ def replayed(fixture: Callable[P, R]) -> Callable[P, R]:
 
 def run_or_replay(name: Hashable, work: Callable[[], R]) -> R:
     """`name` tells this work from any other on the same rows."""
-    if connection.vendor != "sqlite":
-        return work()
     minute = time.time() // 60  # no test gets rows that are more than a minute old
     situation = name, _all_rows(), minute, connection.in_atomic_block  # in which nothing happens "on commit"
     if situation in _recordings and _recordings[situation].ended <= time.time():  # nor rows from its future
@@ -87,7 +94,18 @@ def _record(fixture: Callable[[], object]) -> Recording:
             writes.append((sql, values, many))
         return result
 
-    with connection.execute_wrapper(note):
+    plain_copy = psycopg.Cursor.copy
+
+    @contextmanager
+    def note_copy(cursor: psycopg.Cursor[Any], sql: Any) -> Iterator[SimpleNamespace]:
+        rows: list[Any] = []
+        yield SimpleNamespace(write_row=rows.append)
+        with plain_copy(cursor, sql) as copy:
+            for row in rows:
+                copy.write_row(row)
+        writes.append((sql, rows, True))
+
+    with connection.execute_wrapper(note), patch.object(psycopg.Cursor, "copy", note_copy):  # Django sees no COPY
         result = pickle.dumps(fixture())
     keys = {file.stem: file.read_bytes() for file in _key_files() - keys_before}
     return Recording(writes, _all_rows(), keys, result, time.time())
@@ -95,6 +113,13 @@ def _record(fixture: Callable[[], object]) -> Recording:
 
 def _same_numbers() -> list[Write]:
     """After these statements new rows get the numbers that they would get now."""
+    if connection.vendor == "postgresql":
+        now = _ask(
+            "SELECT quote_ident(sequencename), coalesce(last_value, start_value), last_value IS NOT NULL"
+            " FROM pg_sequences WHERE schemaname = current_schema"
+        )
+        setting = "SELECT setval(a, b, c) FROM unnest(%s::text[], %s::bigint[], %s::boolean[]) AS _ (a, b, c)"
+        return [(setting, [list(column) for column in zip(*now, strict=True)], False)]
     now = _ask("SELECT * FROM sqlite_sequence")
     return [("DELETE FROM sqlite_sequence", [], False), ("INSERT INTO sqlite_sequence VALUES (%s, %s)", now, True)]
 

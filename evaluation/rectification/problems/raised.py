@@ -1,4 +1,4 @@
-"""What was raised about a subject: released opinions, questions in the hall, ballot comments and a review's points.
+"""What may become an item: the problems among all that was passed on (`result.raised`), and a review's points.
 
 An item or a decision names one entry by foreign key, and stands for all that say the same: those of one topic, and
 those with the same words.
@@ -15,9 +15,8 @@ from django.db.models import F, Q, QuerySet
 from evaluation.cases.feedback import VoterFeedback, register_feedback
 from evaluation.cases.models import Case
 from evaluation.meeting.models import Remark
-from evaluation.meeting.states import RemarkKind
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import released
+from evaluation.opinion.states import Nature
 from evaluation.plan.models import Assessment
 from evaluation.plan.states import Process
 from evaluation.plan.transitions import is_open
@@ -27,6 +26,7 @@ from evaluation.rectification.queries import DONE, FOLLOWED, items
 from evaluation.rectification.states import ItemSource
 from evaluation.result.models import Result, VoterRemark
 from evaluation.result.papers.office_wording import bare
+from evaluation.result.raised.gathering import passed_on
 
 Origin = Opinion | Remark | VoterRemark | Point
 # origin model → (field of Item and Decision, source)
@@ -107,16 +107,12 @@ def raised_about(assessments: Sequence[int] | QuerySet[Assessment]) -> dict[int,
 
 
 def _entries(assessments: Sequence[int] | QuerySet[Assessment]) -> Iterator[tuple[int, Candidate]]:
-    opinions = released().filter(assessment__in=assessments, is_problem=True)
-    for opinion in opinions.select_related("topic").order_by("pk"):
-        words, topic = (opinion.topic.title, [f"topic-{opinion.topic_id}"]) if opinion.topic else (opinion.text, [])
-        yield opinion.assessment_id, _candidate(opinion, words, *topic)
-    spoken = Remark.objects.filter(agenda_item__assessment__in=assessments, agenda_item__meeting__practice_of=None)
-    spoken = spoken.filter(Q(is_problem=True) | ~Q(kind=RemarkKind.LEADERSHIP))
-    for remark in spoken.annotate(about=F("agenda_item__assessment")).order_by("pk"):
-        yield remark.about, _candidate(remark, remark.text, is_problem=remark.is_problem)
-    for written in VoterRemark.objects.filter(assessment__in=assessments, is_problem=True):
-        yield written.assessment_id, _candidate(written, written.text)
+    for about, entries in passed_on(assessments).items():
+        for raised in entries:
+            origin = raised.origin
+            if raised.is_problem or (isinstance(origin, Remark) and raised.nature == Nature.OTHER):
+                topic = [f"topic-{origin.topic_id}"] if isinstance(origin, Opinion) and origin.topic_id else []
+                yield about, _candidate(origin, raised.title or raised.wording, *topic, is_problem=raised.is_problem)
     letters = Result.objects.filter(assessment__in=assessments, assessment__plan__process=Process.REVIEW)
     for about, text in letters.values_list("assessment", "feedback_text"):
         for point in points_in(text):

@@ -1,0 +1,149 @@
+"""The one query over opinions, remarks in the hall and comments on ballots. Letters, lists and counts read it."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from hashlib import sha256
+
+from django.db.models import F, Q, QuerySet, TextChoices
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from evaluation.meeting.models import Remark
+from evaluation.meeting.states import RemarkKind
+from evaluation.opinion.collation.decisions import nature_of
+from evaluation.opinion.models import Opinion
+from evaluation.opinion.states import Nature, OpinionState
+from evaluation.plan.models import Assessment
+from evaluation.result.models import RemarkState, VoterRemark
+
+Origin = Opinion | Remark | VoterRemark
+Assessments = Sequence[int] | QuerySet[Assessment]
+BALLOT = "ballot"
+
+
+class RaisedState(TextChoices):
+    WAITING = "waiting", pgettext_lazy("opinion", "Not read yet")
+    PASSED_ON = "passed_on", pgettext_lazy("opinion", "Released")
+    REFERRED = "referred", pgettext_lazy("opinion", "Referred")
+    SET_ASIDE = "set_aside", _("Set aside")
+
+
+_STATES: dict[str, RaisedState] = {
+    OpinionState.KEPT: RaisedState.PASSED_ON,
+    OpinionState.REFERRED: RaisedState.REFERRED,
+    OpinionState.SET_ASIDE: RaisedState.SET_ASIDE,
+    RemarkState.PASSED_ON: RaisedState.PASSED_ON,
+    RemarkState.WITHHELD: RaisedState.SET_ASIDE,
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Raised:
+    """One thing that was raised. `everything_raised` explains the fields."""
+
+    key: str
+    origin: Origin
+    assessment_id: int
+    source: str
+    nature: Nature
+    state: RaisedState
+    wording: str
+    title: str = ""
+    reason: str = ""
+
+    @property
+    def is_passed_on(self) -> bool:
+        return self.state == RaisedState.PASSED_ON
+
+    @property
+    def is_problem(self) -> bool:
+        return self.nature == Nature.PROBLEM
+
+
+def everything_raised(assessments: Assessments) -> dict[int, list[Raised]]:
+    """Return, by the ID of each assessment, each thing that was raised about it, in any state. Three queries.
+
+    Opinions come first, then remarks in the hall, then comments on ballots, these sorted by their text.
+
+    key            stable, and unique in a plan; for the office's forms only
+    origin         its row, which holds the raw words: for the office alone
+    assessment_id  the deputy or other subject
+    source         the `Channel` of an opinion, the `RemarkKind` of a remark in the hall, or `BALLOT`
+    nature         problem or suggestion, praise, or other; undecided only while it is not passed on
+    state          exactly one `RaisedState`; the states add up to all that came in
+    wording        the one wording that was passed on, which any page or paper may show; empty in any other state
+    title          of the group that a passed-on opinion is in; else empty
+    reason         why it was set aside, or to whom it was referred: for the office alone
+
+    The wording is changed by one action: `evaluation.result.raised.actions.reword_raised`.
+    """
+    gathered: dict[int, list[Raised]] = defaultdict(list)
+    for raised in (*_opinions(assessments), *_remarks(assessments), *_comments(assessments)):
+        gathered[raised.assessment_id].append(raised)
+    return gathered
+
+
+def passed_on(assessments: Assessments) -> dict[int, list[Raised]]:
+    """Return the part of `everything_raised` that a deputy, a paper or rectification learns of."""
+    gathered: dict[int, list[Raised]] = defaultdict(list)
+    for about, entries in everything_raised(assessments).items():
+        gathered[about] = [raised for raised in entries if raised.is_passed_on]
+    return gathered
+
+
+def _opinions(assessments: Assessments) -> Iterator[Raised]:
+    for opinion in Opinion.objects.filter(assessment__in=assessments).select_related("topic").order_by("pk"):
+        state = _STATES.get(opinion.state, RaisedState.WAITING)
+        is_passed_on = state == RaisedState.PASSED_ON
+        title = opinion.topic.title if opinion.topic and is_passed_on else ""
+        wording = opinion.text if opinion.shows_wording else title or opinion.text
+        yield Raised(
+            key=f"opinion-{opinion.pk}",
+            origin=opinion,
+            assessment_id=opinion.assessment_id,
+            source=opinion.channel,
+            nature=nature_of(opinion),
+            state=state,
+            wording=wording if is_passed_on else "",
+            title=title,
+            reason="" if opinion.is_waiting else opinion.state_reason,
+        )
+
+
+def _remarks(assessments: Assessments) -> Iterator[Raised]:
+    """A leader's closing words are no voter's. They count only where they name a problem."""
+    spoken = Remark.objects.filter(agenda_item__assessment__in=assessments, agenda_item__meeting__practice_of=None)
+    spoken = spoken.filter(Q(is_problem=True) | ~Q(kind=RemarkKind.LEADERSHIP))
+    for remark in spoken.annotate(about=F("agenda_item__assessment")).order_by("pk"):
+        yield Raised(
+            key=f"remark-{remark.pk}",
+            origin=remark,
+            assessment_id=remark.about,
+            source=remark.kind,
+            nature=Nature.PROBLEM if remark.is_problem else Nature.OTHER,
+            state=RaisedState.PASSED_ON,
+            wording=remark.text,
+        )
+
+
+def _comments(assessments: Assessments) -> Iterator[Raised]:
+    """The key comes from the words: a row's ID changes when comments are added, so that it tells nothing."""
+    written = VoterRemark.objects.filter(assessment__in=assessments).order_by("pk")
+    seen: Counter[str] = Counter()
+    entries = []
+    for comment in written:
+        digest = sha256(f"{comment.assessment_id}:{comment.own_words}".encode()).hexdigest()[:12]
+        seen[digest] += 1
+        state = _STATES.get(comment.state, RaisedState.WAITING)
+        raised = Raised(
+            key=f"ballot-{digest}{seen[digest]}",
+            origin=comment,
+            assessment_id=comment.assessment_id,
+            source=BALLOT,
+            nature=Nature.PROBLEM if comment.is_problem else Nature.OTHER,
+            state=state,
+            wording=comment.text if state == RaisedState.PASSED_ON else "",
+        )
+        entries.append(raised)
+    yield from sorted(entries, key=lambda raised: raised.origin.text)

@@ -1,0 +1,7 @@
+"""Who may do what with all that was raised about a subject."""
+
+from evaluation.core.undoing.way_back import REPEAT
+from evaluation.opinion.transitions import reviewing
+
+# it starts from what was passed on, and so shows nobody a raw word
+REWORD_RAISED = reviewing("opinion.reword_raised", back=REPEAT)

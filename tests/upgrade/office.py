@@ -67,8 +67,8 @@ def do_jobs():
     run_due()
     failed = list(Job.objects.exclude(state=Job.State.DONE).exclude(attempts=0).values_list("kind", "error"))
     assert not failed, failed
-    for congress in Congress.objects.all():
-        assert congress.log_seals.exists()
+    for congress in Congress.objects.all():  # a town that its county has only listed has no log
+        assert congress.log_seals.exists() or not congress.memberships.filter(role=Role.ORGANISER).exists()
         assert log.broken_seal(congress) is None, f"the log of {congress.code}"
         assert points.broken_seal(congress) is None, f"the points of {congress.code}"
 

@@ -18,6 +18,7 @@ FOLDERS = {
     "bc00de12": ("demonstration", "sealed_year", "vote_left_open"),
     "0.3.0": ("meetings", "sealed_year", "vote_left_open"),
     "0.4.0": ("running_year", "corrected_year", "vote_left_open"),
+    "0.5.0": ("running_measures", "sealed_measures", "county_returns", "vote_left_open"),
 }
 BACKED_UP = "vote_left_open"
 PACKED = ".tar.xz"

@@ -14,7 +14,13 @@ from tests.upgrade.stored import FIRST
 from voting.book import verifier
 from voting.verify import verify
 
-SEALED = {FIRST: "years", "bc00de12": "sealed_year", "0.3.0": "sealed_year", "0.4.0": "corrected_year"}
+SEALED = {
+    FIRST: "years",
+    "bc00de12": "sealed_year",
+    "0.3.0": "sealed_year",
+    "0.4.0": "corrected_year",
+    "0.5.0": "sealed_measures",
+}
 
 
 @pytest.fixture(scope="module", params=SEALED)

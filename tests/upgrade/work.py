@@ -2,25 +2,32 @@
 
 from collections import Counter
 from datetime import timedelta
+from hashlib import sha256
+from io import BytesIO
 from pathlib import Path
 from random import Random
 
 from django.contrib.auth import authenticate
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
 from django.test import Client, RequestFactory
+from django.urls import reverse
+from openpyxl import load_workbook
 
 from documents.bundle.verify import verify as verify_bundle
 from documents.samples import sample
 from evaluation.archive.actions import file_papers, report_upward, seal_bundle
 from evaluation.archive.filing.finals import current_final
-from evaluation.archive.models import OwnTemplate
+from evaluation.archive.models import KeptCopy, OwnTemplate
 from evaluation.archive.style.templating import render_own
 from evaluation.core.todos import todos_in
+from evaluation.figures.models import OfficeReturn, ReturnedDeputy
+from evaluation.figures.returns.actions import withdraw_return
 from evaluation.meeting.actions import OfficerPin, certify_vote, count_vote, do_step, end_vote
-from evaluation.meeting.models import Meeting
+from evaluation.meeting.models import Meeting, Remark
 from evaluation.meeting.queries import open_step, poll_of
 from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import counted_opinions, released
+from evaluation.opinion.queries import counted_opinions, released, waiting
 from evaluation.plan.actions import add_step
 from evaluation.plan.models import Plan
 from evaluation.plan.todos import period_of
@@ -28,13 +35,14 @@ from evaluation.points.ledger.posting import count_year
 from evaluation.points.models import YearScore
 from evaluation.rectification.actions import hand_in_item, sign_off_item
 from evaluation.rectification.models import Item
-from evaluation.report.models import ReportVersion
+from evaluation.report.models import ReportOriginal, ReportVersion
 from evaluation.result.actions import announce_results, keep_results_private
-from evaluation.result.models import Result
+from evaluation.result.models import Result, VoterRemark
 from evaluation.result.queries import results_of
 from evaluation.roster.actions.table_imports import undo_table_import
 from evaluation.roster.models import Membership, TableImport
 from evaluation.roster.states import Role
+from tests.people import sign_in
 from tests.upgrade import ways_back
 from tests.walker.walker import undone
 from voting.queries.results import book_bytes, totals_bytes
@@ -156,6 +164,59 @@ def corrected_year(known, clock, out):
     assert not (errors := verify_bundle(Path(first.file.path)) + verify_bundle(Path(second.file.path))), errors
     _check_correction(known["corrected"])
     ways_back.take(ways_back.correct_a_sealed_tally)
+
+
+def running_measures(known, clock, out):
+    """What was raised, told and promised stands as it was, and the year goes on to its seal."""
+    world = _world("qinghe", clock, out)
+    _check_what_was_raised(known)
+    assert sorted(waiting().values_list("pk", flat=True)) == sorted(known["waiting"]) != []
+
+    play(world, until="cycle.report_upward")
+    assert not (errors := verify_bundle(Path(world.plan.bundles.get().file.path))), errors
+
+
+def sealed_measures(known, clock, out):
+    """The same stands in a sealed year, whose bundle verifies."""
+    _check_what_was_raised(known)
+    assert not (errors := verify_bundle(Path(_world("qinghe", clock, out).plan.bundles.get().file.path))), errors
+
+
+def _check_what_was_raised(known):
+    measures = {str(item.pk): [item.measure, item.due_on and item.due_on.isoformat()] for item in Item.objects.all()}
+    assert measures == known["measures"]
+    assert {str(remark.pk): remark.text for remark in Remark.objects.all()} == known["hall_remarks"]
+    assert {str(comment.pk): comment.text for comment in VoterRemark.objects.all()} == known["ballot_comments"]
+    shown = dict(released().values_list("pk", "shows_wording"))
+    assert {shown[pk] for pk in known["title_alone"]} == {False}
+    assert {shown[pk] for pk in known["with_wording"]} == {True}
+    assert KeptCopy.objects.filter(pk__in=known["letters"]).count() == len(known["letters"])
+    originals = {str(kept.pk): sha256(kept.file.read()).hexdigest() for kept in ReportOriginal.objects.all()}
+    assert originals == known["originals"]
+
+
+def county_returns(known, clock, out):
+    """Each return reads as it was stored, the sum names its towns, and a stored file is read again."""
+    county = _world("yunlan", clock, out)
+    counting = OfficeReturn.objects.filter(replaced_at=None)
+    assert {row.sender.name for row in counting} == known["returns"].keys()
+    for row in counting:
+        stored = known["returns"][row.sender.name]
+        assert (row.contents.voters, row.contents.problems_solved) == (stored["voters"], stored["problems_solved"])
+        assert [named.name for named in row.contents.named] == [named["name"] for named in stored["named"]]
+    assert ReturnedDeputy.objects.get().mandate.deputy.congress == county.congress
+
+    clerk, year = sign_in(county.organiser), {"year": county.plan.year}
+    summary = load_workbook(BytesIO(clerk.get(reverse("returns_summary", query=year)).content))
+    cells = " ".join(str(cell) for sheet in summary for line in sheet.values for cell in line)
+    assert all(name[:3] in cells for name in known["returns"]), cells
+    assert clerk.get(reverse("county_report", query=year)).content.startswith(b"PK")
+
+    sent = counting.filter(way="file").latest("pk")
+    upload = SimpleUploadedFile(sent.file.name, bytes(sent.file.data))
+    withdraw_return(office_return=sent, by=county.organiser)
+    preview = clerk.post(reverse("returns_in", query=year), {"returns": [upload]}, follow=True)
+    assert sent.sender.name[:3] in preview.text
 
 
 def _check_correction(known):

@@ -17,6 +17,7 @@ pages: list[URLPattern | URLResolver] = [
     path("help/", login_not_required(views.help_index), name="guides"),
     path("help/<slug:name>/", login_not_required(views.guide), name="guide"),
     path("language/", login_not_required(views.set_language), name="set_language"),
+    path("stay-signed-in/", views.stay_signed_in, name="stay_signed_in"),
     path("text-size/", login_not_required(views.set_text_size), name="set_text_size"),
     path("", include("config.backups.urls")),
     path("", include("workflows.urls")),

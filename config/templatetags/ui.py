@@ -23,6 +23,7 @@ from django.utils.safestring import SafeString, mark_safe
 from config.ui import dates, guides, navigation, rows, sizes
 from config.ui import office as offices
 from config.ui import tally as tallies
+from config.web.drafts import draft_account
 from config.web.static_files import ALL_STYLES
 from documents.forms.fields import DayInput
 from documents.forms.limits import too_long_message
@@ -83,6 +84,13 @@ def day_input(*name_parts: object, value: object = None, label: str = "", about:
 @register.simple_tag
 def too_long_pattern() -> str:
     return too_long_message("{length}", "{longest}")
+
+
+@register.inclusion_tag("ui/drafts.html", takes_context=True)
+def account_drafts(context: Context) -> dict[str, object]:
+    """The scripts that keep drafts. A voter's page includes the template itself, so it never has a key."""
+    request = context.get("request")
+    return {"request": request, "account": draft_account(request)}
 
 
 @register.simple_tag

@@ -15,9 +15,10 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from config.ui.folds import unfold_errors
+from config.web.drafts import confirm_draft
 from documents.disk import DiskFull, is_disk_full
 from documents.errors import Refusal
-from evaluation.roster.requests import page_before
+from evaluation.roster.requests import DRAFT, page_before
 
 logger = logging.getLogger("config.middleware")  # its released name: operators filter by it
 
@@ -48,7 +49,7 @@ def _address(seen: str) -> str:
     return ""
 
 
-SECRETS = {"password", "pin", "code", "token", "secret", "csrfmiddlewaretoken"}  # as words in the name of a field
+SECRETS = {"password", "pin", "code", "token", "secret", "csrfmiddlewaretoken", DRAFT}  # as words in a field's name
 SHORTEST_SHOWN_AGAIN = 20  # signs: what is shorter is typed again faster than copied
 
 
@@ -95,7 +96,13 @@ class Refusals:
             return render(request, "errors/signed_out.html", {"typed": typed, "back": page_before(request)}, status=403)
         if request.method == "POST":
             unfold_errors(response)
+        if getattr(request, "_form_reached_view", False):
+            confirm_draft(request, response)
         return response
+
+    def process_view(self, request: HttpRequest, view: object, *_arguments: object) -> None:
+        """Note that no earlier middleware has turned the form away, to sign in or to give a password."""
+        vars(request)["_form_reached_view"] = request.method == "POST" and not getattr(view, "csrf_exempt", False)
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
         if isinstance(exception, DataError | OverflowError):
@@ -115,13 +122,14 @@ class Refusals:
 
 
 def _was_sent_to_sign_in(request: HttpRequest, response: HttpResponse) -> bool:
-    """Whether a browser sent a form after the sign-in had expired. The redirect would drop what was typed."""
+    """Whether a browser that keeps no draft sent a form after the sign-in had ended. The redirect would drop it."""
     view = request.resolver_match.func if request.resolver_match else None
     return (
         request.method == "POST"
         and "text/html" in request.headers.get("Accept", "")
         and getattr(view, "login_required", True)
         and response.get("Location", "").startswith(f"{reverse('sign_in')}?")
+        and DRAFT not in request.POST
     )
 
 

@@ -94,6 +94,12 @@ def find(request: HttpRequest) -> HttpResponse:
     return render(request, "find.html", {"typed": typed, "groups": groups})
 
 
+@require_safe
+def stay_signed_in(_request: HttpRequest) -> HttpResponse:
+    """Answer a page on which somebody types. The middleware has noted the activity."""
+    return HttpResponse(status=204)
+
+
 @require_POST
 def set_language(request: HttpRequest) -> HttpResponse:
     """Django's switch; a signed-in reader also gets letters and papers in the chosen language."""

@@ -17,6 +17,7 @@ from django.utils import timezone
 
 from evaluation.roster.models import Membership, User
 from evaluation.roster.queries import usual_role, valid_links
+from evaluation.roster.requests import DRAFT, safe_path
 
 SEEN = "seen"  # session: when the person last did something, in seconds
 BY_LINK = "by_link"  # session: the personal link the person came by; it opens its own congress only
@@ -71,6 +72,11 @@ def must_change_password(request: HttpRequest, user: User) -> bool:
     return user.must_change_password or (days > 0 and changed < timezone.now() - timedelta(days=days))
 
 
+def activity_seconds() -> float:
+    """Return how often a person's activity is noted: often enough for the shortest idle time."""
+    return min(A_MINUTE, settings.IDLE_MINUTES * A_MINUTE / 4)
+
+
 def _idle(request: HttpRequest) -> bool:
     """Whether the idle timeout has passed. Background requests do not count as activity."""
     now = int(timezone.now().timestamp())
@@ -78,7 +84,7 @@ def _idle(request: HttpRequest) -> bool:
     if now - seen > settings.IDLE_MINUTES * A_MINUTE:
         return True
     by_itself = request.method == "GET" and request.headers.get("HX-Request") == "true"
-    if SEEN not in request.session or (now - seen >= A_MINUTE and not by_itself):
+    if SEEN not in request.session or (now - seen >= activity_seconds() and not by_itself):
         request.session[SEEN] = now
     return False
 
@@ -101,10 +107,15 @@ def _chosen(request: HttpRequest, mine: list[Membership]) -> Membership | None:
 
 
 def _why(request: HttpRequest) -> dict[str, str]:
-    words = {"next": request.get_full_path() if request.method == "GET" else "/"}
+    words = {"next": request.get_full_path() if request.method == "GET" else _page_of_form(request)}
     if request.was_idle:  # type: ignore[attr-defined]
         words["idle"] = "1"
     return words
+
+
+def _page_of_form(request: HttpRequest) -> str:
+    """Return the address at which the browser restores the form's draft; without a draft, the home page."""
+    return safe_path(request, request.POST.get(DRAFT, "").partition(" ")[2])
 
 
 def _send(request: HttpRequest, url: str) -> HttpResponse:

@@ -14,6 +14,8 @@ if TYPE_CHECKING:
     from django_htmx.middleware import HtmxDetails
 
 ONLY_HERE = {"127.0.0.1", "localhost"}  # on a phone these resolve to the phone itself
+DRAFT = "draft"
+"""The field by which a form says that the browser keeps a draft of it: its id, a blank, and the address of its page."""
 
 
 def opened_here_only(request: HttpRequest) -> bool:

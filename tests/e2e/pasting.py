@@ -5,7 +5,8 @@ PASTE = """(control, [text, markup]) => {
   clipboardData.setData("text/plain", text);
   if (markup) clipboardData.setData("text/html", markup);
   control.focus();
-  control.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  const event = new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true });
+  if (control.dispatchEvent(event)) document.execCommand("insertText", false, text);
 }"""
 
 

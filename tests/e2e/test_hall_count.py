@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from evaluation.meeting.models import RecordedTally
+from evaluation.meeting.queries import agenda_of
 from tests.e2e.counting import Effort
 from tests.evaluation.single.typed import day, hold
 from tests.golden.reading_back import lines_of
@@ -41,7 +42,7 @@ def test_31_ballots_to_the_announcement(people, signed_in, desk):
     tally = RecordedTally.objects.get()
     assert [row.counts for row in tally.rows.all()] == [[28, 1, 1], *[[28, 2, 1]] * 11]
     assert tally.announced_at_meeting
-    assert ALIKE not in page.evaluate("JSON.stringify(sessionStorage)")
+    assert page.evaluate("draftStore.read({})") == []
 
 
 def test_slips_of_the_hand_are_seen_at_once_and_no_order_is_kept(people, signed_in, phone):
@@ -61,7 +62,10 @@ def test_slips_of_the_hand_are_seen_at_once_and_no_order_is_kept(people, signed_
     keys("\n222\n")
     clerk.sees("已录入5张").presses("撤回上一笔").sees("已录入4张")
     keys("*\n")
-    assert "111*3\\\\n321*1\\\\n999*1" in page.evaluate("JSON.stringify(sessionStorage)")
+    page.reload()
+    (draft,) = page.evaluate("draftStore.read({})")
+    assert draft["entries"]["ballots"]["value"] == "111*3\n321*1\n999*1"
+    assert page.evaluate("localStorage.length") == 0
 
     clerk.chooses("再录一遍核对")
     keys("111+3\n312\n")
@@ -85,6 +89,7 @@ def test_a_slip_in_the_first_entry_is_put_right_after_the_second(people, signed_
     clerk.chooses("再录一遍核对")
     keys("333\n111+4\n")
     page.get_by_text("第一遍多出：112 × 1；第二遍多出：333 × 1").wait_for()
+    clerk.sees(f"{NAMES[2]}（第一遍“基本满意”，第二遍“不满意”）")
     page.get_by_text("去掉录错的票").click()
     clerk.looks().presses("去掉一张 第一遍 112")
     with page.expect_response(lambda response: '"returned": 5' in response.text()):
@@ -95,3 +100,30 @@ def test_a_slip_in_the_first_entry_is_put_right_after_the_second(people, signed_
         clerk.writes(label, "5")
     clerk.writes("签字的监票人", "简票 王兰").presses("计票完毕").sees("主持人宣读")
     assert [row.counts for row in RecordedTally.objects.get().rows.all()] == [[4, 0, 1]] * 3
+
+
+@pytest.mark.parametrize("composed", [["２", "３", "１"], ["231"]])
+def test_a_digit_that_an_input_method_composes_counts_once(people, signed_in, desk, composed):
+    meeting = hold(signed_in(people.insider), reporting="\n".join(NAMES[:3]), voters="5", day=day(0))
+    page = desk(people.insider).opens(f"/meetings/{meeting.code}/count/").page
+    input_method = page.context.new_cdp_session(page)
+    for text in composed:
+        input_method.send("Input.imeSetComposition", {"text": text, "selectionStart": 1, "selectionEnd": 1})
+        input_method.send("Input.insertText", {"text": text})
+    page.keyboard.press("Enter")
+    assert page.locator("[name=ballots]").input_value() == "231*1"
+
+
+def test_a_count_goes_on_in_its_own_order_when_the_agenda_changes(people, signed_in, desk):
+    meeting = hold(signed_in(people.insider), reporting="\n".join(NAMES[:3]), voters="5", day=day(0))
+    clerk = desk(people.insider).opens(f"/meetings/{meeting.code}/count/")
+    clerk.page.keyboard.type("123+4\n")
+    agenda_of(meeting).filter(pk=agenda_of(meeting)[0].pk).update(order=9)
+    clerk.opens(f"/meetings/{meeting.code}/count/").sees("已录入4张")
+    assert clerk.page.locator("#typing .entry label").all_inner_texts() == NAMES[:3]
+    clerk.page.keyboard.type("123\n")
+    for label in ("实到", "发出", "收回"):
+        clerk.writes(label, "5")
+    clerk.writes("签字的监票人", "简票 王兰").presses("计票完毕")
+    counts = {row.assessment.subject.name: row.counts for row in RecordedTally.objects.get().rows.all()}
+    assert counts == {NAMES[0]: [5, 0, 0], NAMES[1]: [0, 5, 0], NAMES[2]: [0, 0, 5]}

@@ -48,10 +48,10 @@ def test_pasted_lines_find_their_rows_by_name_and_their_columns_by_heading(plan,
     assert texts(plan) == ["闻书远|义诊|praise", '岑雨禾（一组）|路灯\n"坏"了|problem', "闻书远|电话不通|problem"]
 
 
-def test_a_pasted_namesake_is_asked_about_and_not_guessed(plan, clerk):
-    paste(clerk.page.get_by_label("闻书远 内容"), [("张伟", "义诊")])
-    clerk.presses("保存").sees("有重名")
-    assert saved(plan) == []
+def test_a_pasted_namesake_is_shown_and_not_guessed(plan, clerk):
+    paste(clerk.page.get_by_label("闻书远 内容"), [("张伟", "义诊"), ("张伟（柳湾村）", "走访")])
+    clerk.sees("张伟 义诊（对得上不止一行").presses("保存")
+    assert texts(plan) == ["张伟（柳湾村）|走访|"]
 
 
 def test_a_table_from_word_keeps_its_paragraphs_and_joined_cells(plan, clerk):

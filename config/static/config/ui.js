@@ -69,7 +69,7 @@
     if (!warning || event.defaultPrevented) return;
     const unsaved = [...document.querySelectorAll(TYPED)].find((field) => {
       const other = field.form && field.form !== event.target && field.form.method === "post";
-      const kept = field.dataset.kept || field.closest("[data-keep], [data-autosave]");
+      const kept = field.type !== "file" && field.closest("[data-kept], [data-autosave]");
       return other && field.name && !kept && field.value.trim() && field.value !== field.defaultValue;
     });
     if (unsaved && !window.confirm(warning.dataset.unsaved)) {

@@ -9,7 +9,7 @@ from evaluation.opinion.actions import OpinionRow
 from evaluation.opinion.states import NATURE_WORDS, Channel, Nature
 from evaluation.opinion.topics.proposing import topic_list
 from evaluation.table_reader.cells import NOTHING, squeezed
-from evaluation.table_reader.days import read_first_date
+from evaluation.table_reader.common_columns import DAY, DEPUTY
 from evaluation.table_reader.findings import Severity
 from evaluation.table_reader.layouts import Column, Layout, read_text, read_yes
 from evaluation.table_reader.records import ListReader, Reading, Record, read_records
@@ -62,12 +62,7 @@ def _mark_problems(reader: ListReader) -> None:
 OPINIONS = Layout(
     "opinions",
     (
-        # 姓名 beside 代表 is whoever spoke, so it counts only where no other word does
-        Column(
-            "name",
-            ("代表", "代表姓名", "述职代表", "被评议代表", "人大代表", "述职人", "评议对象"),
-            like=r"^姓名$|^[被述].*代表(?:姓名)?$",
-        ),
+        DEPUTY,
         Column(
             "channel",
             ("方式", "渠道", "征求方式", "征求意见的渠道"),
@@ -77,16 +72,7 @@ OPINIONS = Layout(
             for_all=True,
             choices=("走访", "座谈", "联络站", "电话"),
         ),
-        Column(
-            "day",
-            ("日期", "时间"),
-            like=r"^(?!出生|填|录入).*(?:日期|时间)$",
-            read=read_first_date,
-            wrong="day_unreadable",
-            for_all=True,
-            yearless=True,
-            needed=True,
-        ),
+        DAY,
         Column(
             "text",
             ("意见", "意见建议", "意见和建议", "内容"),

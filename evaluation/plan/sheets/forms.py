@@ -33,10 +33,11 @@ from evaluation.plan.sheets.cells import DeadlineCell, KnownCell
 from evaluation.plan.sheets.table import table_of
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Mapping
 
     from evaluation.roster.models import Membership
     from evaluation.roster.requests import MemberRequest
+    from evaluation.table_reader.layouts import Column
 
 _NEW_ROW = re.compile(r"new(\d{1,5})-")
 
@@ -50,6 +51,8 @@ class SheetRow(forms.Form):
     use_required_attribute = False
     identified_by: ClassVar[tuple[str, ...]] = ()
     """Columns, besides the first, by which a pasted line finds its stored row."""
+    headings: ClassVar[Mapping[str, Column]] = {}
+    """By column: what else offices write above it, for pasted tables. Take it from the stage's importer."""
 
     def __init__(self, sheet: Sheet, prefix: str, item: Any = None) -> None:
         vars(self)["base_fields"] = sheet.columns

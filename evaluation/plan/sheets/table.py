@@ -13,6 +13,8 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
 from evaluation.plan.sheets.cells import ChoiceCell, DayCell, SubjectCell, TextCell
+from evaluation.table_reader.common_columns import DAY, DEPUTY
+from evaluation.table_reader.layouts import NUMBERING
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -20,6 +22,7 @@ if TYPE_CHECKING:
     from evaluation.plan.sheets.forms import Sheet, SheetRow
 
 _NUMBER = "__number__"  # sheet.js puts the number of a row that it adds here
+_USUAL_HEADINGS = {"about": DEPUTY, "day": DAY}
 _KINDS = ((TextCell, "text"), (DayCell, "day"), (SubjectCell, "name"), (ChoiceCell, "choice"))
 
 
@@ -31,6 +34,8 @@ class _Column:
     choices: list[str]
     is_key: bool
     placeholder: str
+    words: tuple[str, ...]
+    like: str
 
 
 def table_of(sheet: Sheet) -> SafeString:
@@ -41,11 +46,12 @@ def table_of(sheet: Sheet) -> SafeString:
     rows = [_row(row, columns, new_row % place, is_faulty=row in faulty) for place, row in enumerate(sheet.rows, 1)]
     blank = _row(sheet.row_class(sheet, f"new{_NUMBER}"), columns, new_row % _NUMBER) if sheet.blank_rows else ""
     facts = {"columns": columns, "rows": SafeString("\n".join(rows)), "blank": SafeString(blank)}
-    return SafeString(render_to_string("plan/sheet_table.html", facts))
+    return SafeString(render_to_string("plan/sheet_table.html", {**facts, "numbering": NUMBERING}))
 
 
 def _column(sheet: Sheet, name: str, place: int) -> _Column:
     field = sheet.columns[name]
+    heading = sheet.row_class.headings.get(name, _USUAL_HEADINGS.get(name))
     return _Column(
         name,
         str(field.label),
@@ -53,6 +59,8 @@ def _column(sheet: Sheet, name: str, place: int) -> _Column:
         [str(label) for _key, label in field.choices] if isinstance(field, ChoiceCell) else [],
         is_key=place == 0 or name in sheet.row_class.identified_by,
         placeholder=_("As for all") if name in sheet.fields else "",
+        words=heading.words if heading else (),
+        like=heading.like if heading else "",
     )
 
 

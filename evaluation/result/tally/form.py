@@ -242,7 +242,8 @@ class TallyForm(DetailFields):
             else:
                 ballots = read_ballots(data.get(name, ""), lines, self.rules)
             if data.get(name := "ballots_again"):
-                check_same(ballots, read_ballots(data[name], lines, self.rules), self.keys)
+                names = [f"{about.subject.name} {line}".strip() for about in rated for line in self.cells.line_names]
+                check_same(ballots, read_ballots(data[name], lines, self.rules), self.keys, names)
         except forms.ValidationError as error:
             self.add_error(name, error)
             return

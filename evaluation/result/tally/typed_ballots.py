@@ -1,5 +1,6 @@
 """Paper ballots that are typed one by one, a line each, with the tellers' usual keys. Only their sums are kept."""
 
+import operator
 import re
 import unicodedata
 from collections import Counter
@@ -59,28 +60,51 @@ def read_ballots(text: str, rows: int, rules: Rules) -> list[str]:
     return ballots
 
 
-def check_same(first: Sequence[str], second: Sequence[str], keys: Sequence[MarkKey] = ()) -> None:
+def check_same(
+    first: Sequence[str], second: Sequence[str], keys: Sequence[MarkKey] = (), names: Sequence[str] = ()
+) -> None:
     """Raises ValidationError that shows, in these `keys`, the ballots that only one entry has. Order does not count.
 
-    Its code is UNFINISHED if the second entry only lacks some.
+    Its code is UNFINISHED if the second entry only lacks some. With the `names` of the lines it says where they differ.
     """
     typed = str.maketrans({key.mark: key.key for key in keys})
+    only_first, only_second = Counter(first) - Counter(second), Counter(second) - Counter(first)
+    where = (
+        _differences(sorted(only_first), sorted(only_second), keys, names)
+        if names and only_first and only_second
+        else ""
+    )
     lacking, extra = (
         _listed([f"{marks.translate(typed)} × {size}" for marks, size in sorted(piles.items())])
-        for piles in (Counter(first) - Counter(second), Counter(second) - Counter(first))
+        for piles in (only_first, only_second)
     )
     if extra and lacking and len(second) >= len(first):
         words = _(
             "Only the first entry has %(first)s, only the second %(second)s. "
             "Check the ballots with a scrutineer, and correct the wrong entry."
         )
-        raise ValidationError(words % {"first": lacking, "second": extra})
+        raise ValidationError(where + words % {"first": lacking, "second": extra})
     if extra:
         words = _("Only the second entry has %s. Check that ballot with a scrutineer, and correct the wrong entry.")
-        raise ValidationError(words % extra)
+        raise ValidationError(where + words % extra)
     if lacking:
         words = _("Only the first entry has %s. Finish the second entry, or correct the first.")
         raise ValidationError(words % lacking, code=UNFINISHED)
+
+
+def _differences(first: Sequence[str], second: Sequence[str], keys: Sequence[MarkKey], names: Sequence[str]) -> str:
+    """Name the lines in which each ballot of `second` differs from the most similar one of `first`."""
+    labels = {key.mark: key.label for key in keys}
+    wording = _("%(name)s (“%(first)s” the first time, “%(second)s” the second)")
+    differences: list[str] = []
+    for ballot in second[:MOST_NAMED]:
+        nearest = min(first, key=lambda other: sum(map(operator.ne, other, ballot)))
+        differences += [
+            wording % {"name": name, "first": labels.get(before, before), "second": labels.get(after, after)}
+            for name, before, after in zip(names, nearest, ballot, strict=True)
+            if before != after
+        ]
+    return _("Compared with the most similar ballot, look at %s. ") % _listed(list(dict.fromkeys(differences)))
 
 
 def sums_of(ballots: Sequence[str], rules: Rules) -> Sums:

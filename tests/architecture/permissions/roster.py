@@ -17,6 +17,7 @@ TABLE = """
 components         GET    200
 guides             GET    200
 find               GET    200     200    200    200    200   200     200    200    200   | 200    200   200    | in
+stay_signed_in     GET    204     204    204    204    204   204     204    204    204   | 204    204   204    | in
 guide              GET    200
 security_txt       GET    404
 set_language       POST   set

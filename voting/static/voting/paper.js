@@ -15,7 +15,18 @@
     fields.forEach((field, index) => {
       field.inputMode = "numeric";
       field.addEventListener("focus", () => field.select());
-      field.addEventListener("input", () => {
+      // an input method is still writing into this field: the cursor must not leave it yet
+      field.addEventListener("input", (event) => { if (!event.isComposing) take(); });
+      field.addEventListener("compositionend", ({ data }) => {
+        if (form.dataset.scores) field.value = field.value.normalize("NFKC");
+        if (form.dataset.scores || !data) return take();
+        for (const key of data) { // it may hand over several keys at once
+          if (!fields.includes(document.activeElement)) return say(form.dataset.full, field);
+          document.activeElement.value = key;
+          document.activeElement.dispatchEvent(new Event("input", { bubbles: true }));
+        }
+      });
+      function take() {
         const key = field.value.slice(-1).normalize("NFKC").toLowerCase();
         if (key === form.dataset.whole) {
           for (const row of fields) row.value = form.dataset.keys.slice(-1); // the last key spoils a row
@@ -31,8 +42,9 @@
         if (says && key && !field.value) say(form.dataset.unknown, field, key);
         const next = fields[index + 1] || then;
         if (field.value && next) next.focus();
-      });
+      }
       field.addEventListener("keydown", (event) => {
+        if (event.isComposing) return;
         const before = event.key === "ArrowUp" || (event.key === "Backspace" && !field.value);
         const target = before ? fields[index - 1] : event.key === "ArrowDown" ? fields[index + 1] : null;
         if (target) {

@@ -38,7 +38,11 @@
     count();
     button.focus();
   });
-  list.addEventListener("change", place);
+  list.addEventListener("change", (event) => { if (event.detail !== "draft") place(event); });
+  list.closest("form").addEventListener("draft-restored", () => {
+    const rank = (row) => Number(number(row).value) || list.children.length + 1;
+    list.append(...Array.from(list.children).sort((first, second) => rank(first) - rank(second)));
+  });
 
   let dragged = null;
   list.addEventListener("dragstart", (event) => { dragged = event.target.closest("li"); });

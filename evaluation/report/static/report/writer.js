@@ -1,35 +1,31 @@
-// Saves a duty report while it is written. Until the server has a text it is also kept in this browser, under the name
-// of the person who wrote it. Without this script, or if it fails, the buttons save and the page says so.
+// Saves a duty report while it is written. Until the server has a text it is also kept in this browser (draft_store.js).
+// Without this script, or if it fails, the buttons save and the page says so.
 (() => {
   "use strict";
   const PAUSE = 2500; // between a key and saving
   const RETRY = 8000; // after a failure
   const PATIENCE = 20000; // for an answer on a slow line
 
+  const store = window.draftStore;
   const drafts = {
-    read(key) {
-      try {
-        return JSON.parse(localStorage.getItem(key));
-      } catch {
-        return null;
-      }
-    },
-    write(key, draft) {
-      try {
-        localStorage.setItem(key, JSON.stringify(draft));
-        return true;
-      } catch {
-        return false; // full or forbidden
-      }
-    },
-    remove(key) {
-      try {
-        localStorage.removeItem(key);
-      } catch {
-        // there is none
-      }
+    read: (place) => store.read({ place })[0] || unsealed(place),
+    write: (place, draft) => store.write({ ...draft, place, id: "report" }),
+    remove(place) {
+      unsealed(place);
+      store.remove({ place, id: "report" });
     },
   };
+
+  // take over a text that an earlier release left in the browser without encryption
+  function unsealed(place) {
+    try {
+      const draft = JSON.parse(localStorage.getItem(place));
+      if (draft && drafts.write(place, draft)) localStorage.removeItem(place);
+      return draft;
+    } catch {
+      return null;
+    }
+  }
 
   // handed in: nothing of it stays on this computer
   for (const place of document.querySelectorAll("[data-forget-draft]")) drafts.remove(place.dataset.forgetDraft);
@@ -44,9 +40,9 @@
     });
   }
 
-  const form = document.querySelector("form[data-draft]");
+  const form = document.querySelector("form[data-report]");
   if (!form || !window.fetch) return;
-  const key = form.dataset.draft;
+  const key = form.dataset.report;
   const { text, lock_version: version, attempt, unanswered } = form.elements;
   let saved = form.dataset.refused ? null : text.defaultValue; // what the server has
   let running = null; // the request under way

@@ -99,8 +99,28 @@
   sheet.querySelector("[data-unscripted]").hidden = true;
   first.required = false; // the browser cannot point at a hidden box: the server says what is missing
   history.replaceState(null, "", location.href); // reloading a refused count would send it without later ballots
-  window.addEventListener("DOMContentLoaded", () => { // keep.js has put back what was typed
+
+  // The count goes on in the order in which it began, which is that of the printed ballot. The server reads the order
+  // from the hidden rows.
+  const shownOrder = sheet.elements.order.value.trim().split(" ");
+  function resume() {
+    const begun = sheet.elements.order.value.trim().split(" ");
     again.checked = Boolean(second.value);
+    if (!first.value && !second.value) {
+      sheet.elements.order.value = shownOrder.join(" ");
+    } else if ([...begun].sort().join() !== [...shownOrder].sort().join()) {
+      says.textContent = typing.dataset.otherNames;
+      for (const control of [add, sheet.querySelector(".primary")]) control.disabled = true;
+    } else if (begun.join() !== shownOrder.join()) {
+      const names = marks.map((mark) => mark.labels[0].textContent);
+      begun.forEach((key, place) => {
+        marks[place].labels[0].textContent = names[shownOrder.indexOf(key)];
+        sheet.append(sheet.elements[`${key.replace(/-c\d+$/, "")}-row`]);
+      });
+      name.textContent = "";
+    }
     draw();
-  });
+  }
+  sheet.addEventListener("draft-restored", resume);
+  resume();
 })();

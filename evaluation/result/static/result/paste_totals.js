@@ -23,17 +23,10 @@
     const word = (heading) => unmarked(heading).replace(/(票数?|行)$/, "");
     return cell ? headings.findIndex((heading) => word(heading) === word(cell)) : -1;
   };
-  const fill = (field, cell) => {
-    field.value = cell.replace(/票$/, "");
-    field.dispatchEvent(new Event("input", { bubbles: true }));
-  };
 
-  table.addEventListener("paste", (event) => {
-    const text = event.clipboardData.getData("text/plain").replace(/[\r\n]+$/, "");
-    const top = rows.findIndex(({ fields }) => fields.includes(event.target));
-    if (top < 0 || !/[\t\n]/.test(text)) return;
-    event.preventDefault();
-    let lines = text.split(/\r?\n/).map((line) => line.split("\t").map(plain));
+  function place(pasted, cursor, set) {
+    const top = rows.findIndex(({ fields }) => fields.includes(cursor));
+    let lines = pasted.map((line) => line.map(plain));
     const head = lines.findIndex((cells) => !cells.some(isFigure) && cells.some((cell) => columnHeaded(cell) >= 0));
     const columns = head < 0 ? null : lines[head].map(columnHeaded);
     lines = lines.slice(head + 1);
@@ -41,7 +34,7 @@
     const hasNames = lines.some(hasWords);
     const left = [];
     let at = top - 1;
-    const first = hasNames ? 0 : rows[top].fields.indexOf(event.target);
+    const first = hasNames ? 0 : rows[top].fields.indexOf(cursor);
     let start = 0;
     for (const cells of lines.filter((line) => !hasNames || line.some(isFigure))) {
       const named = cells.findIndex((cell) => rowNamed(cell) >= 0);
@@ -58,9 +51,18 @@
       const { fields } = rows[at];
       cells.forEach((cell, index) => {
         const field = fields[columns ? columns[index] : index >= start ? first + index - start : -1];
-        if (field && (columns || !cell || isFigure(cell))) fill(field, cell);
+        if (field && (columns || !cell || isFigure(cell))) set(field, cell.replace(/票$/, ""));
       });
     }
     note.textContent = left.length ? `${note.dataset.notPasted} ${left.join("；")}` : "";
+  }
+
+  table.addEventListener("paste", (event) => {
+    const pasted = window.pastedRows(event.clipboardData);
+    const isBlock = pasted.length > 1 || (pasted.length === 1 && pasted[0].length > 1);
+    if (!isBlock || !rows.some(({ fields }) => fields.includes(event.target))) return;
+    event.preventDefault();
+    window.undoable(table, (set) => place(pasted, event.target, set));
   });
+  table.addEventListener("paste-undone", () => { note.textContent = ""; });
 })();

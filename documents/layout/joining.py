@@ -12,6 +12,8 @@ from documents.layout.word_file import parts_for_joining
 _MAIN = "word/document.xml"
 _TINY = '<w:spacing w:line="20" w:lineRule="exact"/>'
 _EVEN_FOOTER = re.compile(r'<w:footerReference w:type="even"[^>]*>')
+_SECTION = re.compile(r"<w:sectPr>.*?</w:sectPr>")
+_SHAPE_TYPE = re.compile(r"<v:shapetype .*?</v:shapetype>")  # of name cards; a file defines it once
 _NO_FOOTER = '<w:sectPr><w:footerReference w:type="default" r:id="rIdEven"/>'  # see `parts_for_joining`
 
 
@@ -23,8 +25,11 @@ def join_papers(papers: Sequence[tuple[bytes, int]], *, title: str, issuer: str)
             opening, _tag, rest = package.read(_MAIN).decode().partition("<w:body>")
             styles = {name: package.read(name).decode() for name in ("word/styles.xml", "word/fontTable.xml")}
         content, tag, page = rest.partition("</w:body>")[0].rpartition("<w:sectPr>")
+        content = _SECTION.sub(lambda cover: _on_its_own(cover[0]), content)
         sections += [(content, _on_its_own(tag + page))] * copies
     body = "".join(_ended(*section) for section in sections[:-1]) + "".join(sections[-1])
+    if first := _SHAPE_TYPE.search(body):
+        body = body[: first.end()] + _SHAPE_TYPE.sub("", body[first.end() :])
     parts = (
         parts_for_joining()
         | styles
@@ -40,7 +45,8 @@ def _on_its_own(page: str) -> str:
     """A section would otherwise go on counting, and one without a footer would get that of the section before."""
     if "footerReference" not in page:
         return page.replace("<w:sectPr>", _NO_FOOTER)
-    return _EVEN_FOOTER.sub("", page).replace("<w:docGrid", '<w:pgNumType w:start="1"/><w:docGrid')
+    page = _EVEN_FOOTER.sub("", page)
+    return page if "<w:pgNumType" in page else page.replace("<w:docGrid", '<w:pgNumType w:start="1"/><w:docGrid')
 
 
 def _ended(content: str, page: str) -> str:

@@ -10,6 +10,7 @@ from lxml import etree
 from openxml_audit import OpenXmlValidator
 
 from documents.facts import PAPERS, kind_of
+from documents.layout.joining import join_papers
 from documents.papers import NAMES, file_name, render
 from documents.samples import SCHEMES, sample
 from documents.templates import default_file
@@ -102,3 +103,22 @@ def test_the_schema_of_office_finds_nothing(scheme: str, tmp_path: Path) -> None
         path = tmp_path / f"{kind}.docx"
         path.write_bytes(default_file(kind) if scheme == "template" else render(sample(kind, scheme)))
         assert [str(error) for error in auditor.validate(path).errors] == [], kind
+
+
+def joined_reports() -> bytes:
+    return join_papers([(render(sample("duty_report")), 3)], title="述职报告", issuer="")
+
+
+def test_in_joined_papers_a_cover_bears_no_number_and_the_text_begins_at_one() -> None:
+    sections = list(parts(joined_reports())["word/document.xml"].iter(f"{W}sectPr"))
+    footers = [[footer.values()[-1] for footer in section.iter(f"{W}footerReference")] for section in sections]
+    starts = [[start.get(f"{W}start") for start in section.iter(f"{W}pgNumType")] for section in sections]
+    assert footers == [["rIdEven"], ["rIdOdd"]] * 3  # in a joined file the footer of even pages is empty
+    assert starts == [[], ["1"]] * 3
+
+
+@pytest.mark.slow
+def test_the_schema_of_office_finds_nothing_in_joined_papers(tmp_path: Path) -> None:
+    path = tmp_path / "joined.docx"
+    path.write_bytes(join_papers([(render(sample(kind)), 2) for kind in PAPERS], title="全部文书", issuer=""))
+    assert [str(error) for error in OpenXmlValidator().validate(path).errors] == []

@@ -9,9 +9,8 @@ from itertools import pairwise
 from typing import Any
 
 from documents.characters import printable
-from documents.tables import Value
+from documents.tables import Value, set_up_printing
 
-_A4 = 9
 _PAGE_WIDTH = 104  # in digits of the cells' type
 _LINE_HEIGHT, _ROW_HEIGHT, _TITLE_HEIGHT = 15, 27, 42  # points
 _PAGE_HEIGHT = 800  # points, before the page is scaled to the width of A4
@@ -75,11 +74,7 @@ class _Page:
         self._sheet, self._widths, self._row = book.add_worksheet(name), widths, 0
         self._heights: list[int] = []
         self._starts: list[int] = []
-        self._sheet.set_paper(_A4)
-        self._sheet.fit_to_pages(1, 0)
-        self._sheet.center_horizontally()
-        self._sheet.set_margins(left=0.5, right=0.5)
-        self._sheet.set_footer("&C&P / &N")
+        set_up_printing(self._sheet)
         for column, width in enumerate(widths):
             self._sheet.set_column(column, column, width)
 

@@ -12,6 +12,8 @@ MEDIA_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 Value = str | int | float | date | None
 
 _MIN_WIDTH, _MAX_WIDTH = 6, 60
+_A4 = 9  # Excel's number for it
+_UPRIGHT_WIDTH = 110  # of all columns; a wider list would shrink below 9 pt, so its page is turned
 _CREATED = datetime(2000, 1, 1, tzinfo=UTC)  # so that the same tables give the same bytes
 _STYLES: dict[str, dict[str, object]] = {
     "title": {"bold": True, "font_size": 16, "align": "center"},
@@ -36,7 +38,7 @@ class Sheet:
 
 
 def to_xlsx(sheets: Iterable[Sheet]) -> bytes:
-    """An Excel file with one sheet a table. The heading is bold and frozen."""
+    """An Excel file with one sheet a table. The heading is bold, frozen, and printed on every page."""
     from xlsxwriter import Workbook  # noqa: PLC0415 - slow to import, and most processes write no table
 
     out = io.BytesIO()
@@ -49,12 +51,27 @@ def to_xlsx(sheets: Iterable[Sheet]) -> bytes:
             if sheet.title:
                 _write_title(page, sheet, styles["title"])
             page.freeze_panes(top + 1, 0)
-            for column, (name, width) in enumerate(zip(sheet.heading, _widths(sheet), strict=True)):
+            widths = list(_widths(sheet))
+            set_up_printing(page)
+            page.repeat_rows(top)
+            page.hide_gridlines(0)  # printed too: the cells have no borders
+            if sum(widths) > _UPRIGHT_WIDTH:
+                page.set_landscape()
+            for column, (name, width) in enumerate(zip(sheet.heading, widths, strict=True)):
                 page.set_column(column, column, width)
                 _write_text(page, top, column, name, styles["heading"])
             for number, row in enumerate(sheet.rows, top + 1):
                 _write_row(page, number, row, styles)
     return out.getvalue()
+
+
+def set_up_printing(page: Any) -> None:
+    """Make a worksheet print on A4, one page wide, with page numbers."""
+    page.set_paper(_A4)
+    page.fit_to_pages(1, 0)
+    page.center_horizontally()
+    page.set_margins(left=0.5, right=0.5)
+    page.set_footer("&C&P / &N")
 
 
 def _write_title(page: Any, sheet: Sheet, style: object) -> None:

@@ -58,3 +58,14 @@ def test_a_time_with_a_zone_is_written_as_the_wall_shows_it() -> None:
     at = datetime(2026, 11, 26, 9, 0, tzinfo=timezone(timedelta(hours=8)))
     page = openpyxl.load_workbook(io.BytesIO(to_xlsx([Sheet("甲", ("时间",), [(at,)])]))).worksheets[0]
     assert page["A2"].value == datetime(2026, 11, 26, 9, 0)  # noqa: DTZ001 - Excel knows no zones
+
+
+def test_a_list_prints_on_a4_at_its_width_with_its_heading_on_every_page() -> None:
+    wide = Sheet("名册", [f"第{number}列" for number in range(14)], [], title="代表名册")
+    pages = openpyxl.load_workbook(io.BytesIO(to_xlsx([SHEET, wide]))).worksheets
+    assert [page.print_title_rows for page in pages] == ["$1:$1", "$2:$2"]
+    assert [page.page_setup.orientation for page in pages] == ["portrait", "landscape"]
+    for page in pages:
+        assert page.page_setup.paperSize == int(page.PAPERSIZE_A4)
+        assert page.sheet_properties.pageSetUpPr.fitToPage
+        assert (page.page_setup.fitToWidth or 1, page.page_setup.fitToHeight) == (1, 0)

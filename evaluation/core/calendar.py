@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from functools import cache, lru_cache
+from itertools import product
 from zoneinfo import ZoneInfo
 
 import chinese_calendar
@@ -63,7 +64,13 @@ def _shipped(year: int) -> Arrangement | None:
     """The library has worked weekends only from a notice. Without one, its days in lieu are guesses."""
     named = holidays.country_holidays("CN", years=year)
     worked = frozenset(day for day in named.weekend_workdays if day.year == year)
-    return Arrangement(year, frozenset(named), worked) if worked else None
+    days_off = set(named)
+    for holiday, step in product(list(days_off), (-ONE_DAY, ONE_DAY)):  # it leaves out the weekends that adjoin them
+        day = holiday + step
+        while day.weekday() >= SATURDAY and day not in worked:
+            days_off.add(day)
+            day += step
+    return Arrangement(year, frozenset(days_off), worked) if worked else None
 
 
 def _arrangement(year: int, entries: Entries) -> Arrangement | None:

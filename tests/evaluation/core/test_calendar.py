@@ -7,6 +7,7 @@ from hypothesis import strategies as st
 
 from evaluation.core.calendar import (
     SHANGHAI,
+    is_day_off,
     is_known,
     is_working_day,
     latest,
@@ -92,3 +93,9 @@ def test_the_latest_moment_is_the_one_shown() -> None:
     assert latest(when, when[0]) == when[0]
     assert latest(when, datetime(2019, 11, 20, 23, tzinfo=SHANGHAI)) == when[1]
     assert latest(when, datetime(2019, 11, 1, tzinfo=SHANGHAI)) is None
+
+
+def test_a_weekend_that_adjoins_a_holiday_is_part_of_it_unless_it_is_worked() -> None:
+    adjoining = [date(2027, 1, 2), date(2027, 1, 3), date(2027, 2, 13), date(2027, 4, 3), date(2027, 4, 4)]
+    assert [day for day in adjoining if not is_day_off(day)] == []
+    assert [day for day in (date(2027, 1, 9), date(2027, 1, 31), date(2027, 2, 14)) if is_day_off(day)] == []

@@ -3,6 +3,9 @@
 On Linux granian gives each worker a socket of its own. A worker that is replaced takes its waiting connections along,
 and nobody listens while its successor is still loading. With the one socket that granian uses on every other system,
 such requests wait for the next worker.
+
+Each connection is an open file, and many systems start a program with room for 1,024. The limit is raised. Where the
+system allows too few, fewer connections are accepted, so that the database and the pages' files still open.
 """
 
 import socket
@@ -11,12 +14,21 @@ from typing import Any
 from granian import cli
 from granian.server import MPServer
 
+from documents.portable import allow_open_files
+
+_OTHER_FILES = 256  # that a worker has open besides its connections
+
 
 class OneSocket(MPServer):
     _ssp: Any  # what a worker would make its own socket from
     _shd: Any
     _sfd: Any
     _sso: Any
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        allowed = allow_open_files(self.backpressure + _OTHER_FILES)
+        self.backpressure = max(allowed - _OTHER_FILES, min(self.backpressure, allowed // 2))
 
     def _init_shared_socket(self) -> None:
         super()._init_shared_socket()  # type: ignore[no-untyped-call]

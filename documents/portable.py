@@ -151,6 +151,17 @@ def apply_limits(*, memory: int, seconds: int, file_size: int) -> None:
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
 
 
+def allow_open_files(wanted: int) -> int:
+    """Let this process and all that it starts open so many files. Returns how many of them the system allows."""
+    if not UNIX:  # Windows does not count sockets
+        return wanted
+    current, highest = resource.getrlimit(resource.RLIMIT_NOFILE)
+    allowed = wanted if highest == resource.RLIM_INFINITY else min(wanted, highest)
+    if current != resource.RLIM_INFINITY and current < allowed:
+        resource.setrlimit(resource.RLIMIT_NOFILE, (allowed, highest))
+    return allowed
+
+
 def _join_limited_job(memory: int) -> None:
     """Windows keeps a job and its limits for as long as a process is in it. Where it allows none, files still open."""
     try:

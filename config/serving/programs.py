@@ -16,6 +16,8 @@ from documents.portable import UNIX, locked
 PYTHON = (sys.executable, "-X", "utf8")
 CELERY = (*PYTHON, "-m", "celery", "--quiet", "-A")
 THREADS = 16  # of all processes of the web server together
+# open at once, idle ones too: a phone keeps up to six for half a minute after it has loaded the ballot
+CONNECTIONS = 4096
 
 
 @dataclass(frozen=True)
@@ -47,6 +49,7 @@ class Web:
         line = [*PYTHON, "-m", "config.web_server", "--interface", "wsgi", "--host", self.host]
         line += ["--port", str(self.port)]
         line += ["--workers", str(workers), "--blocking-threads", str(threads), "--respawn-failed-workers"]
+        line += ["--backlog", str(CONNECTIONS), "--backpressure", str(-(-CONNECTIONS // workers))]
         # After a vote the workers are replaced. The old one answers for 10 seconds more; if its successor is later,
         # requests wait. Then it finishes what it has begun, but half a request that somebody keeps open must not keep
         # alive what it knows. Several workers are replaced in turn, so each has less time.

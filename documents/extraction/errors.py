@@ -44,6 +44,20 @@ class WrongKind(FileRefused):
     now = _("Open it in Word or WPS, save it as a Word document (.docx) and upload that, or paste the text.")
 
 
+class OtherArchive(WrongKind):
+    code = "reading.archive"
+    what = _("This is a %(kind)s archive.")
+    why = _("Only zip archives are opened here.")
+    now = _("Extract it on your computer and upload the files in it, or pack them as a zip.")
+
+
+class FixedPages(WrongKind):
+    code = "reading.fixed_pages"
+    what = _("The text of an %(kind)s file cannot be read.")
+    why = _("Like a PDF, it holds finished pages.")
+    now = _("Upload the Word file that it was made from, or paste the text.")
+
+
 class Encrypted(FileRefused):
     code = "reading.encrypted"
     what = _("The file is password protected.")
@@ -117,6 +131,8 @@ REFUSALS: Final = {
         TooLarge,
         NotADocument,
         WrongKind,
+        OtherArchive,
+        FixedPages,
         Encrypted,
         Macros,
         External,

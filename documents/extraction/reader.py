@@ -10,7 +10,7 @@ from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
 from documents import isolation
-from documents.conversion import libreoffice
+from documents.conversion.uploads import as_docx
 from documents.extraction.errors import REFUSALS, Empty, TooDemanding, TooLarge
 from documents.sandbox.limits import MAX_FILE
 from documents.wordcount import Count, count
@@ -29,7 +29,7 @@ NOTES: Final[dict[str, Promise]] = {
     "text_boxes": _("Text boxes were counted (words: %(words)s), as in Word when set to include them."),
     "footnotes": _("Footnotes were counted (words: %(words)s), as in Word when set to include them."),
     "endnotes": _("Endnotes were counted (words: %(words)s), as in Word when set to include them."),
-    "converted": _("LibreOffice converted the file from .%(kind)s before the words were counted."),
+    "converted": _("The file was converted from .%(kind)s before the words were counted."),
     "network_open": _("This server could not block network access during conversion."),
     "name_differs": _("The file name ends in .%(name)s, but the content is .%(kind)s and was read as such."),
     "no_text": _("No text was found. If the pages are scanned images, you need to type the text."),
@@ -91,7 +91,7 @@ class ExtractedText:
 def extract_text(data: bytes, filename: str) -> ExtractedText:
     """Read an uploaded file. Raises a FileRefused, LibreOfficeMissing or ConversionFailed.
 
-    LibreOffice may need a minute and a half for .doc, .odt and .wps: call it in a background job.
+    Converting may need a minute and a half for .doc, .odt and .wps: call it in a background job.
     """
     if not data:
         raise Empty
@@ -134,7 +134,7 @@ def _parse(data: bytes) -> dict[str, Any]:
 
 def _convert(data: bytes, kind: str) -> bytes:
     try:
-        return libreoffice.to_docx(data, kind)
+        return as_docx(data, kind)
     except TimeoutError as error:
         raise TooDemanding from error
 

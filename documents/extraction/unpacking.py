@@ -6,9 +6,9 @@ from io import BytesIO
 from typing import Final
 
 from documents import isolation
-from documents.extraction.errors import REFUSALS, TooDemanding
+from documents.extraction.errors import REFUSALS, OtherArchive, TooDemanding
 from documents.extraction.reader import SANDBOX_TIMEOUT
-from documents.sandbox.kinds import is_package
+from documents.sandbox.kinds import ARCHIVES, is_package, other_kind
 from documents.sandbox.unpacking import OWN_PARTS
 
 SANDBOX: Final = (sys.executable, "-m", "documents.sandbox.unpacking")
@@ -19,7 +19,9 @@ def unpack(data: bytes, name: str = "") -> list[tuple[str, bytes]] | None:
 
     A document that has the `name` of one starts no process: three hundred may come at once.
     """
-    is_named_as_document = name.lower().endswith((".docx", ".doc", ".wps", ".odt", ".xlsx", ".ods"))
+    if name.lower().endswith((".rar", ".7z")) and (kind := other_kind(data)) in ARCHIVES:
+        raise OtherArchive(kind=kind)
+    is_named_as_document = name.lower().endswith((".docx", ".doc", ".wps", ".odt", ".ofd", ".xlsx", ".ods"))
     if not is_package(data) or (is_named_as_document and any(part.encode() in data for part in OWN_PARTS)):
         return None
     try:

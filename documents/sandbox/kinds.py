@@ -21,6 +21,7 @@ OTHER_KINDS: Final = (
     (b"MZ", "EXE"),
     (b"\x7fELF", "ELF"),
 )
+ARCHIVES: Final = ("RAR", "7z", "gzip")
 MARKUP: Final = (b"<!doctype", b"<html", b"<?xml", b"mime-version:")
 
 
@@ -77,6 +78,8 @@ def package_kind(package: Package) -> str:
             if any(name.startswith(folder) for name in names):
                 raise FileError("reading.wrong_kind", kind=kind)
         return "docx"
+    if "OFD.xml" in names:
+        raise FileError("reading.fixed_pages", kind="OFD")
     mimetype = package.part("mimetype") or b""
     if mimetype.strip() in (
         b"application/vnd.oasis.opendocument.text",

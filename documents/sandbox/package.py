@@ -3,6 +3,7 @@
 import io
 import re
 import stat
+import struct
 import zipfile
 import zlib
 from itertools import pairwise
@@ -10,6 +11,9 @@ from itertools import pairwise
 from documents.sandbox import FileError, limits
 
 ENCRYPTED_FLAG = 0x1
+UTF8_NAME = 0x800
+_FIELD = struct.Struct("<HH")  # kind and length of an extra field
+_UNICODE_PATH = 0x7075
 DIRECTORY_ENTRY = b"PK\x01\x02"
 _OUTSIDE = re.compile(r"^[/\\]|(^|[/\\])\.\.([/\\]|$)")
 
@@ -24,6 +28,9 @@ class Package:
             self._zip = zipfile.ZipFile(io.BytesIO(data))
         except (zipfile.BadZipFile, ValueError, OSError, NotImplementedError, OverflowError) as error:
             raise FileError("reading.damaged") from error
+        for entry in self.entries:
+            if not entry.flag_bits & UTF8_NAME:
+                entry.filename = unicode_name(entry) or entry.filename
         self._entries = {entry.filename: entry for entry in self._zip.infolist()}
         self._check(self._zip.infolist())
 
@@ -49,6 +56,10 @@ class Package:
                 raise FileError("reading.bomb")
 
     @property
+    def entries(self) -> list[zipfile.ZipInfo]:
+        return self._zip.infolist()
+
+    @property
     def names(self) -> list[str]:
         return list(self._entries)
 
@@ -63,3 +74,22 @@ class Package:
             return self._zip.read(entry)  # reads no more than the listed size, and checks the CRC
         except (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, OSError) as error:
             raise FileError("reading.damaged") from error
+
+
+def packed_name(entry: zipfile.ZipInfo) -> bytes:
+    """The bytes of a name that is not marked as UTF-8."""
+    return entry.orig_filename.encode("cp437")
+
+
+def unicode_name(entry: zipfile.ZipInfo) -> str | None:
+    """The name, where the zip says what it is. WinRAR says so in an extra field, which Python reads only from 3.12."""
+    if entry.flag_bits & UTF8_NAME:
+        return entry.orig_filename
+    extra = entry.extra
+    opening = struct.pack("<BI", 1, zlib.crc32(packed_name(entry)))  # another sum: the file was renamed since
+    while len(extra) >= _FIELD.size:
+        kind, size = _FIELD.unpack_from(extra)
+        field, extra = extra[_FIELD.size :][:size], extra[_FIELD.size + size :]
+        if kind == _UNICODE_PATH and field.startswith(opening):
+            return field.removeprefix(opening).decode(errors="replace") or None
+    return None

@@ -34,7 +34,7 @@ def read_text(data: bytes, *, is_inserted: bool = False) -> tuple[str, Content |
     if kind := markup_kind(data):
         return kind, read_word_xml(data, read_inserted) if kind == "xml" else MARKUP_READERS[kind](data)
     if kind := kinds.other_kind(data):
-        raise FileError("reading.wrong_kind", kind=kind)
+        raise FileError("reading.archive" if kind in kinds.ARCHIVES else "reading.wrong_kind", kind=kind)
     text = decode(data)
     if text is None:
         raise FileError("reading.not_a_document")

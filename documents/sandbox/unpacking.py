@@ -4,18 +4,18 @@ As a process it reads the zip from standard input, and writes a line of JSON fol
 """
 
 import json
+import re
 import sys
 import zipfile
-from io import BytesIO
 from pathlib import PurePosixPath
 from typing import Final
 
 from documents.sandbox import FileError
 from documents.sandbox.limits import PARSER_MEMORY, PARSER_SECONDS, apply_limits
-from documents.sandbox.package import Package
+from documents.sandbox.package import Package, packed_name, unicode_name
 
-UTF8_NAME: Final = 0x800
-OWN_PARTS: Final = {"[Content_Types].xml", "mimetype", "content.xml"}
+_CHINESE: Final = re.compile("[\u2010-\u2027\u3000-\u9fff\uff00-\uffef]")  # with its punctuation
+OWN_PARTS: Final = {"[Content_Types].xml", "mimetype", "content.xml", "OFD.xml"}
 """A zip with one of these is a document itself."""
 
 
@@ -24,25 +24,36 @@ def files_in(data: bytes) -> list[tuple[str, bytes]] | None:
     package = Package(data)  # its directory is checked before anything is unpacked
     if OWN_PARTS & set(package.names):
         return None
+    entries = [entry for entry in package.entries if not entry.is_dir()]
+    encoding = _encoding_of([packed_name(entry) for entry in entries if unicode_name(entry) is None])
     return [
         (name, package.part(entry.filename) or b"")
-        for entry in zipfile.ZipFile(BytesIO(data)).infolist()
-        if not entry.is_dir() and not _is_leftover(name := _name_of(entry))
+        for entry in entries
+        if not _is_leftover(name := _name_of(entry, encoding))
     ]
 
 
-def _name_of(entry: zipfile.ZipInfo) -> str:
-    """Chinese Windows writes names in GB18030 and does not say so."""
-    name = entry.filename
-    if not entry.flag_bits & UTF8_NAME:
-        packed = name.encode("cp437", "replace")
-        for encoding in ("utf-8", "gb18030"):
-            try:
-                name = packed.decode(encoding)
-                break
-            except UnicodeDecodeError:
-                continue
-    return PurePosixPath(name.replace("\\", "/")).as_posix()
+def _name_of(entry: zipfile.ZipInfo, encoding: str) -> str:
+    name = unicode_name(entry) or packed_name(entry).decode(encoding, "replace")
+    return PurePosixPath(name.partition("\0")[0].replace("\\", "/")).as_posix()
+
+
+def _encoding_of(names: list[bytes]) -> str:
+    """One for the whole zip. Chinese Windows writes GB18030, macOS and phones UTF-8, and none of them says so.
+
+    Some short names are valid as both. In UTF-8 they are then Greek, Cyrillic or the like, and never Chinese.
+    """
+    as_utf8, as_chinese = (_decoded(b"\n".join(names), encoding) for encoding in ("utf-8", "gb18030"))
+    if as_utf8 is not None and (as_chinese is None or _CHINESE.search(as_utf8)):
+        return "utf-8"
+    return "gb18030"
+
+
+def _decoded(data: bytes, encoding: str) -> str | None:
+    try:
+        return data.decode(encoding)
+    except UnicodeDecodeError:
+        return None
 
 
 def _is_leftover(name: str) -> bool:

@@ -75,7 +75,7 @@ class BatchPage:
 
     @property
     def refused(self) -> list[ReportFile]:
-        return [file for file in self.files if file.refusal]
+        return [file for file in self.files if file.refusal or not file.text]
 
     @cached_property
     def reports(self) -> list[DutyReport]:

@@ -113,10 +113,10 @@ def _opened(data: bytes, most_rows: int) -> bytes:
 
 
 def _as_docx(data: bytes, ending: str) -> bytes:
-    from documents.conversion import libreoffice  # noqa: PLC0415 - only for such files
+    from documents.conversion import libreoffice, uploads  # noqa: PLC0415 - only for such files
 
     try:
-        return libreoffice.to_docx(data, ending)
+        return uploads.as_docx(data, ending)
     except (libreoffice.LibreOfficeMissing, libreoffice.ConversionFailed) as error:
         raise UnreadableFile("old_word") from error
 

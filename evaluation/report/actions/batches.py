@@ -8,12 +8,14 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import get_language
 
+from documents.conversion.libreoffice import ConversionFailed, LibreOfficeMissing
 from documents.errors import Refusal
 from documents.extraction import unpack
 from documents.forms.limits import MAX_REQUEST, UploadsTooLarge
 from evaluation.core import jobs
 from evaluation.core.actions import atomic_action
 from evaluation.core.audit import log_event
+from evaluation.core.forms.scans import is_document
 from evaluation.core.recording import in_person
 from evaluation.core.transitions import Logged, action
 from evaluation.plan.models import Plan
@@ -85,6 +87,8 @@ def read_files(*, batch: ReportBatch, progress: Callable[[int, int], None]) -> N
         if file.read_at is None:
             try:
                 file.text = text_of(read_report(file.content(), file.name))
+            except (LibreOfficeMissing, ConversionFailed) as refusal:  # nothing speaks against keeping it
+                file.refusal = "" if is_document(file.name, file.content()) else str(refusal)
             except Refusal as refusal:
                 file.text, file.refusal = "", str(refusal)
             file.read_at = timezone.now()

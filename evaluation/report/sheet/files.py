@@ -16,13 +16,14 @@ from evaluation.report.sheet.entries import ReportEntry
 from evaluation.roster.models import Membership
 from evaluation.table_reader.cells import squeezed
 
-_SCANS = (".pdf", ".jpg", ".jpeg", ".png", ".heic", ".webp")  # their content is checked when they are saved
+_SCANS = (".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".webp")  # their content is checked when they are saved
+_WORD_FILES = (".doc", ".docx", ".wps")
 
 
 class DroppedFiles:
     """One person's batch, matched once all of it has been read.
 
-    usable    by their keys: those with a text, and scans
+    usable    by their keys: those with a text, scans, and Word files in which no text could be read
     proposed  by the key of a report: the file that is surely its own
     perhaps   by the key of a report: the files that may be
     unplaced  the files that are proposed for nobody, each with the reason
@@ -33,7 +34,7 @@ class DroppedFiles:
         files = list(self.batch.files.defer("data")) if self.batch else []
         self.is_read = all(file.read_at for file in files)
         self.files = files if self.is_read else []
-        self.usable = {file.pk: file for file in self.files if file.text or file.name.lower().endswith(_SCANS)}
+        self.usable = {file.pk: file for file in self.files if _is_usable(file)}
         self.proposed: dict[int, ReportFile] = {}
         self.perhaps: dict[int, list[ReportFile]] = defaultdict(list)
         self.unplaced = [(file, file.refusal) for file in self.files if file.pk not in self.usable]
@@ -66,6 +67,10 @@ class DroppedFiles:
                 facts = {"name": entry.report.assessment.subject.name, "state": entry.report.status}
                 closed = _("%(name)s's report cannot be edited: %(state)s.") % facts
                 self.unplaced.append((file, closed if entry.version else _("You cannot record this report.")))
+
+
+def _is_usable(file: ReportFile) -> bool:
+    return bool(file.text) or file.name.lower().endswith(_SCANS if file.refusal else _SCANS + _WORD_FILES)
 
 
 def _takes(entry: ReportEntry, file: ReportFile) -> bool:

@@ -118,6 +118,8 @@ class _ReportRow(SheetRow):
             self.below = gettext("Perhaps: %(files)s") % {"files": join_words(maybe)} if maybe else ""
         text = (version.text if self.entry.may_review else "") if version else file.text if file else ""
         if not text:
+            if file and version is None:
+                self.below = gettext("No text was read in this file. It is kept as it is, as a report on paper.")
             return
         self.sheet.texts_shown += 1
         if self.sheet.texts_shown <= _MOST_TEXTS:
@@ -208,7 +210,7 @@ class _ReportRow(SheetRow):
             actions.return_report(report=self.item, remarks=remarks, by=self._reviewer(by))
 
     def _record(self, by: Membership) -> None:
-        """A PDF is the original of a report on paper, and a photo its scan."""
+        """A PDF or an unread Word file is the original of a report on paper, and a photo its scan."""
         file, report, scans = self.file, self.item, []
         if file and file.text:
             actions.replace_text(

@@ -13,6 +13,8 @@ from documents import isolation
 from documents.conversion import libreoffice
 from documents.extraction import __main__ as command
 from documents.extraction import extract_text, reader
+from documents.sandbox import old_word
+from documents.sandbox.limits import PARSER_MEMORY, PARSER_SECONDS
 from documents.wordcount import __main__ as counting
 from tests.documents.compoundfiles import compound
 from tests.documents.wordfiles import docx, paragraph, run
@@ -50,6 +52,27 @@ def test_a_converted_file_counts_as_its_docx(converted: Path, ending: str) -> No
     assert [text for text in reading.paragraphs if text] == list(straight.paragraphs)
     assert reading.count == straight.count
     assert "converted" in [note.code for note in reading.notes]
+
+
+@pytest.mark.needs("libreoffice")  # to make the file
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["report.doc", "report.wps"])
+def test_without_libreoffice_a_doc_reads_as_its_docx(name, converted, monkeypatch, tmp_path):
+    monkeypatch.setattr(libreoffice, "find_libreoffice", lambda: None)
+    monkeypatch.setattr("tempfile.tempdir", str(tmp_path))
+    straight, reading = extract_text(REPORT, "report.docx"), extract_text((converted / "report.doc").read_bytes(), name)
+    assert [text for text in reading.paragraphs if text] == list(straight.paragraphs)
+    assert (reading.count, reading.rows) == (straight.count, straight.rows)
+    assert not list(tmp_path.iterdir())
+
+
+def test_the_library_runs_under_the_limits_of_the_sandbox(monkeypatch):
+    calls = []
+    monkeypatch.setattr(old_word, "apply_limits", lambda *limits: calls.append(limits))
+    monkeypatch.setitem(sys.modules, "doc2docx", SimpleNamespace(convert=lambda *files: calls.append(files)))
+    monkeypatch.setattr(sys, "argv", ["old_word", "a.doc", "b.docx"])
+    old_word.main()
+    assert calls == [(PARSER_MEMORY, PARSER_SECONDS), ("a.doc", "b.docx")]
 
 
 def test_todays_wps_is_read_as_word_without_a_remark() -> None:

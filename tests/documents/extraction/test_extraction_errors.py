@@ -197,11 +197,20 @@ def test_the_confined_process_gets_no_secret(monkeypatch: pytest.MonkeyPatch, tm
     assert b"DATABASE_URL" not in environment
 
 
-def test_without_libreoffice_a_doc_is_refused_in_a_sentence(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.slow
+@pytest.mark.parametrize(("stream", "told"), [("WordDocument", "没能读出"), ("MatOST", "目前不能读取.wps文件")])
+def test_without_libreoffice_what_the_library_cannot_read_is_refused_in_a_sentence(stream, told, monkeypatch):
     monkeypatch.setattr(libreoffice, "find_libreoffice", lambda: None)
-    with pytest.raises(libreoffice.LibreOfficeMissing) as refused:
-        extract_text(compound("WordDocument"), "report.doc")
-    assert "本系统目前不能读取.doc文件。" in str(refused.value)
+    with pytest.raises(libreoffice.LibreOfficeMissing, match=told):
+        extract_text(compound(stream), "report.doc")
+
+
+@pytest.mark.parametrize(
+    ("data", "advice"),
+    [(b"Rar!\x1a\x07\x01\x00", "解压"), (b"7z\xbc\xaf\x27\x1c\x00", "解压"), (zipped({"OFD.xml": ""}), "生成它的Word")],
+)
+def test_for_other_archives_and_for_ofd_the_refusal_says_what_to_do(data, advice):
+    assert advice in str(judged(data))
 
 
 def test_every_refusal_has_three_whole_sentences_in_chinese() -> None:

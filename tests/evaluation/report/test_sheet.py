@@ -9,9 +9,12 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
+from documents.conversion import libreoffice
 from evaluation.report import actions
 from evaluation.report.models import DutyReport, ReportBatch, ReportOriginal, ReportReview
 from evaluation.roster.models import Membership
+from tests.documents.compoundfiles import compound
+from tests.documents.wordfiles import zipped
 from tests.evaluation.report.test_batches import sent, word
 from tests.factories import make_assessment, make_plan
 from tests.golden.reading_back import lines_of
@@ -79,6 +82,19 @@ def test_one_save_records_and_accepts_files_and_paper_with_their_days(plan, cler
     assert [content(report(place).accepted.original) for place in (1, 2)] == [SHORT, PDF]
     assert (report(1).text, report(3).accepted.on_paper, ReportBatch.objects.exists()) == ("走访选民。", True, False)
     assert "以下文件没有采用：空.docx" in sheet(clerk, plan).text
+
+
+def test_what_cannot_be_read_is_kept_as_the_original_of_a_report_on_paper(plan, clerk, monkeypatch):
+    monkeypatch.setattr(libreoffice, "find_libreoffice", lambda: None)
+    unread, pages = compound("WordDocument"), zipped({"OFD.xml": "", "Doc_0/Document.xml": ""})
+    files = {"唐小溪_doc": unread, "苏映荷_ofd": pages, "阿依古丽·买买提_doc": compound("WordDocument", "Macros")}
+    sent(clerk, plan, **files, 其余_rar=b"Rar!\x1a\x07\x01\x00")
+    tab = sheet(clerk, plan)
+    assert (tab.text.count("原件照存"), "含有宏" in tab.text, "解压" in tab.text) == (2, True, True)
+    tab.enter(cell(2, "decision"), "later").press()
+    assert states() == ["accepted", "submitted", "drafting"]
+    versions = [report(place).versions.get() for place in (1, 2)]
+    assert [(version.on_paper, content(version.original)) for version in versions] == [(True, unread), (True, pages)]
 
 
 def test_all_faults_are_marked_at_once_and_nothing_is_saved(plan, clerk, settings, tmp_path):

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 import segno
 
+from documents.addresses import is_local_address
 from documents.pictures.drawing import GILT, GOLD, HALL, INK, PAGE, RED, SOFT, Drawing, width_of
 from documents.pictures.tally import draw_mark
 from documents.vocabulary import DEPUTY, reword
@@ -55,6 +56,8 @@ def draw_poster(poster: Poster) -> str:
 
 
 def _foot(page: Drawing, poster: Poster) -> None:
+    if is_local_address(poster.opinion_url):
+        page.text(MIDDLE, 253, "手机要先连上本单位的无线网络，才能扫码打开", 6, bold=True, anchor="middle", colour=RED)
     page.line(EDGE, 257, PAGE[0] - EDGE, INK, 0.8)
     words = (
         reword(f"不用留姓名。{poster.until}前说的，都会送到代表手里。", poster.subjects)

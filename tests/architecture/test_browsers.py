@@ -149,3 +149,10 @@ def test_numbers_on_the_hall_screen_stand_apart_without_flex_gaps() -> None:
     assert Rule("dl>:not(:last-child),dl>.i", [("margin-right", "14rem")], []) in [
         r for rule in rules for r in rule.rules
     ]
+
+
+def test_what_is_printed_does_not_depend_on_has() -> None:
+    """Before Chrome 105 such a rule is skipped, and the site's header would take a sheet of its own."""
+    printing = [rule for css in served().values() for rule in parse(css) if rule.head == "@media print"]
+    assert printing
+    assert [rule.head for media in printing for rule in media.rules if ":has(" in rule.head] == []

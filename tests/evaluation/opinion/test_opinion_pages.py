@@ -196,6 +196,17 @@ def test_a_poster_that_no_telephone_could_open_says_so_on_the_screen(
     assert told not in browser.get(page, headers={"host": "192.168.1.5:8000"}).content.decode()
 
 
+@pytest.mark.parametrize(("host", "is_said"), [("192.168.1.5:8000", True), ("rd.example.org", False)])
+def test_a_poster_with_a_local_address_says_so_on_the_screen_and_on_paper(
+    host, is_said, assessment, people, signed_in, settings
+):
+    settings.ALLOWED_HOSTS = ["*"]
+    code = make_poster(plan=assessment.plan, assessment=assessment, by=people.insider).code
+    browser, headers = signed_in(people.insider), {"host": host}
+    assert ("同一网络" in browser.get(reverse("poster", args=[code]), headers=headers).text) is is_said
+    assert ("无线网络" in browser.get(reverse("poster_picture", args=[code, "svg"]), headers=headers).text) is is_said
+
+
 def test_a_poster_that_is_gone_says_so(people: People) -> None:
     assert Client().get(reverse("post_opinion", args=["NOSUCH"])).status_code == 410
 

@@ -234,7 +234,7 @@ class RectifyReport(OfItems, ByDeputy):
 
     @property
     def closed_count(self) -> Annotated[int, P("已办结数", "problems signed off")]:
-        return sum(1 for item in self.items if item.state == CLOSED)
+        return sum(1 for item in self.items if item.state in {CLOSED, COMPLETED})
 
     @property
     def open_count(self) -> Annotated[int, P("未办结数", "problems still open")]:
@@ -274,7 +274,7 @@ class RectifyLedger(OfRound):
 
     @property
     def closed_count(self) -> Annotated[int, P("已办结数", "problems signed off")]:
-        return sum(1 for item in self.items if item.state == CLOSED)
+        return sum(1 for item in self.items if item.state in {CLOSED, COMPLETED})
 
     @property
     def discontinued_count(self) -> Annotated[int, P("终止数", "problems discontinued because the mandate ended")]:
@@ -282,5 +282,6 @@ class RectifyLedger(OfRound):
 
 
 CLOSED = "已销号"  # the state that counts as closed
+COMPLETED = "已完成"  # the same, where nobody signs off
 DISPUTED = "已销号，群众有异议"  # neither solved nor open
-DISCONTINUED = "终止整改"  # the mandate ended: neither closed nor open
+DISCONTINUED = "终止整改"  # dropped, or the mandate ended: neither closed nor open

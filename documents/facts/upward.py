@@ -54,6 +54,15 @@ class Coverage:
     seated: int
     heard: int
     knows_the_term: bool = True
+    has_years_left: bool = True  # in the term, for the others to report
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class EarlierMeasures:
+    """What became of last year's rectification items. `has_older`: some come from the years before it."""
+
+    counts: ProblemCounts
+    has_older: bool = False
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -223,6 +232,8 @@ class PresidiumReport(OfYear):
     chosen: tuple[str, ...] = ()  # projects, once that is public
     planned: int = 0  # subjects with a measure for each of their problems
     self_found: int = 0
+    brought: int = 0  # problems that were carried over into this year
+    earlier: EarlierMeasures | None = None
     measures_due: date | None = None  # the last deadline, if every item has one
     measures: Annotated[tuple[MeasureRow, ...], P("整改清单", "problems and measures; empty for an outside body")] = ()
 
@@ -274,7 +285,7 @@ class PresidiumReport(OfYear):
             self, problems=0, closed=0, kinds=0, carried=0, ended=0, disputed=0, upheld=0, merged=0, not_taken_up=0,
             undecided=0, still_open=(), reasons="", none_raised=False, talks=0, archived=False,
             table_note="", opinions_apart=0, opinions_waiting=0, measured=0, planned=0, self_found=0,
-            measures_due=None, measures=(), coverage=None, planned_on=None,
+            measures_due=None, measures=(), coverage=None, planned_on=None, brought=0, earlier=None,
         )  # fmt: skip
 
     @property
@@ -309,17 +320,19 @@ class PresidiumReport(OfYear):
 
     @property
     def in_hand(self) -> Annotated[int, P("在办数", "open problems that were not carried over")]:
-        return self.open_count - self.carried - self.undecided - self.measured
+        return self.open_count - self.carried - self.undecided
 
     @property
     def account(self) -> Annotated[str, P("问题办理情况", "what became of all problems raised, in a sentence")]:
-        names = ("disputed", "upheld", "merged", "not_taken_up", "undecided", "carried", "ended", "measured")
+        names = ("disputed", "upheld", "merged", "not_taken_up", "undecided", "carried", "ended")
         counts = ProblemCounts(
             solved=self.closed, still_open=self.in_hand, **{name: getattr(self, name) for name in names}
         )
+        if self.measured == self.problems:  # all of them are open, and one sentence says so
+            counts = ProblemCounts(measured=self.measured)
         return problems_accounted(
             counts, kinds=self.kinds, still_open=self.still_open, has_list=self.has_list, self_found=self.self_found,
-            measures_due=self.measures_due,
+            measures_due=self.measures_due, brought=self.brought,
         )  # fmt: skip
 
     @property

@@ -9,7 +9,7 @@ from documents.statements.count import day_words
 
 if TYPE_CHECKING:
     from documents.facts import RectifyReport
-    from documents.facts.upward import OpenRow
+    from documents.facts.upward import EarlierMeasures, OpenRow
 
 ITEM_RETURNED = "申请销号后被退回"
 
@@ -27,7 +27,7 @@ class ProblemCounts:
     ended: int = 0
     undecided: int = 0
     still_open: int = 0
-    measured: int = 0  # has its measure, in a plan that asks no more
+    measured: int = 0  # open, and told apart only where all have their measure in a plan that asks no more
 
     @property
     def raised(self) -> int:
@@ -47,21 +47,24 @@ def problems_accounted(
     has_list: bool = True,
     self_found: int = 0,
     measures_due: date | None = None,
+    brought: int = 0,
 ) -> str:
     """One sentence whose figures add up; none if nothing was raised.
 
     `kinds`: how many lines above stand for all problems. `still_open`: who has the open ones.
     `has_list`: the plan keeps rectification lists here, so that a decision is expected.
     `self_found`: those that nobody else raised. `measures_due`: the last deadline of those that only need a measure.
+    `brought`: those that an earlier year left open.
     """
     if not counts.raised:
         return ""
     if counts.undecided == counts.raised:
         return f"评议中共提出问题{counts.raised}项{'，尚未明确处理意见' if has_list else ''}。"
     whole = f"上述问题归为{kinds}类，共{counts.raised}项" if kinds else f"共梳理问题{counts.raised}项"
+    whole += f"（含往年转入{brought}项）" * bool(brought)
     if counts.measured == counts.raised:
         own = f"，其中自查{self_found}项" if self_found else ""
-        due = f"，计划于{day_words(measures_due)}前完成" if measures_due else ""
+        due = f"，计划于{day_words(measures_due)}前完成" if measures_due else "，正在落实"
         return f"{whole}{own}，{'均' * (counts.raised > 1)}已制定整改措施{due}。"
     upheld = f"（其中经核实维持销号{counts.upheld}项）" if counts.upheld else ""
     names = "、".join(map(_open_with, still_open))
@@ -76,6 +79,23 @@ def problems_accounted(
         ("尚未办结", counts.still_open, names and f"：{names}"),
     )
     return "，".join([whole, *(f"{words}{count}项{detail}" for words, count, detail in others if count)]) + "。"
+
+
+def earlier_measures(earlier: "EarlierMeasures | None") -> str:
+    """Say what became of the items of earlier years; nothing if there were none."""
+    if earlier is None:
+        return ""
+    counts = earlier.counts
+    whole = f"{'上年度及以前' if earlier.has_older else '上年度'}列入整改的问题共{counts.raised}项"
+    if counts.solved == counts.raised:
+        return f"{whole}，{'均' * (counts.raised > 1)}已办结。"
+    ends = {
+        "已办结": counts.solved,
+        "办结后群众有异议": counts.disputed,
+        "终止整改": counts.ended,
+        "尚未办结": counts.still_open,
+    }
+    return "，".join([whole, *(f"{end}{count}项" for end, count in ends.items() if count)]) + "。"
 
 
 def _open_with(row: "OpenRow") -> str:
@@ -106,7 +126,7 @@ def item_reopened(*, disputed: bool) -> str:
 
 
 def what_follows(report: "RectifyReport") -> str:
-    """Nothing once the mandate has ended."""
+    """Nothing once an item was discontinued, as when the mandate has ended."""
     shared, we = report.round, report.round.words.we
     if report.discontinued_count:
         return ""

@@ -10,6 +10,7 @@ from documents.statements.count import day_words, session_fell_short
 from documents.statements.notices import counted
 from documents.statements.parts import NUMERALS, PartRow, in_a_row, numbered, paragraphs
 from documents.statements.plan import concerned
+from documents.statements.problems import earlier_measures
 from documents.statements.proceedings import are_things, attendance, met, subjects_of, voting_on, without_group
 from documents.statements.result import AS_CORRECTED, announced, the_rule
 from documents.vocabulary import MATTER
@@ -50,8 +51,9 @@ def parts(report: "PresidiumReport", *, with_head_counts: bool = False) -> tuple
             ("取得的成效", report.text_of("effects")),
             (
                 "主要问题和整改安排" if account else "主要问题",
-                paragraphs(report.text_of("problems"), account, report.reasons),
+                paragraphs(report.text_of("problems"), account),
             ),
+            ("往年问题整改情况", earlier_measures(report.earlier)),
             ("下一步打算", report.text_of("next_steps")),
         )
     )
@@ -173,10 +175,12 @@ def next_steps(report: "PresidiumReport") -> str:
     words, coverage = report.round.words, report.coverage
     steps = [*report.next_steps]
     steps += [f"跟踪{report.measured}项整改措施的落实"] * bool(report.measured)
-    steps += ["继续督办尚未办结的整改事项"] * (report.in_hand > 0)
+    has_earlier = bool(report.earlier and report.earlier.counts.still_open)
+    steps += ["继续督办尚未办结的整改事项"] * (report.in_hand > report.measured or has_earlier)
     if not steps and (report.poor or report.unnamed) and not report.round.decides:
         steps.append(f"用好{words.vote}结果，督促{words.party}改进{words.duty}")
-    if coverage and coverage.knows_the_term and report.rated_count and coverage.seated > coverage.heard:
+    can_schedule = coverage and coverage.knows_the_term and coverage.has_years_left
+    if coverage and can_schedule and report.rated_count and coverage.seated > coverage.heard:
         steps.append(f"安排其余{coverage.seated - coverage.heard}名代表在方案规定的期限内述职")
     return "".join(
         f"{f'{numeral}是' * (len(steps) > 1)}{step}。" for numeral, step in zip(NUMERALS, steps, strict=False)

@@ -409,7 +409,7 @@ class Rules:
         Kind.SWITCH,
         Section.AFTER,
         _("Each measure has a deadline and is signed off"),
-        _("Otherwise rectification is over once the measures are drawn up."),
+        _("Otherwise the stage is over once the measures are drawn up, and each is ticked when it is done."),
         default=True,
         off_at_first=True,
         optional=True,

@@ -178,7 +178,8 @@ def holding_group(plan: Plan, rules: Rules, group: DeputyGroup | None) -> str:
     """The full name of the 代表小组 that holds a meeting of this group's deputies; empty if the organiser does."""
     if not groups_hold_meetings(plan, rules) or not (group or rules.held_by == "groups"):
         return ""
-    return organiser_of(plan.congress).removesuffix("主席团") + (group.name if group else "代表小组")
+    name = group.name if group else ""
+    return organiser_of(plan.congress).removesuffix("主席团") + name + "代表小组" * (not name.endswith(("组", "团")))
 
 
 def leader_stands_aside(rules: Rules, *, own_only: bool = False) -> Q:

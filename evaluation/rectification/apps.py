@@ -10,5 +10,6 @@ class RectificationConfig(AppConfig):
         from evaluation.rectification import links, open_points, reversals  # noqa: F401, PLC0415
         from evaluation.rectification.papers import office_words  # noqa: F401, PLC0415
         from evaluation.rectification.problems import following  # noqa: PLC0415
+        from evaluation.rectification.sheets import unconfirmed  # noqa: F401, PLC0415
 
         on_event(following.on_source_event)

@@ -13,6 +13,13 @@ class NotNow(Refusal):
     now = _("Reload the page to see the item's status.")
 
 
+class SignOffNeeded(Refusal):
+    code = "rectification.sign_off_needed"
+    what = _("The item was not marked as done.")
+    why = _("Its plan has each measure confirmed and signed off.")
+    now = _("Submit it for sign-off.")
+
+
 class DayPassed(Refusal):
     code = "rectification.day_passed"
     what = _("The deadline was not changed.")
@@ -58,7 +65,7 @@ class StillInOffice(Refusal):
     code = "rectification.still_in_office"
     what = _("The item was not discontinued.")
     why = _("%(name)s is still a deputy.")
-    now = _("If the mandate has ended, record that on the deputy's page first.")
+    now = _("Say why the item is dropped.")
 
 
 class StillOpen(Refusal):
@@ -169,7 +176,7 @@ class VoterUnanswered(Refusal):
     code = "rectification.voter_unanswered"
     what = _("The item was not signed off.")
     why = _("A voter says that it is not resolved, and has had no answer yet.")
-    now = _("Open the item and select “Check what the voter says” first.")
+    now = _("The office checks this and answers the voter first.")
 
 
 class MaskInWording(Refusal):

@@ -14,7 +14,15 @@ from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Assessment, Closing
 from evaluation.plan.queries import rules_of
-from evaluation.rectification.states import MAINTAINED, WITH_THE_DEPUTY, DisputeState, ItemSource, ItemState, Outcome
+from evaluation.rectification.states import (
+    DONE,
+    MAINTAINED,
+    WITH_THE_DEPUTY,
+    DisputeState,
+    ItemSource,
+    ItemState,
+    Outcome,
+)
 from evaluation.result.models import VoterRemark
 from evaluation.roster.models import Membership
 from evaluation.suggestion.models import Suggestion
@@ -63,6 +71,8 @@ class Item(Case, Worded):
     escalated_at = models.DateTimeField(null=True, blank=True)
     # signed off, discontinued or carried over after the year was sealed: the bundle lists it as open
     after_sealing = models.BooleanField(default=False, db_default=False)
+    # 0.5.0 counted it as finished once it had a measure, and the office has not said yet whether it is
+    is_unconfirmed = models.BooleanField(default=False, db_default=False)
     lock_version = models.PositiveIntegerField(default=0)
 
     class Meta:
@@ -70,6 +80,7 @@ class Item(Case, Worded):
         indexes = [
             models.Index(fields=["state", "due_on"], name="item_due"),
             models.Index(fields=["assessment"], condition=models.Q(escalated_at__isnull=False), name="item_escalated"),
+            models.Index(fields=["assessment"], condition=models.Q(is_unconfirmed=True), name="item_unconfirmed"),
         ]
 
     def __str__(self) -> str:
@@ -96,28 +107,38 @@ class Item(Case, Worded):
 
     @property
     def awaits_approval(self) -> bool:
-        is_open = self.state in {*WITH_THE_DEPUTY, ItemState.HANDED_IN}
-        return is_open and (self.is_proposal or self.proposed_due_on is not None)
+        return self.is_open and (self.is_proposal or self.proposed_due_on is not None)
 
     @cached_property
     def needs_sign_off(self) -> bool:
-        """By its plan, or by the earlier one that it came from. It costs no query on rows of `with_disputes`."""
-        return self.came_from_id is not None or rules_of(self.assessment.plan).sign_off
+        """Whether its plan has the work confirmed. It costs no query on rows of `with_disputes`."""
+        return rules_of(self.assessment.plan).sign_off
 
     @property
     def is_measured(self) -> bool:
-        """It has its measure, and that is all that its plan asks."""
+        """Whether it meets a scheme that asks only for a measure. The stage may be over, but the item is open."""
         return self.state == ItemState.UNDER_WAY and not self.needs_sign_off
 
     @property
     def is_open(self) -> bool:
-        """Whether the plan still asks something of it. `queries.OPEN` is the same."""
-        return self.state in {*WITH_THE_DEPUTY, ItemState.HANDED_IN} and not self.is_measured
+        """Whether nobody has said yet that it is done or dropped. `queries.OPEN` asks the database the same."""
+        return self.state not in DONE
+
+    @property
+    def holds_up_list(self) -> bool:
+        """Whether the scheme still asks something of it, or a voter awaits an answer."""
+        return (self.is_open and not self.is_measured) or self.awaits_ruling
 
     @property
     def is_owed(self) -> bool:
         """Whether its deadline still runs: it stops when the work is reported as done."""
-        return self.is_open and self.state in WITH_THE_DEPUTY
+        return self.state in WITH_THE_DEPUTY and not self.is_unconfirmed
+
+    @property
+    def state_label(self) -> str:
+        """Return the state in words. Where nobody signs off, work that is done is not called signed off."""
+        is_simply_done = self.state == ItemState.CLOSED and not self.needs_sign_off
+        return str(_("Work done")) if is_simply_done else self.get_state_display()
 
     @cached_property
     def awaits_ruling(self) -> bool:
@@ -147,6 +168,7 @@ class Decision(Worded):
     outcome = models.CharField(max_length=12, choices=Outcome)
     part_of = models.ForeignKey(Item, models.CASCADE, null=True, blank=True, related_name="parts")
     reason = models.CharField(max_length=200, blank=True)
+    shares_reason = models.BooleanField(default=False, db_default=False)  # otherwise only the office reads it
     by = models.ForeignKey(Membership, models.PROTECT, related_name="+", db_index=False)
     decided_at = models.DateTimeField(auto_now_add=True)
 
@@ -158,6 +180,11 @@ class Decision(Worded):
 
     def __str__(self) -> str:
         return self.problem[:30]
+
+    @property
+    def shared_reason(self) -> str:
+        """Return the reason as the deputy, the voter and the papers get it: empty unless the office passed it on."""
+        return self.reason if self.shares_reason else ""
 
 
 class Dispute(models.Model):

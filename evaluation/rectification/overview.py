@@ -103,8 +103,8 @@ def chart_of(rows: Sequence[Standing], head: object) -> dict[str, Any]:
     total, overdue = total_of(row.counts for row in rows), sum(row.overdue for row in rows)
     words = _("Problems raised: %(raised)s. Still open: %(open)s, overdue: %(overdue)s, disputed: %(disputed)s")
     title = words % {"raised": total.raised, "open": total.still_open, "overdue": overdue, "disputed": total.disputed}
-    names = (_("Signed off"), _("On schedule"), _("Due soon"), _("Overdue"), _("Disputed"), _("Undecided"))
-    rest = _("Ended otherwise") if not total.measured else _("Measure drawn up, or ended otherwise")
+    names = (_("Rectified"), _("On schedule"), _("Due soon"), _("Overdue"), _("Disputed"), _("Undecided"))
+    rest = _("Ended otherwise")
     parts = [_parts(row) for row in rows]
     used = [place for place, numbers in enumerate(zip(*parts, strict=True)) if not place or any(numbers)]
     return {
@@ -150,8 +150,7 @@ class StandingsTable(Table):
     looks = "cards brief named"
     label = Column(gettext_lazy("Scope"))
     raised = NumberColumn(gettext_lazy("Problems raised"), accessor="counts__raised")
-    solved = NumberColumn(gettext_lazy("Signed off"), accessor="counts__solved")
-    measured = NumberColumn(gettext_lazy("Measure drawn up"), accessor="counts__measured")
+    solved = NumberColumn(gettext_lazy("Rectified"), accessor="counts__solved")
     still_open = ItemsColumn(pgettext_lazy("items", "Open"), "open", accessor="counts__still_open")
     due = ItemsColumn(gettext_lazy("Due soon"), "due")
     overdue = ItemsColumn(gettext_lazy("Overdue"), "overdue")

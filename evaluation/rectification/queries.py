@@ -5,12 +5,13 @@ from datetime import date, timedelta
 from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet
 
 from evaluation.cases.deadlines import Period
-from evaluation.core.transitions import through
+from evaluation.core.transitions import NOBODY, through
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.queries import assessments, current_closing, rules_of
 from evaluation.plan.relations import of, own, reader
-from evaluation.plan.states import IN_FORCE, PlanState
+from evaluation.plan.states import IN_FORCE, PlanState, Process
 from evaluation.rectification.models import Decision, Dispute, Item, ListClosing
+from evaluation.rectification.states import DONE as DONE  # noqa: PLC0414 - other apps import it from here
 from evaluation.rectification.states import MAINTAINED, WITH_THE_DEPUTY, DisputeState, ItemState
 from evaluation.result.grading.from_count import time_to_plan_from
 from evaluation.result.models import Result
@@ -19,11 +20,12 @@ from evaluation.roster.models import Mandate, Membership
 from evaluation.roster.seats.holding import not_ended
 from evaluation.roster.states import SUBJECT_ROLES, Role
 
-DONE = (ItemState.CLOSED, ItemState.CARRIED_OVER, ItemState.ENDED)
 FOLLOWED = IN_FORCE  # the years whose open items are worked on
 DUE_WITHIN = 7  # days
-_NO_SIGN_OFF = Q(assessment__plan__in=Plan.objects.filter(parameters__sign_off__value=False), came_from=None)
-OPEN = ~Q(state__in=DONE) & ~(Q(state=ItemState.UNDER_WAY) & _NO_SIGN_OFF)  # as `Item.is_open`
+PLANS_WITHOUT_SIGN_OFF = Plan.objects.filter(parameters__sign_off__value=False)
+NO_SIGN_OFF = Q(assessment__plan__in=PLANS_WITHOUT_SIGN_OFF)
+OPEN = ~Q(state__in=DONE)  # as `Item.is_open`: whatever the plan's rules, and whether or not its stage is over
+UNCONFIRMED = OPEN & Q(is_unconfirmed=True, assessment__plan__state__in=FOLLOWED)
 ESCALATED = OPEN & Q(state__in=WITH_THE_DEPUTY, escalated_at__isnull=False, assessment__plan__state__in=FOLLOWED)
 
 
@@ -56,7 +58,7 @@ def with_disputes(rows: QuerySet[Item], by: Membership | None = None) -> QuerySe
     """Each with `needs_sign_off`, and with `awaits_ruling` and `is_disputed`, as far as the reader `by` knows."""
     waiting = Exists(_disputes_known(by).filter(state=DisputeState.WAITING))
     cached = {"awaits_ruling": waiting, "is_disputed": ExpressionWrapper(_disputed(by), BooleanField())}
-    return rows.annotate(**cached, needs_sign_off=ExpressionWrapper(~_NO_SIGN_OFF, BooleanField()))
+    return rows.annotate(**cached, needs_sign_off=ExpressionWrapper(~NO_SIGN_OFF, BooleanField()))
 
 
 def standings(today: date, by: Membership | None = None) -> dict[str, Q]:
@@ -64,7 +66,7 @@ def standings(today: date, by: Membership | None = None) -> dict[str, Q]:
 
     Whoever has reported the work as done has done their part, however long the sign-off takes.
     """
-    owed = OPEN & Q(state__in=WITH_THE_DEPUTY)
+    owed = Q(state__in=WITH_THE_DEPUTY, is_unconfirmed=False)  # as `Item.is_owed`
     return {
         "open": OPEN,
         "due": owed & Q(due_on__range=(today, today + timedelta(days=DUE_WITHIN))),
@@ -87,7 +89,7 @@ def lists_visible_to(by: Membership) -> QuerySet[Assessment]:
 
 def unresolved(assessment: Assessment) -> QuerySet[Item]:
     """What is not signed off, carried over or discontinued."""
-    return assessment.items.exclude(state__in=DONE)
+    return assessment.items.filter(OPEN)
 
 
 def open_items(plan: Plan) -> QuerySet[Item]:
@@ -124,6 +126,14 @@ def left_open_before(plan: Plan, deputies: list[int]) -> QuerySet[Item]:
     return earlier.filter(OPEN).exclude(signed_off_there).order_by("pk")
 
 
+def of_earlier_years(plan: Plan) -> Q:
+    """Select the items of the years before this one, whether or not their deputies report again."""
+    if not plan.is_year:
+        return NOBODY
+    earlier = Plan.objects.filter(congress=plan.congress_id, year__lt=plan.year, state__in=FOLLOWED)
+    return Q(assessment__plan__in=earlier.filter(subjects=plan.subjects).exclude(process=Process.REVIEW))
+
+
 def closing_of(assessment: Assessment) -> ListClosing | None:
     """The closing of a deputy's list; None while it is open."""
     return current_closing(ListClosing, assessment)
@@ -137,13 +147,13 @@ def measures_due_on(assessment: Assessment) -> date | None:
 
 def overdue(today: date) -> QuerySet[Item]:
     """Items past their date that nobody has signed off."""
-    return items().filter(OPEN, due_on__lt=today)
+    return items().filter(OPEN, due_on__lt=today, is_unconfirmed=False)
 
 
 def escalation_day(item: Item) -> date | None:
     """The first day the item can be escalated; None if escalation is off or does not apply to it."""
     days = rules_of(item.assessment.plan).escalate_after_days
-    return Period(days, "days").after(item.deadline.due_on) if item.is_open and item.state in WITH_THE_DEPUTY else None
+    return Period(days, "days").after(item.deadline.due_on) if item.is_owed else None
 
 
 def unescalated(today: date) -> QuerySet[Item]:

@@ -1,13 +1,30 @@
 """For whom the office may record a return, a sign-off or the closing of a list."""
 
+from dataclasses import replace
+
+from django.db.models import Q
+
+from evaluation.core.pages.per_page import once_per_page
 from evaluation.core.recording import Owner
 from evaluation.plan.models import Assessment
 from evaluation.plan.queries import acting_reviewers
 from evaluation.rectification.models import Item
-from evaluation.roster.models import Mandate
-from evaluation.roster.states import GroupRole
+from evaluation.roster.models import Deputy, Mandate, Membership
+from evaluation.roster.states import GroupRole, Role
 
 OFFICE = Owner("")  # nobody else: the office enters its own decision
+
+
+@once_per_page
+def name_of_actor(by: Membership) -> str:
+    """Return the name of who acted, with the label that tells a deputy from a namesake."""
+    if by.deputy:
+        return by.deputy.distinct_name
+    if by.role != Role.GROUP_LEADER:
+        return by.user.name
+    leads = Q(name=by.user.name, mandates__group=by.group_id, mandates__group_role=GroupRole.LEADER)
+    deputy = Deputy.objects.filter(Q(memberships__user=by.user_id) | leads, congress=by.congress_id).first()
+    return deputy.distinct_name if deputy else by.user.name
 
 
 def signers_of(row: Item | Assessment) -> list[Owner]:
@@ -19,4 +36,7 @@ def signers_of(row: Item | Assessment) -> list[Owner]:
     leaders = leaders.exclude(group_role=GroupRole.MEMBER).select_related("deputy")
     left_out = {about.subject.deputy_id, named.deputy_id if named else None}
     others = dict.fromkeys(Owner.of_deputy(leader.deputy) for leader in leaders if leader.deputy_id not in left_out)
-    return [*([Owner.of_member(named)] if named else []), OFFICE, *others]
+    if named is None:
+        return [OFFICE, *others]
+    labelled = (leader.deputy.distinct_name for leader in leaders if leader.deputy.name == named.user.name)
+    return [replace(Owner.of_member(named), name=next(labelled, str(named.user))), OFFICE, *others]

@@ -11,11 +11,12 @@ class ItemState(TextChoices):
     RETURNED = "returned", _("Returned")
     CLOSED = "closed", _("Signed off")
     CARRIED_OVER = "carried_over", _("Carried over to next year")
-    ENDED = "ended", _("Discontinued: mandate ended")  # closed without being rectified
+    ENDED = "ended", _("Discontinued")  # dropped with a reason, or because the mandate ended
 
 
 # waiting for the deputy
 WITH_THE_DEPUTY = (ItemState.OPEN, ItemState.UNDER_WAY, ItemState.RETURNED)
+DONE = (ItemState.CLOSED, ItemState.CARRIED_OVER, ItemState.ENDED)  # in every other state an item is open
 
 
 class ItemSource(TextChoices):

@@ -24,6 +24,7 @@ class ItemsTable(Table):
         "escalated_at",
         "is_proposal",
         "proposed_due_on",
+        "is_unconfirmed",
         "assessment__code",
         "assessment__plan__year",
         "assessment__group__name",

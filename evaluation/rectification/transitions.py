@@ -29,10 +29,19 @@ from evaluation.rectification.errors import (
     RaisedByVoter,
     RuledAlready,
     SealedAsClosed,
+    SignOffNeeded,
     WorkBegun,
 )
 from evaluation.rectification.models import ListClosing
-from evaluation.rectification.queries import FOLLOWED, decisions, disputes, items, lists_visible_to, visible_to
+from evaluation.rectification.queries import (
+    FOLLOWED,
+    NO_SIGN_OFF,
+    decisions,
+    disputes,
+    items,
+    lists_visible_to,
+    visible_to,
+)
 from evaluation.rectification.signers import OFFICE, signers_of
 from evaluation.rectification.states import WITH_THE_DEPUTY, DisputeState, ItemState
 from evaluation.roster.models import Membership
@@ -56,6 +65,11 @@ list_not_sealed = Condition(Q(plan__state=PlanState.RUNNING) | Q(pk__in=closed_a
 def raiser(by: Membership) -> Q:
     """Who may add an item: the deputy, the reviewer or the office."""
     return relations.writer(by) | relations.reviewer(by)
+
+
+def reads_voters(by: Membership) -> Q:
+    """Who reads a voter's own words and the office's reasons: no leader, and no reviewer as such."""
+    return relations.office(by)
 
 
 def sitting_deputy(by: Membership) -> Q:
@@ -91,6 +105,13 @@ HAND_IN = working(
     within={UNDER_WAY, RETURNED},
     to=HANDED_IN,
     back=Correction("rectification.return_item"),
+)
+FINISH = working(
+    "rectification.finish_item",
+    within={UNDER_WAY, RETURNED},
+    to=CLOSED,
+    needs=[*YEAR, Condition(NO_SIGN_OFF, SignOffNeeded)],
+    back=Correction("rectification.reopen_item"),
 )
 ESCALATE = working(
     "rectification.escalate_item",
@@ -147,7 +168,8 @@ CARRY_OVER = signing(
     locks=[],
     back=Correction("rectification.take_back_carry_over"),
 )
-SETTLING = frozenset({SIGN_OFF.name, END.name, CARRY_OVER.name})  # the events after which an item is no longer open
+# the events after which an item is no longer open
+SETTLING = frozenset({SIGN_OFF.name, FINISH.name, END.name, CARRY_OVER.name})
 
 # typing mistakes: these add no step to the item's history
 still_open = Condition(item_not_sealed.holds | Q(state__in=UNRESOLVED), SealedAsClosed)
@@ -165,6 +187,14 @@ correcting = partial(
 CORRECT = correcting("rectification.correct_item", needs=[*YEAR, still_open], back=REPEAT)
 DELETE = correcting(
     "rectification.delete_item", needs=[*YEAR, still_open, *stands_alone], back=Correction("rectification.add_item")
+)
+
+CONFIRM = correcting(
+    "rectification.confirm_item",
+    needs=[*YEAR, Condition(Q(is_unconfirmed=True), NotNow)],
+    within=UNRESOLVED,
+    not_now=NotNow,
+    back=Correction("rectification.reopen_item"),
 )
 
 TAKE_BACK_CARRY_OVER = correcting(
@@ -244,7 +274,7 @@ UNLIST = deciding(
 ruling = partial(
     Transition,
     rows=disputes,
-    who=lambda by: through("item__assessment", relations.reviewer(by)),
+    who=lambda by: through("item__assessment", reads_voters(by)),
     never=lambda by: through("item__assessment", relations.interested(by)),
     needs=[Condition(Q(item__assessment__plan__state__in=FOLLOWED), NotUnderWay)],
     within={DisputeState.WAITING},
@@ -266,3 +296,9 @@ TAKE_BACK_RULING = ruling(
 def speaks_for_office(by: Membership, about: Assessment) -> bool:
     """Whether what this person enters needs no approval: also what they record for the deputy."""
     return by.role not in SUBJECT_ROLES and DECIDE.may(in_person(by), about)
+
+
+def is_office_for(by: Membership, about: Assessment) -> bool:
+    """Return whether this person reads what stays with the office in this subject's case."""
+    rows = reads_voters(by)
+    return rows != NOBODY and relations.stands_to(about, rows & ~relations.interested(by))

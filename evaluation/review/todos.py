@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy as _
 from evaluation.core.models import Todo
 from evaluation.core.todos import Kind
 from evaluation.plan.models import Assessment
+from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
 from evaluation.plan.todos import about_deputies, ask_office, ask_reviewer, last_day
@@ -53,4 +54,6 @@ def _due(about: Assessment) -> Iterator[tuple[Step, Kind, Stage]]:
 def has_rectified(ratings: Ratings) -> bool:
     about = ratings.first
     is_closed = any(closing.reopened_at is None for closing in about.listclosings.all())
+    if not is_closed and not rules_of(about.plan).sign_off:  # then no list is closed
+        is_closed = bool(about.items.all()) and not any(item.is_open for item in about.items.all())
     return is_closed or Stage.RECTIFICATION in about.plan.on_paper or not has_step(about.plan, Stage.RECTIFICATION)

@@ -75,6 +75,7 @@ OUTLIVES = {
     "add_item", "plan_item", "suggest_item", "report_progress", "hand_in_item", "return_item", "sign_off_item",
     "end_item", "escalate_item", "close_list", "confirm_resolved", "record_ledger", "talks",
     "decide_problem", "take_back_decision", "approve_item", "take_back_approval", "unlist_item",
+    "finish_item", "confirm_item", "unconfirmed_sheet",
     "accept_dispute", "sign_off_items", "rule_on_disputes", "uphold_item", "take_back_ruling",
     "correct_item", "delete_item", "correct_talk", "delete_talk", "take_back_publication",
     "measures_sheet", "progress_sheet", "telling_sheet",

@@ -1,6 +1,6 @@
 """From the list of problems to the report upward, step by step. Problems are named by the words that the page shows."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Mapping
 from datetime import date
 from io import BytesIO
 
@@ -21,10 +21,10 @@ def _card(clerk: Visitor, problem: str) -> Locator:
     return clerk.page.locator("section.card").filter(has=clerk.page.locator("label.check", has_text=problem))
 
 
-def proposes(deputy: Visitor, about: Assessment, problems: Iterable[str]) -> None:
+def proposes(deputy: Visitor, about: Assessment, problems: Collection[str]) -> None:
     opens_list(deputy, about)
-    for problem in problems:
-        deputy.chooses(problem)
+    for tick in deputy.page.locator("label.check").all():
+        tick.get_by_role("checkbox").set_checked(tick.inner_text().strip() in problems)
     deputy.presses("列入清单").sees("待审定")
 
 
@@ -49,6 +49,7 @@ def decides(
         card = _card(clerk, problem)
         card.locator("summary").click()
         card.get_by_label("不列入整改的理由").fill(reason)
+        card.get_by_label("理由告知代表和群众").check()
     clerk.looks().presses("保存处理意见").sees("处理意见已保存").sees_not("待审定")
 
 
@@ -81,7 +82,7 @@ def disputes(voter: Visitor, code: str, note: str) -> None:
 
 
 def upholds(clerk: Visitor, about: Assessment, reason: str) -> None:
-    clerk.opens("/").presses("登记整改进展").sees("核实情况")
+    clerk.opens("/").presses("群众反映问题还没有解决").sees("核实情况")
     opens_list(clerk, about).presses("核实并答复").writes("核实情况", reason).presses("维持销号").sees(reason)
 
 

@@ -5,7 +5,9 @@ import pytest
 from evaluation.opinion.actions import close_collection, make_poster
 from evaluation.opinion.models import Opinion
 from evaluation.plan.models import Assessment
+from evaluation.rectification.actions import add_item, sign_off_item
 from tests.e2e.conftest import Opens
+from tests.evaluation.rectification.five import handed_in
 from tests.factories import make_assessment, make_plan
 from tests.people import People
 
@@ -47,11 +49,17 @@ def test_a_collection_is_closed_and_opened_again(
     )
 
 
+def signs_one_off(assessment: Assessment, people: People) -> None:
+    item = add_item(assessment=assessment, problem="走访偏少", by=people.insider)
+    sign_off_item(item=handed_in(item, people.insider), by=people.insider)
+
+
 @pytest.mark.parametrize("size", ["desk", "phone"])
-def test_an_empty_list_is_closed_with_one_press_and_opened_again(
+def test_a_finished_list_is_closed_with_one_press_and_opened_again(
     assessment: Assessment, people: People, desk: Opens, phone: Opens, size: str
 ) -> None:
     opens = {"desk": desk, "phone": phone}[size]
+    signs_one_off(assessment, people)
     leader = opens(people.colleague).opens(f"/rectification/about/{assessment.code}/").presses("办结本年清单")
     leader.sees("本年清单已办结").sees("苏映荷").sees_not("列入清单")
     opens(people.deputy).opens(f"/rectification/about/{assessment.code}/").sees_not("重新打开")
@@ -68,6 +76,7 @@ def test_the_closed_pages_in_english(
     opens = {"desk": desk, "phone": phone}[size]
     opens(people.collector, language="en").opens("/")
     close_collection(assessment=assessment, by=people.colleague)
+    signs_one_off(assessment, people)
     leader = opens(people.colleague, language="en").opens("/opinions/").opens(f"/opinions/about/{assessment.code}/")
     leader.sees("Collection closed.").opens(f"/rectification/about/{assessment.code}/")
     leader.presses("Close list for this year").sees("This year's list is closed.")

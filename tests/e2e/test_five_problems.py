@@ -52,5 +52,5 @@ def test_five_problems_go_to_their_end(people: People, desk: Opens, phone: Opens
     # then the report upward accounts for all five, in the office's words
     report = problems.reads_report_upward(clerk, about)
     assert "共梳理问题5项，已办结3项，销号后群众有异议1项（其中经核实维持销号1项），未列入整改1项。" in report
-    assert all(wording in report for wording in (*WORDED.values(), "属省级规划事项"))
-    assert not [raw for raw in WORDED if raw in report]
+    assert all(wording in report for wording in WORDED.values())
+    assert not [raw for raw in (*WORDED, EXIT) if raw in report]

@@ -20,7 +20,7 @@ from evaluation.meeting.actions import do_step, start_clock, stop_clock
 from evaluation.meeting.models import Meeting
 from evaluation.plan.models import Plan
 from evaluation.plan.states import PlanState
-from evaluation.rectification.actions import close_list, hand_in_item, plan_item
+from evaluation.rectification.actions import hand_in_item, plan_item
 from evaluation.rectification.models import Item
 from evaluation.report.actions import accept_report, save_draft, submit_report
 from evaluation.report.models import DutyReport
@@ -256,12 +256,9 @@ def follows_up(clerk: Visitor, plan: Plan) -> None:
         item=item, measure="每月走访两户。", responsible="沈清和", due_on=due_on, lock_version=item.lock_version, by=by
     )
     hand_in_item(item=item, text="已走访八户。", by=by)
-    # the empty lists of the others wait to be closed beside it
     clerk.opens("/").presses("登记整改进展").presses(ENOUGH)
     clerk.writes("说明", "走访记录齐全。").presses("同意销号").sees("已销号")
     clerk.opens(reverse("list_of_items", args=[first.code])).presses("办结本年清单")
-    for assessment in plan.assessments.exclude(pk=first.pk):
-        close_list(assessment=assessment, by=by)
 
 
 def archives_and_reports(clerk: Visitor, plan: Plan) -> None:

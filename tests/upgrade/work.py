@@ -12,6 +12,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
 from django.test import Client, RequestFactory
 from django.urls import reverse
+from django.utils import timezone
 from openpyxl import load_workbook
 
 from documents.bundle.verify import verify as verify_bundle
@@ -20,6 +21,8 @@ from evaluation.archive.actions import file_papers, report_upward, seal_bundle
 from evaluation.archive.filing.finals import current_final
 from evaluation.archive.models import KeptCopy, OwnTemplate
 from evaluation.archive.style.templating import render_own
+from evaluation.cases.models import Step
+from evaluation.core.models import Todo
 from evaluation.core.todos import todos_in
 from evaluation.figures.models import OfficeReturn, ReturnedDeputy
 from evaluation.figures.returns.actions import withdraw_return
@@ -35,6 +38,7 @@ from evaluation.points.ledger.posting import count_year
 from evaluation.points.models import YearScore
 from evaluation.rectification.actions import hand_in_item, sign_off_item
 from evaluation.rectification.models import Item
+from evaluation.rectification.queries import open_items, overdue
 from evaluation.report.models import ReportOriginal, ReportVersion
 from evaluation.result.actions import announce_results, keep_results_private
 from evaluation.result.models import Result, VoterRemark
@@ -43,11 +47,13 @@ from evaluation.roster.actions.table_imports import undo_table_import
 from evaluation.roster.models import Membership, TableImport
 from evaluation.roster.states import Role
 from tests.people import sign_in
+from tests.tabs import Tab
 from tests.upgrade import ways_back
 from tests.walker.walker import undone
 from voting.queries.results import book_bytes, totals_bytes
 from voting.verify import verify as verify_book
 from workflows.management.commands.demo import PASSWORD
+from workflows.overview.home import HomePage
 from workflows.processes import cycle_of
 from workflows.rehearsal import ballots
 from workflows.rehearsal.departments import FAILS
@@ -172,6 +178,7 @@ def running_measures(known, clock, out):
     _check_what_was_raised(known)
     assert sorted(waiting().values_list("pk", flat=True)) == sorted(known["waiting"]) != []
 
+    _answer_for_earlier_measures(world, known, all_done=False)
     play(world, until="cycle.report_upward")
     assert not (errors := verify_bundle(Path(world.plan.bundles.get().file.path))), errors
 
@@ -179,7 +186,23 @@ def running_measures(known, clock, out):
 def sealed_measures(known, clock, out):
     """The same stands in a sealed year, whose bundle verifies."""
     _check_what_was_raised(known)
+    _answer_for_earlier_measures(_world("qinghe", clock, out), known, all_done=True)
     assert not (errors := verify_bundle(Path(_world("qinghe", clock, out).plan.bundles.get().file.path))), errors
+
+
+def _answer_for_earlier_measures(world, known, *, all_done):
+    """They are open again. Until the office has answered, nobody is reminded and nothing is late."""
+    today, clerk, address = timezone.localdate(), Client(), reverse("unconfirmed_sheet")
+    assert open_items(world.plan).count() == len(known["measures"])
+    assert (overdue(today).count(), Todo.objects.filter(kind="rectification.carry_out").count()) == (0, 0)
+    assert not Item.objects.exclude(escalated_at=None).exists()
+    assert [line.url for line in HomePage(world.organiser, [], today).todos].count(address) == 1
+    clerk.force_login(world.organiser.user)
+    steps = Step.objects.count()
+    assert Tab(clerk, address).press("全部记为已完成" if all_done else "保存").status == 302
+    assert (Step.objects.count(), address in clerk.get("/").text) == (steps, False)
+    assert open_items(world.plan).count() == (0 if all_done else len(known["measures"]))
+    assert sorted(overdue(today).values_list("pk", flat=True)) == ([] if all_done else sorted(known["past_due"]))
 
 
 def _check_what_was_raised(known):

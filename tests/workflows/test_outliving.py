@@ -84,11 +84,11 @@ def test_a_list_closed_with_open_items_lets_the_year_go_on_and_keeps_their_to_do
     play.opinions_done(town_plan)
     for about in (ours, other):
         play.meeting_held(town_plan, about.group)
-        play.acknowledged(about)
     planned(ours, people, "走访偏少")
-    for about in (other, ours):
-        assert "rectification" in {task.flow_task.name for task in waiting(running_cycle(town_plan))}
-        actions.close_list(assessment=about, leave_open=True, by=people.insider)
+    for about in (ours, other):
+        play.acknowledged(about)
+    assert "rectification" in {task.flow_task.name for task in waiting(running_cycle(town_plan))}
+    actions.close_list(assessment=ours, leave_open=True, by=people.insider)
     assert [task.flow_task.name for task in waiting(running_cycle(town_plan))] == ["archive"]
     assert {"cycle.archive", "rectification.carry_out"} <= set(play.waiting(town_plan))
     assert stage_of(town_plan, people) == "done", "the scheme asks for measures, and this one is not yet due"

@@ -23,6 +23,7 @@ SEALING = DeskPage(_("Seal year"), "seal_bundle", delay=1)
 PROGRESS = DeskPage(
     _("Record progress of measures"),
     "progress_sheet",
-    (rectification.CARRY_OUT, rectification.SIGN_OFF, rectification.RULE),
+    (rectification.CARRY_OUT, rectification.SIGN_OFF),
     delay=2,
 )
+DISPUTES = DeskPage(rectification.RULE.title, "progress_sheet", (rectification.RULE,))

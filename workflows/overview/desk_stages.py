@@ -61,6 +61,7 @@ def _is_open(page: DeskPage, year: Year) -> bool:
         desk_pages.TELLING: runs and counts["graded"],
         desk_pages.MEASURES: counts["graded"] or counts["listed"],
         desk_pages.PROGRESS: counts["planned"],
+        desk_pages.DISPUTES: False,  # they are rows of the sheet of progress
         desk_pages.UPWARD: all_counted and not counts["reported_upward"],
         desk_pages.SEALING: runs and all_counted,
     }

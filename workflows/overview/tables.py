@@ -69,7 +69,7 @@ def result(assessment: Any, year: Year) -> tuple[object, str]:
 
 
 def items(assessment: Any, _year: Year) -> tuple[object, str]:
-    raised, closed = assessment.items_all, assessment.items_over
+    raised, closed = assessment.items_all - assessment.items_declined, assessment.items_over - assessment.items_declined
     if assessment.items_disputed:
         return gettext("%(over)s/%(of)s, disputed") % {"over": closed, "of": raised}, "late"
     if not raised:
@@ -139,6 +139,7 @@ class YearTable(Table):
         for row in rows:
             counts = accounts[row.pk].counts if row.pk in accounts else ProblemCounts()
             row.items_all, row.items_disputed = counts.raised, counts.disputed
+            row.items_declined = counts.not_taken_up
             row.items_over = counts.raised - counts.still_open - counts.undecided - (counts.disputed - counts.upheld)
 
     def render_name(self, record: Any, value: str) -> SafeString:

@@ -24,6 +24,7 @@ from evaluation.plan.steps import listed_stages, steps_of
 from evaluation.plan.todos import period_of
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE, ESCALATED
+from evaluation.rectification.todos import outlasting_the_stage
 from evaluation.result.queries import visible_to as results_visible_to
 from evaluation.result.todos import ANSWER, GIVE_RESULT, READ_REMARKS
 from evaluation.roster.models import Membership
@@ -42,6 +43,7 @@ def stages_asked(plans: Sequence[Plan], todos: Iterable[Todo] | None = None) -> 
     else:
         asked = {(todo.period, todo.kind) for todo in todos}
     asked = {(period, kind) for period, kind in asked if kind not in PRIVATE}
+    asked -= {(periods[plan.pk], kind) for plan in plans for kind in outlasting_the_stage(plan)}
     return {pk: {kinds()[kind][1] for of, kind in asked if of == period} for pk, period in periods.items()}
 
 

@@ -8,6 +8,8 @@ from itertools import cycle
 from typing import TYPE_CHECKING
 
 from evaluation.opinion.actions import make_poster, post_opinion
+from evaluation.opinion.actions.post_opinion import digest_of
+from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import last_look_up_day
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Stage
@@ -15,6 +17,7 @@ from evaluation.plan.steps import has_step
 from evaluation.rectification import actions
 from evaluation.rectification.problems.account import account_of
 from evaluation.rectification.problems.raised import Candidate, is_followed, key_of
+from evaluation.roster.accounts.demo_accounts import LOOK_UP_CODE
 from evaluation.roster.queries import system_membership
 from workflows.rehearsal import incidents, texts
 from workflows.rehearsal.mishaps import Mishap
@@ -24,16 +27,19 @@ from workflows.rehearsal.world import World
 
 if TYPE_CHECKING:
     from evaluation.plan.models import Assessment
+    from evaluation.rectification.models import Item
 
 DISPUTED, LEFT_OUT, NOT_TAKEN_UP = "通村公路边沟堵塞", "自来水夏季水压不足", "高速公路未设本地出口"
+MENDED = "文化广场照明损坏"
 # what the voter wrote → the office's wording
 FIVE = {
     "进村那条路的边沟堵了，一下雨水就漫到路上。": DISPUTED,
-    "小广场的灯坏了两个月，晚上黑得很。": "文化广场照明损坏",
+    "小广场的灯坏了两个月，晚上黑得很。": MENDED,
     "卫生室下午总是没有人，拿药要白跑。": "村卫生室下午无人值守",
     "一到夏天自来水就上不了二楼。": LEFT_OUT,
     "高速从门口过，却没有给我们留个口子。": NOT_TAKEN_UP,
 }
+_LAMPS, _USUAL_MEASURE = "联系镇城管办更换灯具，明确专人每月巡查。", "列出清单，逐月落实，结果告知提意见的群众。"
 WHY_NOT = "属省级规划事项，已向上级交通部门反映"
 
 
@@ -78,7 +84,7 @@ def plan_items(world: World, todo: OpenTodo) -> None:
         soon = world.clock.today + timedelta(days=world.chance.randint(5, 9))
         actions.plan_item(
             item=item,
-            measure="列出清单，逐月落实，结果告知提意见的群众。",
+            measure=_LAMPS if _wording(world, item.opinion_id, item.problem) == MENDED else _USUAL_MEASURE,
             responsible=about.subject.name,
             due_on=incidents.next_spring(world) if late else soon,
             lock_version=item.lock_version,
@@ -102,7 +108,9 @@ def approve_items(world: World, todo: OpenTodo) -> None:
     for item in account_of(about).proposals:
         wording = _wording(world, item.opinion_id, texts.AS_A_PROBLEM.get(item.problem, item.problem))
         if wording == NOT_TAKEN_UP:
-            actions.decide_problem(assessment=about, raised=item, problem=wording, reason=WHY_NOT, by=by)
+            actions.decide_problem(
+                assessment=about, raised=item, problem=wording, reason=WHY_NOT, shares_reason=True, by=by
+            )
         else:
             actions.approve_item(item=item, problem=wording, by=by)
 
@@ -141,6 +149,9 @@ def spread_over_stages(world: World) -> None:
     items = [(about, item) for about in listed for item in about.items.filter(state="under_way").order_by("pk")]
     world.clock.go_to(world.clock.today + timedelta(days=2))
     for (about, item), stage in zip(items, cycle(("handed_in", "returned", "closed", "under_way"))):
+        if item.problem == MENDED:
+            _mend(world, item)
+            continue
         deputy, reviewer = world.as_deputy(about), world.as_reviewer(about)
         actions.report_progress(item=item, text="已召开一次碰头会，明确分工。", by=deputy)
         if stage != "under_way":
@@ -150,3 +161,12 @@ def spread_over_stages(world: World) -> None:
         if stage == "closed":
             actions.sign_off_item(item=item, by=reviewer)
     actions.add_item(assessment=items[0][0], problem="代表联系方式未在选区公布", by=world.organiser)
+
+
+def _mend(world: World, item: "Item") -> None:
+    """Carry the item to its end. Its opinion gets the look-up code that the demonstration's first page offers."""
+    about = item.assessment
+    actions.hand_in_item(item=item, text="广场的六盏灯已全部更换，夜间正常亮灯。", by=world.as_deputy(about))
+    actions.sign_off_item(item=item, remarks="已到现场查看，属实。", by=world.as_reviewer(about))
+    Opinion.objects.filter(pk=item.opinion_id or 0).update(code_digest=digest_of(LOOK_UP_CODE))
+    actions.confirm_resolved(code=LOOK_UP_CODE, resolved=True, by=system_membership(world.congress))

@@ -130,8 +130,6 @@ class FileYear:
             return Summary(words, _("%(count)s still open") % {"count": len(open_items)}, "wait")
         if any(item.is_disputed for item in self.items):
             return Summary(words, _("Disputed"), "wait")
-        if any(item.is_measured for item in self.items):
-            return Summary(words, _("Measure drawn up"), "ok")
         return Summary(words, _("All completed"), "ok")
 
     @property

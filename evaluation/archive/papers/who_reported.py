@@ -63,6 +63,7 @@ def _coverage(plan: Plan, day: date, reporting: set[int | None]) -> Coverage | N
         deputies=f"{deputies}人大代表",
         seated=len(seated),
         heard=len(earlier | reporting),
+        has_years_left=plan.term.ended_on is None and plan.year < report_years(plan.term)[1],
         knows_the_term=from_the_start
         or PriorReport.objects.filter(mandate__term=plan.term, year__lt=plan.year).exists(),
     )

@@ -19,6 +19,7 @@ from evaluation.archive.models import Bundle, UpwardReport
 from evaluation.archive.papers.joined import joined_meetings, joined_plans
 from evaluation.archive.papers.names_upward import named_by_choice
 from evaluation.archive.papers.who_reported import all_on_time, who_reported
+from evaluation.archive.papers.who_told import who_told
 from evaluation.archive.papers.year_results import year_results
 from evaluation.archive.queries import without_result
 from evaluation.meeting.models import Remark
@@ -88,6 +89,7 @@ def presidium_report(plan: Plan) -> PresidiumReport:
     with in_chinese():
         on_paper = "、".join(str(Stage(stage).label) for stage in stages_on_paper(plan) if stage != Stage.MEETING)
     year = year_results(plan, results)
+    year["round"] = replace(year["round"], notified_by=who_told(plan, year["round"].notified_by))
     handed_in = Counter(taking_part(plan).values_list("report__state", flat=True))
     told = [day_of(moment) for moment in results.exclude(notified_at=None).values_list("notified_at", flat=True)]
     report = PresidiumReport(

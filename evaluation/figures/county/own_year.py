@@ -169,7 +169,7 @@ def _returned(congress: Congress, year: int) -> dict[object, int]:
 
 
 def _with_problems(figures: Contents, plans: Sequence[Plan]) -> Contents:
-    """A plan without rectification does not know that none was raised; one without sign-off, what was solved.
+    """A plan without rectification does not know that none was raised, nor what was solved.
 
     Nor does an office that collected opinions or rectified on paper.
     """
@@ -177,7 +177,7 @@ def _with_problems(figures: Contents, plans: Sequence[Plan]) -> Contents:
     on_paper = {stage for plan in plans for stage in plan.on_paper}
     rectifying = [rules for rules in map(rules_of, plans) if Stage.RECTIFICATION in rules.stages]
     knows_raised = bool(counts.raised or (rectifying and not on_paper & {Stage.OPINIONS, Stage.RECTIFICATION}))
-    knows_solved = knows_raised and Stage.RECTIFICATION not in on_paper and any(rules.sign_off for rules in rectifying)
+    knows_solved = knows_raised and Stage.RECTIFICATION not in on_paper and bool(rectifying)
     return replace(
         figures,
         problems_raised=counts.raised if knows_raised else None,

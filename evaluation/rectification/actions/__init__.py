@@ -10,7 +10,9 @@ from evaluation.rectification.actions.deciding import (
 )
 from evaluation.rectification.actions.disputes import accept_dispute, take_back_ruling, uphold_item
 from evaluation.rectification.actions.items import (
+    confirm_item,
     end_item,
+    finish_item,
     hand_in_item,
     plan_item,
     reopen_item,
@@ -31,12 +33,14 @@ __all__ = [
     "approve_item",
     "carry_over_items",
     "close_list",
+    "confirm_item",
     "confirm_resolved",
     "correct_item",
     "decide_problem",
     "delete_item",
     "end_item",
     "escalate_item",
+    "finish_item",
     "hand_in_item",
     "plan_item",
     "reopen_item",

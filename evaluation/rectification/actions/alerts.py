@@ -1,5 +1,6 @@
 """What is brought to the office's notice: an overdue item, and a voter's word that it is not resolved."""
 
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext_noop
@@ -27,6 +28,7 @@ from evaluation.rectification.transitions import (
     ESCALATE,
 )
 from evaluation.roster.models import Membership
+from evaluation.roster.states import Role
 
 OVERDUE = gettext_noop("Rectification overdue since %(date)s and escalated to you: %(problem)s (%(name)s)")
 
@@ -42,15 +44,14 @@ def escalate_item(*, item: Item, by: Membership) -> Logged[Item]:
         raise NotNow(state=item.get_state_display())
     item.escalated_at = timezone.now()
     item.save(update_fields=["escalated_at"])
-    _notify(item, OVERDUE, f"escalated:{item.pk}:{item.due_on}", date=str(item.due_on))
+    _notify(item, answerable_for(item), OVERDUE, f"escalated:{item.pk}:{item.due_on}", date=str(item.due_on))
     return Logged(item, {"due_on": str(item.due_on)})
 
 
-def _notify(item: Item, text: str, key: str, **facts: str) -> None:
-    """Notify the organisers and the reviewer."""
+def _notify(item: Item, to: QuerySet[Membership], text: str, key: str, **facts: str) -> None:
     announce(
         congress_id=item.congress_id,
-        to=[member.user_id for member in answerable_for(item)],
+        to=[member.user_id for member in to],
         key=key,
         text=text,
         facts={"problem": item.title, "name": item.assessment.subject.name, **facts},
@@ -65,7 +66,7 @@ NOT_SOLVED = gettext_noop("A voter says this is not resolved: %(problem)s (%(nam
 def confirm_resolved(*, code: str, resolved: bool, by: Membership, note: str = "") -> Opinion:
     """Record whether the voter considers the problem resolved. Like the opinion itself, this is not logged.
 
-    A “no” puts the item before the office, and notifies the organisers and reviewer at most once per step. The deputy
+    A “no” puts the item before the office, and notifies the organisers at most once per step. The deputy
     is not notified, as the timing could identify the voter. A “yes” withdraws it. Raises UnknownCode, YearOver.
     """
     opinion = look_up(code)
@@ -78,7 +79,8 @@ def confirm_resolved(*, code: str, resolved: bool, by: Membership, note: str = "
         Dispute.objects.filter(opinion=opinion, state__in=MAINTAINED).update(state=DisputeState.WITHDRAWN)
     for item in () if resolved else current:
         _dispute(item, opinion)
-        _notify(item, NOT_SOLVED, f"not_solved:{item.pk}:{item.steps.count()}")
+        office = answerable_for(item).filter(role=Role.ORGANISER)
+        _notify(item, office, NOT_SOLVED, f"not_solved:{item.pk}:{item.steps.count()}")
     refresh(Assessment, {item.assessment_id for item in current})
     return opinion
 

@@ -41,7 +41,7 @@ def take_back_carry_over(*, item: Item, reason: str, by: Membership) -> Logged[I
 
 def _state_of(item: Item) -> str:
     """Where its steps have led it."""
-    state: str = ItemState.UNDER_WAY if item.measure and item.due_on else ItemState.OPEN
+    state: str = ItemState.UNDER_WAY if item.measure and (item.due_on or not item.needs_sign_off) else ItemState.OPEN
     for name in item.steps.values_list("action", flat=True):
         is_planned = name == transitions.PLAN.name and state == ItemState.OPEN
         state = LEADS_TO.get(name) or (ItemState.UNDER_WAY if is_planned else state)

@@ -20,7 +20,7 @@ from evaluation.rectification.errors import (
 )
 from evaluation.rectification.models import Decision, Item
 from evaluation.rectification.problems.account import account_of
-from evaluation.rectification.problems.following import is_wording, source_of, taken_from, word_anew
+from evaluation.rectification.problems.following import is_wording, pass_on_wording, source_of, taken_from, word_anew
 from evaluation.rectification.problems.points import Point
 from evaluation.rectification.problems.raised import Origin, key_of, link_to
 from evaluation.rectification.states import ItemSource, ItemState, Outcome
@@ -42,11 +42,13 @@ def decide_problem(
     reason: str = "",
     is_problem: bool = True,
     even_if_listed: bool = False,
+    shares_reason: bool = False,
 ) -> Logged[Decision]:
     """A problem gets no item of its own: it is `part_of` one, or there is a `reason` why it is not taken up.
 
     `raised` may be an item that the deputy proposed, which leaves the list. `problem` is the office's wording.
     `even_if_listed`: so may an item that the office listed or approved, until work on it is reported.
+    `shares_reason`: the deputy and the voter read the reason, which otherwise stays with the office.
     Only a point of a review can be said to name no problem: everything else was marked as one by somebody.
     Raises DecidedAlready, NotOnTheList, OnlyForPoints, WordsNeeded, ReasonMissing, WorkBegun, MaskInWording.
     """
@@ -58,6 +60,7 @@ def decide_problem(
     outcome = Outcome.MERGED if part_of else Outcome.NOT_TAKEN_UP if is_problem else Outcome.NO_PROBLEM
     decision = Decision(assessment=assessment, outcome=outcome, problem=_worded(problem), part_of=part_of, by=by)
     decision.reason = reason_given(reason) if outcome == Outcome.NOT_TAKEN_UP else clean_text(reason, 200)
+    decision.shares_reason = shares_reason
     if outcome == Outcome.NOT_TAKEN_UP and not is_wording(decision.problem):
         raise MaskInWording
     if isinstance(raised, Item):
@@ -65,10 +68,13 @@ def decide_problem(
             raise DecidedAlready
         links = {name: getattr(raised, name) for name in LINKS}
         by_office = not (raised.is_borrowed and decision.problem == raised.problem)
+        if decision.problem != raised.problem:
+            pass_on_wording(source_of(raised), decision.problem, by)
         links |= taken_from(source_of(raised), problem, by_office=by_office)
         decision.is_stale = raised.is_stale and not raised.source_digest
         unlist_item(item=raised, by=by)
     elif any(key_of(raised) in candidate.keys for candidate in account.unanswered):
+        pass_on_wording(raised, decision.problem, by)
         links = link_to(raised) | taken_from(raised, problem)
     else:
         raise DecidedAlready
@@ -118,7 +124,7 @@ def approve_item(
     if problem.strip() and problem.strip() != item.problem:
         if item.assessment.items.filter(problem=problem.strip()).exists():
             raise ListedTwice
-        word_anew(item, _worded(problem))
+        word_anew(item, _worded(problem), by)
     day = (due_on or item.proposed_due_on) if item.state != ItemState.OPEN else None
     if day and day != item.due_on:
         item.due_on, item.escalated_at = day, None

@@ -35,7 +35,9 @@ from evaluation.rectification.queries import (
 )
 from evaluation.rectification.states import DisputeState, ItemState
 from evaluation.rectification.transitions import (
+    CONFIRM,
     END,
+    FINISH,
     HAND_IN,
     PLAN,
     REOPEN,
@@ -141,6 +143,27 @@ def hand_in_item(*, item: Item, text: str, by: Membership, evidence: "Files" = N
     return Logged(item, words)
 
 
+@action(FINISH)
+def finish_item(*, item: Item, by: Membership, text: str = "", evidence: "Files" = None) -> Logged[Item]:
+    """Say that the measure is carried out, in a plan without sign-off. Raises SignOffNeeded, VoterUnanswered."""
+    if by.role not in SUBJECT_ROLES and item.disputes.filter(state=DisputeState.WAITING).exists():
+        raise VoterUnanswered  # a refusal would tell the deputy of the dispute; it stays before the office
+    check_day(by, item.assessment)
+    _keep(item, evidence)
+    item.disputes.filter(state=DisputeState.WAITING).update(before_sign_off=False)
+    return Logged(_settled(item), {"words": text.strip()})
+
+
+@action(CONFIRM)
+def confirm_item(*, item: Item, is_done: bool, by: Membership) -> Logged[Item]:
+    """Say whether a measure that an earlier release counted as finished is done. No step, and so no day, is added."""
+    if is_done:
+        _settled(item).state = ItemState.CLOSED
+    item.is_unconfirmed = False
+    item.save(update_fields=["state", "is_unconfirmed"])
+    return Logged(item, {"done": is_done})
+
+
 def _words(text: str) -> Facts:
     """The text for a history step. Raises WordsNeeded if it is blank."""
     if not text.strip():
@@ -165,11 +188,13 @@ def sign_off_item(*, item: Item, by: Membership, remarks: str = "") -> Logged[It
 
 
 @action(END)
-def end_item(*, item: Item, by: Membership) -> Logged[Item]:
-    """Discontinue an item because the deputy's mandate has ended. It never counts as rectified.
+def end_item(*, item: Item, by: Membership, reason: str = "") -> Logged[Item]:
+    """Discontinue an item for a `reason`, or because the deputy's mandate has ended. It never counts as rectified.
 
     Raises StillInOffice.
     """
+    if reason.strip():
+        return Logged(_settled(item), _words(without_voters(reason, item)))
     mandate = item.assessment.mandate
     if mandate is None or not has_left_office(item.assessment):
         raise StillInOffice(name=item.assessment.subject.name)
@@ -178,8 +203,8 @@ def end_item(*, item: Item, by: Membership) -> Logged[Item]:
 
 
 def _settled(item: Item) -> Item:
-    item.after_sealing, item.is_proposal = is_sealed(item.assessment), False
-    item.save(update_fields=["after_sealing", "is_proposal"])
+    item.after_sealing, item.is_proposal, item.is_unconfirmed = is_sealed(item.assessment), False, False
+    item.save(update_fields=["after_sealing", "is_proposal", "is_unconfirmed"])
     return item
 
 

@@ -17,6 +17,7 @@ from evaluation.opinion.models import Opinion
 from evaluation.opinion.queries import counted_opinions
 from evaluation.plan.actions.closing import close, reopen
 from evaluation.plan.models import Assessment
+from evaluation.plan.queries import rules_of
 from evaluation.rectification.actions.carrying_back import taken_back_from
 from evaluation.rectification.days import check_day
 from evaluation.rectification.errors import (
@@ -29,7 +30,7 @@ from evaluation.rectification.errors import (
 )
 from evaluation.rectification.models import Decision, Dispute, Item, ListClosing
 from evaluation.rectification.problems.account import account_of
-from evaluation.rectification.problems.following import taken_from
+from evaluation.rectification.problems.following import pass_on_wording, taken_from
 from evaluation.rectification.problems.raised import FIELDS, Origin, key_of, link_to
 from evaluation.rectification.queries import (
     closing_of,
@@ -48,6 +49,24 @@ from evaluation.rectification.transitions import (
 from evaluation.roster.models import Membership
 from evaluation.roster.states import SUBJECT_ROLES
 
+_CARRIED = (
+    "opinion_id",
+    "remark_id",
+    "written_id",
+    "problem",
+    "measure",
+    "responsible",
+    "state",
+    "due_on",
+    "proposed_due_on",
+    "escalated_at",
+    "is_proposal",
+    "is_unconfirmed",
+    "is_borrowed",
+    "is_stale",
+    "source_digest",
+)
+
 
 @action(ADD)
 def add_item(
@@ -61,7 +80,7 @@ def add_item(
     """Add a problem to the deputy's list, or return the existing item with the same text.
 
     `raised` is the opinion or comment it came from, and determines the source. Without it, an item added by a deputy
-    is always self-identified (自查), regardless of `source`. What a deputy adds is a proposal.
+    is always self-identified (自查), regardless of `source`. With sign-off, it is a proposal.
     Raises NotRectified if the plan has no rectification stage, ListClosed if the list is closed, and NotReleased.
     """
     if closing := closing_of(assessment):
@@ -73,12 +92,16 @@ def add_item(
         raise NotReleased
     is_approved = speaks_for_office(by, assessment)
     _name, origin = FIELDS.get(type(raised), ("", ItemSource.SELF if by.role in SUBJECT_ROLES else source))
+    is_unanswered = bool(raised and is_approved and _is_unanswered(assessment, raised))
+    if is_unanswered:
+        pass_on_wording(raised, problem.strip(), by)
     known = Item.objects.filter(assessment=assessment, problem=problem.strip()).first()
     made, links = known is None, link_to(raised) | taken_from(raised, problem, by_office=is_approved)
+    is_proposal = not is_approved and rules_of(assessment.plan).sign_off
     item = known or Item.objects.create(
-        assessment=assessment, problem=problem.strip(), source=origin, is_proposal=not is_approved, **links
+        assessment=assessment, problem=problem.strip(), source=origin, is_proposal=is_proposal, **links
     )
-    if not made and raised and is_approved and _is_unanswered(assessment, raised):
+    if not made and is_unanswered:
         merged = {"outcome": Outcome.MERGED, "part_of": item, "problem": item.problem, **links}
         merged |= {"is_borrowed": True} if item.is_borrowed else {}
         Decision.objects.create(assessment=assessment, by=by, **merged)
@@ -99,12 +122,12 @@ def close_list(*, assessment: Assessment, by: Membership, leave_open: bool = Fal
     """Close the deputy's list for the year. Idempotent.
 
     A problem without the office's decision raises Undecided. Items that are unresolved or await a ruling raise
-    StillOpen, unless `leave_open` says that they are followed on their own.
+    StillOpen, unless `leave_open` says that they are followed on their own, as measures without sign-off always are.
     """
     account = account_of(assessment)
     if account.in_the_way and closing_of(assessment) is None:
         raise Undecided(name=assessment.subject.name, count=account.in_the_way)
-    still = sum(item.is_open or item.awaits_ruling for item in account.items)
+    still = sum(item.holds_up_list for item in account.items)
     if still and not leave_open:
         raise StillOpen(count=still)
     closing = close(ListClosing, assessment, by)
@@ -142,15 +165,7 @@ def carry_over_items(*, assessments: Sequence[Assessment], by: Membership) -> li
     old = list(CARRY_OVER.open_to(by).filter(pk__in=left).select_for_update(of=("self",), no_key=True))
     staying = taken_back_from(assessments) if old else ()
     old = [item for item in old if item.pk not in staying]
-    new = [
-        Item.objects.create(
-            assessment=coming[item.assessment.subject.deputy_id or 0], source=ItemSource.LAST_YEAR, came_from=item,
-            opinion_id=item.opinion_id, problem=item.problem, measure=item.measure, responsible=item.responsible,
-            is_proposal=item.is_proposal, written_id=item.written_id, is_borrowed=item.is_borrowed,
-            is_stale=item.is_stale, source_digest=item.source_digest,
-        )
-        for item in old
-    ]  # fmt: skip
+    new = [_successor(item, coming[item.assessment.subject.deputy_id or 0]) for item in old]
     for item in old:
         item.state, item.after_sealing = ItemState.CARRIED_OVER, is_sealed(item.assessment)
     Item.objects.bulk_update(old, ["state", "after_sealing"])
@@ -164,3 +179,19 @@ def carry_over_items(*, assessments: Sequence[Assessment], by: Membership) -> li
     if new:
         refresh(Assessment, {item.assessment_id for item in new})
     return new
+
+
+def _successor(item: Item, assessment: Assessment) -> Item:
+    """Create the item in the later year with all that was typed. Only a deadline that this year needs is asked for."""
+    successor = Item(assessment=assessment, source=ItemSource.LAST_YEAR, came_from=item)
+    for name in _CARRIED:
+        setattr(successor, name, getattr(item, name))
+    if item.state == ItemState.RETURNED:
+        successor.state = ItemState.UNDER_WAY  # the reason for the return stays in the earlier year's history
+    if not successor.needs_sign_off:
+        successor.is_proposal, successor.proposed_due_on = False, None
+        successor.state = ItemState.UNDER_WAY if item.measure else ItemState.OPEN
+    elif item.due_on is None and not item.is_unconfirmed:
+        successor.state = ItemState.OPEN
+    successor.save()
+    return successor

@@ -19,11 +19,22 @@ from evaluation.rectification.days import check_day
 from evaluation.rectification.errors import ListedTwice, WordsNeeded
 from evaluation.rectification.models import Item
 from evaluation.rectification.problems.following import word_anew
-from evaluation.rectification.transitions import ADD, CORRECT, DELETE, HAND_IN, PLAN, REOPEN, REPORT, RETURN, SIGN_OFF
+from evaluation.rectification.transitions import (
+    ADD,
+    CORRECT,
+    DELETE,
+    FINISH,
+    HAND_IN,
+    PLAN,
+    REOPEN,
+    REPORT,
+    RETURN,
+    SIGN_OFF,
+)
 from evaluation.roster.models import Membership
 from evaluation.roster.states import Role
 
-IN_ORDER = {HAND_IN.name, RETURN.name, SIGN_OFF.name, REOPEN.name}  # each answers the one before it
+IN_ORDER = {HAND_IN.name, FINISH.name, RETURN.name, SIGN_OFF.name, REOPEN.name}  # each answers the one before it
 TYPED = {PLAN.name, REPORT.name, *IN_ORDER}
 LOGGED = 200  # characters of a former text
 
@@ -84,7 +95,7 @@ def correct_item(
     if problem != item.problem and item.assessment.items.filter(problem=problem).exists():
         raise ListedTwice
     before = _entries_of(item)
-    word_anew(item, problem)
+    word_anew(item, problem, by)
     if listed_on and listed_on != timezone.localdate(item.made_at):
         _check_day(item, listed_on, by)
         item.made_at = moved_to(item.made_at, listed_on)
@@ -102,7 +113,7 @@ def correct_item(
     item.save()
     after = _entries_of(item)
     former = {f"{name}_was": value[:LOGGED] for name, value in before.items() if value != after[name]}
-    if (item.opinion_id or item.written_id) and "problem_was" in former:
+    if (item.opinion_id or item.written_id or item.remark_id) and "problem_was" in former:
         former["problem_was"] = ""  # the source keeps the voter's words, for fewer readers than the log has
     return Logged(item, former or None)
 

@@ -12,10 +12,21 @@ from evaluation.core.forms.recording import DAY, FIELDS, NOTE, OWNER, SCANS, add
 from evaluation.core.recording import Owner, entry_of, in_person, recording
 from evaluation.core.transitions import Transition, may_record
 from evaluation.rectification import actions
-from evaluation.rectification.forms.steps import MeasureForm, ProgressForm, SuggestForm, WordsForm
+from evaluation.rectification.forms.steps import DroppingForm, MeasureForm, ProgressForm, SuggestForm, WordsForm
 from evaluation.rectification.models import Item
 from evaluation.rectification.signers import OFFICE
-from evaluation.rectification.transitions import END, HAND_IN, PLAN, REOPEN, REPORT, RESUME, RETURN, SIGN_OFF, SUGGEST
+from evaluation.rectification.transitions import (
+    END,
+    FINISH,
+    HAND_IN,
+    PLAN,
+    REOPEN,
+    REPORT,
+    RESUME,
+    RETURN,
+    SIGN_OFF,
+    SUGGEST,
+)
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import SUBJECT_ROLES
@@ -69,10 +80,12 @@ class ItemForm(EntryForm):
             "suggest": self._part(SuggestForm, "suggest"),
             "progress": self._part(ProgressForm, "progress"),
             "words": self._part(WordsForm, "words"),
+            "dropping": self._part(DroppingForm, "dropping"),
         }
         vars(self.parts["measure"])["is_recorded"] = bool(self.fields and self.data.get(DAY))
         self.parts["measure"].fields["due_on"].required = item.needs_sign_off
         self.parts["words"].fields["words"].required = pressed is not SIGN_OFF and pressed is not END
+        self.parts["progress"].fields["text"].required = pressed is not FINISH
         vars(self.parts["words"])["unremarked"] = True
 
     def _part(self, kind: type[forms.Form], name: str, initial: dict[str, Any] | None = None) -> forms.Form:
@@ -89,9 +102,14 @@ class ItemForm(EntryForm):
     def _pressed_part(self) -> str:
         if self.pressed is HAND_IN and "words-words" in self.data:  # a page from before progress and report were joined
             return "words"
+        if self.pressed is END and "dropping-reason" in self.data:
+            return "dropping"
         return PART_OF.get(self.pressed.name, "") if self.pressed else ""
 
     def is_valid(self) -> bool:
+        dropping = self.parts["dropping"]
+        if self.pressed is not END and dropping.is_bound and dropping.is_valid():
+            dropping.add_error("reason", _("Select “Discontinue item”, or empty this field."))
         return super().is_valid() and not any(part.errors for part in self.parts.values())
 
     @transaction.atomic
@@ -104,7 +122,9 @@ class ItemForm(EntryForm):
             actions.plan_item(item=item, by=steps.next(), **typed["measure"])
         if "suggest" in typed:
             actions.suggest_item(item=item, by=steps.next(), **typed["suggest"])
-        if "progress" in typed:
+        if pressed is FINISH:
+            actions.finish_item(item=item, by=steps.next(), **typed.get("progress", {}))
+        elif "progress" in typed:
             hands_in = pressed is HAND_IN and "words" not in typed
             (actions.hand_in_item if hands_in else actions.report_progress)(
                 item=item, by=steps.next(), **typed["progress"]
@@ -113,7 +133,7 @@ class ItemForm(EntryForm):
             do, argument = WITH_WORDS[pressed.name]
             do(item=item, by=steps.next(), **{argument: typed["words"]["words"]})
         if pressed is END:
-            actions.end_item(item=item, by=in_person(by))
+            actions.end_item(item=item, by=in_person(by), **typed.get("dropping", {}))
 
 
 WITH_WORDS: dict[str, tuple[Callable[..., object], str]] = {

@@ -6,7 +6,7 @@ from django import forms
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
-from documents.forms.fields import DayField
+from documents.forms.fields import DayField, ReasonField
 from documents.forms.limits import LongTextField
 from evaluation.core.wording import join_sentences
 from evaluation.rectification.evidence import SeveralEvidenceField
@@ -75,6 +75,10 @@ class WordsForm(forms.Form):
     )
 
 
+class DroppingForm(forms.Form):
+    reason = ReasonField(label=_("Why it is discontinued"), help_text=READERS)
+
+
 class LookUpForm(forms.Form):
     code = forms.CharField(
         label=_("Look-up code"),
@@ -101,3 +105,7 @@ class ResolvedForm(LookUpForm):
 
 class ClosingDayForm(forms.Form):
     closed_on = DayField(label=_("If on another day"), required=False)
+
+
+class StageForm(forms.Form):
+    last_day = DayField(label=_("Last day of rectification"))

@@ -5,7 +5,9 @@ from dataclasses import replace
 from datetime import date, datetime
 from typing import Any
 
-from django.db.models import Max, Q, QuerySet
+from django.db.models import Exists, IntegerField, Max, OuterRef, Q, QuerySet
+from django.db.models.functions import Coalesce
+from django.utils import timezone
 
 from documents.facts import (
     CLOSED,
@@ -18,7 +20,7 @@ from documents.facts import (
     RectifyPlan,
     RectifyReport,
 )
-from documents.facts.after import DISPUTED
+from documents.facts.after import COMPLETED, DISPUTED
 from documents.statements.problems import ITEM_RETURNED, item_reopened, problems_accounted, problems_not_taken_up
 from evaluation.cases.models import Step
 from evaluation.plan.models import Assessment, Plan
@@ -28,13 +30,24 @@ from evaluation.plan.queries import due_on
 from evaluation.plan.states import Stage
 from evaluation.rectification.models import Evidence, Item
 from evaluation.rectification.problems.account import Account, accounts_of, counts_of
-from evaluation.rectification.queries import items, measures_due_on, with_disputes
+from evaluation.rectification.queries import OPEN, items, measures_due_on, of_earlier_years, with_disputes
+from evaluation.rectification.signers import name_of_actor
 from evaluation.rectification.states import ItemSource, ItemState
-from evaluation.rectification.transitions import APPROVE, HAND_IN, PLAN, REOPEN, REPORT, SIGN_OFF, SUGGEST
+from evaluation.rectification.transitions import (
+    APPROVE,
+    FINISH,
+    HAND_IN,
+    PLAN,
+    REOPEN,
+    REPORT,
+    SETTLING,
+    SIGN_OFF,
+    SUGGEST,
+)
 from evaluation.roster.office import staff_office_of
 from evaluation.roster.states import Role
 
-DEEDS = {SUGGEST.name, REPORT.name, HAND_IN.name}  # the steps that count as progress
+DEEDS = {SUGGEST.name, REPORT.name, HAND_IN.name, FINISH.name}  # the steps that count as progress
 LAST_WRITTEN_AT = Max("steps__at", filter=Q(steps__words__gt=""))  # steps without text do not affect a document's date
 SOURCE_WORDS = {
     ItemSource.OPINION: "征求意见",
@@ -65,24 +78,25 @@ def _bare(text: str) -> str:
 def state_words(item: Item) -> str:
     if item.is_proposal and item.awaits_approval:
         return PROPOSED
-    if item.is_measured:
-        return "已制定措施"
+    if item.state == ItemState.CLOSED and not (item.needs_sign_off or item.is_disputed):
+        return COMPLETED
     return DISPUTED if item.is_disputed else STATE_WORDS[ItemState(item.state)]
 
 
 def reasons_given(accounts: Iterable[Account]) -> str:
-    """The sentence that names what was not taken up."""
-    return problems_not_taken_up((row.problem, row.reason) for account in accounts for row in account.not_taken_up)
+    """The sentence that names what was not taken up, as far as the office passed its reasons on."""
+    declined = (row for account in accounts for row in account.not_taken_up)
+    return problems_not_taken_up((row.problem, row.reason) for row in declined if row.shares_reason)
 
 
 def _progress(item: Item) -> str:
     """What was reported. A returned claim gives way to the next, and one whose sign-off was taken back to that fact."""
     told: dict[Step, str] = {}
     for step in item.steps.all():
-        claims = [earlier for earlier in told if earlier.action == HAND_IN.name]
+        claims = [earlier for earlier in told if earlier.action in {HAND_IN.name, FINISH.name}]
         if claims and step.action in {HAND_IN.name, REOPEN.name}:
             del told[claims[-1]]
-        if step.action in DEEDS:
+        if step.action in DEEDS and step.words:
             told[step] = _bare(step.words)
         elif step.action == REOPEN.name:
             told[step] = item_reopened(disputed=item.disputes.filter(reopening=step).exists())
@@ -120,7 +134,7 @@ def _signer(item: Item) -> str:
     if step.recording and step.recording.owner:
         return step.recording.owner
     is_named = step.by.role != Role.ORGANISER or step.by_id == item.assessment.reviewer_id
-    return step.by.user.name if is_named else office
+    return name_of_actor(step.by) if is_named else office
 
 
 def rectify_ledger(plan: Plan) -> RectifyLedger:
@@ -128,7 +142,7 @@ def rectify_ledger(plan: Plan) -> RectifyLedger:
     listed = items().filter(assessment__plan=plan).order_by("assessment__order", "pk")
     accounts = accounts_of(plan.assessments.all()).values()
     counts = counts_of(accounts)
-    rows = with_disputes(listed).prefetch_related("steps__by__user", "steps__recording__deputy")
+    rows = with_disputes(listed).prefetch_related("steps__by__user", "steps__by__deputy", "steps__recording__deputy")
     is_plain = not (counts.disputed or counts.not_taken_up or counts.undecided)
     written = listed.aggregate(last=LAST_WRITTEN_AT)["last"]
     only_listed = [item.made_at for item in rows if not any(step.words for step in item.steps.all())]
@@ -199,14 +213,18 @@ def rectify_report(assessment: Assessment) -> RectifyReport:
     )
 
 
+def left_open_for(plan: Plan) -> Q:
+    """Select the items that are open, or were when this plan was published."""
+    since = plan.published_at or timezone.now()
+    return OPEN | Q(Exists(Step.objects.filter(case=OuterRef("pk"), action__in=SETTLING, at__gte=since)))
+
+
 def open_items_before(plan: Plan) -> tuple[OpenItem, ...]:
-    """Items carried over from earlier years, listed at the start of this year's plan (实施方案)."""
-    left = items().filter(assessment__plan=plan, source=ItemSource.LAST_YEAR)
+    """What earlier years had left open when this year's plan (实施方案) was published, whoever reports again."""
+    stayed = of_earlier_years(plan) & left_open_for(plan) & ~Q(went_to__assessment__plan__year__lte=plan.year)
+    came = Q(assessment__plan=plan, source=ItemSource.LAST_YEAR)
+    left = items().filter(came | stayed, is_unconfirmed=False)
     return tuple(
-        OpenItem(
-            deputy=item.assessment.subject.name,
-            problem=item.problem,
-            state=STATE_WORDS[ItemState(item.state)],
-        )
-        for item in left
+        OpenItem(deputy=item.assessment.subject.name, problem=item.problem, state="")
+        for item in left.order_by(Coalesce("came_from", "pk", output_field=IntegerField()))
     )

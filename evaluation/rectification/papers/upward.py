@@ -7,16 +7,17 @@ from typing import Any
 
 from django.db.models import Min, Q
 
-from documents.facts.upward import MeasureRow, OpenRow
+from documents.facts.upward import EarlierMeasures, MeasureRow, OpenRow
 from documents.statements.problems import problems_without_sign_off
 from evaluation.plan.models import Plan
 from evaluation.plan.papers.days import day_of
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
 from evaluation.rectification.models import Item
-from evaluation.rectification.papers.items import reasons_given
-from evaluation.rectification.problems.account import accounts_of, counts_of
+from evaluation.rectification.papers.items import left_open_for, reasons_given
+from evaluation.rectification.problems.account import Account, accounts_of, counts_of
 from evaluation.rectification.problems.following import is_wording
+from evaluation.rectification.queries import of_earlier_years, with_disputes
 from evaluation.rectification.states import ItemSource, ItemState
 from evaluation.rectification.transitions import PLAN
 
@@ -36,7 +37,15 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
     counts = counts_of(accounts)
     listed = sorted((item for account in accounts for item in account.approved), key=lambda item: item.pk)
     raised_first = sorted(listed, key=lambda item: item.source == ItemSource.SELF)
-    worded = Counter(item.problem.strip().rstrip("。；;.？?！!") for item in raised_first if is_wording(item.problem))
+    worded: Counter[str] = Counter()
+    times: Counter[str] = Counter()  # how often each was raised, about whichever subject
+    for item in raised_first:
+        if is_wording(item.problem):
+            wording = item.problem.strip().rstrip("。；;.？?！!")
+            worded[wording] += 1
+            times[wording] += by_subject[item.assessment_id].times_raised(item)
+    ranked = sorted(worded, key=lambda wording: (-times[wording], -worded[wording]))
+    measured = sum(item.is_measured for account in accounts for item in account.items)
     # the lines stand for all problems only if every problem is an item, and every wording is named
     kinds = len(worded) if worded.total() == counts.raised > len(worded) and len(worded) <= MAIN_PROBLEMS else 0
     still_open = tuple(
@@ -53,7 +62,7 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
             problem=item.problem,
             measure=item.measure,
             due_on=item.approved_due_on,
-            outcome=_outcome(item),
+            outcome="" if measured == counts.raised else _outcome(item),
         )
         for about in subjects
         for item in by_subject[about.pk].approved
@@ -68,7 +77,9 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
         "table_note": problems_without_sign_off(in_table, no_row),
         "problems": counts.raised,
         "closed": counts.solved,
-        "measured": counts.measured,
+        "measured": measured,
+        "brought": sum(item.source == ItemSource.LAST_YEAR for account in accounts for item in account.items),
+        "earlier": _earlier_measures(plan),
         "disputed": counts.disputed,
         "upheld": counts.upheld,
         "merged": counts.merged,
@@ -78,17 +89,32 @@ def problems_of_year(plan: Plan) -> dict[str, Any]:
         "ended": counts.ended,
         "has_list": has_step(plan, Stage.RECTIFICATION) and Stage.RECTIFICATION not in plan.on_paper,
         "kinds": kinds,
-        "main_problems": tuple(problem for problem, _times in worded.most_common(MAIN_PROBLEMS)),
+        "main_problems": tuple(ranked[:MAIN_PROBLEMS]),
         "still_open": still_open,
         "reasons": reasons_given(accounts),
     }
 
 
 def _outcome(item: Item) -> str:
-    """In the words of the account. Empty while a plan that signs nothing off asks no more than a measure."""
+    """In the words of the account."""
     if item.is_disputed:
         return "销号后群众有异议"
-    return _OUTCOMES.get(item.state, "尚未办结" if item.needs_sign_off else "")
+    return _OUTCOMES.get(item.state, "尚未办结")
+
+
+def _earlier_measures(plan: Plan) -> EarlierMeasures | None:
+    """Count last year's items, and older ones that were still open this year, by the state that each has come to."""
+    of_last_year = Q(assessment__plan__year=plan.year - 1)
+    rows = Item.objects.filter(of_earlier_years(plan), of_last_year | left_open_for(plan), is_proposal=False)
+    rows = with_disputes(rows.exclude(went_to__assessment__plan__year__lt=plan.year))
+    years = set(rows.values_list("assessment__plan__year", flat=True))
+    latest: list[Item] = []
+    while carried_on := list(rows):
+        latest += [item for item in carried_on if item.state != ItemState.CARRIED_OVER]
+        rows = with_disputes(Item.objects.filter(came_from__in=[item.pk for item in carried_on]))
+    if not latest:
+        return None
+    return EarlierMeasures(counts=Account(items=latest).counts, has_older=years != {plan.year - 1})
 
 
 def _planned_on(measured: Sequence[Item]) -> date | None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from datetime import date
+from typing import cast
 
 from django.db.models import Exists
 from django.utils import timezone
@@ -15,14 +16,15 @@ from evaluation.cases.models import Step
 from evaluation.core.free_text.personal_details import marks_in, without_details
 from evaluation.core.models import Recording
 from evaluation.core.recording import recordings_of
-from evaluation.core.transitions import Transition, allowed_among, may_record
+from evaluation.core.transitions import NOBODY, Transition, allowed_among, may_record
 from evaluation.opinion.models import Opinion
 from evaluation.plan.queries import due_on
 from evaluation.plan.states import Stage
 from evaluation.rectification.days import late_deadline
 from evaluation.rectification.models import Decision, Item
 from evaluation.rectification.problems.raised import answering_voters, voters_behind
-from evaluation.rectification.queries import DONE, has_left_office
+from evaluation.rectification.queries import DONE, has_left_office, visible_to
+from evaluation.rectification.signers import name_of_actor
 from evaluation.rectification.states import DisputeState, ItemSource, ItemState
 from evaluation.rectification.transitions import (
     APPROVE,
@@ -31,6 +33,7 @@ from evaluation.rectification.transitions import (
     DELETE,
     END,
     ESCALATE,
+    FINISH,
     HAND_IN,
     PLAN,
     REOPEN,
@@ -41,12 +44,13 @@ from evaluation.rectification.transitions import (
     SUGGEST,
     TAKE_BACK_APPROVAL,
     UNLIST,
+    reads_voters,
     speaks_for_office,
 )
 from evaluation.roster.models import Membership
 from evaluation.roster.office import staff_office_of
 
-PUBLIC_WORDS = {step.name for step in (PLAN, APPROVE, SUGGEST, REPORT, HAND_IN, SIGN_OFF)}
+PUBLIC_WORDS = {step.name for step in (PLAN, APPROVE, SUGGEST, REPORT, HAND_IN, FINISH, SIGN_OFF)}
 
 
 class ItemPage:
@@ -93,6 +97,10 @@ class ItemPage:
     def endable(self) -> bool:
         return END in self._offered and has_left_office(self.item.assessment)
 
+    @property
+    def droppable(self) -> bool:
+        return END in self._offered and not self.endable
+
     @cached_property
     def resumable(self) -> bool:
         return RESUME in self._offered
@@ -123,7 +131,9 @@ class ItemPage:
         """One sentence for this reader: what is expected now, and of whom."""
         mine = self.workable or self.decidable
         working = (
-            _("Record your progress. When you have finished, submit the item for sign-off."),
+            _("Record your progress. When you have finished, submit the item for sign-off.")
+            if self.item.needs_sign_off
+            else _("When the measure has been carried out, mark it as done."),
             _("The deputy is working on it."),
         )
         sentences = {
@@ -137,11 +147,9 @@ class ItemPage:
                 _("Check the action taken, then sign off or return the item."),
                 _("The item is awaiting sign-off."),
             ),
-            ItemState.ENDED: (_("Discontinued because the mandate ended. This does not count as rectified."),) * 2,
+            ItemState.ENDED: (_("Item discontinued. It does not count as rectified."),) * 2,
             ItemState.CARRIED_OVER: (_("This item goes on in the list of a later year."),) * 2,
         }
-        if not self.item.needs_sign_off:
-            del sentences[ItemState.UNDER_WAY]
         to_me, to_others = sentences.get(ItemState(self.item.state), (_("This item needs no further action."),) * 2)
         return to_me if mine else to_others
 
@@ -155,14 +163,20 @@ class ItemPage:
         return [
             (_("Deputy"), self.subject.name),
             (_("Source"), self.item.get_source_display()),
-            (_("Status"), self.item.get_state_display()),
+            (_("Status"), self.item.state_label),
             (_("Measure"), self.item.measure or "—"),
             (_("Person responsible"), self.item.responsible or "—"),
         ]
 
     @property
     def history(self) -> list[dict[str, object]]:
-        return list(history_of(self.item))
+        earlier = history_of(cast("Item", self.item.came_from)) if self._follows_earlier_year else ()
+        return [*earlier, *history_of(self.item)]
+
+    @property
+    def _follows_earlier_year(self) -> bool:
+        """A leader of this year's group need not have been a reader of last year's list."""
+        return bool(self.item.came_from_id) and visible_to(self.reader).filter(went_to=self.item).exists()
 
     @property
     def last_return(self) -> Step | None:
@@ -174,8 +188,13 @@ class ItemPage:
 
     @cached_property
     def decides(self) -> bool:
-        """Whether the reader speaks for the office, and so reads what voters wrote."""
+        """Whether the reader approves and decides for the office."""
         return speaks_for_office(self.reader, self.item.assessment)
+
+    @cached_property
+    def is_office(self) -> bool:
+        """Whether the reader reads what voters wrote, and answers them."""
+        return reads_voters(self.reader) != NOBODY and self.decides
 
     @property
     def voters(self) -> list[Opinion]:
@@ -185,7 +204,7 @@ class ItemPage:
     def rulings(self) -> list[tuple[str, str]]:
         """What the office found was written for the voter, and may say who that is."""
         ruled = self.item.disputes.filter(state__in=[DisputeState.ACCEPTED, DisputeState.UPHELD])
-        return list(dict.fromkeys((one.get_state_display(), one.reason if self.decides else "") for one in ruled))
+        return list(dict.fromkeys((one.get_state_display(), one.reason if self.is_office else "") for one in ruled))
 
     @cached_property
     def hidden_from_voters(self) -> list[str]:
@@ -198,7 +217,7 @@ class ItemPage:
     @property
     def deadline_warning(self) -> str:
         day = self.item.proposed_due_on or self.item.due_on
-        if day is None or self.is_done:
+        if day is None or self.is_done or not self.item.needs_sign_off:
             return ""
         return late_deadline(day, due_on(self.item.assessment.plan, Stage.RECTIFICATION))
 
@@ -222,7 +241,7 @@ class ItemPage:
         if not self.decides:
             return []
         offered = {
-            ("take_back_ruling", _("Take back the answer to the voter")): bool(self.rulings),
+            ("take_back_ruling", _("Take back the answer to the voter")): self.is_office and bool(self.rulings),
             ("take_back_approval", _("Take back the approval")): TAKE_BACK_APPROVAL in self._offered,
             ("unlist_item", _("Take off the list, with its measure, and decide anew")): (
                 UNLIST in self._offered and (not self.correctable or bool(self.why_kept))
@@ -239,12 +258,13 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
     """
     labels = {one.name: str(ItemState(str(one.to)).label) for one in (HAND_IN, RETURN, SIGN_OFF, END, CARRY_OVER)}
     labels |= dict.fromkeys((REOPEN.name, RESUME.name), _("Reopen item"))
+    labels[FINISH.name] = _("Work done")
     labels[ESCALATE.name] = _("Overdue and escalated")
     labels[APPROVE.name] = _("Approved by the office")
     if outside:  # 销号 is the office's word
         labels[SIGN_OFF.name] = _("Rectified, and checked by the office")
     former = None
-    for step in item.steps.select_related("by__user", "recording__entered_by__user", "recording__deputy"):
+    for step in item.steps.select_related("by__user", "by__deputy", "recording__entered_by__user", "recording__deputy"):
         what, note = labels.get(step.action, _("Progress")), for_voters(step.words, item) if outside else step.words
         if step.action == APPROVE.name and step.due_on:
             note, former = _span(former, step.due_on), step.due_on
@@ -256,7 +276,7 @@ def history_of(item: Item, *, outside: bool = False) -> Iterator[dict[str, objec
         if outside and step.action not in PUBLIC_WORDS:
             note = ""
         at = step.recording.happened_on if step.recording else step.at
-        people = {"who": ""} if outside else {"who": str(step.by.user), "recording": step.recording}
+        people = {"who": ""} if outside else {"who": name_of_actor(step.by), "recording": step.recording}
         yield {"at": at, "what": what, "note": note, **people}
 
 

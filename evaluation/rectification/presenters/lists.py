@@ -13,7 +13,7 @@ from evaluation.core.transitions import allowed, may_record
 from evaluation.opinion.outstanding import outstanding
 from evaluation.plan.models import Assessment, Plan
 from evaluation.plan.presenters.plan import history_of_closings
-from evaluation.plan.queries import due_on
+from evaluation.plan.queries import due_on, rules_of
 from evaluation.plan.states import Participation, PlanState, Stage
 from evaluation.plan.steps import with_step
 from evaluation.plan.subjects import name_contains
@@ -30,7 +30,7 @@ from evaluation.rectification.transitions import (
     END,
     PLAN,
     REOPEN_LIST,
-    speaks_for_office,
+    is_office_for,
 )
 from evaluation.result.grading.poor_results import passed_again, told_result, with_poor_result
 from evaluation.result.queries import own_told
@@ -65,13 +65,12 @@ def named_counts(counts: ProblemCounts) -> list[tuple[str, int]]:
     """How many were raised, then the figures that add up to that."""
     return [
         (_("Problems raised"), counts.raised),
-        (_("Signed off"), counts.solved),
-        *([(_("Measure drawn up"), counts.measured)] if counts.measured else []),
+        (_("Rectified"), counts.solved),
         (_("Disputed"), counts.disputed),
         (pgettext("items", "Open"), counts.still_open),
         (_("Not taken up"), counts.not_taken_up),
         (_("Carried over to next year"), counts.carried),
-        (_("Discontinued: mandate ended"), counts.ended),
+        (_("Discontinued"), counts.ended),
         (_("Undecided"), counts.undecided),
     ]
 
@@ -104,7 +103,16 @@ class ListPage:
     @cached_property
     def rules(self) -> bool:
         """Whether the reader answers voters; also on a list that was closed at sealing."""
-        return bool(self.account.awaiting_ruling) and speaks_for_office(self.reader, self.assessment)
+        return bool(self.account.awaiting_ruling) and self.is_office
+
+    @cached_property
+    def is_office(self) -> bool:
+        """Whether the reader reads what stays with the office."""
+        return is_office_for(self.reader, self.assessment)
+
+    @cached_property
+    def signs_off(self) -> bool:
+        return rules_of(self.assessment.plan).sign_off
 
     @property
     def next_list(self) -> Assessment | None:
@@ -195,6 +203,11 @@ class ListPage:
     @property
     def open_count(self) -> int:
         return sum(item.is_open or item.awaits_ruling for item in self.items)
+
+    @property
+    def has_closing(self) -> bool:
+        """Whether closing the list is offered: where items are signed off, or a poor result asks for some."""
+        return self.signs and self.may_add and (self.signs_off if self.items else self.is_poor)
 
     @cached_property
     def candidates(self) -> list[Candidate]:

@@ -9,7 +9,7 @@ from django.db.models import QuerySet
 from documents.statements.problems import ProblemCounts, total_of
 from evaluation.plan.models import Assessment
 from evaluation.rectification.models import Decision, Item
-from evaluation.rectification.problems.raised import Candidate, raised_about, unanswered, with_topic
+from evaluation.rectification.problems.raised import Candidate, keys_of, raised_about, unanswered, with_topic
 from evaluation.rectification.queries import DONE, with_disputes
 from evaluation.rectification.states import ItemState, Outcome
 from evaluation.roster.models import Membership
@@ -24,6 +24,13 @@ class Account:
     items: list[Item] = field(default_factory=list)
     decisions: list[Decision] = field(default_factory=list)
     unanswered: list[Candidate] = field(default_factory=list)
+    raised: list[Candidate] = field(default_factory=list)
+
+    def times_raised(self, item: Item) -> int:
+        """Count the opinions, remarks and comments that the item answers, with those that were made part of it."""
+        parts = [decision for decision in self.decisions if decision.part_of_id == item.pk]
+        keys = keys_of(item).union(*map(keys_of, parts))
+        return sum(candidate.times for candidate in self.raised if candidate.keys & keys)
 
     @property
     def undecided(self) -> list[Candidate]:
@@ -61,9 +68,7 @@ class Account:
     def counts(self) -> ProblemCounts:
         disputed = [item for item in self.items if item.is_disputed]
         states = Counter(
-            "measured" if item.is_measured else SETTLED.get(item.state, "still_open")
-            for item in self.items
-            if not item.is_disputed
+            "still_open" if item.is_open else SETTLED[item.state] for item in self.items if not item.is_disputed
         )
         return ProblemCounts(
             **states,
@@ -85,6 +90,7 @@ def accounts_of(assessments: Iterable[Assessment], reader: Membership | None = N
         accounts[decision.assessment_id].decisions.append(decision)
     for pk, raised in raised_about(about).items():
         account = accounts[pk]
+        account.raised = raised
         account.unanswered = unanswered(raised, [*account.items, *account.decisions])
     return accounts
 

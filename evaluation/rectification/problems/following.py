@@ -1,39 +1,64 @@
-"""A problem's wording follows the opinion or ballot comment that it was borrowed from, and leaves with it."""
+"""A problem's wording is the one that was passed on: a change on either side reaches the other."""
 
 from collections.abc import Sequence
 from hashlib import sha256
-from typing import Any
+from typing import Any, cast
 
 from django.db.models import Model, Q
 from django.utils.text import Truncator
 
 from evaluation.core.free_text.personal_details import MASK, without_details
 from evaluation.core.models import Notice
+from evaluation.core.recording import in_person
 from evaluation.core.todos import refresh
+from evaluation.core.transitions import allowed
+from evaluation.meeting.models import Remark
 from evaluation.opinion.models import Opinion, OpinionTopic
-from evaluation.opinion.states import OpinionState
 from evaluation.plan.models import Assessment
 from evaluation.rectification.models import Decision, Item
 from evaluation.rectification.problems.raised import Origin, keys_of
 from evaluation.rectification.states import Outcome
-from evaluation.result.models import RemarkState, Result, VoterRemark
+from evaluation.result.models import Result
 from evaluation.result.papers.office_wording import bare
+from evaluation.result.raised.actions import reword_raised
+from evaluation.result.raised.gathering import Origin as Source
+from evaluation.result.raised.gathering import passed_on
+from evaluation.result.raised.transitions import REWORD_RAISED
 from evaluation.result.transitions import SORT_REMARKS
+from evaluation.roster.models import Membership
 from evaluation.suggestion.actions.searching import update_search_index
 from evaluation.suggestion.states import State
 
 NOT_WORDED = "（问题表述待重新确定）"
 
 
-def source_of(row: Item | Decision) -> Opinion | VoterRemark | None:
-    return row.opinion or row.written
+def source_of(row: Item | Decision) -> Source | None:
+    return row.opinion or row.written or row.remark
 
 
-def standing_words(source: Opinion | VoterRemark) -> str:
+def _subject_of(source: Source) -> Assessment:
+    return cast("Assessment", source.agenda_item.assessment) if isinstance(source, Remark) else source.assessment
+
+
+def standing_words(source: Source) -> str:
     """The words in which it is passed on as a problem; empty if it is not."""
-    if not source.is_problem or source.state not in {OpinionState.KEPT, RemarkState.PASSED_ON}:
-        return ""
-    return source.topic.title if isinstance(source, Opinion) and source.topic else source.text
+    return _standing([_subject_of(source).pk]).get(source, "")
+
+
+def _standing(assessments: Sequence[int]) -> dict[Source, str]:
+    """What was said in the hall may be listed without being marked as a problem."""
+    entries = (raised for of_one in passed_on(assessments).values() for raised in of_one)
+    listable = (raised for raised in entries if raised.is_problem or isinstance(raised.origin, Remark))
+    return {raised.origin: raised.title or raised.wording for raised in listable}
+
+
+def pass_on_wording(origin: Origin | None, wording: str, by: Membership) -> None:
+    """Make the office's wording of a problem the one that is passed on, unless the source's year is over."""
+    if not isinstance(origin, Source) or not is_wording(wording):
+        return
+    about, former = _subject_of(origin), standing_words(origin)
+    if former and bare(former) != bare(wording) and allowed(in_person(by), REWORD_RAISED, about):
+        reword_raised(assessment=about, origin=origin, text=wording, by=in_person(by))
 
 
 def digest_of(words: str) -> str:
@@ -42,11 +67,11 @@ def digest_of(words: str) -> str:
 
 def taken_from(origin: Origin | None, wording: str, *, by_office: bool = True) -> dict[str, Any]:
     """The fields of an item or a decision that say how its wording stands to its source."""
-    if not isinstance(origin, Opinion | VoterRemark):
+    if not isinstance(origin, Source):
         return {}
     source = type(origin).objects.get(pk=origin.pk)
-    words, spare = standing_words(source), [source.assessment.subject.plain_name]
-    said = [words, source.text, source.original]
+    words, spare = standing_words(source), [_subject_of(source).subject.plain_name]
+    said = [words, source.text, getattr(source, "original", "")]
     offered = {bare(text) for text in (*said, *(without_details(text, spare=spare) for text in said))}
     return {"source_digest": digest_of(words), "is_borrowed": not by_office or bare(wording) in offered}
 
@@ -61,14 +86,16 @@ def on_source_event(_by: object, action: str, targets: Sequence[Model]) -> None:
 
 
 def follow_sources(assessments: set[int]) -> None:
-    """Bring what was built on these subjects' opinions and ballot comments in line with them, in later years too."""
+    """Bring what was built on these subjects' opinions, remarks and comments in line with them, in later years too."""
     built_on = Q(opinion__assessment__in=assessments) | Q(written__assessment__in=assessments)
-    sources, changed = ("opinion__topic", "written"), set()
+    built_on |= Q(remark__agenda_item__assessment__in=assessments)
+    sources, changed = ("opinion", "written", "remark"), set()
     rows: list[Item | Decision] = [*Item.objects.filter(built_on).select_related(*sources)]
     rows += Decision.stored.filter(built_on).select_related(*sources)
+    standing = _standing(list(assessments)) if rows else {}
     for row in rows:
         source = source_of(row)
-        words = standing_words(source) if source else ""
+        words = standing.get(source, "") if source else ""
         if digest_of(words) != row.source_digest:
             _follow(row, words)
             changed.add(row.assessment_id)
@@ -119,10 +146,13 @@ def entitle(item: Item) -> None:
             notice.save(update_fields=["facts"])
 
 
-def word_anew(item: Item, problem: str) -> None:
-    """The office has read the item and gives it these words. The item is not saved."""
+def word_anew(item: Item, problem: str, by: Membership | None = None) -> None:
+    """The office has read the item and gives it these words, which `by` passes on. The item is not saved."""
     source = source_of(item)
     if problem != item.problem:
+        if by:
+            pass_on_wording(source, problem, by)
+            item.refresh_from_db(fields=["source_digest"])
         item.problem = problem
         item.is_borrowed = bool(taken_from(source, problem).get("is_borrowed") and source and standing_words(source))
         entitle(item)

@@ -89,6 +89,7 @@ class _Row(SheetRow):
     responsible = forms.CharField(label=_("Person responsible"), max_length=60, required=False)
     day = DayCell(label=_("Measures drawn up on"), required=False)
     reason = ReasonField(label=_("Why not taken up"), required=False, widget=forms.TextInput)
+    shares_reason = forms.BooleanField(label=_("The deputy and the voter read the reason"), required=False)
     no_problem = forms.BooleanField(label=_("Names no problem"), required=False)
     listed = forms.BooleanField(label=_("Take up"), required=False)
     lock_version = forms.IntegerField(widget=forms.HiddenInput, min_value=0, required=False)
@@ -99,7 +100,7 @@ class _Row(SheetRow):
 
     def prepare(self) -> None:
         if self.item is None:
-            self.show(reason="", no_problem="", listed="", lock_version="")
+            self.show(reason="", shares_reason="", no_problem="", listed="", lock_version="")
             return
         about, raised = self.item.about, self.item.raised
         page = reverse("list_of_items", args=[about.code])
@@ -123,7 +124,7 @@ class _Row(SheetRow):
         self.initial["due_on"] = item.proposed_due_on or item.due_on
         self.show(no_problem="")
         if not item.is_proposal:
-            self.show(problem=item.problem, reason="")
+            self.show(problem=item.problem, reason="", shares_reason="")
         if not item.awaits_approval:
             self.show(listed="")
             return
@@ -168,6 +169,7 @@ class _Row(SheetRow):
                 raised=self.item.raised if isinstance(self.item.raised, Item) else self.item.raised.origin,
                 problem=typed["problem"],
                 reason=typed["reason"],
+                shares_reason=typed["shares_reason"],
                 is_problem=not typed.get("no_problem"),
                 by=by,
             )
@@ -208,7 +210,7 @@ class _Row(SheetRow):
 
 
 class MeasuresSheet(ClosingSheet):
-    """Recording and approving are one save. Where nothing is signed off, it is the last sheet and closes the lists."""
+    """Recording and approving are one save. Where nothing is signed off, it ends the stage."""
 
     row_class = _Row
     field_order = ("day", "due_on", "source")
@@ -232,8 +234,7 @@ class MeasuresSheet(ClosingSheet):
         )
         if self.needs_sign_off:
             self.fields["due_on"].initial = proposed(self._usual_deadline)
-        if self.needs_sign_off or not self.plan.assessments.filter(items=None).exists():
-            del self.fields["close"]
+        del self.fields["close"]
         if self.plan.is_about_deputies:
             del self.columns["responsible"]
         if not any(isinstance(row.raised, Candidate) and row.raised.is_point for row in self.problems):

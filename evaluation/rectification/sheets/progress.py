@@ -2,7 +2,7 @@
 
 from datetime import date
 from functools import cached_property
-from typing import Any, cast
+from typing import Any
 
 from django import forms
 from django.db.models import Prefetch, Q, TextChoices
@@ -26,7 +26,7 @@ from evaluation.rectification import actions
 from evaluation.rectification.actions.disputes import LONGEST_NOTE
 from evaluation.rectification.models import Dispute
 from evaluation.rectification.papers.items import DEEDS
-from evaluation.rectification.queries import FOLLOWED, items, with_disputes
+from evaluation.rectification.queries import FOLLOWED, items, of_earlier_years, with_disputes
 from evaluation.rectification.sheets.closing import ClosingSheet
 from evaluation.rectification.signers import OFFICE
 from evaluation.rectification.states import DisputeState, ItemState
@@ -34,6 +34,7 @@ from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
 _AT_WORK = (ItemState.UNDER_WAY, ItemState.RETURNED)
+_ORDER = ("-assessment__plan__year", "assessment__plan", "assessment__order", "pk")
 
 
 class _Verdict(TextChoices):
@@ -47,11 +48,17 @@ _SYNONYMS = {"整改中": _Verdict.GOES_ON, "退回": _Verdict.GOES_ON, "完成"
 
 def _open_items(plan: Plan, by: Membership) -> list[Any]:
     """Items, each with its `reports`, the latest first, and the voters' `answers` that await the office."""
-    rows = with_disputes(items().filter(of(recorder)(by), assessment__plan=plan, assessment__plan__state__in=FOLLOWED))
+    followed = Q(assessment__plan=plan, assessment__plan__state__in=FOLLOWED) | of_earlier_years(plan)
+    rows = with_disputes(items().filter(of(recorder)(by), followed))
     rows = rows.filter(Q(state__in=[*_AT_WORK, ItemState.HANDED_IN]) | Q(awaits_ruling=True))
     reports = Prefetch("steps", Step.objects.filter(action__in=DEEDS).order_by("-pk"), to_attr="reports")
     answers = Prefetch("disputes", Dispute.objects.filter(state=DisputeState.WAITING), to_attr="answers")
-    return list(rows.prefetch_related(reports, answers, "evidence").order_by("assessment__order", "pk"))
+    return list(rows.prefetch_related(reports, answers, "evidence").order_by(*_ORDER))
+
+
+def _takes_a_tick(item: Any) -> bool:
+    """Return whether one tick says that it is done: nobody signs it off, and no voter awaits an answer."""
+    return item.state in _AT_WORK and not (item.needs_sign_off or item.answers)
 
 
 class _AsShown(forms.HiddenInput):
@@ -71,6 +78,7 @@ class _Row(SheetRow):
     identified_by = ("problem",)
     about = KnownCell(label=_("Deputy"))
     problem = TextCell(label=_("Problem"))
+    done = forms.BooleanField(label=_("Work done"), required=False)
     text = TextCell(label=_("What was done"), required=False)
     verdict = ChoiceCell(label=_("Status"), choices=_Verdict.choices, synonyms=_SYNONYMS, required=False)
     day = DayCell(label=_("Day of the report"), required=False)
@@ -82,7 +90,8 @@ class _Row(SheetRow):
         item = self.item
         page = format_html('<a href="{}">{}</a>', reverse("item", args=[item.code]), item.problem)
         self.show(about=item.assessment.subject.name, problem=page)
-        self.below = SafeString(self.sheet.details.render({"item": item}))
+        is_earlier = item.assessment.plan_id != self.sheet.plan.pk
+        self.below = SafeString(self.sheet.details.render({"item": item, "is_earlier": is_earlier}))
         self.shown = repr([item.state, *(step.pk for step in item.reports[:1]), *(each.pk for each in item.answers)])
         self.fields["seen"].widget, self.initial["seen"] = _AsShown(self.shown), proposed(self.shown)
         if item.answers:
@@ -91,6 +100,7 @@ class _Row(SheetRow):
             self.show(finding="", passed_on="")
         if item.state not in {*_AT_WORK, ItemState.HANDED_IN}:
             self.show(text="", day="")
+        self.show(**{"verdict" if _takes_a_tick(item) else "done": ""})
 
     @cached_property
     def is_filled(self) -> bool:
@@ -105,6 +115,8 @@ class _Row(SheetRow):
         is_submitted = item.state == ItemState.HANDED_IN
         if typed.get("seen") != self.shown:
             raise forms.ValidationError(gettext("This item has changed. Read it, and save again."))
+        if "done" in typed and not typed["done"]:
+            self._require("text", gettext("The rest of this line needs this too."))
         if "verdict" not in typed:
             return typed
         if item.answers or (is_submitted and typed["verdict"] != _Verdict.SIGNED_OFF):
@@ -142,6 +154,10 @@ class _Row(SheetRow):
 
     def save(self, by: Membership) -> None:
         typed, item = self.cleaned_data, self.item
+        if "done" in typed:
+            report_or_finish = actions.finish_item if typed["done"] else actions.report_progress
+            report_or_finish(item=item, text=typed["text"], by=self.recorder(by))
+            return
         verdict, text, is_at_work = typed["verdict"], typed.get("text", ""), item.state in _AT_WORK
         rules, is_submitted = self._rules, item.state == ItemState.HANDED_IN
         if is_at_work and text:
@@ -170,7 +186,7 @@ class _Row(SheetRow):
 class ProgressSheet(ClosingSheet):
     """Progress, the report that it is done, and the office's sign-off are one save.
 
-    Where the plan has no sign-off, what is done is settled.
+    Where the plan has no sign-off, one tick says that a measure is done. What earlier years left open is here too.
     """
 
     row_class = _Row
@@ -190,10 +206,10 @@ class ProgressSheet(ClosingSheet):
         self.fields["day"].label = self.columns["day"].label
         if not self.has_answers:
             del self.columns["finding"], self.columns["passed_on"]
-        if not any(item.needs_sign_off or item.answers or item.state not in _AT_WORK for item in self.open_items):
-            del self.fields["signed_off_on"]
-            for verdict in (self.fields["verdict"], self.columns["verdict"]):
-                cast("ChoiceCell", verdict).choices = _Verdict.choices[:-1]
+        if not any(map(_takes_a_tick, self.open_items)):
+            del self.columns["done"]
+        elif all(map(_takes_a_tick, self.open_items)):
+            del self.fields["verdict"], self.fields["signed_off_on"], self.fields["close"], self.columns["verdict"]
 
     def clean_signed_off_on(self) -> date | None:
         day: date | None = self.cleaned_data["signed_off_on"]

@@ -1,9 +1,11 @@
+from functools import partial
+
 from django.contrib import messages
 from django.db.models import Count, Q
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
+from django.views.decorators.http import require_http_methods, require_POST
 
 from evaluation.core.views import answer, only_for
 from evaluation.opinion.outstanding import outstanding
@@ -11,11 +13,14 @@ from evaluation.plan.models import Plan
 from evaluation.plan.queries import plans_seen_by
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
+from evaluation.rectification.adding import add_stage
+from evaluation.rectification.forms.steps import StageForm
 from evaluation.rectification.models import Item
 from evaluation.rectification.papers.items import DEEDS
 from evaluation.rectification.sheets.closing import ClosingSheet
 from evaluation.rectification.sheets.measures import MeasuresSheet
 from evaluation.rectification.sheets.progress import ProgressSheet
+from evaluation.rectification.sheets.unconfirmed import UnconfirmedSheet, unconfirmed_items
 from evaluation.roster.requests import MemberRequest
 from evaluation.roster.states import Role
 
@@ -32,6 +37,33 @@ def measures_sheet(request: MemberRequest, code: str) -> HttpResponse:
 def progress_sheet(request: MemberRequest, code: str) -> HttpResponse:
     sheet = ProgressSheet(request, _plan(request, code))
     return _answer(request, sheet, "rectification/progress_sheet.html", _("Progress recorded."))
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@only_for(Role.ORGANISER)
+def unconfirmed_sheet(request: MemberRequest) -> HttpResponse:
+    items = list(unconfirmed_items(request.membership))
+    if not items:
+        return redirect("list_items")
+    sheet, template = UnconfirmedSheet(request, items), "rectification/unconfirmed_sheet.html"
+    return answer(
+        request, sheet.save, sheet, template=template, message=_("Progress recorded."), then=redirect("list_items")
+    )
+
+
+@require_POST
+@only_for(Role.ORGANISER)
+def add_rectification(request: MemberRequest, code: str) -> HttpResponse:
+    plan = _plan(request, code)
+    return answer(
+        request,
+        partial(add_stage, plan=plan),
+        StageForm(request.POST),
+        template="rectification/add_stage.html",
+        facts={"plan": plan},
+        message=_("Rectification was added to the plan."),
+        then=redirect("measures_sheet", code),
+    )
 
 
 def _plan(request: MemberRequest, code: str) -> Plan:

@@ -37,6 +37,7 @@ from evaluation.rectification.transitions import (
     ADD,
     CLOSE_LIST,
     END,
+    FINISH,
     HAND_IN,
     PLAN,
     REOPEN,
@@ -249,6 +250,11 @@ def report_progress(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def hand_in_item(request: MemberRequest, code: str) -> HttpResponse:
     return _step(request, code, HAND_IN, _("Item submitted for sign-off."))
+
+
+@require_POST
+def finish_item(request: MemberRequest, code: str) -> HttpResponse:
+    return _step(request, code, FINISH, _("Item marked as done."))
 
 
 @require_POST

@@ -25,7 +25,7 @@ from evaluation.rectification.states import ItemSource
 from evaluation.roster.models import Membership
 from evaluation.roster.states import SUBJECT_ROLES
 
-OTHER_ENDS = ("part_of", "reason", "no_problem")
+OTHER_ENDS = ("part_of", "reason", "shares_reason", "no_problem")
 
 
 def _key(item: Item) -> str:
@@ -46,10 +46,9 @@ class ProblemRow(forms.Form):
     due_on = DayField(label=_("Complete by"))
     part_of = forms.ChoiceField(label=_("It is part of"), required=False)
     reason = ReasonField(
-        label=_("Or why it is not taken up"),
-        help_text=_("The voter and the deputy read this, and the report upward prints it."),
-        required=False,
+        label=_("Or why it is not taken up"), help_text=_("Only the office reads this."), required=False
     )
+    shares_reason = forms.BooleanField(label=_("The deputy and the voter read the reason"), required=False)
     no_problem = forms.BooleanField(label=_("This sentence names no problem"), required=False)
     lock_version = forms.IntegerField(widget=forms.HiddenInput, min_value=0)
 
@@ -57,7 +56,7 @@ class ProblemRow(forms.Form):
         self.about, self.stage_ends = about, page.stage_ends
         self.item = about if isinstance(about, Item) else None
         self.key = _key(about) if isinstance(about, Item) else about.key
-        self.is_ticked = data is not None and self.key in data.getlist("raised")
+        self.may_tick = bool(self.item) or page.may_add
         initial: dict[str, Any] = {"wording": without_details(about.problem, spare=[page.subject.plain_name])}
         if self.item:
             initial = {"wording": about.problem, "due_on": self.item.proposed_due_on}
@@ -73,6 +72,10 @@ class ProblemRow(forms.Form):
             left_out |= dict.fromkeys(OTHER_ENDS, True)
         for name in (name for name, is_left_out in left_out.items() if is_left_out):
             del self.fields[name]
+        # what was marked as a problem comes ticked, and any other end that is entered takes the tick's place
+        is_marked = isinstance(about, Item) or about.is_problem
+        self.is_proposed = data is None and is_marked and is_wording(initial["wording"])
+        self.is_ticked = data is not None and self.key in data.getlist("raised") and not self.ends_otherwise
         if not (self.is_filled or is_wording(initial["wording"])):
             self.fields["wording"].help_text = MaskInWording.now
 
@@ -100,7 +103,8 @@ class ProblemRow(forms.Form):
         if chosen > 1:
             self.add_error(None, _("Choose one: tick the problem, make it part of another, or say why not."))
         elif not chosen and self.is_filled and not self.errors:
-            self.add_error(None, _("You changed this. Tick it, make it part of another, or say why not."))
+            unticked = _("You changed this. Tick it, make it part of another, or say why not.")
+            self.add_error(None, unticked if self.may_tick else _("Say why this problem is not taken up."))
         is_printed = chosen == 1 and not any(ends[1:]) and (self.item is None or self.item.is_proposal)
         if is_printed and not is_wording(typed.get("wording", "")):
             self.add_error("wording", MaskInWording.now)
@@ -125,6 +129,7 @@ class ProblemRow(forms.Form):
             problem=typed["wording"],
             part_of=listed.get(typed["part_of"]),
             reason=typed["reason"],
+            shares_reason=typed["shares_reason"],
             is_problem=not typed.get("no_problem"),
             by=by,
         )
@@ -152,12 +157,14 @@ class ListForm(ProblemForm):
         for row in self.rows:
             row.offer_parts(list(others.items()))
         self.fields["problem"].required = not self.ticked and not any(row.is_filled for row in self.rows)
+        if self.rows and not self.page.may_add:  # the page has no such field
+            self.fields["problem"].required = False
         if by.role in SUBJECT_ROLES:
             del self.fields["source"]
 
     @property
     def is_filled(self) -> bool:
-        return not self.fields["problem"].required or bool(self.data.get("problem", "").strip())
+        return bool(self.ticked or any(row.is_filled for row in self.rows) or self.data.get("problem", "").strip())
 
     @property
     def awaiting(self) -> list[ProblemRow]:
@@ -170,6 +177,8 @@ class ListForm(ProblemForm):
     def clean(self) -> dict[str, Any]:
         if any(row.is_filled and row.errors for row in self.rows):
             self.add_error(None, gettext("Some lines are incomplete. They are marked below."))
+        elif not (self.is_filled or self.errors):
+            self.add_error(None, gettext("Nothing was entered. Fill in at least one line."))
         return self.cleaned_data
 
     @transaction.atomic

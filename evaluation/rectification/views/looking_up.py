@@ -83,7 +83,7 @@ def _progress(request: HttpRequest, opinion: Opinion, code: str) -> dict[str, ob
         "opinion": opinion,
         "last_day": last_look_up_day(opinion),
         "items": [_section(item, disputes.get(item.pk), is_part=item.pk in merged_into) for item in items],
-        "declined": declined.reason if declined and not items else "",
+        "declined": None if items else declined,
         "resolved": ResolvedForm(initial={"code": code}),
         "is_asked": any(map(_can_be_judged, items)),
         "is_open": is_followed(opinion),

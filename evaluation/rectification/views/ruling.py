@@ -13,6 +13,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.forms.answering import posted
 from documents.forms.fields import ReasonField
+from evaluation.core.errors import NotAllowed
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer
 from evaluation.core.wording import join_sentences
@@ -23,7 +24,7 @@ from evaluation.rectification.forms.steps import READERS
 from evaluation.rectification.models import Item
 from evaluation.rectification.queries import DONE, lists_visible_to, visible_to
 from evaluation.rectification.states import DisputeState, ItemState
-from evaluation.rectification.transitions import DECIDE, REOPEN
+from evaluation.rectification.transitions import DECIDE, REOPEN, is_office_for
 from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
@@ -76,9 +77,16 @@ def _item(request: MemberRequest, code: str) -> Item:
     return item
 
 
+def _disputed_item(request: MemberRequest, code: str) -> Item:
+    item, by = _item(request, code), request.membership
+    if not is_office_for(by, item.assessment):
+        raise NotAllowed(role=by.get_role_display())
+    return item
+
+
 @require_http_methods(["GET", "HEAD", "POST"])
 def rule_on_disputes(request: MemberRequest, code: str) -> HttpResponse:
-    item = _item(request, code)
+    item = _disputed_item(request, code)
     form, is_done = RulingForm(posted(request), item), item.state in DONE
     return answer(
         request,
@@ -94,7 +102,7 @@ def rule_on_disputes(request: MemberRequest, code: str) -> HttpResponse:
 @require_POST
 def take_back_ruling(request: MemberRequest, code: str) -> HttpResponse:
     """The last ruling, for all the answers that it was given to."""
-    item = _item(request, code)
+    item = _disputed_item(request, code)
     ruled = item.disputes.filter(state__in=[DisputeState.ACCEPTED, DisputeState.UPHELD]).order_by("ruled_on", "pk")
     if last := ruled.last():
         with transaction.atomic():
@@ -128,7 +136,13 @@ def unlist_item(request: MemberRequest, code: str) -> HttpResponse:
     if "reason" in request.POST:
         reason = request.POST["reason"].replace("\0", "")
         actions.decide_problem(
-            assessment=item.assessment, raised=item, problem=item.problem, reason=reason, even_if_listed=True, by=by
+            assessment=item.assessment,
+            raised=item,
+            problem=item.problem,
+            reason=reason,
+            even_if_listed=True,
+            shares_reason="shares_reason" in request.POST,
+            by=by,
         )
     else:
         actions.unlist_item(item=item, by=by)

@@ -256,6 +256,12 @@ class ResultPage:
         return next((objection for objection in self.objections if not objection.answer), None) if waiting else None
 
     @property
+    def answered_objection(self) -> Objection | None:
+        """Return the last objection if it has its answer, which stands first on the page."""
+        last = max(self.objections if self.reads_words else (), key=lambda objection: objection.pk, default=None)
+        return last if last and last.answered_at else None
+
+    @property
     def history(self) -> list[dict[str, Any]]:
         """What happened, for the timeline."""
         steps: list[dict[str, Any]] = [{"at": self.result.made_at, "what": _("Counted and graded")}]

@@ -10,6 +10,7 @@ from evaluation.roster.models import Congress, Membership, User
 from evaluation.roster.states import Role
 
 PASSWORD = "Qingfeng-2026-yu"  # noqa: S105 - of made-up people, printed for everybody who tries the product
+LOOK_UP_CODE = "BAISHI2345LAMP67"  # of the made-up opinion that is followed from the poster to its end
 # in the order of the page; the first takes the tour
 SEES = {
     ("qinghe", Role.ORGANISER): _("A town's clerk, with reports to review and a finished vote on projects."),
@@ -28,6 +29,11 @@ class DemoAccount:
     user: User
     congress: Congress
     sees: Promise
+
+    @property
+    def look_up_code(self) -> str:
+        """Return the code of the opinion to follow, beside the account of the clerk who dealt with it."""
+        return LOOK_UP_CODE if self.sees is SEES["baishi", Role.ORGANISER] else ""
 
 
 def office_entry(congress: Congress) -> tuple[str, ...]:

@@ -25,6 +25,10 @@ suggest_item       POST   403     403    404    409    404   404     404    403 
 report_progress    POST   409     403    404    409    404   404     404    403    404   | 404    404   404    | in
 evidence           GET    200     200    404    200    404   404     404    200    404   | 404    404   404    | in
 hand_in_item       POST   409     403    404    409    404   404     404    403    404   | 404    404   404    | in
+finish_item        POST   409     403    404    409    404   404     404    403    404   | 404    404   404    | in
+add_rectification  POST   set     404    404    404    404   404     404    404    404   | 404    404   404    | in
+unconfirmed_sheet  GET    set     404    404    404    404   404     404    404    404   | set    404   set    | in
+unconfirmed_sheet  POST   set     404    404    404    404   404     404    404    404   | set    404   set    | in
 return_item        POST   set     set    404    403    404   404     404    403    404   | 404    404   404    | in
 sign_off_item      POST   set     set    404    403    404   404     404    403    404   | 404    404   404    | in
 reopen_item        POST   409     409    404    403    404   404     404    403    404   | 404    404   404    | in
@@ -45,9 +49,9 @@ sign_off_items     POST   set     set    set    set    set   set     set    set 
 take_back_decision POST   set     set    404    403    404   404     404    403    404   | 404    404   404    | in
 take_back_approval POST   409     409    404    403    404   404     404    403    404   | 404    404   404    | in
 unlist_item        POST   409     409    404    403    404   404     404    403    404   | 404    404   404    | in
-rule_on_disputes   GET    200     200    404    403    404   404     404    403    404   | 404    404   404    | in
-rule_on_disputes   POST   422     422    404    403    404   404     404    403    404   | 404    404   404    | in
-take_back_ruling   POST   set     set    404    403    404   404     404    403    404   | 404    404   404    | in
+rule_on_disputes   GET    200     403    404    403    404   404     404    403    404   | 404    404   404    | in
+rule_on_disputes   POST   422     403    404    403    404   404     404    403    404   | 404    404   404    | in
+take_back_ruling   POST   set     403    404    403    404   404     404    403    404   | 404    404   404    | in
 look_up            GET    200
 look_up            POST   404
 confirm_resolved        POST   404
@@ -65,7 +69,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
     item = hand_in_item(item=item, text="已进站", by=people.deputy)
     names = {line.split()[0] for line in TABLE.splitlines() if line and not line.startswith("#")}
     found: dict[str, dict[str, Any]] = {name: {"code": item.code} for name in names}
-    found["measures_sheet"] = found["progress_sheet"] = {"code": assessment.plan.code}
+    found["measures_sheet"] = found["progress_sheet"] = found["add_rectification"] = {"code": assessment.plan.code}
     for name in ("list_of_items", "add_item", "close_list", "reopen_list", "record_ledger"):
         found[name] = {"code": assessment.code}
     for name in (
@@ -75,6 +79,7 @@ def arguments(people: People) -> dict[str, dict[str, Any]]:
         "confirm_resolved",
         "rectification_overview",
         "sign_off_items",
+        "unconfirmed_sheet",
     ):
         del found[name]
     found["take_back_decision"] = {"code": assessment.code, "number": 1}
@@ -99,6 +104,7 @@ def posted(people: People) -> dict[str, dict[str, Any]]:
         "reopen_item": words,
         "resume_item": words,
         "record_ledger": {"new0-problem": "调研不深", "listed_on": localdate().isoformat()},
+        "add_rectification": {"last_day": "2027-03-31"},
         "reopen_list": {"reason": "误点"},
         "look_up": {"code": "AAAA"},
         "confirm_resolved": {"code": "AAAA", "resolved": "yes"},

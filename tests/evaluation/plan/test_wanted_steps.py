@@ -74,7 +74,7 @@ def test_without_objections_a_result_is_final_once_it_is_told(people, objections
 
 
 @pytest.mark.parametrize("sign_off", [True, False])
-def test_without_sign_off_a_problem_is_dealt_with_by_its_measure(people, sign_off):
+def test_a_measure_is_followed_with_or_without_sign_off(people, sign_off):
     about, by = make_assessment(make_plan(people.town, sign_off=sign_off), people.deputy_mandate), people.insider
     item = actions.add_item(assessment=about, problem="走访偏少", source="self", by=by)
     today = timezone.localdate()
@@ -86,9 +86,9 @@ def test_without_sign_off_a_problem_is_dealt_with_by_its_measure(people, sign_of
         open_items(about.plan).exists(),
         left_open_before(next_year, [people.deputy_mandate.deputy_id]).exists(),
     ]
-    assert followed == [sign_off] * 4
+    assert followed == [True] * 4
     counts = account_of(about).counts
-    assert (counts.raised, counts.still_open, counts.measured) == (1, sign_off, not sign_off)
+    assert (counts.raised, counts.still_open, counts.measured) == (1, 1, 0)
 
 
 @pytest.mark.slow
@@ -101,5 +101,5 @@ def test_without_sign_off_the_ledger_takes_a_measure_without_a_deadline(people, 
     line = {"new0-problem": "走访偏少", "new0-measure": "每月走访", "new0-responsible": "本人"}
     assert clerk.post(address, {**line, "planned_on": day, "closed_on": day}).status_code == 302
     assert (about.items.get().due_on, about.listclosings.count()) == (None, 1)
-    assert "已制定措施" in clerk.get(reverse("list_of_items", args=[about.code])).text
+    assert "整改中" in clerk.get(reverse("list_of_items", args=[about.code])).text
     assert clerk.get(reverse("item", args=[about.items.get().code])).status_code == 200

@@ -80,7 +80,14 @@ def test_a_list_with_an_undecided_problem_cannot_be_closed_singly_or_with_others
     with pytest.raises(Undecided, match="还有2个问题"):
         actions.close_list(assessment=assessment, leave_open=True, by=office)
     for text in (WATER, EXIT):
-        actions.decide_problem(assessment=assessment, raised=five[text], problem=text, reason="另案办理", by=office)
+        actions.decide_problem(
+            assessment=assessment,
+            raised=five[text],
+            problem=text,
+            reason="另案办理",
+            shares_reason=text == WATER,
+            by=office,
+        )
     assert Todo.objects.filter(kind="rectification.close").exists()
     meeting = Meeting.objects.create(plan=assessment.plan, title="述职大会", starts_at=timezone.now())
     place = AgendaItem.objects.create(meeting=meeting, assessment=assessment, order=1)
@@ -92,7 +99,7 @@ def test_a_list_with_an_undecided_problem_cannot_be_closed_singly_or_with_others
     assert ListClosing.objects.exists()
     assert account_of(assessment).counts == ProblemCounts(solved=3, not_taken_up=2, merged=1)
     assert "共梳理问题5项，已办结3项，未列入整改2项。" in upward()
-    assert f"{WATER}（另案办理）" in rectify_ledger(assessment.plan).account
+    assert rectify_ledger(assessment.plan).account.endswith(f"理由：{WATER}（另案办理）。")
 
 
 @pytest.mark.slow
@@ -101,8 +108,8 @@ def test_one_form_words_merges_and_declines_and_each_is_taken_back(assessment, f
     key = {text: f"opinion-{opinion.pk}" for text, opinion in five.items()}
     typed = {f"{key[text]}-wording": text for text in five} | {"separately": "yes", "raised": [key[ROAD]]}
     typed |= {f"{key[ROAD]}-wording": "通村公路积水", f"{key[LAMPS]}-part_of": key[ROAD]}
-    typed |= {f"{key[EXIT]}-reason": "属省级规划事项"}
-    for wrong in ({"raised": [key[ROAD], key[EXIT]]}, {f"{key[WATER]}-wording": "水压不足"}, {"raised": []}):
+    typed |= {f"{key[EXIT]}-reason": "属省级规划事项", f"{key[EXIT]}-shares_reason": "on"}
+    for wrong in ({f"{key[WATER]}-wording": "水压不足"}, {"raised": []}):
         refused = office.post(address, typed | wrong)
         assert (refused.status_code in {409, 422}, "属省级规划事项" in refused.text) == (True, True), wrong
         assert not Item.objects.exists()

@@ -30,7 +30,8 @@ def test_what_is_open_goes_to_the_top_of_next_year(item: Item, people: People) -
     close_list(assessment=item.assessment, leave_open=True, by=people.colleague)
     following = make_assessment(make_plan(people.town, year=2027), people.deputy_mandate)
     (new,) = carry_over_items(assessments=[following], by=people.insider)
-    assert (new.came_from, new.problem, new.state) == (item, "走访选民偏少", ItemState.OPEN)
+    assert (new.came_from, new.problem, new.state) == (item, "走访选民偏少", ItemState.UNDER_WAY)
+    assert (new.measure, new.due_on) == (item.measure, item.due_on)
     assert left_from_last_year(following).get() == new
     assert not unresolved(item.assessment).exists()
 

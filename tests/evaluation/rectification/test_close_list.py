@@ -17,13 +17,14 @@ from evaluation.opinion.models import Opinion
 from evaluation.plan.errors import NotUnderWay
 from evaluation.plan.models import Assessment
 from evaluation.plan.states import PlanState
-from evaluation.rectification.actions import add_item, close_list, reopen_list
+from evaluation.rectification.actions import add_item, close_list, reopen_list, sign_off_item
 from evaluation.rectification.errors import ListClosed, ListOpen
 from evaluation.rectification.models import Item, ListClosing
 from evaluation.result.models import Result
 from evaluation.result.states import ResultState
 from evaluation.roster.errors import NotAllowed, NotYourself
 from evaluation.roster.models import Membership
+from tests.evaluation.rectification.five import handed_in
 from tests.factories import make_assessment, make_plan, make_result
 from tests.locks import locks_before
 from tests.people import People
@@ -96,6 +97,8 @@ def test_the_page_shows_the_closing_and_offers_only_to_open_it(
     leader.post(reopen, {"reason": ""})
     assert reopen in leader.get(address).content.decode()
     leader.post(reopen, {"reason": "误点"})
+    assert close not in leader.get(address).text, "an empty list needs no closing"
+    add_item(assessment=assessment, problem="走访偏少", by=people.insider)
     page = leader.get(address).content.decode()
     assert "误点" in page
     assert reopen not in page
@@ -115,16 +118,16 @@ def test_a_problem_waits_for_whoever_is_just_closing_the_list(people: People) ->
 
 
 @pytest.mark.slow
-def test_whoever_closes_an_empty_list_is_told_that_problems_were_raised(people: People, signed_in: SignIn) -> None:
+def test_an_empty_list_shows_the_problems_that_await_a_decision(people: People, signed_in: SignIn) -> None:
     assessment = make_assessment(make_plan(people.town), people.deputy_mandate)
     address, leader = reverse("list_of_items", args=[assessment.code]), signed_in(people.colleague)
-    assert "直接办结清单即可" in leader.get(address).content.decode()
+    assert "无需办理" in leader.get(address).content.decode()
     Opinion.objects.create(
         assessment=assessment, channel="visit", heard_on=localdate(), text="电话打不通", is_problem=True, state="kept"
     )
     page = leader.get(address).content.decode()
-    assert "已有人提出问题" in page
-    assert "直接办结清单即可" not in page
+    assert "电话打不通" in page
+    assert "无需办理" not in page
 
 
 @pytest.mark.slow
@@ -148,6 +151,8 @@ def test_lists_without_work_are_closed_in_one_step(people: People, signed_in: Si
         told = make_result(one, *BALLOTS, due=5, grade="满意")
         Result.objects.filter(pk=told.pk).update(state=ResultState.ACKNOWLEDGED, notified_at=localtime())
     add_item(assessment=waiting, source="question", problem="走访偏少", by=people.insider)
+    item = add_item(assessment=done, problem="走访偏少", by=people.insider)
+    sign_off_item(item=handed_in(item, people.insider), by=people.insider)
     refresh(Assessment, [done.pk, waiting.pk])
     day = localtime().date()
     with time_machine.travel(localtime() + timedelta(days=3)):

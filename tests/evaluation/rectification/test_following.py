@@ -51,25 +51,28 @@ def outside(assessment, people):
 
 def declined(opinion, by, words=""):
     about = opinion.assessment
-    return actions.decide_problem(assessment=about, raised=opinion, problem=words or opinion.text, reason="已转", by=by)
+    return actions.decide_problem(
+        assessment=about, raised=opinion, problem=words or opinion.text, reason="已转", shares_reason=True, by=by
+    )
 
 
 def praised(opinion, by):
     arrange_opinions(assessment=opinion.assessment, placings=[Placing([opinion.pk], Nature.PRAISE)], by=by)
 
 
-def test_borrowed_words_follow_a_rewording_and_the_offices_own_stay(assessment, five, people):
+def test_a_problem_has_one_wording_wherever_it_is_changed(assessment, five, people):
     by = people.insider
     declined(five[WATER], by)
     listed(five[ROAD], by)
     actions.confirm_resolved(code=CODES[ROAD], resolved=False, by=by)
     actions.add_item(assessment=assessment, problem="广场照明失修", raised=five[LAMPS], by=by)
+    assert Opinion.objects.get(pk=five[LAMPS].pk).text == "广场照明失修"
     for old, new in ((WATER, "水压不足"), (ROAD, "道路积水"), (LAMPS, "灯不亮")):
         reword_opinion(opinion=five[old], text=new, by=by)
     shown = outside(assessment, people) + str(list(Notice.objects.values_list("facts")))
-    assert [words for words in (WATER, ROAD, LAMPS, "灯不亮") if words in shown] == []
-    assert "水压不足（已转）" in shown
-    assert list(Item.objects.values_list("title", flat=True)) == ["道路积水", "广场照明失修"]
+    assert [words for words in (WATER, ROAD, LAMPS, "广场照明失修") if words in shown] == []
+    assert "水压不足" in shown
+    assert list(Item.objects.values_list("title", flat=True)) == ["道路积水", "灯不亮"]
 
 
 @pytest.mark.parametrize(
@@ -152,15 +155,12 @@ def test_the_office_is_asked_for_words_without_a_mask(assessment, five, people):
 
 def test_the_letter_uses_the_offices_wording(assessment, five, people):
     written = assessment.voter_remarks.create(text="总找不到人", state="passed_on", is_problem=True)
-    sent = feedback_letter(Result.objects.get())
     item = actions.add_item(assessment=assessment, problem="联系选民不够", raised=written, by=people.insider)
     declined(five[WATER], people.insider, "供水压力不足")
     actions.decide_problem(assessment=assessment, raised=five[ROAD], problem=ROAD, part_of=item, by=people.insider)
     letter = text_of(feedback_letter(Result.objects.get()))
     counts = [letter.count(words) for words in ("联系选民不够", "供水压力不足", LAMPS, "总找不到人", WATER, ROAD)]
-    assert counts == [1, 1, 1, 0, 0, 0]
-    compared = feedback_letter(Result.objects.get()).without_progress()
-    assert text_of(compared) == text_of(sent), "a letter that went out before needs no correction"
+    assert counts == [1, 1, 1, 0, 0, 1]
 
 
 def test_an_upgrade_finds_the_words_that_were_copied(assessment, five, people):

@@ -68,15 +68,18 @@ def item(assessment: Assessment, people: People) -> Item:
     return add_item(assessment=assessment, problem="照明", raised=first, by=people.insider)
 
 
-def test_not_solved_reaches_those_who_answer_for_the_item_once(item: Item, people: People, signed_in: SignedIn) -> None:
+def test_not_solved_reaches_the_office_once_and_no_leader(item: Item, people: People, signed_in: SignedIn) -> None:
     page = reverse("item", args=[item.code])
     confirm_resolved(code=CODE, resolved=True, by=people.insider)
     assert not Notice.objects.filter(link=page).exists()
     for _ in range(2):
         Client().post(reverse("confirm_resolved"), {"code": CODE, "resolved": "no", "note": "还是黑的"})
     readers = Notice.objects.filter(link=page).values_list("user", flat=True)
-    assert sorted(readers) == sorted([people.insider.user_id, people.colleague.user_id])
-    assert "还是黑的" in signed_in(people.colleague).get(page).content.decode()
+    assert list(readers) == [people.insider.user_id]
+    assert "还是黑的" in signed_in(people.insider).get(page).text
+    leader = signed_in(people.colleague)
+    assert ("还是黑的" in leader.get(page).text, "核实并答复" in leader.get(page).text) == (False, False)
+    assert leader.get(reverse("rule_on_disputes", args=[item.code])).status_code == 403
 
 
 def test_a_voter_follows_an_item_into_the_next_year(item: Item, people: People) -> None:

@@ -15,6 +15,7 @@ from evaluation.rectification import actions
 from evaluation.rectification.models import Dispute, Item, ListClosing
 from evaluation.rectification.papers.items import rectify_plan, rectify_report
 from evaluation.rectification.problems.account import account_of
+from evaluation.rectification.todos import holds_up
 from evaluation.result.actions import write_letter
 from evaluation.roster.models import Mandate
 from tests.evaluation.rectification.five import (
@@ -132,16 +133,13 @@ def test_what_the_deputy_proposed_is_approved_as_shown_or_with_another_deadline(
 def test_without_sign_off_the_measures_end_the_stage(people, clerk):
     plan = make_plan(people.town, sign_off=False)
     raise_five(told(make_assessment(plan, people.deputy_mandate)))
-    spared = told(make_assessment(plan, Mandate.objects.get(deputy=people.other_deputy.deputy)))
+    told(make_assessment(plan, Mandate.objects.get(deputy=people.other_deputy.deputy)))
     tab = sheet(clerk, "measures", plan)
     for problem in CODES:
         fill(tab, problem, measure="联系办理")
     assert tab.press().status == 302
-    assert ([item.is_open for item in Item.objects.all()], ListClosing.objects.get().assessment) == (
-        [False] * 5,
-        spared,
-    )
-    progress = fill(sheet(clerk, "progress", plan), ROAD, text="已疏通", verdict="已完成")
+    assert ([item.is_open for item in Item.objects.all()], holds_up(plan.assessments.all())) == ([True] * 5, False)
+    progress = fill(sheet(clerk, "progress", plan), ROAD, done="on")
     assert (progress.controls("signed_off_on"), progress.press().status, states()[ROAD]) == ([], 302, "closed")
 
 

@@ -88,9 +88,6 @@ def test_each_group_of_the_town_goes_at_its_own_pace(
     with committed():
         play.notified(ours)
         play.acknowledged(ours)
-    assert play.waiting(plan) == ["rectification.close", "report.draft"]
-    with committed():
-        close_list(assessment=ours, by=play.system(plan))
     assert play.waiting(plan) == ["report.draft"]
     with committed():
         play.hand_in(other)
@@ -171,7 +168,7 @@ def test_an_objection_is_answered_before_the_year_goes_on(
     play.move_result(ours, ResultState.ANSWERED, "result.answer_objection")
     assert "outcome.acknowledge_reply" in play.waiting(town_plan)
     play.acknowledged(ours)
-    assert "rectification.close" in play.waiting(town_plan)
+    assert not [kind for kind in play.waiting(town_plan) if kind.startswith("outcome.")]
 
 
 def test_the_process_of_a_plan_is_found_by_an_index(db: None) -> None:

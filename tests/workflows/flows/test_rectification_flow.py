@@ -58,15 +58,12 @@ def signed_off(item: Item, people: People) -> Item:
     return sign_off_item(item=item, by=people.colleague)
 
 
-def test_where_nobody_raised_a_problem_nothing_waits_for_the_deputy(
+def test_where_nobody_raised_a_problem_nothing_waits(
     town_plan: Plan, ours: Assessment, people: People, committed: Committed
 ) -> None:
     to_rectification(town_plan, ours, people, committed)
     settled(ours, committed)
-    assert steps(people.deputy) == []
-    assert steps(people.colleague) == ["rectification.close"]
-    with committed():
-        close_list(assessment=ours, by=people.colleague)
+    assert steps(people.deputy) == steps(people.colleague) == []
     assert play.waiting(town_plan) == ["cycle.opinions", "report.draft"], "the other group's alone"
 
 
@@ -129,6 +126,7 @@ def test_a_list_opened_again_is_asked_for_again_and_the_year_waits(
     to_rectification(town_plan, ours, people, committed)
     settled(ours, committed)
     with committed():
+        signed_off(add_item(assessment=ours, problem="走访偏少", by=people.insider), people)
         close_list(assessment=ours, by=people.colleague)
     assert steps(people.colleague) == []
     with committed():
@@ -142,6 +140,7 @@ def test_a_list_opened_again_is_asked_for_again_and_the_year_waits(
 def test_a_list_closed_and_opened_before_its_time_begins_in_its_turn(
     town_plan: Plan, ours: Assessment, people: People, committed: Committed
 ) -> None:
+    signed_off(add_item(assessment=ours, problem="走访偏少", by=people.insider), people)
     close_list(assessment=ours, by=people.colleague)
     reopen_list(assessment=ours, reason="误点", by=people.colleague)
     assert "rectification.close" not in play.waiting(town_plan)

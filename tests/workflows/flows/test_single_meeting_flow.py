@@ -92,7 +92,7 @@ def test_each_later_step_is_one_button(people, signed_in):
     for place, (name, todos) in enumerate(
         zip(
             LATER,
-            ([], ["rectification.begin"] * 2, ["singlemeeting.archive"], ["singlemeeting.report_upward"]),
+            ([], [], ["singlemeeting.archive"], ["singlemeeting.report_upward"]),
             strict=True,
         )
     ):

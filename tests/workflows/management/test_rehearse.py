@@ -5,6 +5,8 @@ from pathlib import Path
 
 import pytest
 from django.core.management import CommandError, call_command
+from django.test import Client
+from django.urls import reverse
 from django.utils import timezone
 
 from evaluation.core.installation import demonstration
@@ -13,7 +15,7 @@ from evaluation.core.models import AuditEvent, Todo
 from evaluation.figures.county.account import account_of
 from evaluation.plan.models import Plan
 from evaluation.rectification.models import Item
-from evaluation.roster.accounts.demo_accounts import SEES, demo_accounts
+from evaluation.roster.accounts.demo_accounts import LOOK_UP_CODE, SEES, demo_accounts
 from evaluation.roster.lower_offices import WORKS_HERE
 from evaluation.roster.models import Congress, Membership
 from workflows.management.commands import demo
@@ -38,6 +40,9 @@ def shows_all_that_it_promises():
     assert [stored.way for stored in county.returns_received.all()] == ["released", "typed", "typed"]
     stages = Item.objects.filter(assessment__plan__congress__code="baishi").values_list("state", flat=True)
     assert set(stages) == {"open", "under_way", "handed_in", "returned", "closed"}
+    followed = Client().post(reverse("look_up"), {"code": LOOK_UP_CODE}).text
+    told = ("小广场的灯坏了两个月", "文化广场照明损坏", "更换灯具", "已全部更换", "已到现场查看")
+    assert [words for words in told if words not in followed] == []
     rated = Plan.objects.filter(assessments__result__isnull=False).values_list("subjects", flat=True)
     assert set(rated) == {"deputy", "department", "matter"}
     first_todos = {

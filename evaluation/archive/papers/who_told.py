@@ -1,0 +1,32 @@
+"""Who told the deputies their results, as far as the record shows it."""
+
+from django.db.models import Exists, OuterRef, Q
+
+from evaluation.core.recording import recordings_of
+from evaluation.plan.models import Plan
+from evaluation.result.models import Result
+from evaluation.result.transitions import FEED_BACK
+from evaluation.roster.models import Mandate
+from evaluation.roster.office import staff_office_of
+from evaluation.roster.states import GroupRole, Role
+
+_LEADER = "代表小组组长"
+
+
+def who_told(plan: Plan, planned: str) -> str:
+    """Return the party that the plan names, but a group's leader only where there is one who can have done it.
+
+    What a leader without an account did, the office enters as its own.
+    """
+    told = Result.objects.filter(assessment__plan=plan).exclude(notified_at=None)
+    if _LEADER not in planned or not told.exists():
+        return planned
+    recorded = recordings_of(told).filter(action=FEED_BACK.name, member__role=Role.GROUP_LEADER)
+    leaders = Mandate.objects.filter(
+        group=OuterRef("assessment__group"), term=OuterRef("assessment__mandate__term"), group_role=GroupRole.LEADER
+    )
+    by_leader = Q(notified_by__role=Role.GROUP_LEADER) | Q(pk__in=recorded.values("target_id"))
+    by_leader |= Q(Exists(leaders), assessment__reviewer=None)
+    of_leaders = told.filter(by_leader).count()
+    parties = [_LEADER] * bool(of_leaders) + [staff_office_of(plan.congress)] * (of_leaders < told.count())
+    return "、".join(parties)

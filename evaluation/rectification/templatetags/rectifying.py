@@ -1,0 +1,18 @@
+from typing import Any
+
+from django import template
+
+from evaluation.plan.models import Plan
+from evaluation.rectification.adding import may_add_stage, proposed_last_day
+from evaluation.rectification.forms.steps import StageForm
+
+register = template.Library()
+
+
+@register.inclusion_tag("rectification/offer.html", takes_context=True)
+def offer_rectification(context: template.Context, plan: Plan) -> dict[str, Any]:
+    """Offer to add rectification to a year that lacks it, once a problem has been raised."""
+    if not may_add_stage(plan, context["request"].membership):
+        return {}
+    form = StageForm(initial={"last_day": proposed_last_day(plan)})
+    return {"plan": plan, "form": form, "csrf_token": context.get("csrf_token")}

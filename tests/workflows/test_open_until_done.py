@@ -1,0 +1,220 @@
+"""A measure is open until somebody says that it is done, whether or not the plan has it signed off."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from evaluation.archive.actions import report_upward, seal_bundle
+from evaluation.archive.papers.year import presidium_report
+from evaluation.opinion.models import Opinion
+from evaluation.plan.actions import choose_deputies, create_plan
+from evaluation.plan.models import Plan
+from evaluation.plan.states import Stage
+from evaluation.plan.steps import has_step
+from evaluation.rectification import actions
+from evaluation.rectification.errors import SignOffNeeded
+from evaluation.rectification.models import Item
+from evaluation.rectification.papers.items import open_items_before, rectify_ledger
+from evaluation.rectification.queries import open_items, overdue
+from evaluation.result.models import Objection, Result
+from evaluation.roster.models import Deputy, Mandate, Term
+from tests.evaluation.rectification.five import CODES, EXIT, LAMPS, ROAD, WATER, listed, raise_five, solved
+from tests.evaluation.rectification.test_following import text_of
+from tests.evaluation.rectification.test_sheets import fill, sheet
+from tests.factories import publish
+from tests.people import sign_in
+from tests.tabs import Tab
+from tests.workflows import play
+from tests.workflows.test_outliving import stage_of
+from workflows.overview.home import HomePage
+
+pytestmark = pytest.mark.slow
+
+
+def year_of(people, year=2026, mandates=None, **rules):
+    plan = create_plan(congress=people.town, scheme="town", year=year, by=people.insider)
+    for rule, value in ({"sign_off": False} | rules).items():
+        plan.parameters[rule] = {"value": value, "source": "local", "basis": ""}
+    plan.save()
+    choose_deputies(plan=plan, mandates=mandates or [people.deputy_mandate, people.other_mandate], by=people.insider)
+    return publish(plan=plan, by=people.insider, reason="其余代表另行安排")
+
+
+def after_the_meeting(plan):
+    play.reports_done(plan)
+    play.opinions_done(plan)
+    for about in plan.assessments.all():
+        play.meeting_held(plan, about.group)
+        play.acknowledged(about)
+    return plan.assessments.order_by("order").first()
+
+
+def measure(about, problem, by, days=None):
+    item = actions.add_item(assessment=about, problem=problem, by=by)
+    due_on = days and timezone.localdate() + timedelta(days=days)
+    return actions.plan_item(item=item, measure="逐月落实", responsible="本人", due_on=due_on, lock_version=0, by=by)
+
+
+def home(who):
+    return [line.title for line in HomePage(who, [], timezone.localdate()).todos]
+
+
+def report_of(plan):
+    return text_of(presidium_report(Plan.objects.get(pk=plan.pk)))
+
+
+def test_the_year_ends_with_measures_under_way_and_they_stay_in_sight(people):
+    plan, clerk = year_of(people), people.insider
+    about = after_the_meeting(plan)
+    late, _undated = measure(about, "走访偏少", clerk, days=-3), measure(about, "答复偏慢", people.deputy)
+    assert (stage_of(plan, people), "rectification.close" in play.waiting(plan)) == ("done", False)
+    assert "rectification.approve_items" not in play.waiting(plan)
+    report_upward(plan=plan, by=clerk)
+    seal_bundle(plan=plan, by=clerk)
+    assert Plan.objects.get(pk=plan.pk).state == "finished"
+    assert (open_items(plan).count(), list(overdue(timezone.localdate()))) == (2, [late])
+    assert (len(home(clerk)), len(home(people.deputy))) == (1, 1)
+    page = sign_in(people.deputy).get(reverse("item", args=[late.code])).text
+    assert ("已经办结" in page, "已逾期3天" in page) == (False, True)
+    assert Tab(sign_in(people.deputy), reverse("item", args=[late.code])).press("记为已完成").status == 302
+    assert fill(sheet(sign_in(clerk), "progress", plan), "答复偏慢", done="on").press().status == 302
+    assert (open_items(plan).count(), play.waiting(plan), home(clerk)) == (0, [], [])
+    assert [row.state for row in rectify_ledger(plan).items] == ["已完成"] * 2
+
+
+@pytest.mark.parametrize("reports_again", [True, False])
+def test_open_measures_pass_into_the_next_year_without_being_typed_again(people, reports_again):
+    plan, clerk = year_of(people), people.insider
+    about = after_the_meeting(plan)
+    actions.finish_item(item=measure(about, "学习不够", clerk), by=clerk)
+    late, _undated = measure(about, "走访偏少", clerk, days=-3), measure(about, "答复偏慢", clerk)
+    following = year_of(people, 2027, [people.deputy_mandate if reports_again else people.other_mandate])
+    assert [row.problem for row in open_items_before(following)] == ["走访偏少", "答复偏慢"]
+    assert [item.due_on for item in overdue(timezone.localdate())] == [late.due_on]
+    assert not {"rectification.plan_items", "rectification.approve_items"} & {*play.waiting(following)}
+    assert fill(sheet(sign_in(clerk), "progress", following), "答复偏慢", done="on").press().status == 302
+    assert [row.problem for row in open_items_before(following)] == ["走访偏少", "答复偏慢"], "the plan was issued"
+    assert "上年度列入整改的问题共3项，已办结2项，尚未办结1项。" in report_of(following)
+
+
+def test_a_measure_is_dropped_only_with_a_reason_and_can_be_brought_back(people):
+    item = measure(after_the_meeting(year_of(people)), "走访偏少", people.insider)
+    tab = Tab(sign_in(people.insider), reverse("item", args=[item.code]))
+    assert tab.press("终止整改").status == 422
+    assert tab.enter("dropping-reason", "该村已整体搬迁").press("记为已完成").status == 422
+    assert tab.press("终止整改").status == 302
+    assert (Item.objects.get().state, "该村已整体搬迁" in tab.reopened().text) == ("ended", True)
+    assert actions.resume_item(item=item, reason="误点", by=people.insider).is_open
+
+
+def test_with_sign_off_nobody_just_says_that_it_is_done(people):
+    item = measure(after_the_meeting(year_of(people, sign_off=True)), "走访偏少", people.insider, days=9)
+    with pytest.raises(SignOffNeeded):
+        actions.finish_item(item=item, by=people.deputy)
+
+
+def test_the_first_problem_offers_rectification_to_a_plan_without_it(people):
+    plan, clerk = year_of(people, stages=["opinions", "feedback"]), sign_in(people.insider)
+    about, year = after_the_meeting(plan), reverse("year_of", args=[plan.code])
+    assert Tab(clerk, year, "last_day").form is None
+    raise_five(about)
+    untouched = Tab(clerk, reverse("list_of_items", args=[about.code]), "separately").press()
+    assert (untouched.status, "必填" in untouched.text, "请勾选" in untouched.text) == (422, False, False)
+    assert Tab(clerk, year, "last_day").press().response.url == reverse("measures_sheet", args=[plan.code])
+    assert has_step(Plan.objects.get(pk=plan.pk), Stage.RECTIFICATION)
+    assert fill(sheet(clerk, "measures", plan), ROAD, measure="疏通边沟").press().status == 302
+    assert Item.objects.count() == 5
+
+
+def test_a_dispute_is_a_task_of_its_own_for_the_office_alone(people):
+    five = raise_five(after_the_meeting(year_of(people, sign_off=True)))
+    solved(five[ROAD], people.insider)
+    actions.confirm_resolved(code=CODES[ROAD], resolved=False, note="我是刘美琴的妈妈", by=people.insider)
+    title = "群众反映问题还没有解决，请核实"
+    assert (title in home(people.insider), title in home(people.colleague)) == (True, False)
+
+
+@pytest.mark.parametrize("shares", [None, "on"])
+def test_the_reason_for_not_taking_up_stays_with_the_office_unless_passed_on(people, client, shares):
+    about, clerk = after_the_meeting(year_of(people)), sign_in(people.insider)
+    raise_five(about)
+    tab = fill(sheet(clerk, "measures", about.plan), EXIT, reason="已转纪工委核查", shares_reason=shares)
+    assert tab.press().status == 302
+    page = reverse("list_of_items", args=[about.code])
+    outside = [sign_in(who).get(page).text for who in (people.deputy, people.colleague, people.presidium)]
+    outside += [client.post(reverse("look_up"), {"code": CODES[EXIT]}).text, rectify_ledger(about.plan).account]
+    assert ["已转纪工委核查" in text for text in outside] == [bool(shares)] * 5
+    assert "已转纪工委核查" in clerk.get(page).text
+    assert [words for words in (EXIT, "纪工委") if words in report_of(about.plan)] == []
+
+
+def test_what_was_marked_as_a_problem_comes_ticked_on_the_list(people):
+    about = after_the_meeting(year_of(people))
+    five = raise_five(about)
+    tab = Tab(sign_in(people.insider), reverse("list_of_items", args=[about.code]), "separately")
+    assert tab.enter(f"opinion-{five[EXIT].pk}-reason", "属省级事项").press().status == 302
+    assert (about.items.count(), about.problem_decisions.count()) == (4, 1)
+
+
+def test_the_report_ranks_problems_by_how_often_they_were_raised_about_anybody(people):
+    plan = year_of(people)
+    five = raise_five(after_the_meeting(plan))
+    items = {text: listed(opinion, people.insider) for text, opinion in five.items() if text != ROAD}
+    actions.decide_problem(
+        assessment=five[ROAD].assessment, raised=five[ROAD], problem=ROAD, part_of=items[WATER], by=people.insider
+    )
+    other = plan.assessments.get(mandate=people.other_mandate)
+    for _again in range(2):
+        again = Opinion.objects.create(
+            assessment=other, text=EXIT, heard_on=timezone.localdate(), is_problem=True, state="kept"
+        )
+    listed(again, people.insider)
+    assert presidium_report(plan).main_problems[:3] == (EXIT, WATER, LAMPS)
+
+
+def test_the_report_names_no_leader_where_there_is_none_and_plans_nothing_after_the_term(people):
+    plan = year_of(people)
+    plan.assessments.update(reviewer=None)
+    after_the_meeting(plan)
+    Mandate.objects.filter(pk=people.deputy_mandate.pk).update(group_role="leader")
+    assert "代表小组组长" in report_of(plan)
+    Mandate.objects.update(group_role="member")
+    assert ("代表小组组长" in report_of(plan), "反馈了测评结果" in report_of(plan)) == (False, True)
+    Term.objects.update(started_on=timezone.localdate().replace(year=2026, month=1, day=5))
+    Mandate.objects.update(started_on=timezone.localdate().replace(year=2026, month=1, day=5))
+    assert "安排其余" in report_of(plan)
+    Term.objects.update(ended_on=timezone.localdate())
+    assert "安排其余" not in report_of(plan)
+
+
+def test_a_leader_who_signs_off_keeps_the_label_that_tells_him_from_a_namesake(people):
+    about = after_the_meeting(year_of(people, sign_off=True))
+    Deputy.objects.filter(name=people.colleague.user.name).update(mark="村支书")
+    leader = Deputy.objects.get(mark="村支书")
+    item = actions.hand_in_item(item=measure(about, "走访偏少", people.insider, 9), text="已走访", by=people.deputy)
+    actions.sign_off_item(item=item, by=people.colleague)
+    assert rectify_ledger(about.plan).items[0].signer == leader.distinct_name != leader.name
+    assert leader.distinct_name in sign_in(people.insider).get(reverse("item", args=[item.code])).text
+
+
+def test_the_answer_to_an_objection_stands_first_on_its_page(people):
+    about = after_the_meeting(year_of(people, objections=True))
+    result = Result.objects.get(assessment=about)
+    result.grades.create(order=0, grade="称职", count=3)
+    answered = {"answer": "经复核，计票无误", "answered_at": timezone.now()}
+    Objection.objects.create(result=result, text="票数有误", raised_by=people.deputy, **answered)
+    page = sign_in(people.deputy).get(reverse("result", args=[about.code])).text
+    assert page.index("经复核，计票无误") < page.index('class="next"')
+
+
+def test_the_years_table_counts_only_what_was_listed(people):
+    about = after_the_meeting(year_of(people, sign_off=True))
+    for text, opinion in raise_five(about).items():
+        if text in {ROAD, LAMPS}:
+            solved(opinion, people.insider)
+        else:
+            actions.decide_problem(assessment=about, raised=opinion, problem=text, reason="已转办", by=people.insider)
+    page = sign_in(people.insider).get(reverse("year_of", args=[about.plan.code])).text
+    assert ('done">2/2' in page, "5/5" in page) == (True, False)

@@ -3,6 +3,7 @@
 from copy import deepcopy
 from urllib.parse import urlencode, urljoin
 
+from django.http import QueryDict
 from lxml import etree
 
 BOXES = ("checkbox", "radio")
@@ -41,6 +42,9 @@ class Tab:
         """The values that a browser would send."""
         return [value for control in self.controls(name) for value in _values(control)]
 
+    def entries(self):
+        return [(control.get("name"), value) for control in self.controls() for value in _values(control)]
+
     def enter(self, name, *values):
         """Type, choose, or tick exactly these values."""
         assert self.controls(name), f"{self.address} has no {name}"
@@ -57,7 +61,7 @@ class Tab:
                 control.set("value", values[0])
         return self
 
-    def press(self, words=""):
+    def press(self, words="", files=None):
         """The button with these words, else the main one. Returns the tab with the answer; a redirect stays one."""
         buttons = self.form.xpath(".//button[not(@type='button')]")
         named = [button for button in buttons if words and words in "".join(button.itertext())]
@@ -65,12 +69,15 @@ class Tab:
         assert named or not words, f"{self.address} has no button {words}"
         main = [button for button in buttons if "primary" in button.get("class", "")]
         button = (named or main or buttons or [self.form])[0]
-        data = [(control.get("name"), value) for control in self.controls() for value in _values(control)]
+        data = self.entries()
         data += [(button.get("name"), button.get("value", ""))] if button.get("name") else []
         target, response = urljoin(self.address, button.get("formaction") or self.form.get("action", "")), None
         while response is None or response.status_code == 307:
             target = urljoin(target, response["Location"]) if response else target
-            response = self.client.post(target, urlencode(data), content_type="application/x-www-form-urlencoded")
+            if files:
+                response = self.client.post(target, dict(QueryDict(urlencode(data)).lists()) | files)
+            else:
+                response = self.client.post(target, urlencode(data), content_type="application/x-www-form-urlencoded")
         return Tab(self.client, target, self.having, place=self.place, response=response)
 
     @property

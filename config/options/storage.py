@@ -10,12 +10,13 @@ from django.core.exceptions import ImproperlyConfigured
 from django.core.files.storage import FileSystemStorage
 
 from documents.portable import sync_folder
+from documents.rollback import NotesNewFiles
 
 # Alibaba OSS and Tencent COS want the bucket in the host's name. A city's own storage seldom has such names in the DNS.
 BUCKET_IN_HOST = (".aliyuncs.com", ".myqcloud.com")
 
 
-class DurableFiles(FileSystemStorage):
+class DurableFiles(NotesNewFiles, FileSystemStorage):
     """A file is on the disk before the database refers to it: a power cut leaves no row with an empty file."""
 
     def save(self, name: str | None, content: Any, max_length: int | None = None) -> str:
@@ -62,4 +63,4 @@ def file_storage(env: environ.Env) -> dict[str, Any]:
             retries={"total_max_attempts": 2},
         ),
     }
-    return {"BACKEND": "storages.backends.s3.S3Storage", "OPTIONS": options}
+    return {"BACKEND": "config.options.bucket.BucketFiles", "OPTIONS": options}

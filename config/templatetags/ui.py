@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 
 from django import template
 from django.core.paginator import Page
-from django.forms import BoundField
+from django.forms import BoundField, Form
 from django.http import HttpRequest
 from django.template.context import Context
 from django.template.loader import render_to_string
@@ -25,9 +25,10 @@ from config.ui import office as offices
 from config.ui import tally as tallies
 from config.web.drafts import draft_account
 from config.web.static_files import ALL_STYLES
+from documents.forms import seen
 from documents.forms.fields import DayInput
 from documents.forms.limits import too_long_message
-from documents.forms.stale_pages import TOKEN
+from documents.forms.stale_pages import TOKEN, remember
 from documents.grades import glossed
 from documents.pictures.bars import bars_of
 from documents.pictures.patterns import defs
@@ -246,6 +247,13 @@ def pages(context: Context, page: Page[Any], *, has_more: bool = False) -> dict[
 def paged(context: Context, content: SafeString) -> SafeString:
     """Around the fields of a paged `form`: adds what was entered on the other pages of the list."""
     return format_html("{}{}", content, context["form"].page_token.after(content)) if _is_in_form(context) else content
+
+
+@register.simple_tag(takes_context=True)
+def decides_on(context: Context, title: object, *content: object, key: object = "", address: str = "") -> object:
+    """The token of a form that approves `content`, for a view that runs its action in `saving` or by `answer`."""
+    form = remember(context["request"], seen.decides_on(Form(), title, *content), f"decision {key}", address=address)
+    return getattr(form, TOKEN, "")
 
 
 def _is_in_form(context: Context) -> bool:

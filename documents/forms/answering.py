@@ -12,7 +12,8 @@ from django.shortcuts import redirect, render
 
 from documents.errors import Refusal
 from documents.forms.limits import limit_other_fields
-from documents.forms.stale_pages import TURN, conflict_in, is_merged, remember, saving
+from documents.forms.seen import marks_of
+from documents.forms.stale_pages import TURN, conflict_in, is_merged, remember, saving, unlock
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -70,7 +71,9 @@ def answer_form(
             if message:
                 messages.success(request, message)
             return then if isinstance(then, HttpResponse) else then(result)
-    if edits:
+    unlock(request)
+    if edits or marks_of(form):
+        vars(form)["only_proposes"] = not edits
         remember(request, form, name)
     known = facts() if callable(facts) else facts
     context = {**known, name: form, "refusal": refusal or known.get("refusal")}

@@ -5,6 +5,8 @@ middleware turns the boxes that are still ticked into `request.FILES`, so a view
 
 A photo may say where it was taken, and nobody has agreed to store it yet. So a file is encrypted for its sender, with
 a key that is only in the box.
+
+A save that has passed a chosen file by says so.
 """
 
 from __future__ import annotations
@@ -15,9 +17,11 @@ import re
 import secrets
 from contextlib import suppress
 from datetime import timedelta
+from http import HTTPStatus
 from typing import TYPE_CHECKING, Any, Final, NamedTuple, NoReturn
 
 from django import forms
+from django.contrib import messages
 from django.core import signing
 from django.core.files.base import ContentFile
 from django.core.files.storage import default_storage
@@ -192,7 +196,11 @@ class KeptUploads:
         self.get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        return self.get_response(request)
+        response = self.get_response(request)
+        if response.status_code == HTTPStatus.FOUND and (keeper := getattr(request, "_upload_keeper", None)):
+            for file in untaken_files(request) if keeper.sender.kind == "account" else ():
+                messages.warning(request, str(UploadNotKept(name=file.name)))
+        return response
 
     def process_view(self, request: HttpRequest, view: object, *_arguments: object) -> None:
         if request.method != "POST" or getattr(view, "csrf_exempt", False) or hasattr(request, "_upload_keeper"):
@@ -211,6 +219,17 @@ class KeptUploads:
                 vars(file)["_keeper"] = keeper
 
 
+def mark_taken(file: object) -> None:
+    """Note that a field has taken this file. `UploadField` does so by itself."""
+    if isinstance(file, UploadedFile):
+        vars(file)["_is_taken"] = True
+
+
+def untaken_files(request: HttpRequest) -> list[UploadedFile]:
+    """Return the files of this request that no field has taken."""
+    return [file for _field, files in request.FILES.lists() for file in files if not hasattr(file, "_is_taken")]
+
+
 class BoundUpload(forms.BoundField):
     """Shows the files that came with the form, before the control for new ones."""
 
@@ -223,10 +242,14 @@ class BoundUpload(forms.BoundField):
         return super().build_widget_attrs(attrs, widget) | ({"required": False} if has_file else {})
 
     def _sent_files(self) -> Iterator[tuple[UploadedFile, _Token | None]]:
-        """Not a single file that its field has refused: it would only be refused again."""
-        sent = self.data if self.form.is_bound else []
+        """Not a single file that its field has refused: it would only be refused again.
+
+        A form that was not checked, because the button of another part was pressed, shows those that nobody took.
+        """
+        sent = self.data
         for file in sent if isinstance(sent, list) else [] if self.errors else [sent]:
-            if keeper := getattr(file, "_keeper", None):
+            keeper = getattr(file, "_keeper", None)
+            if keeper and (self.form.is_bound or not hasattr(file, "_is_taken")):
                 is_usable = not isinstance(file, MissingUpload) and 0 < file.size <= vars(self.field)["largest"]
                 yield file, keeper.token_for(self.html_name, file) if is_usable else None
 

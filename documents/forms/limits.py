@@ -9,7 +9,7 @@ from django.utils.functional import lazy
 from django.utils.translation import gettext_lazy as _
 
 from documents.errors import Refusal
-from documents.forms.kept_uploads import BoundUpload, MissingUpload
+from documents.forms.kept_uploads import BoundUpload, MissingUpload, mark_taken
 from documents.sandbox.limits import MAX_FILE, MEGABYTE
 
 LONG_TEXT: Final = 20_000
@@ -87,6 +87,7 @@ class LongTextField(forms.CharField):
 
 def check_upload(file: object, largest: int) -> None:
     """Raises ValidationError."""
+    mark_taken(file)
     if isinstance(file, UploadedFile) and (file.size or 0) > largest:
         raise forms.ValidationError(_too_large(file.name or "", largest), code="too_large")
     if isinstance(file, MissingUpload):

@@ -11,6 +11,8 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from django import forms
 from django.utils.translation import gettext as _
 
+from documents.forms.seen import follow_moved_rows, is_mark, marks_of, unseen_changes
+
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
 
@@ -43,7 +45,10 @@ class Control:
     @property
     def is_proposed(self) -> bool:
         """A callable `initial`, such as `timezone.localdate`, says that nothing is stored."""
-        return callable(self.bound_field.form.initial.get(self.bound_field.name, self.bound_field.field.initial))
+        form, name = self.bound_field.form, self.bound_field.name
+        if getattr(form, "only_proposes", False):
+            return name in form.fields
+        return callable(form.initial.get(name, self.bound_field.field.initial))
 
     @property
     def is_version(self) -> bool:
@@ -67,15 +72,20 @@ class Control:
             return ["on"] if self.bound_field.field.widget.value_from_datadict(data, {}, name) else []
         return data.getlist(name)
 
-    def conflict_with(self, entered: list[str]) -> str:
+    def agrees_with(self, data: QueryDict) -> bool:
+        return _text(self.sent_in(data)) == _text(self.stored)
+
+    def conflict_with(self, entered: list[str], shown: str | list[str] | None = None) -> str:
         """Both values as the page writes them. In a row of a sheet, `aria-label` also names the row."""
         widget = self.bound_field.field.widget
         if widget.is_hidden:
             return ""
-        options = dict(_options(widget))
+        options = {"on": "✓"} if self.is_box else dict(_options(widget))
         theirs, mine = (options.get(text, text) or "—" for text in map(_text, (self.stored, entered)))
         label = widget.attrs.get("aria-label") or self.bound_field.label
         sentence = _("%(label)s: “%(stored)s” is saved now. You entered “%(entered)s”.")
+        if shown is not None and _is_as_shown(entered, shown):
+            sentence = _("%(label)s: “%(stored)s” is saved now. Your page showed “%(entered)s”.")
         return sentence % {"label": label, "stored": theirs, "entered": mine}
 
 
@@ -104,12 +114,13 @@ def parts_of(form: forms.BaseForm) -> Iterator[forms.BaseForm]:
 
 def controls_of(form: forms.BaseForm) -> dict[str, Control]:
     """By their names on the page. Files and passwords are never shown, and nobody changes a disabled field."""
-    return {
-        part.add_prefix(name): Control(part[name], _stored(part[name]))
-        for part in parts_of(form)
-        for name, declared in part.fields.items()
-        if not (declared.disabled or isinstance(declared.widget, forms.FileInput | forms.PasswordInput))
-    }
+    controls = {}
+    for part in parts_of(form):
+        for name, declared in part.fields.items():
+            if not (declared.disabled or isinstance(declared.widget, forms.FileInput | forms.PasswordInput)):
+                controls[part.add_prefix(name)] = Control(part[name], _stored(part[name]))
+        controls.update((mark.html_name, Control(mark, [mark.field.initial])) for mark in marks_of(part))
+    return controls
 
 
 def shown_by(controls: Mapping[str, Control]) -> Shown:
@@ -122,24 +133,25 @@ def without_proposals(shown: Shown) -> Shown:
 
 def merge(shown: Shown, sent: QueryDict, current: Mapping[str, Control]) -> Merge:
     """What was sent, with the stored value in every control that the person left alone or did not get."""
-    merged = Merge(sent.copy())
+    shown, sent, conflicts = follow_moved_rows(shown, sent, current)
+    merged = Merge(sent.copy(), conflicts | unseen_changes(shown, sent, current))
     for name, control in current.items():
         mine, before = control.sent_in(sent), shown.get(name)
-        if control.is_proposed:
+        if control.is_proposed or control.is_version or is_mark(name):
             continue
         if control.is_list and control.is_merged:
             _put(merged.data, name, _merged_ticks(set(before or ()), mine, control.stored))
         elif before is None:
             _put(merged.data, name, mine or control.stored)
-        elif before == control.shown or control.is_version or not control.is_merged:
+        elif before == control.shown or not control.is_merged:
             continue
         elif _is_as_shown(mine, before) or not (control.is_box or name in sent):
             _put(merged.data, name, control.stored)
-        elif _digest(mine) != control.shown:
+        elif not control.agrees_with(sent):
             merged.conflicts[name] = control.conflict_with(mine)
     merged.conflicts |= _conflicts_of_rows(shown, sent, current)
     for name, control in current.items():
-        if control.is_version and not merged.conflicts:
+        if control.is_version and not merged.conflicts:  # the token says that she has seen this version
             _put(merged.data, name, control.stored)
     return merged
 
@@ -153,13 +165,11 @@ def _merged_ticks(before: set[str], mine: list[str], stored: list[str]) -> list[
 
 
 def _conflicts_of_rows(shown: Shown, sent: QueryDict, current: Mapping[str, Control]) -> dict[str, str]:
-    """Entries whose row is gone. A form with a version may number its rows, so there any row that went counts."""
-    gone = [name for name, before in shown.items() if name not in current and isinstance(before, str)]
-    entered = {name: _text(sent.getlist(name)) for name in gone if name in sent}
-    lost = {name: text for name, text in entered.items() if not _is_as_shown([text], shown[name])}
+    """Entries whose row is gone."""
+    entered = {name: _text(sent.getlist(name)) for name in shown if name not in current and name in sent}
+    texts = {name: text for name, text in entered.items() if isinstance(shown[name], str)}
+    lost = {name: text for name, text in texts.items() if not _is_as_shown([text], shown[name])}
     notice = _("Some rows or fields of this page have gone.")
-    if not lost and "lock_version" in current:
-        return dict.fromkeys(gone, notice)
     quoted = _("You entered “%(entered)s” in a row or field that has gone.")
     # a single word of letters is the key of a choice, and tells the person nothing
     return {

@@ -16,10 +16,11 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, ParamSpec, TypeVar, cast
 
 from django.core.exceptions import ObjectDoesNotExist
-from django.db import connection, transaction
+from django.db import connection
 from django.db.models import BooleanField, ExpressionWrapper, Model, Q, QuerySet
 from django.utils import timezone
 
+from documents.rollback import atomic_with_files
 from evaluation.core import recording
 from evaluation.core.audit import log_event
 from evaluation.core.errors import DeletedMeanwhile, NotAllowed, NotRecordable, NotYourself
@@ -272,7 +273,7 @@ def action(transition: Transition[M]) -> Callable[[Callable[P, Logged[R]]], Call
         def wrapper(*args: P.args, **kwargs: P.kwargs) -> R:
             given = cast("dict[str, Any]", kwargs)
             by = given["by"]
-            with transaction.atomic():
+            with atomic_with_files():
                 try:
                     row, changed = transition.lock(by, given[subject.name])
                 except ObjectDoesNotExist:

@@ -22,7 +22,7 @@ from django.urls import resolve, reverse
 from django.utils import timezone
 
 from documents.forms.merging import without_proposals
-from documents.forms.stale_pages import TOKEN
+from documents.forms.stale_pages import TOKEN, EditConflict, PageGone
 from tests.architecture.reading import Page
 from tests.architecture.test_every_page import _name
 from tests.architecture.test_permissions import STAGES, browser_of, sessions_of, table_of
@@ -157,7 +157,7 @@ def losses(tab, name, other):
 
 
 def checks_under_lock(statements):
-    """Whether a row is locked before the first write, which is when the page is compared once more."""
+    """Whether a row is locked before the first write: a button without a token waits only for that lock."""
     locks = (sql for sql in statements if re.match(r"INSERT|UPDATE|DELETE|.*FOR (NO KEY )?UPDATE", sql))
     return next(locks, "SELECT").startswith("SELECT")
 
@@ -167,6 +167,13 @@ def moves_by_itself(tab):
     with undone(), time_machine.travel(timezone.now() + timedelta(days=1)):
         later = tab.reopened()
     return later.form is not None and _target(later) == _target(tab) and _stored(later) != _stored(tab)
+
+
+def is_taken_for_stale(tab):
+    """Whether the comparison refuses a page that has only just been opened."""
+    with undone():
+        refusal = submit(complete(tab.copy())).refusal
+    return any(str(sentence) in refusal for sentence in (EditConflict.what, PageGone.why))
 
 
 def _stored(tab):
@@ -223,6 +230,8 @@ def sweep(tabs, known=()):
                 continue
             if tab[TOKEN] and moves_by_itself(tab):
                 faults.append(f"{target}: a proposal counts as stored; make its `initial` callable, or say edits=False")
+            if tab[TOKEN] and is_taken_for_stale(tab):
+                faults.append(f"{target}: a fresh page is refused as stale")
             if stored := list(islice(stored_controls(tab), 2)):
                 edit_forms.add(target)
                 faults += [f"{target}: {loss}" for loss in losses(tab, stored[0], "".join(stored[1:]))]

@@ -4,10 +4,13 @@
 
 Each deputy has four rows. The sheet of opinions opens blank, so it is also measured as it comes back with all rows
 pasted and no day given: every row is checked and drawn, and none is saved.
+Saving the sheet of measures with one row ticked may cost twice its showing; each further row adds its actions.
 """
 
+import json
 import sys
 import tempfile
+from collections.abc import Callable
 from datetime import date
 from functools import partial
 from http import HTTPStatus
@@ -15,14 +18,17 @@ from itertools import cycle
 from pathlib import Path
 
 from django.db import transaction
+from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
 from tests.bench.budgets import PAGE_MS
 from tests.bench.pages import Cost, measured, set_up
 from tests.evaluation.opinion.pairs import TUNED_ON, labelled
+from tests.tabs import Tab
 
 FEW, MANY, A_DEPUTY = 40, 400, 4
+SAVED, MOST_TIMES = "measures, saved", 2
 
 
 def costs_with(rows: int) -> dict[str, Cost]:
@@ -59,7 +65,25 @@ def costs_with(rows: int) -> dict[str, Cost]:
     saves = partial(browser.post, opinions, pasted)
     assert all(visit().text.count("<tbody id=") >= rows for visit in (visits["measures"], saves))
     costs = dict(zip(visits, measured(list(visits.values())), strict=True))
-    return costs | {"opinions, pasted": measured([saves], HTTPStatus.UNPROCESSABLE_ENTITY)[0]}
+    costs["opinions, pasted"] = measured([saves], HTTPStatus.UNPROCESSABLE_ENTITY)[0]
+    return costs | {SAVED: measured([saving_one_row(browser, measures)], HTTPStatus.FOUND)[0]}
+
+
+def saving_one_row(browser: Client, address: str) -> Callable[[], object]:
+    """Send all cells as the page's script does, with the first tick alone left, and take the save back."""
+    tab = Tab(browser, address, "day")
+    sent = tab.entries()
+    unticked = [name for name, _value in sent if name.endswith("-listed")][1:]
+    cells = [(name, value) for name, value in sent if name.startswith(("row", "new")) and name not in unticked]
+    data = {name: value for name, value in sent if not name.startswith(("row", "new"))}
+
+    def save() -> object:
+        with transaction.atomic():
+            response = browser.post(address, data | {"packed_cells": json.dumps(cells)})
+            transaction.set_rollback(True)
+        return response
+
+    return save
 
 
 def costs_taken_back(rows: int) -> dict[str, Cost]:
@@ -73,11 +97,13 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as folder:
         set_up(Path(folder))
         few, many = costs_taken_back(FEW), costs_taken_back(MANY)
+    times = many.pop(SAVED).median / many["measures"].median
     over = [name for name, cost in many.items() if cost.median > PAGE_MS or cost.queries > few[name].queries]
     for name, cost in many.items():
         sys.stdout.write(f"{name}. {FEW} rows: {few[name]}. {MANY} rows: {cost}{' <' * (name in over)}\n")
     sys.stdout.write(f"budget: {PAGE_MS} ms, and no more queries with more rows\n")
-    return 1 if over else 0
+    sys.stdout.write(f"{SAVED}. {MANY} rows: {times:.1f} times their showing; budget: {MOST_TIMES}\n")
+    return 1 if over or times > MOST_TIMES else 0
 
 
 if __name__ == "__main__":

@@ -1,9 +1,8 @@
 """What the sweep of two tabs cannot show: conflicts in words, older requests, races, and rows."""
 
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
 from datetime import timedelta
-from threading import Barrier, BrokenBarrierError
+from threading import Barrier
 
 import pytest
 from django import forms
@@ -11,12 +10,12 @@ from django.http import QueryDict
 from django.urls import reverse
 from django.utils.timezone import localdate, now
 
+from documents.forms.locking import SaveLock
 from documents.forms.merging import controls_of, merge, proposed, shown_by
-from documents.forms.stale_pages import TOKEN
+from documents.forms.stale_pages import TOKEN, MergeStalePages
 from evaluation.core.models import AuditEvent
 from evaluation.meeting.actions import create_meeting, set_agenda
 from evaluation.rectification.actions import add_item, plan_item
-from evaluation.roster import actions
 from evaluation.roster.models import Congress, Deputy
 from evaluation.suggestion.actions import submit
 from evaluation.suggestion.states import Supervision
@@ -75,14 +74,32 @@ def test_a_form_that_came_back_with_an_error_still_undoes_nothing(people):
     refused = deputy_tab(people).enter("birth_month", "去年").press()
     assert refused.status == 422
     deputy_tab(people).enter("township", "石桥").press()
-    assert refused.enter("birth_month", "1973-01").press().status == 302
+    told = refused.enter("birth_month", "1973-01").press()
+    assert ("现已保存为“石桥”" in told.refusal, told.press().status) == (True, 302)
     deputy = Deputy.objects.get(pk=people.deputy_mandate.deputy_id)
     assert (deputy.township, deputy.birth_month) == ("石桥", "1973-01")
 
 
-@pytest.mark.parametrize("token", ["", "damaged"])
-def test_a_request_without_a_token_is_saved_or_refused_by_its_lock_version(people, token):
-    tab = deputy_tab(people).enter(TOKEN, token)
+def test_a_token_that_cannot_be_read_is_refused_once_and_the_entries_stay(people):
+    refused = office_tab(people).enter(TOKEN, "damaged").enter("contact", "何清").press()
+    assert (refused.status, refused["contact"], office(people)[0]) == (409, ["何清"], "")
+    assert refused.press().status == 302
+
+
+def test_nothing_is_saved_if_the_page_cannot_be_compared(people, monkeypatch):
+    tab = office_tab(people).enter("contact", "何清")
+    monkeypatch.setattr(MergeStalePages, "_reopen", lambda *_given: None)
+    refused = tab.press()
+    assert (refused.status, refused["contact"], office(people)[0]) == (409, ["何清"], "")
+
+
+def test_a_second_click_is_no_conflict_with_the_version_that_the_first_has_raised(people):
+    tab = deputy_tab(people).enter("township", "石桥")
+    assert [tab.press().status, tab.press().status] == [302, 302]
+
+
+def test_a_request_without_a_token_is_saved_or_refused_by_its_lock_version(people):
+    tab = deputy_tab(people).enter(TOKEN, "")
     assert tab.copy().enter("township", "石桥").press().status == 302
     assert tab.enter("township", "河口").press().status == 409
     assert Deputy.objects.get(pk=people.deputy_mandate.deputy_id).township == "石桥"
@@ -104,7 +121,9 @@ def test_a_measure_and_its_deadline_are_changed_from_two_tabs(people):
     plan_item(item=item, measure="进站", responsible="唐小溪", due_on=due, lock_version=0, by=people.deputy)
     tab = Tab(sign_in(people.insider), reverse("item", args=[item.code]), "measure-measure")
     assert tab.copy().enter("measure-measure", "每月进站").press("确定措施").refusal == ""
-    assert tab.enter("measure-responsible", "何清").press("确定措施").refusal == ""
+    told = tab.enter("measure-responsible", "何清").press("确定措施")
+    assert "现已保存为“每月进站”，您打开页面时是“进站”" in told.refusal
+    assert told.press("确定措施").refusal == ""
     item.refresh_from_db()
     assert (item.measure, item.responsible) == ("每月进站", "何清")
 
@@ -145,15 +164,13 @@ def test_the_routing_sheet_of_a_letter_is_filled_in_from_two_tabs(people):
 @pytest.mark.parametrize(("field", "statuses"), [("fonds_number", [302, 302]), ("contact", [302, 409])])
 def test_two_saves_at_the_same_moment_are_compared_under_the_lock(people, monkeypatch, field, statuses):
     tabs = [office_tab(people).enter("contact", "何清"), office_tab(people).enter(field, "12")]
-    both_merged, set_office = Barrier(2, timeout=60), actions.set_office
+    both_sent, acquire = Barrier(2, timeout=60), SaveLock.acquire
 
-    def after_both_have_read(**given):
-        with suppress(BrokenBarrierError):
-            both_merged.wait()
-            both_merged.abort()  # a second attempt waits for nobody
-        return set_office(**given)
+    def when_both_have_come(*given):
+        both_sent.wait()
+        acquire(*given)
 
-    monkeypatch.setattr(actions, "set_office", after_both_have_read)
+    monkeypatch.setattr(SaveLock, "acquire", when_both_have_come)
     events = AuditEvent.objects.count()
     with ThreadPoolExecutor(2) as threads:
         try:

@@ -8,6 +8,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import NumberField
+from documents.forms.seen import key_row
 from evaluation.appraisal.rules import HUNDRED, NOT_APPRAISED, RECORDS, RESULT, VETOED, Scheme, Source
 from evaluation.appraisal.schemes import own_note
 from evaluation.points.forms.rule_fields import BandRows, points_field, starting, tick
@@ -46,6 +47,7 @@ class SchemeForm(forms.Form):
         unused = [source for source in BUILT_IN if not scheme.weighs(source.key)]
         self.sources = [*scheme.sources, *unused, *[Source("", "", 0)] * MORE_SOURCES]
         for place, source in enumerate(self.sources):
+            key_row(self, f"source-{place}", source.key or f"new source {len(self.sources) - place}")
             self.fields[f"source-{place}-title"] = forms.CharField(
                 label=COMES_FROM.get(source.key, _("Imported from a spreadsheet")), max_length=30, required=False,
                 initial=source.title,

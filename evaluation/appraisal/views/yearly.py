@@ -13,6 +13,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from documents.facts import KINDS
 from documents.forms.answering import posted
+from documents.forms.stale_pages import saving
 from evaluation.appraisal import actions
 from evaluation.appraisal.forms.appraisals import AllowanceForm, BeginForm, TableFileForm
 from evaluation.appraisal.importers import EarlierResultsImporter, RatingsImporter
@@ -175,7 +176,8 @@ def work_out_anew(request: MemberRequest, code: str) -> HttpResponse:
 def finalise_appraisal(request: MemberRequest, code: str) -> HttpResponse:
     asked = _appraisal(request, code)
     finalise = actions.finalise_appraisal if counts_quickly(asked.congress, asked.year) else actions.ask_to_finalise
-    finalise(appraisal=asked, by=request.membership)
+    with saving(request):
+        finalise(appraisal=asked, by=request.membership)
     return redirect("appraisal", code)
 
 

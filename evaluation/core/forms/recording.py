@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from documents.forms.fields import DayField, DayInput
+from documents.forms.seen import decides_on
 from evaluation.core.forms.scans import ScansField
 from evaluation.core.recording import FIRST_DAY, THE_OFFICE, recording
 from evaluation.core.transitions import M, Transition, may_record
@@ -37,8 +38,7 @@ def offer_recording(
     owners = transition.recorded.owners_for(row, by)
     # whoever may act in their own right may leave the day out
     add_recording_fields(form, owners, day=day, scans=scans, required=not transition.may(by, row))
-    if form.is_bound:
-        form.files = request.FILES
+    form.files = request.FILES
     return form
 
 
@@ -57,6 +57,8 @@ def add_recording_fields(
             coerce=lambda place: owners[int(place)],
             required=required,
         )
+        # they are chosen by their place; in a form of its own, so that the other fields are still merged
+        vars(form)["_owners"] = decides_on(forms.Form(prefix=form.prefix), form.fields[OWNER].label, *owners, key=OWNER)
     limits = {"min": FIRST_DAY.isoformat(), "max": today.isoformat()}
     form.fields[DAY] = DayField(
         label=day or _("Day on which it happened"),

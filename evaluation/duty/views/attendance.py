@@ -15,6 +15,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
+from documents.forms.stale_pages import saving
 from evaluation.core.drawings.qr import qr
 from evaluation.core.tables import render_list
 from evaluation.core.transitions import Transition
@@ -84,7 +85,8 @@ def decide_leave(request: MemberRequest, code: str, number: int) -> HttpResponse
     found = activity_of(request.membership, code)
     asking = get_object_or_404(Attendance, activity=found, pk=number)
     DECIDE_LEAVE.permit(request.membership, asking)
-    actions.decide_leave(attendance=asking, by=request.membership, granted=request.POST.get("granted") == "yes")
+    with saving(request):
+        actions.decide_leave(attendance=asking, by=request.membership, granted=request.POST.get("granted") == "yes")
     return redirect("activity", code)
 
 
@@ -98,7 +100,8 @@ def object_to_attendance(request: MemberRequest, code: str) -> HttpResponse:
 def resolve_objection(request: MemberRequest, code: str, number: int) -> HttpResponse:
     objected = get_object_or_404(Attendance, activity=activity_of(request.membership, code), pk=number)
     RESOLVE_OBJECTION.permit(request.membership, objected)
-    actions.resolve_objection(attendance=objected, by=request.membership, there=request.POST.get("there") == "yes")
+    with saving(request):
+        actions.resolve_objection(attendance=objected, by=request.membership, there=request.POST.get("there") == "yes")
     return redirect("activity", code)
 
 

@@ -6,7 +6,7 @@ from functools import partial
 
 from django.contrib import messages
 from django.db.models import QuerySet
-from django.forms import BaseForm
+from django.forms import BaseForm, Form
 from django.http import FileResponse, Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
@@ -14,6 +14,8 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
+from documents.forms.seen import decides_on
+from documents.forms.stale_pages import conflict_in, remember, saving
 from evaluation.core.lists.name_order import name_key
 from evaluation.core.tables import render_list
 from evaluation.core.views import answer, check_form, do_each, year_asked
@@ -147,12 +149,19 @@ def check_records(request: MemberRequest, month: str) -> HttpResponse:
         raise Http404
     of = get_object_or_404(Month, congress=by.congress_id, first_day__year=int(year), first_day__month=int(number))
     found = _waiting(by).filter(month=of).order_by(name_key("mandate__deputy__"), "mandate", "day", "pk")
-    if request.method == "POST":
-        ticked = {pk for pk in request.POST.getlist("record") if pk.isdecimal()}
-        if passed := do_each(request, partial(_approve, by=by), found.filter(pk__in=ticked), chosen=len(ticked)):
+    ticked, refusal = {int(pk) for pk in request.POST.getlist("record") if pk.isdecimal()}, conflict_in(request)
+    if request.method == "POST" and not refusal:
+        with saving(request):
+            passed = do_each(request, partial(_approve, by=by), found.filter(pk__in=ticked), chosen=len(ticked))
+        if passed:
             messages.success(request, ngettext("%d entry approved.", "%d entries approved.", passed) % passed)
         return redirect("check_records", month)
-    return render(request, "duty/check_records.html", {"month": of, "records": found.prefetch_related("photos")[:100]})
+    listed, form = list(found.prefetch_related("photos")[:100]), Form()
+    for entry in listed:
+        decides_on(form, entry.title, entry, key=entry.pk)
+    remember(request, form, address=request.path)
+    facts = {"month": of, "records": listed, "form": form, "ticked": ticked, "refusal": refusal}
+    return render(request, "duty/check_records.html", facts, status=refusal.status if refusal else 200)
 
 
 def _facts(found: Record, by: Membership) -> dict[str, object]:

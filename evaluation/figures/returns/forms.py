@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField, NumberField
 from documents.forms.limits import MAX_REQUEST
+from documents.forms.seen import key_row
 from evaluation.core.forms.doubts import question
 from evaluation.core.forms.fields import FilesField
 from evaluation.core.recording import event_day_error
@@ -188,6 +189,7 @@ class MatchesForm(forms.Form):
         self.unknown = [f"{match.result.name}（{match.result.office}）" for match in matches if not match.candidates]
         for name, match in self._matches.items():
             result, answer = match.result, match.answer
+            key_row(self, name, f"{result.office} {result.name} {result.constituency}")
             seats = [(str(seat.pk), _seat_in_words(seat)) for seat in match.candidates]
             choices = [("", _("Not decided")), *seats, (_NOT_OURS, _("None of our deputies"))]
             proposed = str(match.proposed.pk) if match.proposed else ""

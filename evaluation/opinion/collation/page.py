@@ -9,6 +9,7 @@ from django.utils.html import escape
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
+from documents.forms.seen import decides_on
 from evaluation.core.templatetags.marks import highlighted
 from evaluation.opinion.collation.decisions import Collation, Entry, Group, JointCollation
 from evaluation.opinion.collation.form import fingerprint, proof_of_reading
@@ -79,7 +80,12 @@ class StoredTexts(forms.Form):
 
     def __init__(self, collation: Collation) -> None:
         super().__init__()
+        self.to_release = forms.Form()
         for number, entry in collation.entries.items():
+            if entry.opinion.is_waiting:
+                decides_on(
+                    self.to_release, entry.wording or entry.opinion.text, entry.opinion.text, entry.wording, key=number
+                )
             self.fields[f"wording-{number}"] = forms.Field(
                 label=_("Wording that the deputy can read"), initial=entry.wording
             )

@@ -101,7 +101,7 @@ class SeenForm(forms.Form):
 class ChoosingForm(SeenForm):
     """The ticks of those who report, on all pages. The page writes the boxes itself."""
 
-    is_paged, versions = True, ("seen",)
+    is_paged = merges_hidden_fields = True
     mandate = TicksField()
 
 

@@ -10,6 +10,7 @@ from django.forms.boundfield import BoundField
 from django.utils.functional import cached_property
 from django.utils.translation import gettext as _
 
+from documents.forms.seen import key_row
 from evaluation.core.wording import labelled
 from evaluation.plan.ballots.known_rules import VOTES_ONLY
 from evaluation.plan.forms.grading_fields import (
@@ -117,6 +118,8 @@ class RulesForm(VersionForm):
             return dict(fields_for(key, self.parameters[key]["value"]))
         rule, warnings, scale = (self.parameters[name]["value"] for name in ("grading", "warnings", "scale"))
         values = self.data if self.is_bound else values_of(rule, warnings, scale)
+        for place, title in enumerate(scale if key == "grading" else [*(row["words"] for row in warnings), ""]):
+            key_row(self, f"{key}__{place}", f"{key} {title}")
         return dict(grading_fields(values) if key == "grading" else warning_fields(values))
 
     def clean(self) -> dict[str, Any]:

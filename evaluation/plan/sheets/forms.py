@@ -11,7 +11,6 @@ from itertools import groupby
 from typing import TYPE_CHECKING, Any, ClassVar
 
 from django import forms
-from django.db import transaction
 from django.db.models import Model
 from django.utils import timezone
 from django.utils.formats import date_format
@@ -23,6 +22,9 @@ from documents.errors import Refusal
 from documents.forms.answering import posted
 from documents.forms.fields import DayField
 from documents.forms.limits import limit_other_fields
+from documents.forms.paging import MOST_CELLS, MOST_MEGABYTES
+from documents.forms.seen import decides_on
+from documents.rollback import atomic_with_files
 from evaluation.core.recording import event_day_error, recording
 from evaluation.core.wording import join_words
 from evaluation.plan.actions.common import lock_assessments
@@ -69,6 +71,13 @@ class SheetRow(forms.Form):
             self.fields[name].required = False
         for name, field in self.fields.items() if self.name else ():
             field.widget.attrs["aria-label"] = f"{self.name} {sheet.labels.get(name, '')}"
+        if item is not None and any(self._is_proposed_tick(name) for name in self.fields):
+            decides_on(self, self.name, *self.known.values(), self.below)
+
+    def _is_proposed_tick(self, name: str) -> bool:
+        """Whether saving accepts this row although nobody touches it."""
+        field = self.fields[name]
+        return isinstance(field, forms.BooleanField) and callable(self.initial.get(name, field.initial))
 
     def prepare(self) -> None:
         """Call `show`, and put stored values into `initial`; a value that is only offered is `proposed(…)`."""
@@ -133,6 +142,7 @@ class Sheet(forms.Form):
 
     row_class: ClassVar[type[SheetRow]]
     blank_rows = 0
+    most_cells, most_megabytes = MOST_CELLS, MOST_MEGABYTES
     day = DayField(label=_("Day on which it happened"), initial=timezone.localdate)
 
     def __init__(self, request: MemberRequest, plan: Plan, items: Iterable[Any] = ()) -> None:
@@ -189,7 +199,7 @@ class Sheet(forms.Form):
             self.add_error(None, _("Nothing was entered. Fill in at least one line."))
         return self.cleaned_data
 
-    @transaction.atomic
+    @atomic_with_files()
     def save(self, by: Membership, **_for_all: Any) -> int:
         """Save all filled rows or none, and return how many they were."""
         self._lock()
@@ -215,7 +225,7 @@ class Sheet(forms.Form):
 
 def _try_to_save(row: SheetRow, by: Membership) -> None:
     try:
-        with transaction.atomic():
+        with atomic_with_files():
             row.save(by)
     except Refusal as refusal:
         row.add_error(None, str(refusal))

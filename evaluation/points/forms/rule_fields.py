@@ -9,6 +9,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DecimalNumberField, NumberField
+from documents.forms.seen import key_row
 from evaluation.duty.kinds import Kind
 from evaluation.points.rules import CO_SIGNER, LEAD, Band, Line, highest_first
 from evaluation.points.wording import ONCE, UNITS
@@ -103,6 +104,7 @@ class BandRows:
                 "talk": tick(talk),
             }
             add_fields(form, f"band-{number}-", fields, band)
+            key_row(form, f"band-{number}", f"band {band.title}" if band else f"new band {number - len(bands)}")
 
     @property
     def rows(self) -> list[list[forms.BoundField]]:

@@ -14,6 +14,7 @@ from django.utils.datastructures import MultiValueDict
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField, NumberField
+from documents.forms.seen import key_row
 from evaluation.core.recording import event_day_error
 from evaluation.duty.forms import READERS_OF_RECORDS
 from evaluation.duty.kinds import Kind
@@ -101,6 +102,7 @@ class RulesForm(forms.Form):
         self.fields["new_heading"].widget = forms.Select(choices=titles)
         for place, heading in enumerate(rules.headings):
             add_fields(self, f"heading-{place}-", heading_fields(), heading)
+            key_row(self, f"heading-{place}", f"heading {heading.title}")
         for line in rules.lines:
             self._add_line(line)
         self.band_rows = BandRows(self, rules.bands, _("Hold a reminder talk with deputies in this band"))
@@ -109,6 +111,7 @@ class RulesForm(forms.Form):
         add_fields(self, f"{line.code}-", line_fields(line) | rare_line_fields(), line)
         for place, (role, worth) in enumerate(line.by_role.items()):
             self.fields[f"{line.code}-role-{place}"] = points_field(role, initial=worth, required=False)
+            key_row(self, f"{line.code}-role-{place}", f"{line.code} {role}")
         self.fields[f"{line.code}-roles"] = RolePointsField(
             label=_("Further roles or levels, with points"), max_length=200, required=False
         )

@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
+from documents.forms.seen import decides_on
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer, check_form, only_who_may
 from evaluation.duty.kinds import Kind
@@ -95,7 +96,7 @@ def adopt_points(request: MemberRequest, code: str) -> HttpResponse:
     return answer(
         request,
         partial(actions.adopt_table, table=table),
-        AdoptForm(posted(request), initial={"year": timezone.localdate().year}),
+        decides_on(AdoptForm(posted(request), initial={"year": timezone.localdate().year}), table, table.lock_version),
         template="points/adopt_table.html",
         facts={"table": table},
         message=_("The table is now in force. All deputies can view it."),

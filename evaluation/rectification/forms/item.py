@@ -4,10 +4,11 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from django import forms
-from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from documents.forms.seen import decides_on
+from documents.rollback import atomic_with_files
 from evaluation.core.forms.recording import DAY, FIELDS, NOTE, OWNER, SCANS, add_recording_fields
 from evaluation.core.recording import Owner, entry_of, in_person, recording
 from evaluation.core.transitions import Transition, may_record
@@ -15,6 +16,7 @@ from evaluation.rectification import actions
 from evaluation.rectification.forms.steps import DroppingForm, MeasureForm, ProgressForm, SuggestForm, WordsForm
 from evaluation.rectification.models import Item
 from evaluation.rectification.signers import OFFICE
+from evaluation.rectification.states import ItemState
 from evaluation.rectification.transitions import (
     END,
     FINISH,
@@ -63,6 +65,8 @@ class ItemForm(EntryForm):
         data, files = (request.POST, request.FILES) if pressed else (None, None)
         super().__init__(data, files)
         self.item, self.pressed = item, pressed
+        if item.state == ItemState.HANDED_IN:
+            decides_on(self, item.title, *item.steps.order_by("-pk")[:1], item.disputes.count())
         shown = {"handed_in": SIGN_OFF, "closed": REOPEN}.get(item.state, PLAN)
         step = shown if pressed is None or pressed is END else pressed
         if step.recorded and may_record(request.membership, step, item, in_any_state=self.is_bound):
@@ -112,7 +116,7 @@ class ItemForm(EntryForm):
             dropping.add_error("reason", _("Select “Discontinue item”, or empty this field."))
         return super().is_valid() and not any(part.errors for part in self.parts.values())
 
-    @transaction.atomic
+    @atomic_with_files()
     def save(self, *, by: Membership) -> None:
         """All or nothing."""
         item, pressed = self.item, self.pressed

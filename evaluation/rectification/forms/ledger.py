@@ -5,11 +5,11 @@ from datetime import date
 from typing import Any, cast
 
 from django import forms
-from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField
 from documents.forms.limits import LongTextField
+from documents.rollback import atomic_with_files
 from evaluation.core.forms.doubts import question
 from evaluation.core.forms.recording import DAY, NOTE, OWNER, SCANS
 from evaluation.core.recording import Owner, event_day_error, recording
@@ -161,7 +161,7 @@ class LedgerForm(EntryForm):
         question(self, [doubt for day in deadlines for doubt in early_deadline(day, typed.get("planned_on"))])
         return typed
 
-    @transaction.atomic
+    @atomic_with_files()
     def save(self, by: Membership) -> None:
         """Run the ordinary actions, each as a recording. All or nothing."""
         typed = self.cleaned_data

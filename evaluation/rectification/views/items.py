@@ -143,8 +143,11 @@ def add_item(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def record_ledger(request: MemberRequest, code: str) -> HttpResponse:
+    """Take the POST of a page that the sheets have replaced."""
     assessment = assessment_of(request.membership, code)
     CLOSE_LIST.permit(recording(request.membership, on=timezone.localdate()), assessment)
+    if request.method != "POST":
+        return redirect("measures_sheet", assessment.plan.code)
     form = LedgerForm(request, assessment)
     return answer_form(
         request,
@@ -154,7 +157,6 @@ def record_ledger(request: MemberRequest, code: str) -> HttpResponse:
         facts={"assessment": assessment},
         message=_("Ledger entered."),
         then=redirect("list_of_items", code),
-        edits=True,
     )
 
 

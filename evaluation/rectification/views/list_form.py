@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from documents.forms.fields import DayField, ReasonField
 from documents.forms.limits import LongTextField
+from documents.forms.seen import decides_on
 from evaluation.core.free_text.personal_details import without_details
 from evaluation.plan.models import Assessment
 from evaluation.rectification import actions
@@ -63,6 +64,8 @@ class ProblemRow(forms.Form):
             initial["lock_version"] = self.item.lock_version
         was_sent = data is not None and f"{self.key}-wording" in data
         super().__init__(data if was_sent else None, prefix=self.key, initial=initial)
+        measure = self.item.measure if self.item else ""
+        decides_on(self, " · ".join(filter(None, (about.problem, measure))))
         left_out = {
             "due_on": not initial.get("due_on") or (was_sent and self.add_prefix("due_on") not in self.data),
             "lock_version": not self.item,

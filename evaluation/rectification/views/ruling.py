@@ -13,6 +13,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.forms.answering import posted
 from documents.forms.fields import ReasonField
+from documents.forms.seen import decides_on
 from evaluation.core.errors import NotAllowed
 from evaluation.core.transitions import allowed
 from evaluation.core.views import answer
@@ -43,6 +44,7 @@ class RulingForm(forms.Form):
     def __init__(self, data: Any, item: Item) -> None:
         super().__init__(data)
         self.item = item
+        decides_on(self, item.title, item.state, *item.steps.order_by("-pk")[:1])
         waiting = item.disputes.filter(state=DisputeState.WAITING)
         self.disputes = [dispute for dispute in waiting if data is None or f"note{dispute.pk}" in data]
         for dispute in self.disputes:

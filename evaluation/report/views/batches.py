@@ -55,11 +55,13 @@ def upload_reports(request: MemberRequest, code: str) -> HttpResponse:
 @never_cache
 @require_http_methods(["GET", "POST"])
 def report_batch(request: MemberRequest, code: str, number: int) -> HttpResponse:
-    """Confirm each file's deputy, then save and optionally submit the reports."""
+    """Take the POST of a page that the sheet has replaced: each file's deputy, and whether to submit."""
     plan = _plan_of(request, code)
     batch = ReportBatch.objects.filter(plan=plan, by=request.membership, pk=number).first()
     if batch is None:  # e.g. after the browser's Back button
         messages.info(request, _("These files have already been imported or replaced. They were not imported again."))
+        return redirect("report_sheet", code)
+    if request.method != "POST":
         return redirect("report_sheet", code)
     page = BatchPage(batch)
     if not page.is_read:

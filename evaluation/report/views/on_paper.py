@@ -2,7 +2,6 @@
 
 from django import forms
 from django.contrib import messages
-from django.db import transaction
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils import timezone
@@ -10,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
 from documents.forms.answering import posted
+from documents.rollback import atomic_with_files
 from evaluation.core.forms.recording import DAY, offer_recording
 from evaluation.core.recording import THE_OFFICE, happened_on, recording
 from evaluation.core.views import answer, check_form
@@ -23,7 +23,7 @@ from evaluation.roster.models import Membership
 from evaluation.roster.requests import MemberRequest
 
 
-@transaction.atomic
+@atomic_with_files()
 def _record(request: MemberRequest, report: DutyReport, by: Membership) -> None:
     """Submit it, and accept it too if that button was pressed: as the clerk's own review, on the same day."""
     actions.submit_report(report=report, on_paper=True, by=by)
@@ -52,11 +52,14 @@ def record_paper_report(request: MemberRequest, code: str) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def record_paper_reports(request: MemberRequest, code: str) -> HttpResponse:
+    """Take the POST of a page that the sheet has replaced."""
     plan = get_object_or_404(plans_opened_by(request.membership), code=code)
     check_form(request, TAKE_FILES, plan)
+    if request.method != "POST":
+        return redirect("report_sheet", code)
     waiting = SUBMIT.open_to(recording(request.membership, on=timezone.localdate())).filter(assessment__plan=plan)
 
-    @transaction.atomic
+    @atomic_with_files()
     def record_all(reports: list[DutyReport], by: Membership) -> None:
         for report in reports:
             _record(request, report, by)

@@ -18,6 +18,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
+from documents.forms.kept_uploads import untaken_files
+from documents.forms.seen import decides_on
 from documents.forms.stale_pages import remember
 from evaluation.core.forms.fields import TicksField
 from evaluation.core.forms.recording import DAY, FIELDS, offer_recording
@@ -66,7 +68,7 @@ def _forms(request: MemberRequest, page: ResultPage, bound: str = "") -> dict[st
 
 def _stored(page: ResultPage) -> forms.Form:
     """What the office's one form holds of the result, under the names of its controls."""
-    form = forms.Form()
+    form = decides_on(forms.Form(), page.row.name, page.result.grade)
     if page.may_feed_back or page.may_write_letter:
         label = FeedbackForm.base_fields["text"].label
         form.fields["text"] = forms.Field(label=label, initial=page.result.feedback_text)
@@ -126,7 +128,7 @@ def _afterwards(request: MemberRequest, code: str) -> HttpResponse:
     """Feedback and answers reach the deputy, so only their own button sends them. Until then they stay on the page."""
     page = _page_of(request, code)
     unsent = [name for name, open_ in (("text", page.may_feed_back), ("answer", page.to_answer)) if open_]
-    if any(request.POST.get(name, "").strip() for name in unsent):
+    if any(request.POST.get(name, "").strip() for name in unsent) or (unsent and untaken_files(request)):
         messages.warning(request, _("What you typed below is not saved yet. Select the button under it."))
         return render(request, PAGE, _context(request, page))
     return redirect("result", code)

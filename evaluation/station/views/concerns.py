@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from documents.forms.answering import posted
+from documents.forms.seen import decides_on
 from evaluation.cases.photos import send_photo
 from evaluation.core.forms.recording import offer_recording
 from evaluation.core.pages.moves import possible, recordable
@@ -66,10 +67,11 @@ def move_concern(request: MemberRequest, code: str, name: str) -> HttpResponse:
     if move is None:
         raise Http404
     check_form(request, move.transition, found)
+    form = decides_on(move.form(posted(request), concern=found), found, found, *found.steps.order_by("-pk")[:1])
     return answer(
         request,
         partial(move.do, concern=found),
-        offer_recording(move.form(posted(request), concern=found), request, move.transition, found),
+        offer_recording(form, request, move.transition, found),
         template="station/move.html",
         facts={"concern": found, "move": move, "page": ConcernPage(found, request.membership)},
         message=_("“%(what)s” has been recorded.") % {"what": move.button},

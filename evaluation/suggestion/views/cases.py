@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
 from documents.forms.answering import posted
+from documents.forms.seen import decides_on
 from evaluation.cases.photos import send_photo
 from evaluation.core.forms.recording import offer_recording
 from evaluation.core.tables import render_list, wants_excel
@@ -124,6 +125,7 @@ def move_suggestion(request: MemberRequest, code: str, name: str) -> HttpRespons
     check_form(request, move.transition, found)
     form = move.form(posted(request), request.FILES or None, suggestion=found, by=by)
     say_who_reads(form, move.transition.name, found)
+    decides_on(form, found.title, found, *found.steps.order_by("-pk")[:1])
 
     def onward(_result: object) -> HttpResponse:
         if move.transition is ANSWER and (warning := reply_before_receipt(found)):

@@ -34,7 +34,7 @@ sign_off_item      POST   set     set    404    403    404   404     404    403 
 reopen_item        POST   409     409    404    403    404   404     404    403    404   | 404    404   404    | in
 end_item           POST   409     403    404    403    404   404     404    403    404   | 404    404   404    | in
 resume_item        POST   409     409    404    403    404   404     404    403    404   | 404    404   404    | in
-record_ledger      GET    200     403    404    403    404   404     404    403    404   | 404    404   404    | in
+record_ledger      GET    set     403    404    403    404   404     404    403    404   | 404    404   404    | in
 record_ledger      POST   set     403    404    403    404   404     404    403    404   | 404    404   404    | in
 measures_sheet     GET    200     404    404    404    404   404     404    404    404   | 404    404   404    | in
 measures_sheet     POST   422     404    404    404    404   404     404    404    404   | 404    404   404    | in

@@ -15,12 +15,12 @@ upload_reports     POST   422     403    403    403    403   404     404    403 
 report_sheet       GET    200     200    200    403    403   404     404    403    403   | 404    404   403    | in
 report_sheet       POST   422     422    422    403    403   404     404    403    403   | 404    404   403    | in
 blank_reports      GET    200     200    404    403    403   404     404    403    403   | 404    404   403    | in
-record_paper_reports GET  200     403    403    403    403   404     404    403    403   | 404    404   403    | in
+record_paper_reports GET  set     403    403    403    403   404     404    403    403   | 404    404   403    | in
 record_paper_reports POST 422     403    403    403    403   404     404    403    403   | 404    404   403    | in
 record_paper_report GET   409     403    404    403    404   404     404    404    404   | 404    404   404    | in
 record_paper_report POST  422     403    404    403    404   404     404    404    404   | 404    404   404    | in
 take_back_submission POST 409     403    404    403    404   404     404    404    404   | 404    404   404    | in
-report_batch       GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
+report_batch       GET    set     403    403    403    403   404     404    403    403   | 404    404   403    | in
 report_batch       POST   set     403    403    403    403   404     404    403    403   | 404    404   403    | in
 batch_progress     GET    200     403    403    403    403   404     404    403    403   | 404    404   403    | in
 report             GET    200     200    404    200    404   404     404    404    404   | 404    404   404    | in

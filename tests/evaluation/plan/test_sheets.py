@@ -73,3 +73,10 @@ def test_a_stale_sheet_undoes_nothing(plan, tab):
 def test_a_day_without_its_year_is_the_last_such_day():
     with time_machine.travel("2027-01-05 04:00+00:00"):
         assert [DayCell().clean(typed) for typed in ("12月4日", "1.5")] == [date(2026, 12, 4), date(2027, 1, 5)]
+
+
+@pytest.mark.parametrize("packed", ["[", "[[1, 2]]", '[["a", ""], ["b", ""]]'])
+def test_packed_cells_that_are_damaged_or_too_many_save_nothing(plan, tab, monkeypatch, packed):
+    monkeypatch.setattr("documents.forms.paging.MOST_CELLS", 1)
+    answer = tab.client.post("/notes/", {"day": "2025-12-04", cell(plan, 1, "text"): "义诊", "packed_cells": packed})
+    assert (answer.status_code, saved(plan)) == (400, [])

@@ -95,7 +95,7 @@ def test_a_measure_is_followed_with_or_without_sign_off(people, sign_off):
 def test_without_sign_off_the_ledger_takes_a_measure_without_a_deadline(people, signed_in):
     about = make_assessment(make_plan(people.town, sign_off=False), people.deputy_mandate)
     clerk, address = signed_in(people.insider), reverse("record_ledger", args=[about.code])
-    page = clerk.get(address).text
+    page = clerk.post(address, {"new0-measure": "每月走访"}).text
     assert ("signed_off_on" in page, '<label for="">' in page) == (False, False)
     day = timezone.localdate()
     line = {"new0-problem": "走访偏少", "new0-measure": "每月走访", "new0-responsible": "本人"}

@@ -38,7 +38,8 @@ def row(prefix, **changed):
 def test_a_finished_paper_ledger_is_entered_on_one_page_after_the_year(assessment, item, people, clerk):
     Plan.objects.update(state="finished")
     address = reverse("record_ledger", args=[assessment.code])
-    assert "走访选民偏少" in clerk.get(address).text
+    assert "走访选民偏少" in clerk.get(address, follow=True).text
+    assert clerk.get(address).url == reverse("measures_sheet", args=[assessment.plan.code])
     typed = {**row("new0"), **row(f"item{item.pk}", lock_version=0), "planned_on": "2026-12-05", "recorded_for": 0}
     for wrong in (
         {"new0-reported_on": ""},

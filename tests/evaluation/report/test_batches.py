@@ -13,9 +13,10 @@ from django.urls import reverse
 
 from evaluation.plan.models import Plan
 from evaluation.report.actions import open_reports, save_draft, submit_report
+from evaluation.report.forms import OwnersForm
 from evaluation.report.matching import Doubt
 from evaluation.report.models import DutyReport, ReportBatch
-from evaluation.report.owners import DOUBTS
+from evaluation.report.owners import DOUBTS, BatchPage
 from evaluation.roster.models import Membership
 from tests.factories import make_assessment, make_plan
 from tests.people import People
@@ -69,12 +70,12 @@ def chosen(batch: ReportBatch, **names: str) -> dict[str, Any]:
 def test_clear_files_are_saved_and_handed_in_at_once(plan: Plan, people: People, signed_in: SignIn) -> None:
     browser = signed_in(people.insider)
     address = sent(browser, plan, 唐小溪_docx=word("走访选民。"), 报告_docx=word("述职报告", "苏映荷", "参加视察。"))
-    page = browser.get(address).content.decode()
-    assert "全部文件都已对应到代表" in page
+    assert browser.get(address).url == reverse("report_sheet", args=[plan.code])
+    assert "全部文件都已对应到代表" in browser.post(address).text
     given = chosen(ReportBatch.objects.get(), 唐小溪="唐小溪", 报告="苏映荷")
-    for name, value in given.items():
-        assert f'name="{name}"' in page
-        assert f'<option value="{value}" selected>' in page
+    assert {
+        field.name: field.initial for field in OwnersForm(page=BatchPage(ReportBatch.objects.get()))
+    }.items() >= given.items()
     told = browser.post(address, given | {"then": "hand_in"}, follow=True).content.decode()
     assert "已保存2份报告" in told
     assert "其中2份已提交" in told
@@ -87,7 +88,7 @@ def test_doubtful_and_refused_files_say_why(plan: Plan, people: People, signed_i
     address = sent(
         browser, plan, 无名_docx=word("走访选民。"), 照片_docx=b"\x89PNG\r\n\x1a\n" + b"\0" * 99, 空_docx=b""
     )
-    page = browser.get(address).content.decode()
+    page = browser.post(address).content.decode()
     for words in ("没有找到代表姓名", "照片或PDF", "文件是空的", "有1个文件拿不准"):
         assert words in page
     file = ReportBatch.objects.get().files.get(name="无名.docx")
@@ -121,7 +122,7 @@ def test_a_report_that_was_handed_in_is_not_replaced(plan: Plan, people: People,
     submit_report(report=save_draft(report=report, text="原稿", lock_version=0, by=people.deputy), by=people.deputy)
     browser = signed_in(people.insider)
     address = sent(browser, plan, 唐小溪_docx=word("新稿"))
-    assert "唐小溪的报告不能再改" in browser.get(address).content.decode()
+    assert "唐小溪的报告不能再改" in browser.post(address).content.decode()
     file = ReportBatch.objects.get().files.get()
     assert browser.post(address, {f"file-{file.pk}": str(report.pk)}).status_code == 422
     assert text_of("唐小溪") == "原稿"
@@ -155,5 +156,5 @@ def test_nobody_else_sees_the_files(plan: Plan, people: People, signed_in: SignI
 def test_a_file_for_an_accepted_report_is_not_called_unmatched_and_keeps_its_doubt(plan, people, signed_in):
     DutyReport.objects.update(state="accepted")
     browser = signed_in(people.insider)
-    page = browser.get(sent(browser, plan, 唐小溪_docx=word("走访选民。", "述职人：苏映荷"))).text
+    page = browser.post(sent(browser, plan, 唐小溪_docx=word("走访选民。", "述职人：苏映荷"))).text
     assert ("拿不准" in page, "不能再改" in page, str(DOUBTS[Doubt.CONTRADICTION]) in page) == (False, True, True)

@@ -124,6 +124,7 @@ def test_many_paper_reports_are_recorded_at_once(report, people, signed_in):
     plan = report.assessment.plan
     other = open_report(assessment=make_assessment(plan, people.other_mandate), by=people.insider)
     page = reverse("record_paper_reports", args=[plan.code])
+    assert signed_in(people.insider).get(page).url == reverse("report_sheet", args=[plan.code])
     signed_in(people.insider).post(page, {"reports": [report.pk, other.pk], "recorded_on": ago(3)})
     assert {(entry.owner, entry.happened_on) for entry in Recording.objects.all()} == {
         ("唐小溪", ago(3)),

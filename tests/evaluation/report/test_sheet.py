@@ -1,5 +1,6 @@
 """All reports of a plan are received and reviewed on one sheet."""
 
+import io
 from datetime import timedelta
 from pathlib import Path
 
@@ -8,6 +9,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
+from PIL import Image
 
 from documents.conversion import libreoffice
 from evaluation.report import actions
@@ -210,3 +212,15 @@ def test_the_day_of_a_decided_report_is_written_for_people(plan, clerk):
     sheet(clerk, plan).enter("day", str(day := days_ago(9))).enter("received", "paper").press()
     shown = sheet(clerk, plan).root.xpath("//td[@data-kind='day']/text()")
     assert shown == [f"{day.year}年{day.month}月{day.day}日"] * 3
+
+
+def test_a_refused_sheet_leaves_no_scan_behind(plan, clerk, settings, tmp_path):
+    settings.STORAGES = settings.STORAGES | {"default": {"BACKEND": "config.options.storage.DurableFiles"}}
+    settings.MEDIA_ROOT = tmp_path
+    photo = io.BytesIO()
+    Image.new("RGB", (40, 40), "white").save(photo, "JPEG")
+    sent(clerk, plan, 唐小溪_jpg=photo.getvalue())
+    refused = sheet(clerk, plan).enter(cell(3, "received"), "纸质").enter(cell(3, "decision"), "退回").press()
+    assert (refused.status, list(tmp_path.rglob("*.jpg"))) == (422, [])
+    assert refused.enter(cell(3, "remarks"), "请补充不足").press().status == 302
+    assert len(list(tmp_path.rglob("*.jpg"))) == 1

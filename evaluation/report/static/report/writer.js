@@ -164,8 +164,9 @@
     const button = pressed;
     const outcome = await save();
     if (outcome === "offline" || outcome === "signed-out") return;
-    if (outcome === "saved" && button.value === "stay") return;
-    if (button.value === "take_file") say("reading");
+    const hasFile = form.elements.file.value || form.querySelector("[data-kept-for]:checked");
+    if (outcome === "saved" && button.value === "stay" && !hasFile) return;
+    if (hasFile) say("reading");
     attempt.value = "";
     setTimeout(() => { // a form ignores a click while its submit event lasts
       // saving may have replaced the button, and one that is off the page sends nothing

@@ -171,10 +171,10 @@ def test_a_stale_screen_does_not_undo_a_colleagues_work(about: Assessment, opens
         "refer", dry, typed={f"title-{mine.key_of(lamp)}": "村口无灯", f"wording-{named.pk}": "戏少", "note": "水厂"}
     )
     mine.press("release_all")
-    assert summary(about) == [("村口无灯", 2)]
-    assert list(Opinion.objects.filter(topic=None).values_list("text", "state")) == [
-        ("戏少", "unread"), ("常停水", "referred"),
-    ]  # fmt: skip
+    assert (mine.answer.status_code, "“戏少”已有变动" in mine.answer.text, summary(about)) == (409, True, [])
+    mine.press("release_all")
+    assert summary(about) == [("村口无灯", 2), ("戏少", 1)]
+    assert Opinion.objects.get(pk=dry.pk).state == "referred"
 
 
 def test_numbers_of_another_deputys_opinions_change_nothing(about: Assessment, opens: Opens, people: People) -> None:

@@ -226,9 +226,9 @@ def test_two_corrections_of_different_rows_are_both_kept(trio, people, signed_in
     clerk.post(HELD, typed({ours: (13, 16), other: (20, 9), leader: (29, 0)}))
     opened = Tab(clerk, reverse("correct_tally", args=[Meeting.objects.get().code]), "corrects")
     opened = opened.enter("fault", "typing").enter("reason", "录反")
-    for about, (good, fair) in {ours: ("16", "13"), other: ("9", "20")}.items():
-        tab = opened.copy().enter(f"{about.code}-0", good).enter(f"{about.code}-1", fair)
-        assert tab.press().refusal == ""
+    assert opened.copy().enter(f"{ours.code}-0", "16").enter(f"{ours.code}-1", "13").press().refusal == ""
+    told = opened.enter(f"{other.code}-0", "9").enter(f"{other.code}-1", "20").press()
+    assert ("现已保存为“16”" in told.refusal, told.press().refusal) == (True, "")
     assert [row.counts for row in tally_of(Meeting.objects.get()).rows.all()] == [[16, 13], [9, 20], [29, 0]]
 
 

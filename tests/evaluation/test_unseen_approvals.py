@@ -1,0 +1,172 @@
+"""A page that was left open approves nothing that it did not show, and puts no entry into another row."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from documents.forms.stale_pages import TOKEN
+from evaluation.appraisal.actions.appraising import begin_appraisal
+from evaluation.duty.models import Attendance, Record
+from evaluation.points.actions import draw_up_table
+from evaluation.points.schemes import presets
+from evaluation.rectification import actions as rectifying
+from evaluation.report import actions as reporting
+from evaluation.suggestion.actions import submit
+from evaluation.suggestion.models import Suggestion
+from tests.architecture.permissions import duty
+from tests.factories import make_assessment, make_plan, make_result, make_suggestion
+from tests.people import sign_in
+from tests.tabs import Tab
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def clerk(people):
+    return sign_in(people.insider)
+
+
+@pytest.fixture
+def item(people):
+    """One that the deputy proposes, with its measure."""
+    about = make_assessment(make_plan(people.town), people.deputy_mandate)
+    make_result(about, ("优秀", 20), due=30, grade="优秀", state="acknowledged", notified_at=timezone.now())
+    return propose(people, rectifying.add_item(assessment=about, source="self", problem="走访偏少", by=people.deputy))
+
+
+def propose(people, item, measure="每周走访两次", days=20):
+    item.refresh_from_db()
+    proposal = {"measure": measure, "responsible": "唐小溪", "due_on": timezone.localdate() + timedelta(days=days)}
+    rectifying.plan_item(item=item, **proposal, lock_version=item.lock_version, by=people.deputy)
+    return item
+
+
+def stored(row):
+    row.refresh_from_db()
+    return row
+
+
+def approving(clerk, item, page):
+    if page == "sheet":
+        return Tab(clerk, reverse("measures_sheet", args=[item.assessment.plan.code]), "day")
+    return Tab(clerk, reverse("list_of_items", args=[item.assessment.code]), "raised").enter(
+        "raised", f"item-{item.pk}"
+    )
+
+
+@pytest.mark.parametrize("page", ["list", "sheet"])
+def test_a_measure_that_changed_is_shown_before_it_is_approved(people, clerk, item, page):
+    tab = approving(clerk, item, page)
+    propose(people, item, "有空再说", 700)
+    assert tab.copy().enter(TOKEN, "").press().status >= 400
+    refused = tab.press()
+    assert (refused.status, "有空再说" in refused.refusal, stored(item).is_proposal) == (409, True, True)
+    assert (refused.press().status, stored(item).is_proposal) == (302, False)
+
+
+def test_a_draft_that_is_restored_on_a_longer_sheet_approves_no_new_row_unasked(people, clerk, item):
+    old_token = approving(clerk, item, "sheet")[TOKEN]
+    later = rectifying.add_item(assessment=item.assessment, source="self", problem="发言偏少", by=people.deputy)
+    refused = approving(clerk, item, "sheet").enter(TOKEN, *old_token).press()
+    assert (refused.status, "本页新增" in refused.refusal, stored(later).is_proposal) == (409, True, True)
+    assert (refused.press().status, stored(later).is_proposal) == (302, False)
+
+
+def test_a_row_that_came_later_is_left_alone(people, clerk, item):
+    tab = approving(clerk, item, "sheet")
+    later = rectifying.add_item(assessment=item.assessment, source="self", problem="发言偏少", by=people.deputy)
+    assert (tab.press().status, stored(item).is_proposal, stored(later).is_proposal) == (302, False, True)
+
+
+@pytest.mark.parametrize("page", ["item", "several"])
+def test_an_item_that_was_submitted_anew_is_not_signed_off(people, clerk, item, page):
+    rectifying.approve_item(item=item, by=people.insider)
+    rectifying.hand_in_item(item=item, text="已走访十户", by=people.deputy)
+    if page == "item":
+        tab, button = Tab(clerk, reverse("item", args=[item.code]), "words-words"), "销号"
+    else:
+        tab, button = Tab(clerk, reverse("sign_off_items"), "item").enter("item", item.code), ""
+    rectifying.return_item(item=item, remarks="请附记录", by=people.insider)
+    rectifying.hand_in_item(item=item, text="没有记录", by=people.deputy)
+    refused = tab.press(button)
+    assert (refused.status, "没有记录" in refused.text, stored(item).state) == (409, True, "handed_in")
+    assert (refused.press(button).status, stored(item).state) == (302, "closed")
+
+
+def test_a_report_that_was_submitted_anew_is_not_accepted(people, clerk):
+    about = make_assessment(make_plan(people.town), people.deputy_mandate)
+    about.plan.assessments.update(reviewer=None)
+    report = reporting.open_report(assessment=about, by=people.insider)
+
+    def hand_in(text):
+        reporting.save_draft(report=report, text=text, lock_version=stored(report).lock_version, by=people.deputy)
+        reporting.submit_report(report=report, by=people.deputy)
+
+    hand_in("走访选民十户。")
+    tab = Tab(clerk, reverse("review_report", args=[about.code]), "remarks").enter("remarks", "内容翔实")
+    reporting.withdraw_report(report=report, by=people.deputy)
+    hand_in("无可奉告。")
+    refused = tab.press()
+    assert (refused.status, "无可奉告" in refused.text, refused["remarks"]) == (409, True, ["内容翔实"])
+    assert (stored(report).state, refused.press().status, stored(report).state) == ("submitted", 302, "accepted")
+
+
+def test_a_suggestion_that_was_rewritten_is_not_accepted(people, clerk):
+    suggestion = submit(suggestion=make_suggestion(people.deputy), by=people.deputy)
+    tab = Tab(clerk, reverse("move_suggestion", args=[suggestion.code, "accept"]))
+    Suggestion.objects.update(proposal="请拆除路灯")
+    refused = tab.press()
+    assert (refused.status, "已有变动" in refused.refusal, stored(suggestion).state) == (409, True, "submitted")
+
+
+def test_a_duty_record_that_changed_is_not_approved(people, clerk):
+    record = Record.objects.get(code=duty.arguments(people)["count_record"]["code"])
+    month = f"{record.month.first_day:%Y-%m}"
+    tabs = [
+        Tab(clerk, reverse("record", args=[record.code])),
+        Tab(clerk, reverse("check_records", args=[month]), "record").enter("record", str(record.pk)),
+    ]
+    Record.objects.filter(pk=record.pk).update(title="另一件事")
+    answers = [tab.press() for tab in tabs]
+    assert [(answer.status, "另一件事" in answer.refusal) for answer in answers] == [(409, True)] * 2
+    assert (stored(record).state, answers[1].press().status) == ("claimed", 302)
+    assert stored(record).state != "claimed"
+
+
+def test_leave_is_not_granted_for_another_reason_than_the_one_shown(people, clerk):
+    asked = duty.arguments(people)["decide_leave"]
+    tab = Tab(clerk, reverse("activity", args=[asked["code"]]), "granted")
+    Attendance.objects.filter(pk=asked["number"]).update(leave_reason="不想去")
+    refused = tab.press()
+    assert (refused.status, "不想去" in refused.refusal, tab.reopened().press().status) == (409, True, 302)
+
+
+def bands(tab):
+    """Whether each band is ticked, by its name."""
+    return {tab[f"band-{n}-title"][0]: bool(tab[f"band-{n}-talk"]) for n in range(9) if any(tab[f"band-{n}-title"])}
+
+
+@pytest.mark.parametrize("is_restored", [False, True])
+@pytest.mark.parametrize("page", ["appraisal", "points"])
+def test_a_tick_stays_with_its_band_when_another_is_added_above(people, clerk, page, is_restored):
+    if page == "appraisal":
+        appraisal = begin_appraisal(congress=people.town, year=2025, scheme="rongchang", by=people.insider)
+        address = reverse("edit_appraisal_rules", args=[appraisal.code])
+    else:
+        rules = next(table for table in presets().values() if len(table.bands) > 2)
+        address = reverse(
+            "edit_points", args=[draw_up_table(congress=people.town, rules=rules, by=people.insider).code]
+        )
+    tab = Tab(clerk, address, "band-0-title")
+    before = bands(tab)
+    meant = [title for title, is_ticked in before.items() if not is_ticked][-1]
+    blank, top = f"band-{len(before)}", float(tab["band-0-at_least"][0])
+    assert tab.copy().enter(f"{blank}-title", "特优").enter(f"{blank}-at_least", str(top + 5)).press().status == 302
+    if is_restored:  # a draft puts the old token and its changed controls into a fresh page
+        tab = tab.reopened().enter(TOKEN, *tab[TOKEN])
+    refused = tab.enter(f"band-{list(before).index(meant)}-talk", "on").press()
+    assert (refused.status, bands(tab.reopened())) == (409, {"特优": False, **before})
+    assert refused.press().status == 302
+    assert bands(tab.reopened()) == {"特优": False, **before, meant: True}

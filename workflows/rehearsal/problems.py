@@ -9,8 +9,7 @@ from typing import TYPE_CHECKING
 
 from evaluation.opinion.actions import make_poster, post_opinion
 from evaluation.opinion.actions.post_opinion import digest_of
-from evaluation.opinion.models import Opinion
-from evaluation.opinion.queries import last_look_up_day
+from evaluation.opinion.queries import last_look_up_day, opinions
 from evaluation.plan.queries import rules_of
 from evaluation.plan.states import Stage
 from evaluation.plan.steps import has_step
@@ -168,5 +167,5 @@ def _mend(world: World, item: "Item") -> None:
     about = item.assessment
     actions.hand_in_item(item=item, text="广场的六盏灯已全部更换，夜间正常亮灯。", by=world.as_deputy(about))
     actions.sign_off_item(item=item, remarks="已到现场查看，属实。", by=world.as_reviewer(about))
-    Opinion.objects.filter(pk=item.opinion_id or 0).update(code_digest=digest_of(LOOK_UP_CODE))
+    opinions().filter(pk=item.opinion_id or 0).update(code_digest=digest_of(LOOK_UP_CODE))
     actions.confirm_resolved(code=LOOK_UP_CODE, resolved=True, by=system_membership(world.congress))

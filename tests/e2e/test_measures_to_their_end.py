@@ -1,0 +1,43 @@
+"""A town whose plan has no rectification follows its problems all the same, in a handful of clicks."""
+
+import pytest
+from django.urls import reverse
+
+from evaluation.rectification.models import Item
+from tests.e2e.counting import Effort
+from tests.evaluation.rectification.five import CODES, EXIT, LAMPS, ROAD, raise_five
+from tests.workflows.test_open_until_done import after_the_meeting, measure, year_of
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def test_the_stage_is_added_and_a_measure_ticked_in_five_clicks(people, desk, phone):
+    plan = year_of(people, stages=["opinions", "feedback"])
+    raise_five(after_the_meeting(plan))
+    clerk, small = desk(people.insider, first_visit=True), phone(people.insider)
+    effort, year = Effort(clerk), reverse("year_of", args=[plan.code])
+    small.opens(year)
+    clerk.opens(year).presses("增加整改阶段")
+    for problem in CODES:
+        row = clerk.page.locator("tbody").filter(has_text=problem)
+        row.get_by_label("不列入的理由" if problem == EXIT else "整改措施").fill("联系办理")
+    small.opens(reverse("measures_sheet", args=[plan.code]))
+    clerk.looks().presses("保存").presses("登记整改进展", within=clerk.page.locator("main table").first)
+    small.opens(reverse("progress_sheet", args=[plan.code]))
+    clerk.page.locator("tbody").filter(has_text=ROAD).get_by_label("已完成").check()
+    clerk.looks().presses("保存").sees("进展已记录")
+    assert effort.clicks == 5, effort
+    phone(people.deputy).opens(reverse("item", args=[Item.objects.get(problem=LAMPS).code])).presses("记为已完成")
+    assert list(Item.objects.filter(state="closed").values_list("problem", flat=True)) == [ROAD, LAMPS]
+
+
+def test_earlier_measures_are_answered_for_from_the_home_page(people, desk, phone):
+    about = after_the_meeting(year_of(people))
+    for problem in (ROAD, LAMPS):
+        measure(about, problem, people.insider, days=-3)
+    Item.objects.update(is_unconfirmed=True)
+    phone(people.insider).opens(reverse("unconfirmed_sheet"))
+    clerk = desk(people.insider).opens("/").presses("确认以往的整改措施")
+    clerk.page.locator("tbody").filter(has_text=ROAD).get_by_label("已完成").check()
+    clerk.looks().presses("保存")
+    assert list(Item.objects.values_list("state", "is_unconfirmed")) == [("closed", False), ("under_way", False)]

@@ -156,7 +156,7 @@ server: setup  # as root: the script for servers on a bare Debian 12 in a folder
 windows: setup  # the folder for Windows, used under Wine; wants wine, gcc-mingw-w64-x86-64-win32 and micromamba
 	$(PY) -m tests.windows.run
 
-BENCHES ?= casting scores evening slips papers pack deployment buttons idle first_start tables suggestion_import archive mishaps \
+BENCHES ?= casting hall scores evening slips papers pack deployment buttons idle first_start tables suggestion_import archive mishaps \
   collation sheets returns year_size duty points suggestions stations pages
 bench: setup  # all of them, even after one that is over its budget; wants PostgreSQL and wrk
 	@over=; for name in $(BENCHES); do \

@@ -19,6 +19,7 @@ STYLES = (
     "drawings", "steps", "time", "sheets", "print",
 )  # fmt: skip
 ALL_STYLES = "config/ui.css"
+_JOINED = {ALL_STYLES: STYLES, "config/ballot.css": ("values", "base", "page", "buttons", "forms", "notices", "lists")}
 
 
 class OwnFilesFinder(AppDirectoriesFinder):
@@ -55,20 +56,20 @@ def _served(path: str, sources: Iterable[Path]) -> FileSystemStorage:
 
 
 class JoinedStylesFinder(BaseFinder):
-    """The sheets of all components as one file, so that a page asks for one instead of many."""
+    """The sheets of components as one file, so that a page asks for one instead of many."""
 
     def find(self, path: str, find_all: bool = False, **_more: Any) -> Any:  # noqa: FBT001, FBT002 - Django's signature
-        if path != ALL_STYLES:
+        if path not in _JOINED:
             return []
-        found = self._joined().path(path)
+        found = self._joined(path).path(path)
         return [found] if find_all else found
 
     def list(self, ignore_patterns: Iterable[str] | None) -> Iterable[tuple[str, FileSystemStorage]]:  # noqa: ARG002
-        return [(ALL_STYLES, self._joined())]
+        return [(path, self._joined(path)) for path in _JOINED]
 
-    def _joined(self) -> FileSystemStorage:
+    def _joined(self, path: str) -> FileSystemStorage:
         parts = Path(__file__).parents[1] / "static" / "config" / "ui"
-        return _served(ALL_STYLES, [parts / f"{name}.css" for name in STYLES])
+        return _served(path, [parts / f"{name}.css" for name in _JOINED[path]])
 
 
 class HashedFiles(CompressedManifestStaticFilesStorage):  # type: ignore[misc]  # the library has no types

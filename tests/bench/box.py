@@ -33,6 +33,10 @@ from voting.states import Attendance, SlipStatus  # noqa: E402 - Django first
 
 
 def opened(voters: int, questions: int) -> Hall:
+    return _handed_out(voters, questions).open()
+
+
+def _handed_out(voters: int, questions: int) -> Hall:
     room = Hall(make_poll(voters=voters, questions=questions)).enrol()
     room.print(min(MAX_SLIPS, voters))
     for start in range(MAX_SLIPS, voters, MAX_SLIPS):
@@ -42,7 +46,7 @@ def opened(voters: int, questions: int) -> Hall:
         confirm_batch(poll=room.poll, by=room.scrutineer, batch_id=printed.batch_id)
     everybody = RollEntry.objects.filter(poll=room.poll, may_vote=True)
     everybody.update(attendance=Attendance.PRESENT, drawn=True)
-    return room.open()
+    return room
 
 
 def prepare(voters: str, questions: str) -> dict[str, Any]:
@@ -61,6 +65,21 @@ def prepare(voters: str, questions: str) -> dict[str, Any]:
         "box_table": Envelope._meta.db_table,
         "sealed_length": envelope_layout(room.poll).length + SEALING + SIGNATURE,
     }
+
+
+def waiting(voters: str, questions: str) -> dict[str, Any]:
+    """Hand out slips, and open the poll when a line of input comes. Tells the messages before and after."""
+    room = _handed_out(int(voters), int(questions))
+
+    def messages() -> dict[str, Any]:
+        room.poll.refresh_from_db()
+        envelopes = sealed(room, int(questions), random.Random(12))  # noqa: S311 - made-up votes
+        return {"code": room.poll.code, "bodies": [json.dumps(envelope.as_message()) for envelope in envelopes]}
+
+    print(json.dumps(messages()), flush=True)  # noqa: T201 - the bench waits for it
+    sys.stdin.readline()
+    room.open()
+    return messages()
 
 
 def sealed(room: Hall, questions: int, dice: random.Random) -> Iterator[SignedEnvelope]:
@@ -149,6 +168,7 @@ if __name__ == "__main__":
     call_command("migrate", verbosity=0)
     actions: dict[str, Callable[..., dict[str, Any]]] = {
         "prepare": prepare,
+        "waiting": waiting,
         "held": held,
         "halls": halls,
         "closing": closing,

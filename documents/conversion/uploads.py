@@ -21,7 +21,7 @@ def as_docx(data: bytes, kind: str) -> bytes:
         return libreoffice.to_docx(data, kind)
     with tempfile.TemporaryDirectory(prefix="reading-") as name:  # ours: a process that its limits end cannot tidy up
         source, result = Path(name, "source.doc"), Path(name, "result.docx")
-        source.write_bytes(data)
+        source.write_bytes(data[:8] + bytes(16) + data[24:])  # WPS may fill this unused field; the library refuses it
         with suppress(TimeoutError):
             isolation.run(
                 (*isolation.isolated(), *_SANDBOX, str(source), str(result)), stdin=b"", seconds=2 * PARSER_SECONDS

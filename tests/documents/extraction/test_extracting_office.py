@@ -56,11 +56,12 @@ def test_a_converted_file_counts_as_its_docx(converted: Path, ending: str) -> No
 
 @pytest.mark.needs("libreoffice")  # to make the file
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["report.doc", "report.wps"])
-def test_without_libreoffice_a_doc_reads_as_its_docx(name, converted, monkeypatch, tmp_path):
+@pytest.mark.parametrize(("name", "class_id"), [("report.doc", bytes(16)), ("report.wps", b"written by WPS..")])
+def test_without_libreoffice_a_doc_reads_as_its_docx(name, class_id, converted, monkeypatch, tmp_path):
     monkeypatch.setattr(libreoffice, "find_libreoffice", lambda: None)
     monkeypatch.setattr("tempfile.tempdir", str(tmp_path))
-    straight, reading = extract_text(REPORT, "report.docx"), extract_text((converted / "report.doc").read_bytes(), name)
+    data = (converted / "report.doc").read_bytes()
+    straight, reading = extract_text(REPORT, "report.docx"), extract_text(data[:8] + class_id + data[24:], name)
     assert [text for text in reading.paragraphs if text] == list(straight.paragraphs)
     assert (reading.count, reading.rows) == (straight.count, straight.rows)
     assert not list(tmp_path.iterdir())

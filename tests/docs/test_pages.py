@@ -133,5 +133,5 @@ def test_bold_words_stand_on_a_button_or_link(page: Path) -> None:
 def test_a_release_has_one_version_and_one_date(name: str) -> None:
     listed = re.findall(r"^\| ([\d.]+) \| ([\d-]+) \|", text_of(DOCS / "reference" / name), re.MULTILINE)
     sections = re.findall(r"^## (.+)$", text_of(ROOT / "CHANGELOG.md"), re.MULTILINE)
-    assert [title for title in sections if title != "Next release"] == [f"{version} ({day})" for version, day in listed]
+    assert [title for title in sections if title != "Unreleased"] == [f"{version} ({day})" for version, day in listed]
     assert listed[0][0] == VERSION
